@@ -22,7 +22,7 @@ const SLOW = [
   'unit/simulator/quorum/safety',
   'unit/simulator/zfs/planner/replayed',
   'unit/simulator/zfs/sequences',
-  'unit/widgets/transcript/run-buttons',
+  'unit/widgets/activities/transcript/run-buttons',
 ].map((name) => `tests/${name}.test.ts`);
 
 export default defineConfig(({ mode }) => ({

@@ -1,6 +1,6 @@
 /** An address as a code that a phone in the audience can read. */
 import { encode } from 'uqr';
-import type { Texts } from '../widgets/frame/texts.ts';
+import type { Texts } from '../widgets/ui/frame/texts.ts';
 import type { PresenterText } from './texts.ts';
 
 interface Props {

@@ -2,11 +2,11 @@
 import { formatDuration } from '../availability/notation/duration.ts';
 import type { Architecture } from '../course/worlds/architectures.ts';
 import { spanText } from '../simulator/story/span-text.ts';
-import { demoTexts } from '../widgets/demo/texts.ts';
-import type { Lang } from '../widgets/frame/texts.ts';
-import { type GuessKind, guessKinds } from '../widgets/wager/model.ts';
-import { wagerTexts } from '../widgets/wager/texts.ts';
-import { usePlacedWager } from '../widgets/wager/usePlacedWager.ts';
+import { demoTexts } from '../widgets/activities/demo/texts.ts';
+import { type GuessKind, guessKinds } from '../widgets/study/bet/model.ts';
+import { wagerTexts } from '../widgets/study/bet/texts.ts';
+import { usePlacedWager } from '../widgets/study/bet/usePlacedWager.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { demoResult } from './demo-result.ts';
 
 interface Props {

@@ -1,6 +1,6 @@
 /** One line of the checklist before a talk. */
 import type { ComponentChildren } from 'preact';
-import type { Texts } from '../widgets/frame/texts.ts';
+import type { Texts } from '../widgets/ui/frame/texts.ts';
 import type { PresenterText } from './texts.ts';
 
 type Mark = 'yes' | 'no' | 'open';

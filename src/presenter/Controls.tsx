@@ -1,5 +1,5 @@
 /** What stands around the slides: the speaker's bar, dialogs, the dark screen, the pointer. */
-import type { Lang } from '../widgets/frame/texts.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { AddressCode } from './AddressCode.tsx';
 import { addressOf } from './address-of.ts';
 import { DemoNotes } from './DemoNotes.tsx';

@@ -1,12 +1,12 @@
 /** The speaker's part of the demo: its controls, the notes for the step on the screen, and what comes next. */
 import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
-import { StepSelect } from '../widgets/demo/DemoControls.tsx';
-import { isOffScript, shownIndex } from '../widgets/demo/model.ts';
-import type { Performer } from '../widgets/demo/performer.ts';
-import { StepCommands } from '../widgets/demo/StepCommands.tsx';
-import { demoTexts } from '../widgets/demo/texts.ts';
-import type { Lang } from '../widgets/frame/texts.ts';
+import { StepSelect } from '../widgets/activities/demo/DemoControls.tsx';
+import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
+import type { Performer } from '../widgets/activities/demo/performer.ts';
+import { StepCommands } from '../widgets/activities/demo/StepCommands.tsx';
+import { demoTexts } from '../widgets/activities/demo/texts.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
 

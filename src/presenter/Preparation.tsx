@@ -1,15 +1,15 @@
 /** Where a talk begins: choose the slides, say who speaks, check what can go wrong, open the windows. */
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
-import { download } from '../widgets/frame/download.ts';
-import '../widgets/fields/fields.css';
-import { Select } from '../widgets/fields/Select.tsx';
-import { guarded } from '../widgets/frame/ErrorBoundary.tsx';
-import { pagePath } from '../widgets/frame/page-path.ts';
-import type { Lang, Texts } from '../widgets/frame/texts.ts';
-import { useModule } from '../widgets/frame/useModule.ts';
-import { CopyControls } from '../widgets/offline/CopyControls.tsx';
-import { useOffline } from '../widgets/offline/useOffline.ts';
+import { download } from '../widgets/ui/frame/download.ts';
+import '../widgets/ui/controls/fields.css';
+import { CopyControls } from '../widgets/study/offline/CopyControls.tsx';
+import { useOffline } from '../widgets/study/offline/useOffline.ts';
+import { Select } from '../widgets/ui/controls/Select.tsx';
+import { guarded } from '../widgets/ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '../widgets/ui/frame/page-path.ts';
+import type { Lang, Texts } from '../widgets/ui/frame/texts.ts';
+import { useModule } from '../widgets/ui/frame/useModule.ts';
 import { Check } from './Check.tsx';
 import type { View } from './place-slides.ts';
 import { parsePublicAddress } from './public-address.ts';

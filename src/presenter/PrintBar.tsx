@@ -1,6 +1,6 @@
 /** The controls above a deck that is laid out for printing. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Texts } from '../widgets/frame/texts.ts';
+import type { Texts } from '../widgets/ui/frame/texts.ts';
 import './print-view.css';
 import type { PresenterText } from './texts.ts';
 

@@ -1,8 +1,8 @@
 /** The speaker's clock and buttons. */
 import { useEffect, useState } from 'preact/hooks';
-import { CopyButton } from '../widgets/frame/CopyButton.tsx';
-import type { Texts } from '../widgets/frame/texts.ts';
-import { clockText } from '../widgets/scene/clock-text.ts';
+import { CopyButton } from '../widgets/ui/frame/CopyButton.tsx';
+import type { Texts } from '../widgets/ui/frame/texts.ts';
+import { clockText } from '../widgets/workbench/scene/clock-text.ts';
 import type { Command } from './keys.ts';
 import { type View, viewAddress } from './place-slides.ts';
 import type { Show } from './show.ts';

@@ -1,9 +1,9 @@
 /** The page on which somebody in the audience finds what a slide shows. */
-import type { Performer } from '../widgets/demo/performer.ts';
-import { partsInAddress } from '../widgets/frame/address.ts';
-import { fragmentTo } from '../widgets/frame/fragment.ts';
-import { pagePath } from '../widgets/frame/page-path.ts';
-import type { Lang } from '../widgets/frame/texts.ts';
+import type { Performer } from '../widgets/activities/demo/performer.ts';
+import { partsInAddress } from '../widgets/ui/frame/address.ts';
+import { fragmentTo } from '../widgets/ui/frame/fragment.ts';
+import { pagePath } from '../widgets/ui/frame/page-path.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { storedPresenter } from './presenter.ts';
 import { parsePublicAddress, toPublic } from './public-address.ts';
 

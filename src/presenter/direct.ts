@@ -1,5 +1,5 @@
 /** Carries out what the presenter's keys and buttons ask for. */
-import type { Performer } from '../widgets/demo/performer.ts';
+import type { Performer } from '../widgets/activities/demo/performer.ts';
 import type { Command } from './keys.ts';
 import type { Show, Spot } from './show.ts';
 

@@ -1,6 +1,6 @@
 /** Who gives the talk: kept in this browser, written on the slides, sent nowhere. */
-import { remembered } from '../widgets/frame/browser-memory.ts';
-import { storeOrReport } from '../widgets/frame/unsaved.ts';
+import { remembered } from '../widgets/ui/frame/browser-memory.ts';
+import { storeOrReport } from '../widgets/ui/frame/unsaved.ts';
 
 export interface Presenter {
   readonly name: string;

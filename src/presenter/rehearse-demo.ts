@@ -5,7 +5,7 @@ import { type BothLanguages, type ScriptStep, typedCommands } from '../course/de
 import { simulationStage } from '../course/demo/stage.ts';
 import { startSimulation } from '../shell/simulation.ts';
 import type { OutputChunk } from '../shell/types.ts';
-import { screenOf } from '../widgets/terminal/screen.ts';
+import { screenOf } from '../widgets/workbench/terminal/screen.ts';
 
 export type Rehearsal =
   | { readonly kind: 'running' | 'passed'; readonly step: number; readonly steps: number }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { pagePerformers } from '../widgets/demo/page-performers.ts';
-import type { Performer } from '../widgets/demo/performer.ts';
+import { pagePerformers } from '../widgets/activities/demo/page-performers.ts';
+import type { Performer } from '../widgets/activities/demo/performer.ts';
 import type { Show } from './show.ts';
 
 export type Demos = ReadonlyMap<string, Performer>;

@@ -1,8 +1,8 @@
 /** One talk in this window: what is shown, what the keys do, and the way to the other windows. */
 import { effect } from '@preact/signals';
-import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/frame/address.ts';
-import { download } from '../widgets/frame/download.ts';
-import type { Lang } from '../widgets/frame/texts.ts';
+import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
+import { download } from '../widgets/ui/frame/download.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { stayAwake } from './awake.ts';
 import { Lead } from './link/lead.ts';
 import { mirror } from './link/mirror.ts';

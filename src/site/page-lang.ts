@@ -1,5 +1,5 @@
 /** The language named by an HTML `lang` attribute. */
-import type { Lang } from '../widgets/frame/texts.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
 
 /** German unless the page says English. */
 export function toLang(tag: string): Lang {

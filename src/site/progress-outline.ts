@@ -1,8 +1,8 @@
 /** The course as the progress widgets need it. */
 import { loadLab } from '../../labs/index.ts';
 import type { ModuleOutline } from '../course/progress.ts';
-import type { Lang } from '../widgets/frame/texts.ts';
-import type { TitledModule } from '../widgets/progress/outline.ts';
+import type { TitledModule } from '../widgets/study/progress/outline.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { COURSE, type CourseModule } from './course-map.ts';
 import { LESSON_LABS } from './labs/catalog.ts';
 

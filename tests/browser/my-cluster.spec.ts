@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { EXAMPLE } from '../../src/widgets/my-cluster/example.ts';
+import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 

@@ -1,5 +1,5 @@
 import { expect, type Locator, test } from '@playwright/test';
-import { type Wager, writeWager } from '../../src/widgets/wager/model.ts';
+import { type Wager, writeWager } from '../../src/widgets/study/bet/model.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { expectStageFits, openWidget, tabTo, typeOver } from './support/widgets.ts';

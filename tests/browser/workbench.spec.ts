@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { LESSONS } from '../unit/widgets/transcript/lesson-sessions.ts';
+import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { tabTo } from './support/widgets.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type Fields, parseFragment, readPart } from '../../src/widgets/frame/fragment.ts';
+import { type Fields, parseFragment, readPart } from '../../src/widgets/ui/frame/fragment.ts';
 
 type Texts = readonly string[];
 

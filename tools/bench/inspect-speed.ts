@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import manifest from '../../package.json' with { type: 'json' };
 import { parsePaste } from '../../src/course/inspect/parse/parse.ts';
-import { EXAMPLE } from '../../src/widgets/my-cluster/example.ts';
+import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { computed, quantile } from './measure.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];

@@ -6,8 +6,8 @@ import type { Start } from '../../src/course/start/start.ts';
 import type { ClusterSpec } from '../../src/simulator/scenario.ts';
 import { LAB, labCluster, labNode } from '../../src/simulator/scenarios/lab-world.ts';
 import { presets } from '../../src/simulator/scenarios/presets.ts';
-import { type Fields, fragmentTo } from '../../src/widgets/frame/fragment.ts';
-import { encodeCluster } from '../../src/widgets/my-cluster/share-link.ts';
+import { encodeCluster } from '../../src/widgets/activities/my-cluster/share-link.ts';
+import { type Fields, fragmentTo } from '../../src/widgets/ui/frame/fragment.ts';
 
 export interface LinkCase {
   readonly path: string;

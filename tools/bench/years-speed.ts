@@ -1,6 +1,6 @@
 /** How long the worker of lesson 3.2 computes for a thousand years of the dual node. */
 import { simulateYears } from '../../src/course/worlds/years.ts';
-import { requestOf, yearsCodec } from '../../src/widgets/years/settings.ts';
+import { requestOf, yearsCodec } from '../../src/widgets/explorables/availability/thousand-years/settings.ts';
 import { computed } from './measure.ts';
 
 export interface YearsSpeed {

@@ -6,8 +6,8 @@ import type { Layout } from '../../src/simulator/zfs/layout.ts';
 import { planPool } from '../../src/simulator/zfs/planner/plan.ts';
 import type { PlanDisk, PlanTask, WantedVdev } from '../../src/simulator/zfs/planner/task.ts';
 import { poolSpace } from '../../src/simulator/zfs/pool-space.ts';
-import { puzzleNames, puzzles } from '../../src/widgets/from-a-to-b/journey.ts';
-import { taskOf } from '../../src/widgets/from-a-to-b/model.ts';
+import { puzzleNames, puzzles } from '../../src/widgets/explorables/zfs/pool-planner/journey.ts';
+import { taskOf } from '../../src/widgets/explorables/zfs/pool-planner/model.ts';
 import { quantile, timed } from './measure.ts';
 
 const HOST = 'PMX1';

@@ -1,6 +1,6 @@
 /** Spelling of everything readers see, by CSpell: its own dictionaries and the course's word lists, per language. */
 import { spawn } from 'node:child_process';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { wordListPath, wordListProblems } from '../spelling/words.ts';
 import type { CheckResult } from './sizes.ts';
 

@@ -5,7 +5,7 @@ import { type MdastNode, mdxToMdast } from 'satteri';
 import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
 import { workedText } from '../../src/site/figures/worked/worked-value.ts';
 import { workedValue } from '../../src/site/figures/worked/worked-values.ts';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 
 const DOCS = new URL('../../content/docs/', import.meta.url);
 

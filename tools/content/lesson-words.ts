@@ -1,6 +1,6 @@
 /** How long the lessons are, in both languages, against the limits of the house. */
 import { findLesson, LESSONS } from '../../src/site/course-map.ts';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { lessonSlugs, proseOf, readPage, slugsOf, wordCount } from './lesson-page.ts';
 
 const WORDS_MAX = 1200;

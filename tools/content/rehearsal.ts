@@ -1,6 +1,6 @@
 /** How long the presenter speaks on each slide of the deck, against the time the slide is meant to take. */
 import { liveDemo } from '../../labs/live-demo/screenplay.ts';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import {
   type Element,
   elementsOf,

@@ -1,7 +1,7 @@
 /** The built pages of the course, put together as one document that can be printed. */
 import { readFileSync } from 'node:fs';
 import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 
 /** Where `npm run build` puts the site. */
 export const SITE = new URL('../../dist/', import.meta.url);

@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium } from '@playwright/test';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../browser/chromium.ts';
 import { courseDocument, deckDocument, SITE } from './pages.ts';
 import { showDocument, type Wishes } from './show-document.ts';

@@ -4,16 +4,21 @@ import type { Paste } from '../../src/course/inspect/parse/paste.ts';
 import { RISK_LESSONS, risksOf } from '../../src/course/inspect/report/risks.ts';
 import { simulateFailures } from '../../src/course/inspect/report/simulate.ts';
 import { withAssumedStorage } from '../../src/course/inspect/twin/guests.ts';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
-import { assumedSentences } from '../../src/widgets/my-cluster/assumed-text.ts';
-import { poolText, rangeText, riskSummary, riskText } from '../../src/widgets/my-cluster/input-text.ts';
-import { type RowText, rowText } from '../../src/widgets/my-cluster/row-text.ts';
+import { assumedSentences } from '../../src/widgets/activities/my-cluster/assumed-text.ts';
+import {
+  poolText,
+  rangeText,
+  riskSummary,
+  riskText,
+} from '../../src/widgets/activities/my-cluster/input-text.ts';
+import { type RowText, rowText } from '../../src/widgets/activities/my-cluster/row-text.ts';
 import {
   type ClusterTexts,
   guestLabel,
   guestMarks,
   myClusterTexts,
-} from '../../src/widgets/my-cluster/texts.ts';
+} from '../../src/widgets/activities/my-cluster/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 
 const ENTRIES_MAX = 200;
 

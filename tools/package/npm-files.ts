@@ -4,7 +4,7 @@ import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
 import { viteDynamicImportVarsPlugin, viteImportGlobPlugin } from 'rolldown/experimental';
 import { readSite } from '../../src/site/integrations/site-files.ts';
-import { CATALOG_PATH } from '../../src/widgets/offline/pack.ts';
+import { CATALOG_PATH } from '../../src/widgets/study/offline/pack.ts';
 import { PORTABLE_ENV, zipSite } from './portable.ts';
 
 const FOLDER = 'build/npm';

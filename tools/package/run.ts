@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
 import type { SiteFiles } from '../../src/site/integrations/site-files.ts';
 import { buildSettings } from '../../src/site/settings.ts';
-import { LANGUAGES } from '../../src/widgets/offline/pack.ts';
+import { LANGUAGES } from '../../src/widgets/study/offline/pack.ts';
 import { buildNpmFiles, PORTABLE_ARCHIVE } from './npm-files.ts';
 import { siteFor, unzipSite, zipSite } from './portable.ts';
 import { scormOptions, scormPackage } from './scorm.ts';

@@ -8,7 +8,7 @@ import { filesOfLanguage, type SiteFiles } from '../../src/site/integrations/sit
 import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
 import { BASE_PLACEHOLDER } from '../../src/site/placeholder.ts';
 import type { HostingSettings } from '../../src/site/settings.ts';
-import type { Lang } from '../../src/widgets/frame/texts.ts';
+import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { escapeMarkup, rewriteSite, withOperatorLinks } from './portable.ts';
 import { withRelativeLinks } from './relative-links.ts';
 

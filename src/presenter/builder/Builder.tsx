@@ -1,12 +1,12 @@
 /** The deck builder: the deck on one side, and what to add or edit on the other. */
 import { Plus } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import '../../widgets/fields/fields.css';
-import { guarded } from '../../widgets/frame/ErrorBoundary.tsx';
-import { pagePath } from '../../widgets/frame/page-path.ts';
-import { saveJsonFile } from '../../widgets/frame/save-file.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
-import { clockText } from '../../widgets/scene/clock-text.ts';
+import '../../widgets/ui/controls/fields.css';
+import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import { saveJsonFile } from '../../widgets/ui/frame/save-file.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { type DeckProblem, LIMITS } from '../own/deck.ts';
 import { FILE_NAME, savedDeckText } from '../own/storage.ts';
 import { deckTexts, problemText } from '../own/texts.ts';

@@ -1,5 +1,5 @@
 /** The course's slides by module. Ticking one appends it to the deck. */
-import { clockText } from '../../widgets/scene/clock-text.ts';
+import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import type { Props } from './context.ts';
 import { toDeckSlide } from './course-slides.ts';

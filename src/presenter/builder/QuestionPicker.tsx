@@ -1,9 +1,9 @@
 /** The quiz questions of a module, to add as slides. */
 import { useEffect, useId, useState } from 'preact/hooks';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
-import { Select } from '../../widgets/fields/Select.tsx';
-import { loadBank } from '../../widgets/quiz/load-bank.ts';
-import { Words } from '../../widgets/quiz/Words.tsx';
+import { loadBank } from '../../widgets/study/quiz/load-bank.ts';
+import { Words } from '../../widgets/study/quiz/Words.tsx';
+import { Select } from '../../widgets/ui/controls/Select.tsx';
 import { withRetry } from '../own/useQuestion.ts';
 import type { Props } from './context.ts';
 import { newSlideId, withoutSlide, withSlide } from './edit.ts';

@@ -1,4 +1,4 @@
-import type { Lang } from '../../widgets/frame/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { DeckSlide } from '../own/deck.ts';
 import { titleOf } from '../own/OwnSheet.tsx';
 import type { DeckTexts } from '../own/texts.ts';

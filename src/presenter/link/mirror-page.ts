@@ -1,10 +1,10 @@
 /** Everything on the page that lives: widgets' settings, clusters, terminals, the demo. */
 import { effect } from '@preact/signals';
-import { pagePerformers } from '../../widgets/demo/page-performers.ts';
-import { adoptParts, followAddress, partsInAddress } from '../../widgets/frame/address.ts';
-import { type ClusterScene, pageScenes } from '../../widgets/scene/page-scenes.ts';
-import { pageDesks } from '../../widgets/terminal/desk.ts';
+import { pagePerformers } from '../../widgets/activities/demo/page-performers.ts';
+import { adoptParts, followAddress, partsInAddress } from '../../widgets/ui/frame/address.ts';
+import { type ClusterScene, pageScenes } from '../../widgets/workbench/scene/page-scenes.ts';
 import { speedOf } from '../../widgets/workbench/speed.ts';
+import { pageDesks } from '../../widgets/workbench/terminal/desk.ts';
 import { demoResult } from '../demo-result.ts';
 import type { Lead } from './lead.ts';
 import { mirror } from './mirror.ts';

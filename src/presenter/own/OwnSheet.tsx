@@ -1,7 +1,7 @@
 /** The sheet of a slide that the presenter has made. Everything the presenter wrote is rendered as text. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Lang } from '../../widgets/frame/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { fitText } from '../fit-text.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 import './own-slides.css';

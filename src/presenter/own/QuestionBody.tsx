@@ -1,9 +1,9 @@
 /** A quiz question on a slide. Its answer is the slide's one reveal step. */
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
-import { valueText } from '../../widgets/quiz/model.ts';
-import { Words } from '../../widgets/quiz/Words.tsx';
+import { valueText } from '../../widgets/study/quiz/model.ts';
+import { Words } from '../../widgets/study/quiz/Words.tsx';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { deckTexts } from './texts.ts';
 
 const letter = (index: number) => String.fromCharCode(65 + index);

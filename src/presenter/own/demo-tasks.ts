@@ -7,11 +7,11 @@ import { readRun } from '../../course/saved-run.ts';
 import { type Start, toStart } from '../../course/start/start.ts';
 import type { Task } from '../../course/task.ts';
 import '../../shell/programs/index.ts';
-import { faultSentence } from '../../widgets/faults/fault-sentence.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
-import { buildCluster, openSessions } from '../../widgets/scene/cluster-scene.ts';
-import { isLimit, limitText } from '../../widgets/scene/notice-text.ts';
-import { sceneTexts } from '../../widgets/scene/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { faultSentence } from '../../widgets/workbench/rack/fault-sentence.ts';
+import { buildCluster, openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
+import { isLimit, limitText } from '../../widgets/workbench/scene/notice-text.ts';
+import { sceneTexts } from '../../widgets/workbench/scene/texts.ts';
 import type { SlideOf } from './deck.ts';
 import { deckTexts } from './texts.ts';
 

@@ -1,8 +1,8 @@
 /** Adds the presenter's own slides, notes and logo to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { download } from '../../widgets/frame/download.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
+import { download } from '../../widgets/ui/frame/download.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
 import { OwnSheet, type OwnSlide, titleOf } from './OwnSheet.tsx';
 import { Answer } from './QuestionBody.tsx';

@@ -1,7 +1,7 @@
 /** The own deck in this browser. */
-import { onRememberedElsewhere, remembered } from '../../widgets/frame/browser-memory.ts';
-import { saveJsonFile } from '../../widgets/frame/save-file.ts';
-import { refusedEntries, storeOrReport } from '../../widgets/frame/unsaved.ts';
+import { onRememberedElsewhere, remembered } from '../../widgets/ui/frame/browser-memory.ts';
+import { saveJsonFile } from '../../widgets/ui/frame/save-file.ts';
+import { refusedEntries, storeOrReport } from '../../widgets/ui/frame/unsaved.ts';
 import { type DeckProblem, EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from './deck.ts';
 
 const KEY = 'quorate.presenter.deck';

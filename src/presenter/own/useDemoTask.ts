@@ -1,9 +1,9 @@
 /** Runs work on the simulator in slices, with progress and cancel. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type Task, waitFor } from '../../course/task.ts';
-import { download } from '../../widgets/frame/download.ts';
-import { messageOf } from '../../widgets/scene/notice.ts';
-import { TaskRunner } from '../../widgets/scene/task-runner.ts';
+import { download } from '../../widgets/ui/frame/download.ts';
+import { messageOf } from '../../widgets/workbench/scene/notice.ts';
+import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';
 
 type DemoTasks = typeof import('./demo-tasks.ts');
 

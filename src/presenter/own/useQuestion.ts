@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { moduleOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import { waitForRetry } from '../../widgets/frame/download-notice.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
-import { loadQuestions } from '../../widgets/quiz/load-bank.ts';
+import { loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
+import { waitForRetry } from '../../widgets/ui/frame/download-notice.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 
 const MODULE = /^M(?:\d|1[01])$/;
 

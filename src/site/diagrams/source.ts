@@ -1,6 +1,6 @@
 /** What a diagram's source says about itself, and which drawing belongs to it. */
 import { createHash } from 'node:crypto';
-import type { Lang } from '../../widgets/frame/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 
 /** One `content/diagrams/<name>.<lang>.mmd`. */
 export interface DiagramSource {

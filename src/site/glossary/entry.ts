@@ -1,7 +1,7 @@
 /** What content/glossary.yaml must say of a term, with sentences for the author where it does not. */
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
-import type { Lang } from '../../widgets/frame/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { COURSE, findLesson } from '../course-map.ts';
 
 const word = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);

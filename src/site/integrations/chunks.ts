@@ -16,31 +16,31 @@ interface ModuleGraph {
 
 /** What a workbench imports lazily, but always needs. */
 export const WORKBENCH_RUNTIME = [
-  'src/widgets/scene/cluster-scene.ts',
+  'src/widgets/workbench/scene/cluster-scene.ts',
   'src/shell/lineeditor/completion.ts',
-  'src/widgets/cluster-picture/model/index.ts',
-  'src/widgets/timeline/story-view.ts',
+  'src/widgets/workbench/picture/model/index.ts',
+  'src/widgets/workbench/timeline/story-view.ts',
 ];
 
 const PAGE = 'src/site/scripts/page.ts';
 const WORKBENCH = 'src/widgets/workbench/Workbench.tsx';
-const SCENES = 'src/widgets/scene/page-scenes.ts';
-const PICTURE = 'src/widgets/cluster-picture/ClusterPicture.tsx';
+const SCENES = 'src/widgets/workbench/scene/page-scenes.ts';
+const PICTURE = 'src/widgets/workbench/picture/ClusterPicture.tsx';
 /** What the landing page needs after a click. */
 const SIMULATOR = [
   'src/simulator/experiments/dual-node.ts',
   'src/simulator/scenario.ts',
-  'src/widgets/cluster-picture/model/index.ts',
+  'src/widgets/workbench/picture/model/index.ts',
 ];
 
 /** Too small to be worth a request each. */
 const WIDGET_BASICS = [
-  'frame/ErrorBoundary.tsx',
-  'frame/announced.ts',
-  'frame/page-path.ts',
-  'frame/useModule.ts',
-  'scene/clock-text.ts',
-  'scene/page-clock.ts',
+  'ui/frame/ErrorBoundary.tsx',
+  'ui/frame/announced.ts',
+  'ui/frame/page-path.ts',
+  'ui/frame/useModule.ts',
+  'workbench/scene/clock-text.ts',
+  'workbench/scene/page-clock.ts',
 ].map((path) => `src/widgets/${path}`);
 const SIMULATOR_BASICS = ['kernel/not-loaded', 'kernel/remembering', 'story/span-text'].map(
   (name) => `src/simulator/${name}.ts`,
@@ -58,8 +58,8 @@ const QUORUM_RULES = ['votequorum', 'qnetd-algorithms', 'vote-settings'].map(
   (name) => `src/simulator/quorum/${name}.ts`,
 );
 /** Widgets that use a part of the simulator without running it. */
-const CEPH_EXPLORER = 'src/widgets/ceph-explorer/CephExplorer.tsx';
-const REMOVE_CHECK = 'src/widgets/remove-check/RemoveCheck.tsx';
+const CEPH_EXPLORER = 'src/widgets/explorables/cluster/ceph/CephExplorer.tsx';
+const REMOVE_CHECK = 'src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
 const DECK_BUILDER = 'src/presenter/builder/Builder.tsx';
 
 interface Layer {

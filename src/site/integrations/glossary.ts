@@ -1,7 +1,7 @@
 /** The first use of a glossary term in a lesson becomes a link to the glossary that shows the definition on hover and focus. */
 import { readFileSync } from 'node:fs';
 import { defineMdastPlugin, type MdastNode, type MdastPluginEntry } from 'satteri';
-import type { Lang } from '../../widgets/frame/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { findLesson } from '../course-map.ts';
 import { type GlossaryEntry, parseGlossary, termPath } from '../glossary/entry.ts';
 import { type FirstUses, firstUses, type Piece } from '../glossary/first-uses.ts';

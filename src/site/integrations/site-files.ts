@@ -1,7 +1,7 @@
 /** A built site in memory. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { Lang } from '../../widgets/frame/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 
 /** Content by path. Paths are relative to the site's root and use forward slashes. */
 export type SiteFiles = ReadonlyMap<string, Buffer>;

@@ -2,10 +2,10 @@
 import { bigLabOf, type LabId, labIds, labName } from '../../../labs/index.ts';
 import type { Lab, PaperLab } from '../../course/lab/lab.ts';
 import { labMinutes } from '../../course/lab/minutes.ts';
-import { pagePath } from '../../widgets/frame/page-path.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
-import type { LessonLink } from '../../widgets/lab/guide-props.ts';
-import { labTexts } from '../../widgets/lab/texts.ts';
+import type { LessonLink } from '../../widgets/activities/lab/guide-props.ts';
+import { labTexts } from '../../widgets/activities/lab/texts.ts';
+import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
 
 /** In the order of the course. */

@@ -1,6 +1,7 @@
 /** Labs used to run inside their lessons. Their old anchors, links and kept work lead on to the lab's page. */
-import { formatFragment, parseFragment } from '../../widgets/frame/fragment.ts';
-import { moveLessonWork, resumeAddress } from '../../widgets/lab/kept-work.ts';
+
+import { moveLessonWork, resumeAddress } from '../../widgets/activities/lab/kept-work.ts';
+import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';
 
 function follow(link: HTMLAnchorElement): void {
   const { lab: name = '', continueLabel = '' } = link.dataset;

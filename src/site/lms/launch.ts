@@ -2,10 +2,10 @@
 import { parseRecord } from '../../course/record/format.ts';
 import { sectionsWithNewWork } from '../../course/record/record.ts';
 import { isInSummary, summarize, withSummary } from '../../course/record/summary.ts';
-import { SAVE_EVENT } from '../../widgets/frame/unsaved.ts';
-import { localBackend } from '../../widgets/record/backend.ts';
-import { downloadRecord } from '../../widgets/record/export.ts';
-import { RecordStore } from '../../widgets/record/store.ts';
+import { SAVE_EVENT } from '../../widgets/ui/frame/unsaved.ts';
+import { localBackend } from '../../widgets/ui/record/backend.ts';
+import { downloadRecord } from '../../widgets/ui/record/export.ts';
+import { RecordStore } from '../../widgets/ui/record/store.ts';
 import { browserStorage, installStorage, learnerScope, scopedStorage } from './learner-storage.ts';
 import { migrateOldKeys } from './old-keys.ts';
 import { sharePresenterKeys } from './presenter-keys.ts';

@@ -1,5 +1,5 @@
 /** Keeps learners who share a browser apart: in an LMS, pages get these in place of the browser's own storage. */
-import { PROBE_KEY } from '../../widgets/record/room.ts';
+import { PROBE_KEY } from '../../widgets/ui/record/room.ts';
 
 export type SimpleStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 

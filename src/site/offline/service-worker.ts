@@ -1,6 +1,6 @@
 /** Serves the saved offline copies. It has no list of files and never updates a copy: the learner decides when. */
-import { OfflineCopies } from '../../widgets/offline/copies.ts';
-import { LANGUAGES } from '../../widgets/offline/pack.ts';
+import { OfflineCopies } from '../../widgets/study/offline/copies.ts';
+import { LANGUAGES } from '../../widgets/study/offline/pack.ts';
 
 interface WorkerEvent {
   readonly request: Request;

@@ -1,5 +1,5 @@
-import { rememberByTab, rememberedByTab } from '../../widgets/frame/browser-memory.ts';
-import { outdatedLanguages, siteCopies } from '../../widgets/offline/manage.ts';
+import { outdatedLanguages, siteCopies } from '../../widgets/study/offline/manage.ts';
+import { rememberByTab, rememberedByTab } from '../../widgets/ui/frame/browser-memory.ts';
 
 const DISMISSED = 'quorate-update-dismissed';
 

@@ -1,7 +1,7 @@
 /** Names the section of a lesson that teaches a question's answer. */
 import { getEntry, render } from 'astro:content';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
 
 const LESSONS = new Map(

@@ -1,6 +1,6 @@
 /** Gives islands, page scripts and style sheets the same message and retry as `download`. */
-import { download, isDownloadError } from '../../widgets/frame/download.ts';
-import { RETRY_EVENT } from '../../widgets/frame/download-notice.ts';
+import { download, isDownloadError } from '../../widgets/ui/frame/download.ts';
+import { RETRY_EVENT } from '../../widgets/ui/frame/download-notice.ts';
 
 const downloadScript = (url: string) =>
   download(() => import(/* @vite-ignore */ new URL(url, location.href).href));

@@ -1,5 +1,5 @@
 /** Opens the "In depth" sections that a link points into, by its anchor or by a widget's saved state. */
-import { parseFragment, trimPunctuation } from '../../widgets/frame/fragment.ts';
+import { parseFragment, trimPunctuation } from '../../widgets/ui/frame/fragment.ts';
 
 function openLinkedSections(): void {
   const { anchor, parts } = parseFragment(trimPunctuation(location.hash));

@@ -1,5 +1,5 @@
 /** Restores the fields of widgets that never loaded, after the reload that the download message offers. */
-import { keepAcrossReload } from '../../widgets/frame/across-reload.ts';
+import { keepAcrossReload } from '../../widgets/ui/frame/across-reload.ts';
 
 type Field = HTMLInputElement | HTMLSelectElement;
 

@@ -1,6 +1,6 @@
 /** What every page does in the browser: keep the fragment's parts, remember what was read. */
 
-import { followAddress } from '../../widgets/frame/address.ts';
+import { followAddress } from '../../widgets/ui/frame/address.ts';
 import { keepEarlyEntries } from './early-entries.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { followTerms } from './glossary-terms.ts';

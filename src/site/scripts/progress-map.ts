@@ -1,6 +1,6 @@
 /** Draws the mastery of each module into the course map. */
 import { type ModuleOutline, masteryOf } from '../../course/progress.ts';
-import { recordStore } from '../../widgets/record/store.ts';
+import { recordStore } from '../../widgets/ui/record/store.ts';
 
 function draw(): void {
   for (const item of document.querySelectorAll<HTMLElement>('.station[data-module]')) {

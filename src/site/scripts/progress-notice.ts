@@ -1,9 +1,9 @@
 /** Reports what cannot be stored or read, exports unsaved work, and asks before it is lost. On every kind of page. */
-import { rememberByTab, rememberedByTab } from '../../widgets/frame/browser-memory.ts';
-import { saveJsonFile } from '../../widgets/frame/save-file.ts';
-import { REFUSED_EVENT, refusedEntries, SAVE_EVENT, storeOrReport } from '../../widgets/frame/unsaved.ts';
-import { downloadRecord } from '../../widgets/record/export.ts';
-import { recordStore } from '../../widgets/record/store.ts';
+import { rememberByTab, rememberedByTab } from '../../widgets/ui/frame/browser-memory.ts';
+import { saveJsonFile } from '../../widgets/ui/frame/save-file.ts';
+import { REFUSED_EVENT, refusedEntries, SAVE_EVENT, storeOrReport } from '../../widgets/ui/frame/unsaved.ts';
+import { downloadRecord } from '../../widgets/ui/record/export.ts';
+import { recordStore } from '../../widgets/ui/record/store.ts';
 
 const DISMISSED_KEY = 'quorate-dismissed';
 

@@ -1,5 +1,5 @@
 /** Remembers which lessons were read: by the button at the end, or when the end was in view after some reading. */
-import { recordStore } from '../../widgets/record/store.ts';
+import { recordStore } from '../../widgets/ui/record/store.ts';
 import { drawProgress } from './progress-marks.ts';
 import { reportRecordProblems } from './progress-notice.ts';
 

@@ -3,8 +3,8 @@ import { stripVTControlCharacters } from 'node:util';
 import { parseScriptLine, playLine, type ScriptLine } from '../../course/script/play.ts';
 import { inputsSince, type TranscriptStep } from '../../course/script/transcript.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
-import type { Lang } from '../../widgets/frame/texts.ts';
-import { openSessions } from '../../widgets/scene/cluster-scene.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
 import { linesUntil } from './demo-stages.ts';
 import { type SessionOrigin, sessionStart } from './session-start.ts';
 

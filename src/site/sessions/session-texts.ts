@@ -3,8 +3,8 @@ import de from '../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../content/i18n/session.en.json' with { type: 'json' };
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
 import type { ScriptLine } from '../../course/script/play.ts';
-import { faultSentence } from '../../widgets/faults/fault-sentence.ts';
-import { type Lang, type Texts, textsFor } from '../../widgets/frame/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../widgets/ui/frame/texts.ts';
+import { faultSentence } from '../../widgets/workbench/rack/fault-sentence.ts';
 import type { DemoStage } from './demo-stages.ts';
 
 export function sessionTexts(lang: Lang): Texts<keyof typeof de> {

@@ -1,8 +1,8 @@
 /** The views of the cluster. All but the picture are downloaded when they are first opened. */
 import { useMemo, useState } from 'preact/hooks';
-import { ClusterPicture } from '../cluster-picture/ClusterPicture.tsx';
-import { ErrorBoundary } from '../frame/ErrorBoundary.tsx';
-import { useModule } from '../frame/useModule.ts';
+import { ErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
+import { useModule } from '../ui/frame/useModule.ts';
+import { ClusterPicture } from './picture/ClusterPicture.tsx';
 import { VIEWS, type WorkbenchProps, type WorkbenchView } from './props.ts';
 import { Switcher } from './Switcher.tsx';
 import { workbenchTexts } from './texts.ts';
@@ -25,9 +25,9 @@ export function ClusterPane(props: Props) {
   const view = (picture || conceal === 'guests') && !views.includes(props.view) ? 'cluster' : props.view;
   const text = workbenchTexts(lang);
   const [isCollapsed, setCollapsed] = useState(false);
-  const Rack = useModule(() => import('../faults/Rack.tsx'), view === 'rack')?.Rack;
-  const Pool = useModule(() => import('../cluster-picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
-  const Web = useModule(() => import('../cluster-view/ClusterView.tsx'), view === 'web')?.default;
+  const Rack = useModule(() => import('./rack/Rack.tsx'), view === 'rack')?.Rack;
+  const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
+  const Web = useModule(() => import('./web-interface/ClusterView.tsx'), view === 'web')?.default;
   // Memoized, so that a change in the guide does not render the view again.
   const content = useMemo(() => {
     const shared = { lang, scene, conceal, canFault };

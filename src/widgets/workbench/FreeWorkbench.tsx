@@ -2,15 +2,15 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isSameStart, type Start } from '../../course/start/start.ts';
-import { guarded } from '../frame/ErrorBoundary.tsx';
-import { firstPart } from '../frame/kept-part.ts';
-import { openScene } from '../scene/page-scenes.ts';
-import { followRelease } from '../scene/release.ts';
-import { deskOf } from '../terminal/desk.ts';
-import { useSavedRun } from '../terminal/useSavedRun.ts';
+import { guarded } from '../ui/frame/ErrorBoundary.tsx';
+import { firstPart } from '../ui/frame/kept-part.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
 import { type RunRequest, takeRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
+import { openScene } from './scene/page-scenes.ts';
+import { followRelease } from './scene/release.ts';
+import { deskOf } from './terminal/desk.ts';
+import { useSavedRun } from './terminal/useSavedRun.ts';
 import { UseInTalk } from './UseInTalk.tsx';
 import { Workbench } from './Workbench.tsx';
 

@@ -1,12 +1,12 @@
 /** The toolbar's menu of rare actions. Escape, or a click or focus outside, closes it. */
 import { Ellipsis } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { CopyLink } from '../frame/CopyLink.tsx';
-import { ReleaseChoice } from '../scene/ReleaseChoice.tsx';
-import type { Desk } from '../terminal/desk.ts';
-import { TerminalActions } from '../terminal/TerminalActions.tsx';
-import type { ScreenChoice } from '../terminal/useScreenChoice.ts';
+import { CopyLink } from '../ui/frame/CopyLink.tsx';
 import type { WorkbenchProps } from './props.ts';
+import { ReleaseChoice } from './scene/ReleaseChoice.tsx';
+import type { Desk } from './terminal/desk.ts';
+import { TerminalActions } from './terminal/TerminalActions.tsx';
+import type { ScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
 
 interface Props extends WorkbenchProps {

@@ -1,8 +1,8 @@
 /** A menu entry that hands the current run to the deck builder. */
-import { fragmentTo } from '../frame/fragment.ts';
-import { pagePath } from '../frame/page-path.ts';
-import type { Lang } from '../frame/texts.ts';
-import type { ClusterScene } from '../scene/page-scenes.ts';
+import { fragmentTo } from '../ui/frame/fragment.ts';
+import { pagePath } from '../ui/frame/page-path.ts';
+import type { Lang } from '../ui/frame/texts.ts';
+import type { ClusterScene } from './scene/page-scenes.ts';
 import { workbenchTexts } from './texts.ts';
 
 export function UseInTalk({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {

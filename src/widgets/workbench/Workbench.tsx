@@ -1,14 +1,7 @@
 /** The one place where a cluster is operated: toolbar, guide, cluster picture, terminal and timeline. */
 import { ArrowLeft, X } from 'lucide-preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { useScrollStop } from '../frame/useScrollStop.ts';
-import { Anew } from '../scene/Anew.tsx';
-import { SceneNotice } from '../scene/SceneNotice.tsx';
-import { deskOf } from '../terminal/desk.ts';
-import { SessionWindow } from '../terminal/SessionWindow.tsx';
-import { useHosts } from '../terminal/useHosts.ts';
-import { useScreenChoice } from '../terminal/useScreenChoice.ts';
-import { TimelinePane } from '../timeline/TimelinePane.tsx';
+import { useScrollStop } from '../ui/frame/useScrollStop.ts';
 import { ClockControls } from './ClockControls.tsx';
 import { ClusterPane } from './ClusterPane.tsx';
 import { runClockForCommands } from './command-time.ts';
@@ -17,7 +10,14 @@ import { Menu } from './Menu.tsx';
 import { PANES, type WorkbenchProps } from './props.ts';
 import { Splitter } from './Splitter.tsx';
 import { Switcher } from './Switcher.tsx';
+import { Anew } from './scene/Anew.tsx';
+import { SceneNotice } from './scene/SceneNotice.tsx';
+import { deskOf } from './terminal/desk.ts';
+import { SessionWindow } from './terminal/SessionWindow.tsx';
+import { useHosts } from './terminal/useHosts.ts';
+import { useScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
+import { TimelinePane } from './timeline/TimelinePane.tsx';
 import { useChoice } from './useChoice.ts';
 import './workbench.css';
 

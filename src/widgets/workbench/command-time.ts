@@ -1,6 +1,6 @@
 /** While the clock is paused, a command that the user types still gets the time it needs to finish. */
-import { onLearnerInput } from '../scene/inputs.ts';
-import type { ClusterScene } from '../scene/page-scenes.ts';
+import { onLearnerInput } from './scene/inputs.ts';
+import type { ClusterScene } from './scene/page-scenes.ts';
 
 /** Commands that run until they are interrupted. Starting the clock for them would never stop it again. */
 const ENDLESS = [

@@ -1,8 +1,8 @@
 /** What an activity (lesson, lab, demo, sandbox) passes to the workbench. */
 import type { ComponentChildren } from 'preact';
-import type { ClusterView, Conceal } from '../cluster-picture/view.ts';
-import type { Lang } from '../frame/texts.ts';
-import type { ClusterScene } from '../scene/page-scenes.ts';
+import type { Lang } from '../ui/frame/texts.ts';
+import type { ClusterView, Conceal } from './picture/view.ts';
+import type { ClusterScene } from './scene/page-scenes.ts';
 
 export const VIEWS = ['cluster', 'pool', 'rack', 'web'] as const;
 export type WorkbenchView = (typeof VIEWS)[number];

@@ -1,6 +1,6 @@
 import { type Signal, signal } from '@preact/signals';
-import type { Pace } from '../scene/pace.ts';
-import type { ClusterScene } from '../scene/page-scenes.ts';
+import type { Pace } from './scene/pace.ts';
+import type { ClusterScene } from './scene/page-scenes.ts';
 
 type Speed = Exclude<Pace, 'paused' | 'event'>;
 

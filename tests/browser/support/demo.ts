@@ -1,7 +1,7 @@
 /** Operates and checks the live demo, in a lesson or on a slide. */
 import { expect, type Page } from '@playwright/test';
 import { type ScriptStep, typedCommands } from '../../../src/course/demo/screenplay.ts';
-import type { Phase } from '../../../src/widgets/demo/model.ts';
+import type { Phase } from '../../../src/widgets/activities/demo/model.ts';
 
 export async function expectStep(page: Page, id: string, phase: Phase): Promise<void> {
   // A jump simulates all the steps before its target.

@@ -7,7 +7,7 @@ import { askedIn, type LabQuestion } from '../../../src/course/lab/question.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import { parseFragment, readPart } from '../../../src/widgets/frame/fragment.ts';
+import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
 import { openRun } from '../../unit/course/open-run.ts';
 import { typeOver } from './widgets.ts';
 

@@ -25,6 +25,6 @@ it('finds no emoji in the sources and the content', () => {
       .filter((symbol) => symbol !== PROGRAM_OUTPUT.get(file))
       .map((symbol) => `${file}: ${symbol}`),
   );
-  expect(files).toContain('src/widgets/cluster-view/marks.ts');
+  expect(files).toContain('src/widgets/workbench/web-interface/marks.ts');
   expect(found).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { fingerprintOf } from '../../../src/course/fingerprint.ts';
 import { checkEntries } from '../../../src/course/replay.ts';
 import { decodeRun, encodeRun } from '../../../src/course/saved-run.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
-import { fragmentTo } from '../../../src/widgets/frame/fragment.ts';
+import { fragmentTo } from '../../../src/widgets/ui/frame/fragment.ts';
 import { courseRun, ownRun } from './long-runs.ts';
 
 const PAGE = 'https://cluster-course.example.org/en/sandbox/';

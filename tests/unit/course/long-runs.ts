@@ -4,7 +4,7 @@ import { liveDemo } from '../../../labs/live-demo/screenplay.ts';
 import type { DemoStep } from '../../../src/course/demo/screenplay.ts';
 import type { JournalEntry } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
-import { TICK_MS } from '../../../src/widgets/scene/page-clock.ts';
+import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
 
 const INPUTS = 200;
 

@@ -1,4 +1,4 @@
-import { openScene } from '../widgets/scene/open-scene.ts';
+import { openScene } from '../widgets/workbench/scene/open-scene.ts';
 
 /** Opens the `run` field of a link in Node, as a page would. */
 export async function openRun(saved: string) {

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { RUN_LIMITS } from '../../../src/course/run-limits.ts';
 import { decodeRun, encodePlainRun, encodeRun, readRun } from '../../../src/course/saved-run.ts';
-import { noticeText } from '../../../src/widgets/scene/notice-text.ts';
-import { sceneTexts } from '../../../src/widgets/scene/texts.ts';
+import { noticeText } from '../../../src/widgets/workbench/scene/notice-text.ts';
+import { sceneTexts } from '../../../src/widgets/workbench/scene/texts.ts';
 
 // Packing megabytes takes seconds.
 beforeAll(() => {

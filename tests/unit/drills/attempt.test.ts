@@ -1,10 +1,10 @@
 /** An attempt survives in the learner record. */
 import { expect, it } from 'vitest';
 import { caseNumberOf, parseCase } from '../../../src/course/drill/case-number.ts';
-import { Attempt } from '../../../src/widgets/drill/attempt.ts';
-import { drawCase, openCase } from '../../../src/widgets/drill/cases.ts';
-import { RecordStore } from '../../../src/widgets/record/store.ts';
-import { openScene } from '../../../src/widgets/scene/page-scenes.ts';
+import { Attempt } from '../../../src/widgets/activities/drill/attempt.ts';
+import { drawCase, openCase } from '../../../src/widgets/activities/drill/cases.ts';
+import { RecordStore } from '../../../src/widgets/ui/record/store.ts';
+import { openScene } from '../../../src/widgets/workbench/scene/page-scenes.ts';
 import { loadIncident } from './play.ts';
 
 const ID = 'space-2';

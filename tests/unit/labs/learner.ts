@@ -6,12 +6,12 @@ import type { LabEvent } from '../../../src/course/lab/credit.ts';
 import type { Lab } from '../../../src/course/lab/lab.ts';
 import { labStart } from '../../../src/course/lab/lab-start.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
-import type { Fields } from '../../../src/widgets/frame/fragment.ts';
-import { Guide } from '../../../src/widgets/lab/guide.ts';
-import { TICK_MS } from '../../../src/widgets/scene/page-clock.ts';
-import { stageOf } from '../../../src/widgets/scene/scene-stage.ts';
-import { Desk } from '../../../src/widgets/terminal/desk.ts';
-import { openScene } from '../widgets/scene/open-scene.ts';
+import { Guide } from '../../../src/widgets/activities/lab/guide.ts';
+import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
+import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
+import { stageOf } from '../../../src/widgets/workbench/scene/scene-stage.ts';
+import { Desk } from '../../../src/widgets/workbench/terminal/desk.ts';
+import { openScene } from '../widgets/workbench/scene/open-scene.ts';
 
 export async function openLab(
   lab: Lab,

@@ -4,8 +4,8 @@ import { lab as otherNode } from '../../../labs/ask-other-node/lab.ts';
 import { lab as fencing } from '../../../labs/isolate-node/lab.ts';
 import { lab as ceph } from '../../../labs/lose-ceph-nodes/lab.ts';
 import { lab as powerCut } from '../../../labs/lose-seconds/lab.ts';
-import { clusterView } from '../../../src/widgets/cluster-picture/model/index.ts';
-import { storyView } from '../../../src/widgets/timeline/story-view.ts';
+import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
+import { storyView } from '../../../src/widgets/workbench/timeline/story-view.ts';
 import { type Learner, openLab } from './learner.ts';
 
 const stepOf = ({ guide, view }: Learner) => guide.lab.steps[view().stepIndex];

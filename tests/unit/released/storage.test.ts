@@ -3,7 +3,7 @@ import { placeToContinue } from '../../../src/course/progress.ts';
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { readSection } from '../../../src/course/record/record.ts';
 import { findLesson, LESSONS } from '../../../src/site/course-map.ts';
-import { readWager, writeWager } from '../../../src/widgets/wager/model.ts';
+import { readWager, writeWager } from '../../../src/widgets/study/bet/model.ts';
 import { samplesOf } from '../../released/samples.ts';
 
 const lessonAt = (path: string) => findLesson(path.slice(1, -1))?.lesson.id;

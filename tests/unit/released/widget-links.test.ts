@@ -1,20 +1,29 @@
 import { expect, test } from 'vitest';
-import { arenaCodec, presetSettings } from '../../../src/widgets/arena/settings.ts';
-import { presetDiagram } from '../../../src/widgets/block-builder/presets.ts';
-import { builderCodec as blockCodec } from '../../../src/widgets/block-builder/settings.ts';
-import { calculatorCodec, calculatorPresets } from '../../../src/widgets/calculator/settings.ts';
-import { fillCodec } from '../../../src/widgets/fill-level/settings.ts';
-import { trimPunctuation } from '../../../src/widgets/frame/fragment.ts';
-import type { SettingsCodec } from '../../../src/widgets/frame/useLinkedSettings.ts';
-import { puzzles } from '../../../src/widgets/from-a-to-b/journey.ts';
-import { journeyCodec } from '../../../src/widgets/from-a-to-b/settings.ts';
-import { rulerCodec } from '../../../src/widgets/nines-ruler/settings.ts';
-import { presets } from '../../../src/widgets/remove-check/case.ts';
-import { removeCodec } from '../../../src/widgets/remove-check/settings.ts';
-import { timelineCodec, timelinePresets } from '../../../src/widgets/timeline-scale/settings.ts';
-import { presetDesign } from '../../../src/widgets/vdev-builder/presets.ts';
-import { builderCodec } from '../../../src/widgets/vdev-builder/settings.ts';
-import { yearsCodec } from '../../../src/widgets/years/settings.ts';
+import {
+  calculatorCodec,
+  calculatorPresets,
+} from '../../../src/widgets/explorables/availability/calculator/settings.ts';
+import { rulerCodec } from '../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
+import { yearsCodec } from '../../../src/widgets/explorables/availability/thousand-years/settings.ts';
+import {
+  arenaCodec,
+  presetSettings,
+} from '../../../src/widgets/explorables/availability/three-worlds/settings.ts';
+import {
+  timelineCodec,
+  timelinePresets,
+} from '../../../src/widgets/explorables/availability/timeline-scale/settings.ts';
+import { presetDiagram } from '../../../src/widgets/explorables/zfs/block-builder/presets.ts';
+import { builderCodec as blockCodec } from '../../../src/widgets/explorables/zfs/block-builder/settings.ts';
+import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
+import { puzzles } from '../../../src/widgets/explorables/zfs/pool-planner/journey.ts';
+import { journeyCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { presets } from '../../../src/widgets/explorables/zfs/remove-check/case.ts';
+import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
+import { presetDesign } from '../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
+import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
+import { trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
+import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
 import { fieldsOf, samplesOf } from '../../released/samples.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [

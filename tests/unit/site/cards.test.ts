@@ -4,7 +4,7 @@ import { COURSE } from '../../../src/site/course-map.ts';
 import { glossaryCards } from '../../../src/site/glossary/cards.ts';
 import { parseGlossary } from '../../../src/site/glossary/entry.ts';
 import { factCards } from '../../../src/site/quizzes/fact-cards.ts';
-import { deckOf, doneSentence } from '../../../src/widgets/cards/model.ts';
+import { deckOf, doneSentence } from '../../../src/widgets/study/cards/model.ts';
 
 const GLOSSARY = parseGlossary(
   readFileSync(new URL('../../../content/glossary.yaml', import.meta.url), 'utf8'),

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
-import { EXAMPLE } from '../../../src/widgets/my-cluster/example.ts';
+import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import { main } from '../../../tools/cli/main.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-inspect-'));

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import * as chooser from '../../../src/widgets/architecture-chooser/settings.ts';
-import * as ceph from '../../../src/widgets/ceph-explorer/settings.ts';
-import * as spof from '../../../src/widgets/failure-points/settings.ts';
-import type { SettingsCodec } from '../../../src/widgets/frame/useLinkedSettings.ts';
-import * as layers from '../../../src/widgets/storage-layers/settings.ts';
+import * as chooser from '../../../src/widgets/explorables/availability/architecture-chooser/settings.ts';
+import * as spof from '../../../src/widgets/explorables/availability/failure-points/settings.ts';
+import * as ceph from '../../../src/widgets/explorables/cluster/ceph/settings.ts';
+import * as layers from '../../../src/widgets/explorables/zfs/storage-layers/settings.ts';
+import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
 
 function expectRoundTrip<Settings>(codec: SettingsCodec<Settings>, examples: readonly Settings[]) {
   for (const settings of [codec.initial, ...examples])

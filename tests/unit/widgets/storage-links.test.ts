@@ -4,22 +4,22 @@ import {
   mirrorCodec,
   TREE_PRESETS,
   treeCodec,
-} from '../../../src/widgets/bit-flip/settings.ts';
-import { ACTIONS_MAX } from '../../../src/widgets/block-parts/action-log.ts';
-import type { SettingsCodec } from '../../../src/widgets/frame/useLinkedSettings.ts';
+} from '../../../src/widgets/explorables/zfs/bit-flip/settings.ts';
 import {
   STRIPE_PRESETS,
   stripeCodec,
   TXG_PRESETS,
   txgCodec,
-} from '../../../src/widgets/power-cut/settings.ts';
-import { codec, PRESETS } from '../../../src/widgets/rebuild-risk/settings.ts';
+} from '../../../src/widgets/explorables/zfs/power-cut/settings.ts';
+import { codec, PRESETS } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 import {
   POOL_PRESETS,
   poolCodec,
   SNAPSHOT_PRESETS,
   snapshotCodec,
-} from '../../../src/widgets/shared-blocks/settings.ts';
+} from '../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
+import { ACTIONS_MAX } from '../../../src/widgets/ui/block-parts/action-log.ts';
+import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
 
 describe.each<[SettingsCodec<unknown>, object]>([
   [mirrorCodec, MIRROR_PRESETS],

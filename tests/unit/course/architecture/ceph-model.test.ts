@@ -12,7 +12,12 @@ import { clusterRooms } from '../../../../src/simulator/cluster.ts';
 import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
-import { EXAMPLES, OBJECTS, stateOf, withEvent } from '../../../../src/widgets/ceph-explorer/settings.ts';
+import {
+  EXAMPLES,
+  OBJECTS,
+  stateOf,
+  withEvent,
+} from '../../../../src/widgets/explorables/cluster/ceph/settings.ts';
 
 /** Plays the events on the full simulator. A host that has just failed gets less than the grace period. */
 function simulated(minSize: number, events: readonly CephEvent[]): CephCluster {

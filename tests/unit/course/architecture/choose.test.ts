@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { assess, intervalFor, recommend } from '../../../../src/course/architecture/choose.ts';
 import { architectures } from '../../../../src/course/worlds/architectures.ts';
 import { stagesValues } from '../../../../src/site/figures/worked/stages-values.ts';
-import { CASES } from '../../../../src/widgets/architecture-chooser/settings.ts';
-import { describeChoice } from '../../../../src/widgets/architecture-chooser/texts.ts';
+import { CASES } from '../../../../src/widgets/explorables/availability/architecture-chooser/settings.ts';
+import { describeChoice } from '../../../../src/widgets/explorables/availability/architecture-chooser/texts.ts';
 
 const assessed = (name: keyof typeof CASES) => architectures.map((one) => assess(one, CASES[name]));
 

@@ -3,7 +3,10 @@ import { outcomeOf, singlePointsOf } from '../../../../src/course/architecture/f
 import { STACKS, traceFault } from '../../../../src/course/architecture/storage-layers.ts';
 import { runTimeline } from '../../../../src/course/worlds/run.ts';
 import { faultPresets } from '../../../../src/course/worlds/timeline.ts';
-import { EXAMPLES, toggled } from '../../../../src/widgets/failure-points/settings.ts';
+import {
+  EXAMPLES,
+  toggled,
+} from '../../../../src/widgets/explorables/availability/failure-points/settings.ts';
 
 const dual = EXAMPLES['dual-node'];
 const doubled = { hasSecondSwitch: true, hasSecondUps: true };

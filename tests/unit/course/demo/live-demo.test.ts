@@ -9,9 +9,9 @@ import { simulationStage } from '../../../../src/course/demo/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { spanText } from '../../../../src/simulator/story/span-text.ts';
-import { openSessions } from '../../../../src/widgets/scene/cluster-scene.ts';
-import { firstChunk, isHighlighted } from '../../../../src/widgets/terminal/line-style.ts';
-import { screenOf } from '../../../../src/widgets/terminal/screen.ts';
+import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { firstChunk, isHighlighted } from '../../../../src/widgets/workbench/terminal/line-style.ts';
+import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 
 const FRAME_MS = 250;
 const INTERRUPTED = 130;

@@ -7,7 +7,7 @@ import { simulationStage } from '../../../../src/course/demo/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { runSync } from '../../../../src/course/task.ts';
-import { openSessions } from '../../../../src/widgets/scene/cluster-scene.ts';
+import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 
 function fresh() {
   const simulation = simulationOf(DUAL_NODE);

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/course/exam/attempt.ts';
 import { assignmentOf, isPracticalPassed, TASKS } from '../../../../src/course/exam/tasks.ts';
 import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
-import { clusterView } from '../../../../src/widgets/cluster-picture/model/index.ts';
+import { clusterView } from '../../../../src/widgets/workbench/picture/model/index.ts';
 import { candidate } from './candidate.ts';
 import { buildCommands } from './solution.ts';
 

@@ -4,7 +4,7 @@ import { type Game, positionOf } from '../../../../src/course/expansion/game.ts'
 import { initialPool, LEVEL_IDS, LEVELS } from '../../../../src/course/expansion/levels.ts';
 import { formatMove } from '../../../../src/course/expansion/move.ts';
 import { stateKey } from '../../../../src/simulator/zfs/planner/state.ts';
-import { gameCodec } from '../../../../src/widgets/expansion-game/settings.ts';
+import { gameCodec } from '../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { possibleMoves } from './moves.ts';
 
 const codec = gameCodec('game', 'protect');

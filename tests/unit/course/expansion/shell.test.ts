@@ -10,7 +10,7 @@ import { vdevName as plannedName } from '../../../../src/simulator/zfs/planner/w
 import { poolByName } from '../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../src/simulator/zfs/vdev-names.ts';
 import { leavesOf, liveTopLevels } from '../../../../src/simulator/zfs/vdev-tree.ts';
-import { poolLines } from '../../../../src/widgets/terminal/pool-lines.ts';
+import { poolLines } from '../../../../src/widgets/workbench/terminal/pool-lines.ts';
 import { Console } from '../../shell/programs/system/console.ts';
 import { possibleMoves } from './moves.ts';
 

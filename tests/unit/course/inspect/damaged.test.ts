@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { missingInputs, risksOf } from '../../../../src/course/inspect/report/risks.ts';
-import { EXAMPLE } from '../../../../src/widgets/my-cluster/example.ts';
+import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
 
 const risks = (text: string) => risksOf(clusterOf(text)).map(({ code }) => code);

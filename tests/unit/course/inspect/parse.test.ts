@@ -5,7 +5,7 @@ import { failuresOf } from '../../../../src/course/inspect/report/failures.ts';
 import { importCluster } from '../../../../src/course/inspect/resolve/resolve.ts';
 import { twinStart } from '../../../../src/course/inspect/twin/start.ts';
 import { parseStart } from '../../../../src/course/start/schema.ts';
-import { EXAMPLE } from '../../../../src/widgets/my-cluster/example.ts';
+import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import { REPORT } from './pvereport.ts';
 import { corosyncConf, facts, imported } from './support.ts';
 

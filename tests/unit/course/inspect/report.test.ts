@@ -6,7 +6,7 @@ import { longestGap } from '../../../../src/course/inspect/report/schedule-gap.t
 import type { Row } from '../../../../src/course/inspect/report/simulate.ts';
 import { standIns } from '../../../../src/course/inspect/twin/guests.ts';
 import { twinStart } from '../../../../src/course/inspect/twin/start.ts';
-import { EXAMPLE } from '../../../../src/widgets/my-cluster/example.ts';
+import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const resultOf = (rows: Row[], kind: string, node?: string) =>

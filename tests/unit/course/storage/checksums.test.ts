@@ -4,7 +4,7 @@ import type { TreeAction } from '../../../../src/course/storage/checksum-tree.ts
 import { applyToTree, DAMAGES, INTACT_TREE } from '../../../../src/course/storage/checksum-tree.ts';
 import type { MirrorAction } from '../../../../src/course/storage/mirrors.ts';
 import { applyToMirrors, INTACT_MIRRORS, WRITTEN } from '../../../../src/course/storage/mirrors.ts';
-import { MIRROR_PRESETS, TREE_PRESETS } from '../../../../src/widgets/bit-flip/settings.ts';
+import { MIRROR_PRESETS, TREE_PRESETS } from '../../../../src/widgets/explorables/zfs/bit-flip/settings.ts';
 
 const mirrors = (...actions: MirrorAction[]) => actions.reduce(applyToMirrors, INTACT_MIRRORS);
 const tree = (...actions: TreeAction[]) => actions.reduce(applyToTree, INTACT_TREE);

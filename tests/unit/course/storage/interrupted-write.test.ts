@@ -7,7 +7,7 @@ import {
   txgAfter,
 } from '../../../../src/course/storage/interrupted-write.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { STRIPE_PRESETS } from '../../../../src/widgets/power-cut/settings.ts';
+import { STRIPE_PRESETS } from '../../../../src/widgets/explorables/zfs/power-cut/settings.ts';
 import { playScript } from '../../../../tools/shell/script.ts';
 
 const failures = STRIPE_STEPS.flatMap((_, step) =>

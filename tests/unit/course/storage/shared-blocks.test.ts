@@ -9,7 +9,10 @@ import {
 } from '../../../../src/course/storage/shared-blocks.ts';
 import { inPool, onPartitions } from '../../../../src/course/storage/shared-space.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
-import { POOL_PRESETS, SNAPSHOT_PRESETS } from '../../../../src/widgets/shared-blocks/settings.ts';
+import {
+  POOL_PRESETS,
+  SNAPSHOT_PRESETS,
+} from '../../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
 import { playScript } from '../../../../tools/shell/script.ts';
 
 const poolAfter = (...actions: BlockAction[]) => actions.reduce(applyToPool, NEW_POOL);

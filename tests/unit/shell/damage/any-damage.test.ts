@@ -6,8 +6,8 @@ import { ensureSession } from '../../../../src/course/script/directives.ts';
 import { shellDefinition } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
-import { clusterView } from '../../../../src/widgets/cluster-picture/model/cluster.ts';
-import { clusterPicture } from '../../../../src/widgets/cluster-view/picture.ts';
+import { clusterView } from '../../../../src/widgets/workbench/picture/model/cluster.ts';
+import { clusterPicture } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { play, REPLICATED_VM } from './play.ts';
 import { CREATE_CONTAINER, pveCommands } from './pve-commands.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
-import { clusterPicture } from '../../../../src/widgets/cluster-view/picture.ts';
+import { clusterPicture } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { JOIN, play, REPLICATED_VM } from './play.ts';
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isEndless, runClockForCommands } from '../../../../src/widgets/workbench/command-time.ts';
-import { openScene } from '../scene/open-scene.ts';
+import { openScene } from './scene/open-scene.ts';
 
 async function pausedScene() {
   const scene = openScene('paused', { scenario: 'pair', lang: 'en', pace: 'paused' });

@@ -7,8 +7,8 @@ import type { PlanDisk, PlanTask, PlanVdev } from '../../../../../src/simulator/
 import { vdevWords } from '../../../../../src/simulator/zfs/planner/words.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { layoutOf, leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev-tree.ts';
-import { puzzleNames, puzzles } from '../../../../../src/widgets/from-a-to-b/journey.ts';
-import { taskOf } from '../../../../../src/widgets/from-a-to-b/model.ts';
+import { puzzleNames, puzzles } from '../../../../../src/widgets/explorables/zfs/pool-planner/journey.ts';
+import { taskOf } from '../../../../../src/widgets/explorables/zfs/pool-planner/model.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
 const HOST = 'PMX1';

@@ -1,0 +1,55 @@
+/** The live demo: a script that runs in the workbench and can be taken over at any moment. */
+import type { Script } from '../../../course/demo/screenplay.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { linkedFields, useSavedRun } from '../../workbench/terminal/useSavedRun.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import { PlayButton } from './DemoControls.tsx';
+import { DemoGuide, type Outline } from './DemoGuide.tsx';
+import { ASLEEP, shownIndex, showsResult } from './model.ts';
+import { demoTexts } from './texts.ts';
+import { usePerformer } from './usePerformer.ts';
+
+interface DemoProps {
+  readonly lang: Lang;
+  readonly scene: string;
+  readonly scenario: string | Start;
+  /** Defaults to the course's live demo. */
+  readonly script?: Script;
+  readonly hosts: readonly string[];
+  readonly outline: Outline;
+  /** Index of the first step, normally and in the short talk. */
+  readonly from: number;
+  readonly shortFrom: number;
+  readonly onSlide: boolean;
+}
+
+function Demo(props: DemoProps) {
+  const { lang, scene: name, scenario, hosts, outline, from, onSlide } = props;
+  const scene = openScene(name, { scenario, lang, pace: 'paused' });
+  // A talk saves its own state.
+  const place = { scene, name, scenario, session: hosts[0] ?? '', isKept: !onSlide };
+  const performer = usePerformer(place, props);
+  const { link } = useSavedRun(place, () => performer?.linkFields ?? linkedFields(place) ?? {});
+  const play = performer?.play.value ?? { ...ASLEEP, stepIndex: from };
+  const step = performer?.screenplay.steps[shownIndex(play)];
+  const shared = { lang, play, performer };
+  const isManual = play.state.kind === 'taken-over' || play.state.kind === 'finished';
+  return (
+    <Workbench
+      {...{ lang, name, scene, hosts, link }}
+      title={demoTexts(lang)('title')}
+      layout={onSlide ? 'slide' : 'embedded'}
+      guide={<DemoGuide {...shared} outline={outline} onSlide={onSlide} />}
+      transport={isManual ? undefined : <PlayButton {...shared} />}
+      view={step?.view}
+      pane={step?.commands.length === 0 ? 'cluster' : 'terminal'}
+      highlight={showsResult(play) ? step?.highlight : undefined}
+      outputFrom={play.outputFrom}
+    />
+  );
+}
+
+export default guarded(Demo);

@@ -1,0 +1,28 @@
+/** Downtime and data loss of this run's power cut, beside the bet on the dual node. */
+import { formatDuration } from '../../../availability/notation/duration.ts';
+import type { PowerCut } from '../../../course/demo/power-cut.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import { guessKinds } from '../../study/bet/model.ts';
+import { usePlacedWager } from '../../study/bet/usePlacedWager.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { demoTexts } from './texts.ts';
+
+export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly powerCut: PowerCut }) {
+  const text = demoTexts(lang);
+  const bet = usePlacedWager()?.['dual-node'];
+  const measuredMs = { downtime: powerCut.downtimeMs, lostData: powerCut.lostMs };
+  return (
+    <section class="demo-outage" aria-label={text('outage')}>
+      <p>{text('outage')}</p>
+      <dl>
+        {guessKinds.map((kind) => (
+          <div key={kind}>
+            <dt>{text(kind)}</dt>
+            <dd class="demo-measured">{spanText(measuredMs[kind], lang)}</dd>
+            <dd>{bet ? text('bet', { time: formatDuration(bet[kind], lang) }) : text('noBet')}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}

@@ -1,0 +1,349 @@
+/**
+ * Plays a screenplay on the page in real time. Virtual time passes only while a step waits for the cluster, so the
+ * result does not depend on typing speed, pauses or jumps.
+ */
+import { batch, effect, type Signal, signal } from '@preact/signals';
+import { DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
+import { measurePowerCut } from '../../../course/demo/power-cut.ts';
+import { type Script, typedCommands } from '../../../course/demo/screenplay.ts';
+import type { StageMark } from '../../../course/demo/stage.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import type { HasTime } from '../../workbench/scene/page-clock.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { nextTurn, stageOf } from '../../workbench/scene/scene-stage.ts';
+import { speedOf } from '../../workbench/speed.ts';
+import type { Desk } from '../../workbench/terminal/desk.ts';
+import { inferPosition } from './infer-position.ts';
+import { ASLEEP, type Play, shownIndex, typingDelayMs } from './model.ts';
+import { decodePosition, encodePosition } from './position-link.ts';
+
+/** Reading time during continuous play, for a result and for the next caption. */
+const RESULT_PAUSE_MS = 4500;
+const CAPTION_PAUSE_MS = 2000;
+const ENTER_PAUSE_MS = 350;
+/** A page that was busy catches up by no more than this. */
+const BACKLOG_MAX_MS = 250;
+
+/** What another window needs to show the same play, and to take it up. Older stored talks lack some fields. */
+export interface ShownPlay {
+  readonly play: Pick<Play, 'state' | 'stepIndex'> & Partial<Play>;
+  readonly memory: PlayerMemory;
+}
+
+const isSameMark = (one: StageMark, other: StageMark | undefined) =>
+  one.position === other?.position && one.atMs === other.atMs;
+
+export class Performer {
+  readonly play: Signal<Play> = signal(ASLEEP);
+  readonly screenplay: Script;
+  /** The page's first step; what comes before it is played at once. */
+  readonly from: number;
+  readonly #scene: ClusterScene;
+  readonly #desk: Desk;
+  /** Without motion a line appears at once. */
+  readonly #isCalm: boolean;
+  #player: DemoPlayer;
+  #phase = ASLEEP.phase;
+  #typed = '';
+  #dueMs = 0;
+  /** The jump in progress. */
+  #seek: { readonly target: number } | undefined;
+  /** The run as last seen. Any other change is the user's. */
+  #seen: StageMark;
+  #hasStartedClock = false;
+  /** Set while another window performs. */
+  #elsewhere: PlayerMemory | undefined;
+
+  constructor(
+    screenplay: Script,
+    scene: ClusterScene,
+    desk: Desk,
+    { isCalm, from = 0 }: { isCalm: boolean; from?: number },
+  ) {
+    this.screenplay = screenplay;
+    this.from = from;
+    this.#scene = scene;
+    this.#desk = desk;
+    this.#isCalm = isCalm;
+    this.#player = this.#createPlayer();
+    this.#seen = scene.mark();
+    desk.onHands = () => {
+      if (this.#phase === 'running' || this.#player.state.kind === 'playing') this.takeOver();
+    };
+    effect(() => {
+      void [scene.version.value, scene.nowMs.value];
+      queueMicrotask(() => this.#detectUserChange());
+    });
+    this.#publish();
+  }
+
+  get shown(): ShownPlay {
+    return { play: this.play.value, memory: this.#elsewhere ?? this.#player.memory };
+  }
+
+  /** The cluster as it is now, as a text for a link. */
+  get savedRun(): string | undefined {
+    return this.#scene.save();
+  }
+
+  /** What a link needs besides the run to open at this point of the script. */
+  get linkFields(): Fields {
+    const play = this.play.peek();
+    const isTakenOver = play.state.kind === 'taken-over';
+    return encodePosition(this.screenplay, { ...play, isTakenOver, marks: this.#player.memory.marks });
+  }
+
+  /** Shows what another window performs. */
+  follow({ play, memory }: ShownPlay): void {
+    this.#elsewhere = memory;
+    const isAtEnd = play.stepIndex >= this.screenplay.steps.length;
+    this.play.value = { ...ASLEEP, phase: isAtEnd ? 'done' : 'ready', ...play };
+  }
+
+  /** Another window performs from now on. */
+  rest(): void {
+    this.#seek = undefined;
+    this.#player.pause();
+  }
+
+  /** Goes on here with what another window has performed so far, or from the page's first step. */
+  async takeUp(): Promise<void> {
+    const memory = this.#elsewhere;
+    const { state, stepIndex, phase } = this.play.peek();
+    this.#elsewhere = undefined;
+    if (!memory) return this.#scene.canUndo.peek() ? this.#publish() : this.jump(this.from);
+    this.#do(() => {
+      if (memory.isInStep) this.#clearInput();
+      this.#player.resume(memory);
+      this.#phase = memory.isInStep ? 'ready' : phase;
+    });
+    if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
+  }
+
+  /** Adopts the scene's current run: a fresh one, or one that came with these link fields. */
+  async begin(fields?: Fields): Promise<void> {
+    this.#player = this.#createPlayer();
+    if (!fields) return this.jump(this.from);
+    const inputs = this.#scene.run?.entries.map(({ input }) => input) ?? [];
+    const { stepIndex, phase, isTakenOver, marks } =
+      decodePosition(this.screenplay, fields) ??
+      inferPosition(this.screenplay, inputs, this.#scene.world, this.from);
+    this.#do(() => {
+      const all = [...this.#player.memory.marks, ...marks.slice(1)];
+      this.#player.resume({ state: { kind: 'taken-over' }, index: stepIndex, marks: all, isInStep: false });
+      this.#player.forgetLaterMarks();
+      this.#seek = undefined;
+      this.#phase = phase;
+      const typed = inputs.findLast((input) => input.kind === 'shell.line');
+      if (typed) this.#desk.choose(typed.session);
+    });
+    if (!isTakenOver) await this.returnToStep();
+  }
+
+  start(): void {
+    if (!this.#seek) this.#do(() => this.#player.play());
+  }
+
+  pause(): void {
+    this.#do(() => this.#player.pause());
+  }
+
+  /** Starts the next step, finishes a running one at once, or resumes the script after the user took over. */
+  next(): void {
+    const { kind } = this.#player.state;
+    if (this.#seek || !this.#isSceneReady || kind === 'finished') return;
+    if (kind === 'taken-over') this.handBack();
+    else if (kind === 'failed') void this.returnToStep();
+    else if (this.#phase === 'running') this.#do(() => this.#completeStep());
+    else
+      this.#do(() => {
+        this.#player.play(true);
+        this.#show('running');
+      });
+  }
+
+  /** Shows the result of the step before the one on the screen. */
+  back(): Promise<void> {
+    const index = shownIndex(this.play.peek());
+    return this.jump(index, index > 0 && (index !== this.from || this.#phase === 'ready'));
+  }
+
+  /** Goes to the start of a step, one step per task. `keepsResult` leaves the previous step on the screen. */
+  async jump(target: number, keepsResult = false): Promise<void> {
+    const seek = { target };
+    const phase = keepsResult || target >= this.screenplay.steps.length ? 'done' : 'ready';
+    const isOver = () => this.#player.stepIndex >= target || this.#player.state.kind === 'failed';
+    const slice = (act: () => void) =>
+      this.#do(() => {
+        act();
+        this.#seek = isOver() ? undefined : seek;
+        if (this.#seek) this.#phase = phase;
+        else this.#show(this.#player.state.kind === 'failed' ? 'running' : phase);
+      });
+    slice(() => {
+      this.#scene.setPace('paused');
+      this.#player.pause();
+      this.#player.rewindFor(target);
+      // The previous step's output can be shown only if its start is known.
+      if (keepsResult && !this.#player.memory.marks[target - 1]) this.#player.rewindFor(target - 1);
+    });
+    while (this.#seek === seek) {
+      await nextTurn();
+      if (this.#seek !== seek) return;
+      if (this.#isSceneReady) slice(() => this.#player.completeStep());
+      else
+        this.#do(() => {
+          this.#seek = undefined;
+          this.#phase = 'ready';
+        });
+    }
+  }
+
+  /** What has been typed so far stays: the learner may go on from there. */
+  takeOver(): void {
+    if (this.#player.state.kind === 'taken-over') return;
+    this.#typed = '';
+    this.#do(() => this.#player.takeOver());
+  }
+
+  /** Continues the script with the user's changes, if the cluster still allows it. */
+  handBack(): void {
+    batch(() => {
+      if (this.#scene.isInPast.peek()) this.#scene.returnToPresent();
+      const result = this.#player.handBack(this.#phase !== 'running' || !this.#player.step?.commands.length);
+      if (result.kind === 'astray') this.#publish(result);
+      else this.#do(() => this.#show(this.#player.step ? 'ready' : 'done'));
+    });
+  }
+
+  /** Discards the user's changes, or the step in progress. */
+  returnToStep(): Promise<void> {
+    return this.jump(this.play.peek().stepIndex, this.#phase === 'done');
+  }
+
+  /** Called by the page clock. Returns true if work is left. */
+  tick(realMs: number, hasTime: HasTime = () => true): boolean {
+    if (!this.#isSceneReady) this.pause();
+    this.#detectUserChange();
+    this.#dueMs = Math.max(-BACKLOG_MAX_MS, this.#dueMs - realMs);
+    const isDue = () => this.#dueMs <= 0 && this.#player.state.kind === 'playing';
+    batch(() => {
+      while (isDue() && hasTime()) this.#step();
+      this.#seen = this.#scene.mark();
+    });
+    return isDue();
+  }
+
+  /** A scene that is loading or has crashed ignores inputs. */
+  get #isSceneReady(): boolean {
+    return this.#scene.status.peek() === 'ready';
+  }
+
+  /** The script starts after the initial logins, whatever the run contains by now. */
+  #createPlayer(): DemoPlayer {
+    const player = new DemoPlayer(this.screenplay, stageOf(this.#scene));
+    const { entries = [], startMs = 0 } = this.#scene.run ?? {};
+    const position = entries.findIndex(({ input, atMs }) => input.kind !== 'shell.open' || atMs > startMs);
+    if (position >= 0) player.resume({ ...player.memory, marks: [{ position, atMs: startMs }] });
+    return player;
+  }
+
+  /** A command, fault, undo or rewind stops the script. The first input also starts the clock, to show its effect. */
+  #detectUserChange(): void {
+    const scene = this.#scene;
+    const now = scene.mark();
+    if (this.#elsewhere || this.#seek || scene.isLed.peek() || isSameMark(now, this.#seen)) return;
+    const isEarlier = now.position < this.#seen.position || now.atMs < this.#seen.atMs;
+    const isInput = now.position > this.#seen.position && now.atMs === this.#seen.atMs;
+    this.#seen = now;
+    if (this.#typed !== '') this.#clearInput();
+    this.takeOver();
+    if (isEarlier) this.#do(() => this.#player.forgetLaterMarks());
+    if (!isInput || this.#hasStartedClock) return;
+    this.#hasStartedClock = true;
+    scene.setPace(speedOf(scene).peek());
+  }
+
+  #completeStep(): void {
+    this.#show(this.#player.completeStep() ? 'running' : 'done');
+  }
+
+  #clearInput(): void {
+    this.#typed = '';
+    this.#desk.clear();
+  }
+
+  /** Enters a phase and selects the terminal in which it takes place. */
+  #show(phase: Play['phase']): void {
+    this.#phase = phase;
+    this.#clearInput();
+    const step = this.screenplay.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })];
+    const command = step && typedCommands(step).at(phase === 'done' ? -1 : 0);
+    if (command) this.#desk.choose(command.on);
+  }
+
+  #do(act: () => void): void {
+    batch(() => {
+      act();
+      if (this.#player.state.kind !== 'taken-over') {
+        this.#scene.setPace('paused');
+        this.#hasStartedClock = false;
+      }
+      this.#dueMs = 0;
+      this.#publish();
+    });
+  }
+
+  #publish(astray?: Play['astray']): void {
+    const { state, index, marks } = this.#player.memory;
+    const { world } = this.#scene;
+    const position = { stepIndex: this.#seek?.target ?? index, phase: this.#phase };
+    const start = marks.findLast((mark, step) => mark && step <= shownIndex(position));
+    // Experiments do not change what the script has measured.
+    const kept = state.kind === 'taken-over' ? this.play.peek().powerCut : undefined;
+    this.#seen = this.#scene.mark();
+    this.play.value = {
+      ...position,
+      state: this.#seek ? { kind: 'seeking' } : state,
+      outputFrom: start?.output ?? 0,
+      astray,
+      powerCut: kept ?? (world && measurePowerCut(world)),
+    };
+  }
+
+  #step(): void {
+    if (this.#phase !== 'running') {
+      if (this.#phase === 'done') this.#dueMs = CAPTION_PAUSE_MS;
+      this.#show('running');
+      this.#publish();
+      return;
+    }
+    const instruction = this.#player.next();
+    switch (instruction.kind) {
+      case 'type':
+        this.#typed += instruction.isSecret ? '' : instruction.character;
+        this.#desk.demonstrate(instruction.session, this.#typed);
+        if (!this.#isCalm) this.#dueMs += typingDelayMs(this.#typed.length, instruction.character);
+        break;
+      case 'enter':
+        this.#clearInput();
+        this.#dueMs = ENTER_PAUSE_MS;
+        break;
+      case 'step-done':
+        this.#dueMs = RESULT_PAUSE_MS;
+        // After the last step there is nothing to wait for.
+        if (!this.#player.step) this.#player.next();
+        this.#show('done');
+        this.#publish();
+        break;
+      case 'wait':
+        this.#scene.advance(LOOK_MS);
+        this.#dueMs += LOOK_MS / Number(speedOf(this.#scene).peek());
+        break;
+      case 'failed':
+      case 'finished':
+      case 'idle':
+        this.#publish();
+    }
+  }
+}

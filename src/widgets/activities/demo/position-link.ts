@@ -1,0 +1,40 @@
+/** The demo's position in the script, as link fields beside the run: `step:plug,phase:done,marks:…`. */
+import type { StepMark } from '../../../course/demo/player.ts';
+import type { Script } from '../../../course/demo/screenplay.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { type Phase, shownIndex } from './model.ts';
+
+export interface Position {
+  readonly stepIndex: number;
+  readonly phase: Phase;
+  readonly isTakenOver: boolean;
+  readonly marks: readonly (StepMark | undefined)[];
+}
+
+const PHASES = ['ready', 'running', 'done'] as const;
+
+/** Only the marks around the shown step are saved. The player reaches other steps by replaying the script. */
+export function encodePosition({ steps }: Script, position: Position): Fields {
+  const shown = shownIndex(position);
+  const marks = position.marks
+    .slice(shown, shown + 2)
+    .map((mark) => (mark ? `${mark.position}.${mark.atMs}.${mark.output ?? 0}` : ''));
+  const fields = { step: steps[shown]?.id ?? '', phase: position.phase, marks: marks.join('-') || '-' };
+  return position.isTakenOver ? { ...fields, manual: '1' } : fields;
+}
+
+/** Undefined if the fields name no known position, as in links that hold only a run. */
+export function decodePosition({ steps }: Script, fields: Fields): Position | undefined {
+  const shown = steps.findIndex(({ id }) => id === fields.step);
+  const phase = PHASES.find((one) => one === fields.phase);
+  if (shown < 0 || !phase) return undefined;
+  const stepIndex = phase === 'done' ? shown + 1 : shown;
+  const saved = fields.marks?.split('-') ?? [];
+  const marks = Array.from({ length: stepIndex + 1 }, (_, index) => {
+    const match = /^(\d+)\.(\d+)\.(\d+)$/.exec(saved[index - shown] ?? '');
+    return match
+      ? { position: Number(match[1]), atMs: Number(match[2]), output: Number(match[3]) }
+      : undefined;
+  });
+  return { stepIndex, phase, marks, isTakenOver: fields.manual === '1' };
+}

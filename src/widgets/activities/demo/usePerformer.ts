@@ -1,0 +1,71 @@
+/** Loads the demo script and connects it to its scene. */
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { Script } from '../../../course/demo/screenplay.ts';
+import { partInAddress } from '../../ui/frame/address.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { runPageClock } from '../../workbench/scene/page-clock.ts';
+import { deskOf } from '../../workbench/terminal/desk.ts';
+import { type LinkedPlace, linkedFields } from '../../workbench/terminal/useSavedRun.ts';
+import { pagePerformers } from './page-performers.ts';
+import type { Performer } from './performer.ts';
+
+interface Options {
+  readonly hosts: readonly string[];
+  /** Index of the first step, normally and in the short talk. */
+  readonly from: number;
+  readonly shortFrom: number;
+  readonly onSlide: boolean;
+  /** Defaults to the course's live demo. */
+  readonly script?: Script | undefined;
+}
+
+/** Includes the pool view, so that a demo that has started needs no network. */
+const load = () =>
+  Promise.all([
+    import('./performer.ts'),
+    import('../../../../labs/live-demo/screenplay.ts'),
+    import('../../workbench/picture/PoolPicture.tsx'),
+  ]);
+
+/** The link fields of the scene's current run; undefined for a fresh run. */
+function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
+  if (!place.scene.canUndo.peek()) return undefined;
+  if (isFirst) return linkedFields(place);
+  // A run that was chosen in the timeline is not the one that the address describes.
+  const part = partInAddress(place.name);
+  return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
+}
+
+/** Undefined until script and simulator have loaded. */
+export function usePerformer(place: LinkedPlace, options: Options): Performer | undefined {
+  const { scene } = place;
+  const performer = useSignal<Performer | undefined>(undefined);
+  const modules = useModule(load, true);
+  const hasRun = scene.runs.value > 0;
+
+  useEffect(() => {
+    if (!modules || !hasRun) return undefined;
+    const [{ Performer: Player }, { liveDemo }] = modules;
+    const isShort = new URLSearchParams(location.search).get('deck') === 'short';
+    const player = new Player(options.script ?? liveDemo, scene, deskOf(scene, options.hosts), {
+      isCalm: matchMedia('(prefers-reduced-motion: reduce)').matches,
+      from: isShort ? options.shortFrom : options.from,
+    });
+    performer.value = player;
+    pagePerformers.add({ name: place.name, scene, performer: player });
+    // In a talk, the leading window decides where the demo is.
+    if (options.onSlide) return undefined;
+    const first = scene.runs.peek();
+    return scene.runs.subscribe((run) => void player.begin(fieldsOfRun(place, run === first)));
+  }, [modules, hasRun]);
+
+  const current = performer.value;
+  const isPlaying = current?.play.value.state.kind === 'playing';
+  useEffect(
+    () => (isPlaying ? runPageClock((realMs, hasTime) => current.tick(realMs, hasTime)) : undefined),
+    [current, isPlaying],
+  );
+  return current;
+}

@@ -1,0 +1,69 @@
+/** The page of a drill: reads the case number from the address and loads its incident. */
+import { useEffect, useState } from 'preact/hooks';
+import { loadTicket } from '../../../../labs/drills/index.ts';
+import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
+import type { Incident } from '../../../course/drill/incident.ts';
+import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
+import { download } from '../../ui/frame/download.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { PART } from './cases.ts';
+import type { LessonLinks } from './DebriefView.tsx';
+import { drillTexts } from './texts.ts';
+
+type State =
+  | 'loading'
+  | 'noCase'
+  | 'unknownCase'
+  | { readonly drillCase: DrillCase; readonly incident: Incident };
+
+// Imported statically, these would move the simulator into the chunk that every cluster picture needs.
+const loadDesk = () => import('./DrillDesk.tsx');
+const loadIncidents = () => import('../../../course/drill/incident.ts');
+
+function useIncident(): State {
+  const [number, setNumber] = useState<string | null>();
+  const [state, setState] = useState<State>('loading');
+  useEffect(() => {
+    const read = () => {
+      const part = partInAddress(PART);
+      if (part.kind === 'absent') setNumber(null);
+      else setNumber(part.kind === 'fields' ? (part.fields.case ?? '') : '');
+    };
+    read();
+    return onAddressChange(read);
+  }, []);
+  useEffect(() => {
+    if (number === undefined) return undefined;
+    const drillCase = parseCase(number ?? '');
+    if (!drillCase) return setState(number === null ? 'noCase' : 'unknownCase');
+    let isCurrent = true;
+    void download(() => Promise.all([loadTicket(drillCase.ticket.id), loadIncidents()])).then(
+      ([ticket, { incidentOf }]) => {
+        if (isCurrent) setState({ drillCase, incident: incidentOf(ticket, drillCase.cause, drillCase.seed) });
+      },
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [number]);
+  return state;
+}
+
+function Drill({ lang, lessons }: { readonly lang: Lang; readonly lessons: LessonLinks }) {
+  const text = drillTexts(lang);
+  const state = useIncident();
+  const desk = useModule(loadDesk, true);
+  if (typeof state !== 'string' && desk)
+    return <desk.DrillDesk key={state.drillCase.number} {...{ lang, lessons, ...state }} />;
+  return (
+    <p role="status">
+      {text(typeof state === 'string' ? state : 'loading')}{' '}
+      <a href={pagePath(lang, 'drills')}>{text('queue')}</a>
+    </p>
+  );
+}
+
+export default guarded(Drill);

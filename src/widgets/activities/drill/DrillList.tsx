@@ -1,0 +1,100 @@
+/** The ticket queue: one card per symptom, a random ticket, and a field for a case number. */
+import { Circle, CircleCheck, Shuffle } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { parseCase } from '../../../course/drill/case-number.ts';
+import { TICKETS, type TicketSummary } from '../../../course/drill/tickets.ts';
+import type { LearnerRecord } from '../../../course/record/record.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { casePath, drawCase, isSolved, openCase } from './cases.ts';
+import './drill-list.css';
+import { drillTexts } from './texts.ts';
+
+interface CardProps {
+  readonly lang: Lang;
+  readonly ticket: TicketSummary;
+  readonly record: LearnerRecord;
+  readonly isLoaded: boolean;
+}
+
+function TicketCard({ lang, ticket: { id, title, teaser, drills }, record, isLoaded }: CardProps) {
+  const text = drillTexts(lang);
+  const solved = drills.filter((drill) => isSolved(record, drill)).length;
+  const open = openCase(record, drills);
+  const href = isLoaded ? casePath(lang, open?.number ?? drawCase(record, drills)) : undefined;
+  return (
+    <li id={id}>
+      <a href={href}>{title[lang]}</a>
+      <p>{teaser[lang]}</p>
+      <p class="drill-tally">
+        <span aria-hidden="true">
+          {drills.map((drill, index) =>
+            index < solved ? <CircleCheck key={drill} class="is-solved" /> : <Circle key={drill} />,
+          )}
+        </span>
+        {text('tally', { solved, causes: drills.length })}
+        {open ? <strong>{text('inProgress')}</strong> : null}
+      </p>
+    </li>
+  );
+}
+
+function CaseForm({ lang }: { readonly lang: Lang }) {
+  const text = drillTexts(lang);
+  const [isUnknown, setUnknown] = useState(false);
+  const submit = (event: SubmitEvent & { currentTarget: HTMLFormElement }) => {
+    event.preventDefault();
+    const found = parseCase(String(new FormData(event.currentTarget).get('case')));
+    setUnknown(!found);
+    if (found) location.assign(casePath(lang, found.number));
+  };
+  return (
+    <form class="drill-case-form" onSubmit={submit}>
+      <label>
+        {text('caseNumber')}
+        <input
+          name="case"
+          inputMode="numeric"
+          autoComplete="off"
+          size={8}
+          aria-invalid={isUnknown}
+          aria-describedby="drill-case-error"
+        />
+      </label>
+      <button type="submit" class="button">
+        {text('open')}
+      </button>
+      <p id="drill-case-error" role="alert">
+        {isUnknown ? text('unknownCase') : null}
+      </p>
+    </form>
+  );
+}
+
+function DrillList({ lang }: { readonly lang: Lang }) {
+  const text = drillTexts(lang);
+  const { record, isLoaded } = useRecord();
+  const openRandom = () => {
+    const waiting = TICKETS.filter(({ drills }) => !openCase(record, drills));
+    const drillIds = (waiting.length > 0 ? waiting : TICKETS).flatMap(({ drills }) => drills);
+    location.assign(casePath(lang, drawCase(record, drillIds)));
+  };
+  return (
+    <div class="drill-queue wide not-content">
+      <div class="drill-queue-tools">
+        <button type="button" class="button button-primary" onClick={openRandom}>
+          <Shuffle /> {text('random')}
+        </button>
+        <CaseForm lang={lang} />
+      </div>
+      <ul aria-label={text('queue')}>
+        {TICKETS.map((ticket) => (
+          <TicketCard key={ticket.id} {...{ lang, ticket, record, isLoaded }} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export default guarded(DrillList);

@@ -1,0 +1,126 @@
+/** The hosts as they are documented, without any state, and the jobs that the technician does on their parts. */
+import { Cable, HardDrive, Power } from 'lucide-preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Incident } from '../../../course/drill/incident.ts';
+import { doJob, type HardwarePart, JOB_MS, JOBS, type Job } from '../../../course/drill/remote-hands.ts';
+import type { HostSpec, NetworkSpec } from '../../../simulator/scenario.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import './server-room.css';
+import { drillTexts } from './texts.ts';
+
+interface Choice extends HardwarePart {
+  /** Names the part in full: `pve1, disk sdc (S4711N13)`. */
+  readonly label: string;
+}
+
+interface HostProps {
+  readonly lang: Lang;
+  readonly host: HostSpec;
+  readonly networks: readonly NetworkSpec[];
+  readonly chosen: Choice | undefined;
+  readonly onChoose: (choice: Choice, button: HTMLElement) => void;
+}
+
+function HostCard({
+  lang,
+  host: { name: host, role, addresses, disks = [] },
+  networks,
+  chosen,
+  onChoose,
+}: HostProps) {
+  const text = drillTexts(lang);
+  const button = (kind: Choice['kind'], name: string, label: string) => ({
+    'aria-label': label,
+    'aria-pressed': chosen?.label === label,
+    title: label,
+    onClick: (event: { currentTarget: HTMLElement }) =>
+      onChoose({ kind, host, name, label }, event.currentTarget),
+  });
+  return (
+    <li class="room-host">
+      <p>
+        <strong>{host}</strong>
+        {role === 'witness' ? <span>QDevice</span> : null}
+        <button type="button" {...button('power', '', text('part.power', { host }))}>
+          <Power />
+        </button>
+      </p>
+      {networks
+        .filter(({ name }) => addresses[name])
+        .map(({ name, nic, label }) => (
+          <button
+            type="button"
+            key={name}
+            {...button(
+              'cable',
+              nic,
+              text('part.cable', { host, nic, address: addresses[name] ?? '', label }),
+            )}
+          >
+            <Cable /> {nic} <span>{addresses[name]}</span>
+          </button>
+        ))}
+      <div class="room-disks">
+        {disks.map(({ device, serial = '' }) => (
+          <button
+            type="button"
+            key={device}
+            {...button('disk', device, text('part.disk', { host, device, serial }))}
+          >
+            <HardDrive /> {device}
+          </button>
+        ))}
+      </div>
+    </li>
+  );
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly incident: Incident;
+  readonly scene: ClusterScene;
+}
+
+export function ServerRoom({ lang, incident, scene }: Props) {
+  const text = drillTexts(lang);
+  const { hosts, networks } = incident.start.cluster;
+  const [chosen, setChosen] = useState<Choice>();
+  const [report, setReport] = useState('');
+  const jobs = useRef<HTMLDivElement>(null);
+  const opener = useRef<HTMLElement>();
+  useLayoutEffect(() => jobs.current?.querySelector('button')?.focus(), [chosen]);
+  const choose = (choice: Choice, button: HTMLElement) => {
+    opener.current = button;
+    setReport('');
+    setChosen(choice.label === chosen?.label ? undefined : choice);
+  };
+  const order = (part: Choice, job: Job) => {
+    scene.advance(JOB_MS);
+    if (!scene.world) return;
+    const result = doJob(incident, scene.world, part, job);
+    if (result.fault) scene.apply({ kind: 'hardware.fault', fault: result.fault });
+    setReport(`${part.label}: ${text(`report.${result.report}`)}`);
+    setChosen(undefined);
+    opener.current?.focus();
+  };
+  return (
+    <div class="room">
+      <ul aria-label={text('room')}>
+        {hosts.map((host) => (
+          <HostCard key={host.name} {...{ lang, host, networks, chosen }} onChoose={choose} />
+        ))}
+      </ul>
+      <div class="room-jobs" ref={jobs}>
+        <p role="status">{chosen?.label ?? (report || text('roomHelp', { seconds: JOB_MS / 1000 }))}</p>
+        {chosen
+          ? JOBS[chosen.kind].map((job) => (
+              <button type="button" class="button" key={job} onClick={() => order(chosen, job)}>
+                {text(`job.${job}`)}
+              </button>
+            ))
+          : null}
+      </div>
+    </div>
+  );
+}

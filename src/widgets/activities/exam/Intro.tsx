@@ -1,0 +1,95 @@
+/** The rules of the exam, and the button that starts it. */
+import { useState } from 'preact/hooks';
+import {
+  BLOCKS,
+  CORE_PERCENT,
+  EXAM_SIZE,
+  PRACTICAL_MINUTES,
+  sizeOf,
+  WRITTEN_MINUTES,
+} from '../../../course/exam/blueprint.ts';
+import { EXTENSION_MINUTES } from '../../../course/exam/clock.ts';
+import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
+import { PASS_PERCENT } from '../../../course/progress.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { startExam } from './actions.ts';
+import { StorageWarning } from './StorageWarning.tsx';
+import { examTexts } from './texts.ts';
+
+export const RULES = {
+  questions: EXAM_SIZE,
+  pass: PASS_PERCENT,
+  core: CORE_PERCENT,
+  total: TASKS.length,
+  needed: TASKS_TO_PASS,
+  extension: EXTENSION_MINUTES,
+  writtenMinutes: WRITTEN_MINUTES,
+  practicalMinutes: PRACTICAL_MINUTES,
+};
+
+interface StartProps {
+  readonly lang: Lang;
+  readonly label: string;
+  readonly isPrimary: boolean;
+  readonly isDisabled?: boolean;
+}
+
+export function StartButton({ lang, label, isPrimary, isDisabled = false }: StartProps) {
+  const text = examTexts(lang);
+  const [status, setStatus] = useState<'loading' | 'notLoaded'>();
+  const start = () => {
+    setStatus('loading');
+    startExam(lang).catch(() => setStatus('notLoaded'));
+  };
+  return (
+    <p class="exam-start">
+      <button
+        type="button"
+        class={isPrimary ? 'button button-primary' : 'button'}
+        disabled={isDisabled}
+        onClick={start}
+      >
+        {label}
+      </button>{' '}
+      <span role="status">{status ? text(status) : ''}</span>
+    </p>
+  );
+}
+
+export function Intro({ lang, isLoaded }: { readonly lang: Lang; readonly isLoaded: boolean }) {
+  const text = examTexts(lang);
+  return (
+    <div class="exam-page">
+      <div class="exam-parts">
+        <section class="exam-card">
+          <h2>{text('written')}</h2>
+          <p class="exam-size">{text('writtenSize', RULES)}</p>
+          <ul class="exam-blocks">
+            {BLOCKS.map((block) => (
+              <li key={block.id}>
+                <span>
+                  {text(`block.${block.id}`)} {block.isCore ? <small>{text('core')}</small> : null}
+                </span>{' '}
+                <span>{sizeOf(block)}</span>
+              </li>
+            ))}
+          </ul>
+          <p>{text('writtenRule', RULES)}</p>
+        </section>
+        <section class="exam-card">
+          <h2>{text('practical')}</h2>
+          <p class="exam-size">{text('practicalSize', RULES)}</p>
+          <p>{text('practicalAbout')}</p>
+          <p>{text('practicalRule', RULES)}</p>
+        </section>
+      </div>
+      <p class="exam-prose">{text('timeRule', RULES)}</p>
+      <StorageWarning lang={lang} />
+      <StartButton lang={lang} label={text('start')} isPrimary isDisabled={!isLoaded} />
+      <p class="exam-prose exam-note">{text('selfAssessedRule')}</p>
+      <noscript>
+        <p>{text('noScript')}</p>
+      </noscript>
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+/** How to measure a failover, and the fields for its two figures. */
+import { REPORTS, type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
+import { gradeNumber } from '../../../course/quiz/grade-number.ts';
+import { CLIENT_LOG } from '../../../shell/client-log-place.ts';
+import { Words } from '../../study/quiz/Words.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { examTexts } from './texts.ts';
+
+const STEPS = ['cut', 'log', 'downtimeS', 'lostS'] as const;
+
+interface Props {
+  readonly lang: Lang;
+  /** Which failover is graded, or that there is none yet. */
+  readonly status: string;
+  readonly reports: Reports;
+  readonly onChange: (report: keyof Reports, typed: string) => void;
+}
+
+function isUnreadable(typed: string, lang: Lang): boolean {
+  const verdict = gradeNumber(typed, { value: 0, tolerance: 0, unit: 's' }, lang);
+  return typed.trim() !== '' && verdict !== 'right' && verdict !== 'wrong';
+}
+
+export function Measurements({ lang, status, reports, onChange }: Props) {
+  const text = examTexts(lang);
+  return (
+    <fieldset class="exam-reports">
+      <legend>{text('reports')}</legend>
+      <ol>
+        {STEPS.map((step) => (
+          <li key={step}>
+            <Words text={text(`measure.${step}`, CLIENT_LOG)} />
+          </li>
+        ))}
+      </ol>
+      <p role="status" class="exam-graded">
+        <Words text={status} />
+      </p>
+      {REPORTS.map((report) => (
+        <div key={report}>
+          <label>
+            {text(`report.${report}`, { tolerance: TOLERANCE_S[report] })}
+            <input
+              class="input"
+              type="text"
+              autocomplete="off"
+              maxLength={40}
+              value={reports[report]}
+              aria-invalid={isUnreadable(reports[report], lang)}
+              onInput={({ currentTarget: { value } }) => onChange(report, value)}
+            />
+          </label>
+          <p role="status">{isUnreadable(reports[report], lang) ? text('notDuration') : ''}</p>
+        </div>
+      ))}
+    </fieldset>
+  );
+}

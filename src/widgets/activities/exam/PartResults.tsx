@@ -1,0 +1,120 @@
+/** The result of each part. */
+import { type Attempt, continuePractical, startPractical } from '../../../course/exam/attempt.ts';
+import type { WrittenScore } from '../../../course/exam/blueprint.ts';
+import {
+  areReportsRight,
+  assignmentOf,
+  isPracticalPassed,
+  metTasks,
+  TASKS_TO_PASS,
+} from '../../../course/exam/tasks.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { changeAttempt, newSeed } from './actions.ts';
+import { RULES } from './Intro.tsx';
+import { ReportResults } from './ReportResults.tsx';
+import { TaskList } from './TaskList.tsx';
+import { examTexts } from './texts.ts';
+
+function Verdict({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
+  return (
+    <span class="exam-verdict" data-passed={isPassed}>
+      {examTexts(lang)(isPassed ? 'passed' : 'failed')}
+    </span>
+  );
+}
+
+export function WrittenResult({ lang, score }: { readonly lang: Lang; readonly score: WrittenScore }) {
+  const text = examTexts(lang);
+  return (
+    <section class="exam-card">
+      <h3>
+        {text('written')} <Verdict lang={lang} isPassed={score.isPassed} />
+      </h3>
+      <p class="exam-size">
+        {text('score', { right: score.right, total: score.total, percent: Math.floor(score.percent) })}
+      </p>
+      <ul class="exam-blocks">
+        {score.blocks.map(({ block, right, total, isTooLow }) => (
+          <li key={block.id} data-low={isTooLow}>
+            <span>
+              {text(`block.${block.id}`)}{' '}
+              {block.isCore ? <small>{text(isTooLow ? 'coreLow' : 'core', RULES)}</small> : null}
+            </span>{' '}
+            <span>{`${right}/${total}`}</span>
+            <span class="exam-meter" aria-hidden="true">
+              <span style={{ inlineSize: `${(right * 100) / Math.max(1, total)}%` }} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      <p class="exam-note">{text('writtenRule', RULES)}</p>
+    </section>
+  );
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly attempt: Attempt;
+  readonly isWrittenPassed: boolean;
+}
+
+/** The ways on from a practical part that is not passed yet. */
+function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
+  const text = examTexts(lang);
+  const { run, result } = attempt.practical ?? {};
+  const start = () => changeAttempt(attempt, (now) => startPractical(now, newSeed(), Date.now()));
+  const resume = () => changeAttempt(attempt, (now) => continuePractical(now, Date.now()));
+  const mainButton = isWrittenPassed ? 'button button-primary' : 'button';
+  if (!result || run === undefined) {
+    return (
+      <p class="exam-start">
+        <button type="button" class={mainButton} onClick={start}>
+          {text(result ? 'repeatPractical' : isWrittenPassed ? 'startPractical' : 'tryPractical')}
+        </button>
+      </p>
+    );
+  }
+  return (
+    <>
+      <p>{text(areReportsRight(result) ? 'continueTasks' : 'continueMeasuring')}</p>
+      <p class="button-row">
+        <button type="button" class={mainButton} onClick={resume}>
+          {text('continuePractical')}
+        </button>
+        <button type="button" class="button" onClick={start}>
+          {text('restartPractical')}
+        </button>
+      </p>
+    </>
+  );
+}
+
+export function PracticalResult(props: Props) {
+  const { lang, attempt } = props;
+  const text = examTexts(lang);
+  const { seed = 0, reports, result } = attempt.practical ?? {};
+  const isPassed = isPracticalPassed(result);
+  return (
+    <section class="exam-card">
+      <h3>
+        {text('practical')} {result ? <Verdict lang={lang} isPassed={isPassed} /> : null}
+      </h3>
+      <p class="exam-size">
+        {result ? text('tasksMet', { ...RULES, met: metTasks(result).length }) : text('practicalSize', RULES)}
+      </p>
+      {result && reports ? (
+        <>
+          <ReportResults {...{ lang, reports, result }} />
+          <details open={metTasks(result).length < TASKS_TO_PASS}>
+            <summary>{text('allTasks')}</summary>
+            <TaskList lang={lang} assignment={assignmentOf(seed)} met={result.met} />
+          </details>
+        </>
+      ) : (
+        <p>{text('practicalAbout')}</p>
+      )}
+      <p class="exam-note">{text('practicalRule', RULES)}</p>
+      {isPassed ? null : <NextSteps {...props} />}
+    </section>
+  );
+}

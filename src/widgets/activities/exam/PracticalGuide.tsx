@@ -1,0 +1,125 @@
+/** The tasks and reports of the practical part, beside the cluster. */
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { ROOT_PASSWORD } from '../../../../labs/live-demo/lab-sheet.ts';
+import { type Attempt, submitPractical } from '../../../course/exam/attempt.ts';
+import { type Failover, failoversOf } from '../../../course/exam/failovers.ts';
+import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam/practical.ts';
+import { assignmentOf, REPORTS, TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import '../lab/lab.css';
+import { Words } from '../../study/quiz/Words.tsx';
+import { recordStore } from '../../ui/record/store.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { quickSave } from '../../workbench/scene/quick-save.ts';
+import { changeAttempt } from './actions.ts';
+import { Measurements } from './Measurements.tsx';
+import { Submit } from './Submit.tsx';
+import { TaskList } from './TaskList.tsx';
+import { Timer } from './Timer.tsx';
+import { examTexts } from './texts.ts';
+
+export type OpenPractical = NonNullable<Attempt['practical']>;
+
+interface Props {
+  readonly lang: Lang;
+  readonly attempt: Attempt;
+  readonly practical: OpenPractical;
+  readonly scene: ClusterScene;
+}
+
+/** Does nothing if another tab has submitted this part meanwhile. */
+function changePractical(
+  attempt: Attempt,
+  { seed }: OpenPractical,
+  change: (latest: OpenPractical) => OpenPractical,
+): void {
+  changeAttempt(attempt, (now) =>
+    now.practical?.seed === seed && !now.practical.result
+      ? { ...now, practical: change(now.practical) }
+      : now,
+  );
+}
+
+export function saveRun(scene: ClusterScene, attempt: Attempt, practical: OpenPractical): void {
+  const run = scene.status.peek() === 'ready' && !scene.isIncomplete ? quickSave(scene) : undefined;
+  if (run !== undefined) changePractical(attempt, practical, (now) => ({ ...now, run }));
+}
+
+function failoverStatus(
+  { lang, practical: { revealedUntilS } }: Props,
+  failovers: readonly Failover[],
+): string {
+  const text = examTexts(lang);
+  const graded = gradedFailover(failovers, revealedUntilS);
+  if (graded) return text('graded', { number: failovers.length, from: graded.from, to: graded.to });
+  return revealedUntilS === undefined
+    ? text('gradedNone')
+    : text('gradedNext', { since: String(revealedUntilS) });
+}
+
+export function PracticalGuide(props: Props) {
+  const { lang, attempt, practical, scene } = props;
+  const text = examTexts(lang);
+  const assignment = assignmentOf(practical.seed);
+  const { met, failovers } = useMemo(
+    () => ({
+      met: scene.world ? checkTasks(scene.world, assignment) : [],
+      failovers: scene.world ? failoversOf(scene.world, assignment.vmid) : [],
+    }),
+    [scene.version.value, scene.generation.value],
+  );
+  const status = failoverStatus(props, failovers);
+  const hasFailover = gradedFailover(failovers, practical.revealedUntilS) !== undefined;
+  const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => heading.current?.focus(), []);
+  const finish = () => {
+    if (scene.isInPast.peek()) scene.returnToPresent();
+    if (!scene.world) return;
+    const { reports, revealedUntilS } = practical;
+    const result = gradePractical(scene.world, assignment, reports, Date.now(), revealedUntilS);
+    saveRun(scene, attempt, practical);
+    if (result.measured) recordStore.set('measurements', 'exam', result.measured);
+    changeAttempt(attempt, (now) => submitPractical(now, result));
+  };
+  const counts = { met: met.length, total: TASKS.length, needed: TASKS_TO_PASS };
+  const filled = REPORTS.filter((report) => practical.reports[report].trim() !== '').length;
+  return (
+    <div class="lab exam-guide">
+      <div class="lab-text">
+        <h2 tabIndex={-1} ref={heading}>
+          {text('practicalTitle')}
+        </h2>
+        <p>{text(practical.revealedUntilS === undefined ? 'practicalBrief' : 'practicalAgain', counts)}</p>
+        <details>
+          <summary>{text('facts')}</summary>
+          <p>
+            <Words text={text('factsText', { password: ROOT_PASSWORD })} />
+          </p>
+        </details>
+        <p role="status" class="exam-count">
+          {text('tasksMet', counts)}
+        </p>
+        <TaskList {...{ lang, assignment, met }} />
+        <Measurements
+          {...{ lang, status }}
+          reports={practical.reports}
+          onChange={(report, typed) =>
+            changePractical(attempt, practical, (now) => ({
+              ...now,
+              reports: { ...now.reports, [report]: typed },
+            }))
+          }
+        />
+      </div>
+      <div class="lab-actions exam-actions">
+        <Timer lang={lang} attempt={attempt} onExpired={finish} />
+        <Submit
+          lang={lang}
+          summary={`${text('practicalSummary', { ...counts, filled })} ${text(hasFailover ? 'submitPractical' : 'submitNoFailover')}`}
+          isReady={met.length >= TASKS_TO_PASS && filled === REPORTS.length && hasFailover}
+          onSubmit={finish}
+        />
+      </div>
+    </div>
+  );
+}

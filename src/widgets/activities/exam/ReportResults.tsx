@@ -1,0 +1,52 @@
+/** The verdict on both measurements. A wrong one is explained with the times of the failover. */
+import {
+  type FailoverTimes,
+  MISTAKES,
+  type PracticalResult,
+  REPORTS,
+  type Reports,
+} from '../../../course/exam/tasks.ts';
+import { Words } from '../../study/quiz/Words.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { examTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly reports: Reports;
+  readonly result: PracticalResult;
+}
+
+function calculation(lang: Lang, report: keyof Reports, times: FailoverTimes): string {
+  const { lostFromS, cutS, startedS, backS } = times;
+  const [from, to] = report === 'downtimeS' ? [cutS, backS] : [lostFromS, cutS];
+  const values = { from: String(from), to: String(to), seconds: String(to - from), boot: backS - startedS };
+  return examTexts(lang)(from === to ? 'calculation.noLoss' : `calculation.${report}`, values);
+}
+
+export function ReportResults({ lang, reports, result: { measured, isRight, times, mistakes } }: Props) {
+  const text = examTexts(lang);
+  if (!measured) return <p>{text('noFailover')}</p>;
+  return (
+    <>
+      {REPORTS.map((report) => {
+        const mistake = MISTAKES.find((one) => one === mistakes?.[report]);
+        return (
+          <div key={report} class="exam-report">
+            <p data-right={isRight[report]}>
+              {text(isRight[report] ? 'reportRight' : 'reportWrong', {
+                name: text(report),
+                typed: reports[report].trim() || '–',
+                seconds: String(Math.round(measured[report])),
+              })}
+            </p>
+            {mistake && times ? (
+              <p>
+                <Words text={`${calculation(lang, report, times)} ${text(`mistake.${mistake}`)}`} />
+              </p>
+            ) : null}
+          </div>
+        );
+      })}
+    </>
+  );
+}

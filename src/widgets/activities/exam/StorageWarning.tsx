@@ -1,0 +1,21 @@
+/** Says before an attempt starts that it will not be saved. */
+import { TriangleAlert } from 'lucide-preact';
+import { useMemo } from 'preact/hooks';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { hasRoomFor } from '../../ui/record/room.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { examTexts } from './texts.ts';
+
+/** The answers, and the longest run of the practical part that is stored uncompressed. */
+const ATTEMPT_CHARACTERS = 130_000;
+
+export function StorageWarning({ lang }: { readonly lang: Lang }) {
+  const { isLoaded, problem } = useRecord();
+  const isShort = useMemo(() => isLoaded && !hasRoomFor(ATTEMPT_CHARACTERS), [isLoaded, problem]);
+  if (problem !== 'newer' && problem !== 'unsaved' && !isShort) return null;
+  return (
+    <p class="exam-prose exam-storage" role="alert">
+      <TriangleAlert /> {examTexts(lang)(problem === 'newer' ? 'storageNewer' : 'storageFull')}
+    </p>
+  );
+}

@@ -1,0 +1,77 @@
+/** The time left in the open part. It runs while it is on the page. */
+import { Timer as TimerIcon } from 'lucide-preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Attempt } from '../../../course/exam/attempt.ts';
+import {
+  type Clock,
+  EXTENSION_MINUTES,
+  extended,
+  remainingMs,
+  resumed,
+  ticked,
+} from '../../../course/exam/clock.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { changeAttempt } from './actions.ts';
+import { examTexts } from './texts.ts';
+
+const SAVE_EVERY_MS = 5000;
+const WARNING_S = 300;
+
+interface Props {
+  readonly lang: Lang;
+  readonly attempt: Attempt;
+  readonly onExpired: () => void;
+}
+
+function useSecondsLeft(props: Props): number {
+  const latest = useRef(props);
+  latest.current = props;
+  const [nowMs, setNow] = useState(0);
+  useLayoutEffect(() => {
+    const save = (change: typeof ticked) => changeClock(props.attempt, (clock) => change(clock, Date.now()));
+    const onHide = () => save(ticked);
+    save(resumed);
+    const timer = setInterval(() => {
+      const { attempt, onExpired } = latest.current;
+      if (!attempt.clock) return;
+      setNow(Date.now());
+      if (remainingMs(ticked(attempt.clock, Date.now())) === 0) onExpired();
+      else if (Math.abs(Date.now() - attempt.clock.tickAt) >= SAVE_EVERY_MS) save(ticked);
+    }, 1000);
+    addEventListener('pagehide', onHide);
+    return () => {
+      clearInterval(timer);
+      removeEventListener('pagehide', onHide);
+    };
+  }, []);
+  const { clock } = props.attempt;
+  return clock ? Math.round(remainingMs(ticked(clock, nowMs)) / 1000) : 0;
+}
+
+function changeClock(attempt: Attempt, change: (clock: Clock) => Clock): void {
+  changeAttempt(attempt, (latest) => (latest.clock ? { ...latest, clock: change(latest.clock) } : latest));
+}
+
+export function Timer(props: Props) {
+  const text = examTexts(props.lang);
+  const seconds = useSecondsLeft(props);
+  const isShort = seconds <= WARNING_S;
+  const minutes = EXTENSION_MINUTES;
+  return (
+    <div class="exam-timer" data-short={isShort}>
+      <span role="timer" aria-label={text('timeLeft')}>
+        <TimerIcon /> {`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`}
+      </span>
+      <button
+        type="button"
+        class="button"
+        title={text('extendTitle')}
+        onClick={() => changeClock(props.attempt, extended)}
+      >
+        <span class="sr-only">{text('extendTitle')} </span>
+        {text('extend', { minutes })}
+      </button>
+      <p role="status">{isShort ? text('timeShort') : ''}</p>
+    </div>
+  );
+}

@@ -1,0 +1,118 @@
+/** The written part: one question at a time, in any order, without feedback. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Attempt } from '../../../course/exam/attempt.ts';
+import { type Answer, fits, grade } from '../../../course/quiz/grade.ts';
+import type { Questions } from '../../../course/quiz/round.ts';
+import { verdictSentence } from '../../study/quiz/model.ts';
+import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { changeAttempt, finishWritten } from './actions.ts';
+import { Navigator } from './Navigator.tsx';
+import { Submit } from './Submit.tsx';
+import { Timer } from './Timer.tsx';
+import { examTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly attempt: Attempt;
+  readonly questions: Questions;
+}
+
+function answerTo({ lang, attempt, questions }: Props, key: string) {
+  const question = questions.get(key);
+  const stored = attempt.answers[key];
+  const answer = question && stored && fits(question, stored) ? stored : undefined;
+  return { question, answer, graded: question && answer && grade(question, answer, lang) };
+}
+
+function Question(props: Props & { readonly questionKey: string }) {
+  const { lang, attempt, questionKey: key } = props;
+  const text = examTexts(lang);
+  const { question, answer, graded } = answerTo(props, key);
+  if (!question) return <p>{text('removed')}</p>;
+  const save = (next: Answer) =>
+    changeAttempt(attempt, (now) =>
+      now.written ? now : { ...now, answers: { ...now.answers, [key]: next } },
+    );
+  const label = text('questionOf', {
+    number: attempt.questions.indexOf(key) + 1,
+    total: attempt.questions.length,
+  });
+  const isUnreadable =
+    graded?.verdict === 'unclear' && answer?.kind === 'number' && answer.typed.trim() !== '';
+  return (
+    <>
+      <QuestionFields {...{ lang, question, label, answer }} id="exam" seed={attempt.seed} onChange={save} />
+      <p class="question-hint" id="exam-verdict" role="status">
+        {isUnreadable ? verdictSentence(question, graded, lang) : ''}
+      </p>
+    </>
+  );
+}
+
+export function Written(props: Props) {
+  const { lang, attempt, questions } = props;
+  const text = examTexts(lang);
+  const total = attempt.questions.length;
+  const at = Math.min(attempt.at, total - 1);
+  const key = attempt.questions[at] ?? '';
+  const answered = attempt.questions.filter(
+    (one) => (answerTo(props, one).graded?.verdict ?? 'unclear') !== 'unclear',
+  );
+  const form = useRef<HTMLFormElement>(null);
+  useLayoutEffect(() => form.current?.querySelector('legend')?.focus(), [key]);
+  const go = (to: number) => changeAttempt(attempt, (now) => ({ ...now, at: Math.min(to, total - 1) }));
+  const toggleFlag = () =>
+    changeAttempt(attempt, ({ flagged, ...now }) => ({
+      ...now,
+      flagged: flagged.includes(key) ? flagged.filter((one) => one !== key) : [...flagged, key],
+    }));
+  const finish = () => finishWritten(attempt, questions);
+  const count = text('answeredOf', { answered: answered.length, total });
+  const summary = text('writtenSummary', {
+    answered: answered.length,
+    total,
+    flagged: attempt.flagged.length,
+  });
+  return (
+    <div class="exam-written">
+      <div class="exam-bar">
+        <p>
+          <strong>{text('written')}</strong> <span>{count}</span>
+        </p>
+        <Timer lang={lang} attempt={attempt} onExpired={finish} />
+        <Submit
+          lang={lang}
+          summary={`${summary} ${text('submitFinal')}`}
+          isReady={answered.length === total}
+          onSubmit={finish}
+        />
+      </div>
+      <form
+        class="question quiz"
+        ref={form}
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          go(at + 1);
+        }}
+      >
+        <Question key={key} {...props} questionKey={key} />
+        <div class="button-row">
+          <button type="submit" class="button button-primary" disabled={at === total - 1}>
+            {text('next')}
+          </button>
+          <button type="button" class="button" disabled={at === 0} onClick={() => go(at - 1)}>
+            {text('previous')}
+          </button>
+          <label class="exam-flag">
+            <input type="checkbox" checked={attempt.flagged.includes(key)} onChange={toggleFlag} />{' '}
+            {text('flag')}
+          </label>
+        </div>
+        {at === total - 1 ? <p class="question-hint">{text('lastQuestion')}</p> : null}
+      </form>
+      <Navigator {...{ lang, attempt, answered }} onGo={go} />
+    </div>
+  );
+}

@@ -1,0 +1,11 @@
+import de from '../../../../content/i18n/exam.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+
+export function examTexts(lang: Lang): Texts<keyof typeof de> {
+  return textsFor(lang, { de, en });
+}
+
+export function dateText(atMs: number, lang: Lang): string {
+  return new Date(atMs).toLocaleDateString(lang === 'de' ? 'de-DE' : 'en-GB', { dateStyle: 'long' });
+}

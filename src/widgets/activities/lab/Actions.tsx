@@ -1,0 +1,73 @@
+/** The buttons of the current step. They stay in view below the guide's text. */
+import { Hourglass, RotateCcw } from 'lucide-preact';
+import type { LabStep } from '../../../course/lab/lab.ts';
+import type { GuideProps } from './guide-props.ts';
+import { HintButton } from './Hints.tsx';
+import { labTexts } from './texts.ts';
+
+/** Faults and waiting: what moves the cluster towards the goals. */
+function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step: LabStep }) {
+  const isRunning = scene.pace.value !== 'paused';
+  const hasActed = !step.buttons || guide.view.value.checks.some(({ isMet }) => isMet);
+  const isWaitNext = step.clock === 'manual' && hasActed;
+  return (
+    <div class="button-row">
+      {step.buttons?.map(({ label, fault }) => (
+        <button
+          key={label.en}
+          type="button"
+          class={isWaitNext ? 'button' : 'button button-primary'}
+          onClick={() => scene.apply({ kind: 'hardware.fault', fault })}
+        >
+          {label[lang]}
+        </button>
+      ))}
+      <button
+        type="button"
+        class={isWaitNext && !isRunning ? 'button button-primary' : 'button'}
+        onClick={() => guide.clock.wait()}
+      >
+        <Hourglass />
+        {labTexts(lang)(isRunning ? 'waiting' : 'wait')}
+      </button>
+    </div>
+  );
+}
+
+export function Actions(props: GuideProps) {
+  const { lang, guide } = props;
+  const text = labTexts(lang);
+  const { aside, hasFailed, stepIndex, checks, hints } = guide.view.value;
+  const step = guide.lab.steps[stepIndex];
+  if (aside) {
+    return (
+      <>
+        <p role="status">{text(hasFailed ? 'failed' : 'aside')}</p>
+        <button type="button" class="button button-primary" onClick={() => guide.returnToMine()}>
+          {text('mine')}
+        </button>
+      </>
+    );
+  }
+  if (!step) return null;
+  return (
+    <>
+      {checks.some(({ isMet }) => !isMet) ? <GoalActions {...props} step={step} /> : null}
+      <div class="button-row">
+        <HintButton lang={lang} hints={step.hints} shown={hints} onShow={() => guide.showHint()} />
+        <button type="button" class="button" onClick={() => guide.solve()}>
+          {text('solve')}
+        </button>
+        <button
+          type="button"
+          class="button lab-reset"
+          aria-label={text('reset')}
+          title={text('reset')}
+          onClick={() => guide.resetStep()}
+        >
+          <RotateCcw />
+        </button>
+      </div>
+    </>
+  );
+}

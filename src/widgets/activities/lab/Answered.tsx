@@ -1,0 +1,43 @@
+/** A question with its right answer and the explanation. */
+import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
+import { type AskedQuestion, askedIn } from '../../../course/lab/question.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { Words } from '../../study/quiz/Words.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+
+function answerParts(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
+  switch (question.type) {
+    case 'numeric':
+      return [
+        {
+          text: `${formatNumber(question.value, lang, exact)}\u00a0${question.unit ?? ''}`.trim(),
+          why: question.why,
+        },
+      ];
+    case 'order':
+      return [{ text: question.items.map(({ text }) => text).join(' → '), why: question.why }];
+    case 'match':
+      return question.pairs.map(({ left, right, why }) => ({ text: `${left} → ${right}`, why }));
+    default:
+      return question.options.filter(({ right }) => right);
+  }
+}
+
+export function Answered({ lang, asked }: { readonly lang: Lang; readonly asked: AskedQuestion }) {
+  const question = askedIn(lang, asked);
+  return (
+    <dl class="lab-answered">
+      <dt>
+        <Words text={question.question} />
+      </dt>
+      {answerParts(question, lang).map(({ text, why }) => (
+        <dd key={text}>
+          <strong>
+            <Words text={text} />
+          </strong>{' '}
+          – <Words text={why} />
+        </dd>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,75 @@
+/** A question of a lab: it may be tried until it is right, and a wrong answer is told what is probably mixed up. */
+import { useState } from 'preact/hooks';
+import { type AskedQuestion, askedIn } from '../../../course/lab/question.ts';
+import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
+import { Entry } from '../../study/quiz/Entry.tsx';
+import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import '../../study/quiz/quiz.css';
+import { quizTexts } from '../../study/quiz/texts.ts';
+import { Words } from '../../study/quiz/Words.tsx';
+import { remarkOn } from './remark.ts';
+import { reveal } from './reveal.ts';
+import { labTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** Unique on the page. */
+  readonly id: string;
+  readonly asked: AskedQuestion;
+  readonly onRight: () => void;
+}
+
+const SEED = 0;
+
+export function Ask({ lang, id, asked, onRight }: Props) {
+  const question = askedIn(lang, asked);
+  const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
+  const [said, setSaid] = useState<Grade>();
+  const check = () => {
+    const graded = grade(question, draft, lang);
+    setSaid(graded);
+    if (graded.verdict === 'right') onRight();
+  };
+  return (
+    <form
+      class="question"
+      noValidate
+      ref={reveal}
+      data-verdict={said?.verdict}
+      onSubmit={(event) => {
+        event.preventDefault();
+        check();
+      }}
+    >
+      <fieldset>
+        <legend>
+          <Words text={question.question} />
+        </legend>
+        <Entry
+          lang={lang}
+          id={id}
+          question={question}
+          seed={SEED}
+          answer={draft}
+          graded={undefined}
+          onChange={(answer) => {
+            setDraft(answer);
+            setSaid(undefined);
+          }}
+        />
+      </fieldset>
+
+      <button type="submit" class="button button-primary">
+        {quizTexts(lang)('submit')}
+      </button>
+
+      <p class="question-verdict" id={`${id}-verdict`} role="status" ref={said ? reveal : null}>
+        {said ? verdictSentence(question, said, lang) : ''}
+        {said?.verdict === 'wrong' ? (
+          <Words text={` ${remarkOn(question, draft, said, labTexts(lang))}`} />
+        ) : null}
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,18 @@
+/** Says at the end of a lab whether it counts. */
+import { readEntry } from '../../../course/record/record.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { labTexts } from './texts.ts';
+
+export function Credit({ lang, id }: { readonly lang: Lang; readonly id: string }) {
+  const text = labTexts(lang);
+  const { record, isLoaded } = useRecord();
+  if (!isLoaded) return null;
+  if (!readEntry(record, 'labs', id)) return <p class="lab-warning">{text('notCounted')}</p>;
+  return (
+    <p>
+      <a href={pagePath(lang, 'progress')}>{text('counted')}</a>
+    </p>
+  );
+}

@@ -1,0 +1,61 @@
+/** A lab on its own page: the workbench with the lab's guide. */
+import type { LabId } from '../../../../labs/index.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { Words } from '../../study/quiz/Words.tsx';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { WorkbenchView } from '../../workbench/props.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import type { LessonLink } from './guide-props.ts';
+import { LabGuide } from './LabGuide.tsx';
+import { labTexts } from './texts.ts';
+import { useGuide } from './useGuide.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: LabId;
+  /** The lab's name in links. */
+  readonly name: string;
+  readonly title: string;
+  readonly goal: string;
+  readonly start: Start;
+  readonly hosts: readonly string[];
+  readonly view: WorkbenchView;
+  readonly canBeOlder: boolean;
+  readonly lesson: LessonLink;
+}
+
+function Lab({ id, goal, start, lesson, ...workbench }: Props) {
+  const { lang, name, hosts, canBeOlder } = workbench;
+  const scene = openScene(name, { scenario: start, lang, pace: 'paused' });
+  const place = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
+  const { guide, link } = useGuide(id, place);
+  const step = guide?.lab.steps[guide.view.value.stepIndex];
+  return (
+    <Workbench
+      {...workbench}
+      layout="page"
+      scene={scene}
+      back={lesson}
+      link={link}
+      conceal={!guide || guide.hidesGuests ? 'guests' : guide.isConcealed}
+      pane={step?.commands.length === 0 ? 'cluster' : 'terminal'}
+      ownsClock
+      guide={
+        guide?.view.value.isReady ? (
+          <LabGuide lang={lang} guide={guide} scene={scene} lesson={lesson} />
+        ) : (
+          <>
+            <p>
+              <Words text={goal} />
+            </p>
+            <p role="status">{labTexts(lang)('loading')}</p>
+          </>
+        )
+      }
+    />
+  );
+}
+
+export default guarded(Lab);

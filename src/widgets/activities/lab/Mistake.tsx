@@ -1,0 +1,55 @@
+/** The mistake that people usually make in a lab, to be looked at without making it. */
+import type { WrongTurn } from '../../../course/lab/lab.ts';
+import { Words } from '../../study/quiz/Words.tsx';
+import type { GuideProps } from './guide-props.ts';
+import { reveal } from './reveal.ts';
+import { labTexts } from './texts.ts';
+
+interface Props extends GuideProps {
+  readonly wrongTurn: WrongTurn;
+}
+
+export function Mistake({ lang, guide, wrongTurn }: Props) {
+  const text = labTexts(lang);
+  const { aside } = guide.view.value;
+  const { step, wayBack } = wrongTurn;
+  const isShown = aside === 'mistake' || aside === 'way-back';
+  return (
+    <details class="lab-mistake" onToggle={({ currentTarget }) => reveal(currentTarget)}>
+      <summary>{text('mistake', { title: step.title[lang] })}</summary>
+      <p>
+        <Words text={step.caption[lang]} />
+      </p>
+
+      <div class="button-row">
+        <button
+          type="button"
+          class="button"
+          disabled={aside !== undefined}
+          onClick={() => guide.showMistake()}
+        >
+          {text('showMistake')}
+        </button>
+        <button
+          type="button"
+          class="button"
+          disabled={aside !== 'mistake'}
+          onClick={() => guide.showWayBack()}
+        >
+          {text('showWayBack')}
+        </button>
+      </div>
+
+      {isShown ? (
+        <p role="status" ref={reveal}>
+          <Words text={step.say[lang]} />
+        </p>
+      ) : null}
+      {aside === 'way-back' ? (
+        <p role="status" ref={reveal}>
+          <Words text={`${wayBack.caption[lang]} ${wayBack.say[lang]}`} />
+        </p>
+      ) : null}
+    </details>
+  );
+}

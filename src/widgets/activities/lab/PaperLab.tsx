@@ -1,0 +1,74 @@
+/** A lab that needs no cluster: the same guide, with pen and paper. */
+import { useState } from 'preact/hooks';
+import type { AskedStep } from '../../../course/lab/paper.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { LessonLink } from './guide-props.ts';
+import { HintButton, Hints } from './Hints.tsx';
+import { Questions } from './Questions.tsx';
+import { Steps } from './Steps.tsx';
+import { labTexts } from './texts.ts';
+import { usePaperProgress } from './usePaperProgress.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: string;
+  /** The lab's name in links. */
+  readonly name: string;
+  readonly goal: string;
+  readonly steps: readonly AskedStep[];
+  readonly lesson: LessonLink;
+}
+
+function PaperLab({ name, ...props }: Props) {
+  const { lang, steps } = props;
+  const text = labTexts(lang);
+  const { progress, answer, showHint, countSolution, restart } = usePaperProgress(props.id, name, steps);
+  const [isRevealed, setRevealed] = useState(false);
+  const step = steps[progress.step];
+  const toggleSolution = () => {
+    if (!isRevealed) countSolution();
+    setRevealed(!isRevealed);
+  };
+  const actions = (
+    <div class="button-row">
+      {step ? (
+        <>
+          <HintButton lang={lang} hints={step.hints} shown={progress.hints} onShow={showHint} />
+          <button type="button" class="button" onClick={toggleSolution}>
+            {text(isRevealed ? 'mine' : 'solve')}
+          </button>
+        </>
+      ) : null}
+      <button type="button" class="button lab-reset" disabled={isRevealed} onClick={restart}>
+        {text('restart')}
+      </button>
+    </div>
+  );
+  return (
+    <div class="lab-paper not-content" id={name} data-pagefind-ignore>
+      <Steps
+        {...props}
+        stepIndex={progress.step}
+        asked={steps.map(({ questions }) => questions)}
+        actions={actions}
+      >
+        {step ? (
+          <>
+            <Questions
+              lang={lang}
+              id={`${name}-${step.id}`}
+              questions={step.questions}
+              answered={progress.answered}
+              isRevealed={isRevealed}
+              onRight={answer}
+            />
+            <Hints lang={lang} hints={step.hints} shown={progress.hints} />
+          </>
+        ) : null}
+      </Steps>
+    </div>
+  );
+}
+
+export default guarded(PaperLab);

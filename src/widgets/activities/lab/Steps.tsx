@@ -1,0 +1,119 @@
+/** The layout of every lab's guide: finished steps, the current task, what comes next, and the buttons. */
+import { Check } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { LabStep } from '../../../course/lab/lab.ts';
+import type { LabHistory } from '../../../course/lab/lab-run.ts';
+import { Words } from '../../study/quiz/Words.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Answered } from './Answered.tsx';
+import { Credit } from './Credit.tsx';
+import type { LessonLink } from './guide-props.ts';
+import './lab.css';
+import { reveal } from './reveal.ts';
+import { labTexts } from './texts.ts';
+import { useGuideFocus } from './useGuideFocus.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: string;
+  readonly lesson: LessonLink;
+  readonly goal: string;
+  readonly steps: readonly Pick<LabStep, 'id' | 'title' | 'caption' | 'say'>[];
+  readonly stepIndex: number;
+  readonly asked: LabHistory['asked'];
+  /** Follows the current task, or the closing heading. */
+  readonly children: ComponentChildren;
+  readonly actions: ComponentChildren;
+  /** Follows the list of upcoming steps. */
+  readonly extra?: ComponentChildren;
+}
+
+/** The explanation of a finished step stays visible; its task and answers unfold on demand. */
+function Finished({ lang, steps, stepIndex, asked }: Props) {
+  return (
+    <ol class="lab-finished" aria-live="polite">
+      {steps.slice(0, stepIndex).map(({ id, title, caption, say }, index) => (
+        <li key={id}>
+          <details>
+            <summary>
+              <Check />
+              <span class="sr-only">{labTexts(lang)('done')} </span>
+              {`${index + 1}. ${title[lang]}`}
+            </summary>
+            <p>
+              <Words text={caption[lang]} />
+            </p>
+            {asked[index]?.map((question) => (
+              <Answered key={question.id} lang={lang} asked={question} />
+            ))}
+          </details>
+          <p>
+            <Words text={say[lang]} />
+          </p>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Task({ lang, id, lesson, steps, stepIndex, children }: Props) {
+  const text = labTexts(lang);
+  const step = steps[stepIndex];
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => reveal(ref.current), [stepIndex]);
+  return (
+    <div class="lab-task" ref={ref}>
+      <div class="lab-instruction" aria-live="polite" aria-atomic="true">
+        {step ? (
+          <p class="lab-progress">{text('progress', { step: stepIndex + 1, steps: steps.length })}</p>
+        ) : null}
+        <h2 tabIndex={-1}>{step ? step.title[lang] : text('complete')}</h2>
+        {step ? (
+          <p class="lab-caption">
+            <Words text={step.caption[lang]} />
+          </p>
+        ) : null}
+      </div>
+      {children}
+      {step ? null : <Credit lang={lang} id={id} />}
+      {step ? null : (
+        <p class="button-row">
+          <a class="button button-primary" href={lesson.href}>
+            {text('backToLesson')}
+          </a>
+          <a class="button" href={pagePath(lang, 'labs')}>
+            {text('all')}
+          </a>
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function Steps(props: Props) {
+  const { lang, goal, steps, stepIndex, actions, extra } = props;
+  const text = labTexts(lang);
+  return (
+    <div class="lab" ref={useGuideFocus()}>
+      <div class="lab-text">
+        <details class="lab-scenario" open>
+          <summary>{text('scenario')}</summary>
+          <p>
+            <Words text={goal} />
+          </p>
+        </details>
+        <Finished {...props} />
+        <Task {...props} />
+        <ol class="lab-upcoming" start={stepIndex + 2} aria-label={text('upcoming')}>
+          {steps.slice(stepIndex + 1).map(({ id, title }) => (
+            <li key={id}>{title[lang]}</li>
+          ))}
+        </ol>
+        {extra}
+      </div>
+      <div class="lab-actions">{actions}</div>
+    </div>
+  );
+}

@@ -1,0 +1,112 @@
+/** A lab's clock stays paused while the learner reads, and runs for as long as an action needs to take effect. */
+import { effect, untracked } from '@preact/signals';
+import type { LabStep } from '../../../course/lab/lab.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
+import { isEndless } from '../../workbench/command-time.ts';
+import { onLearnerInput } from '../../workbench/scene/inputs.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { speedOf } from '../../workbench/speed.ts';
+
+/** Long enough for a ZFS transaction group or a Corosync membership change. */
+const DEFAULT_WAIT_MS = 15_000;
+/** Lets logs and counters catch up with a result that the learner is about to read. */
+const SETTLE_MS = 5000;
+/** How long the command that reached the goals may take to print the rest of its output. */
+const FINISH_MS = 30_000;
+
+export class LabClock {
+  readonly #scene: ClusterScene;
+  readonly #openStep: () => LabStep | undefined;
+  /** Sessions with a command that will end by itself. */
+  readonly #commands = new Set<string>();
+  /** Undefined while the clock is paused or the learner runs it from the toolbar. */
+  #pauseAtMs: number | undefined;
+  #limitMs = Number.POSITIVE_INFINITY;
+  #afterCommandMs = 0;
+  /** Length of the journal when the clock was last started. */
+  #position = 0;
+
+  /** `openStep` returns the current step while it has goals left to reach. */
+  constructor(scene: ClusterScene, openStep: () => LabStep | undefined) {
+    this.#scene = scene;
+    this.#openStep = openStep;
+  }
+
+  /** Returns a function that stops watching. */
+  watch(): () => void {
+    const stops = [
+      onLearnerInput(this.#scene, (input) => this.#onInput(input)),
+      effect(() => {
+        const nowMs = this.#scene.nowMs.value;
+        untracked(() => this.#onTime(nowMs));
+      }),
+      this.#scene.pace.subscribe((pace) => {
+        if (pace !== 'paused' && pace !== 'event') return;
+        this.#pauseAtMs = undefined;
+        this.#commands.clear();
+      }),
+      // Undo and reset take back the action that the clock was running for.
+      this.#scene.generation.subscribe(() => {
+        const isUndone = this.#scene.mark().position < this.#position;
+        if (this.#pauseAtMs !== undefined && isUndone) this.#scene.setPace('paused');
+      }),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }
+
+  /** Runs until the goals are reached, or until the step's timeout. */
+  wait(): void {
+    this.#runFor(this.#openStep()?.timeoutMs ?? SETTLE_MS);
+  }
+
+  /** The goals are reached: pauses shortly, whoever started the clock. */
+  windDown(): void {
+    if (this.#scene.pace.peek() === 'paused') return;
+    const nowMs = this.#scene.nowMs.peek();
+    this.#pauseAtMs = nowMs + SETTLE_MS;
+    this.#limitMs = nowMs + FINISH_MS;
+    this.#afterCommandMs = SETTLE_MS;
+  }
+
+  #onInput(input: Input): void {
+    if (input.kind === 'shell.line' && this.#isBusy(input.session) && !isEndless(input.text)) {
+      this.#commands.add(input.session);
+    }
+    const isRunByLearner = this.#scene.pace.peek() !== 'paused' && this.#pauseAtMs === undefined;
+    const waitMs = this.#waitAfter(input);
+    this.#afterCommandMs = waitMs;
+    if (!isRunByLearner && (waitMs > 0 || this.#commands.size > 0)) this.#runFor(waitMs);
+  }
+
+  #waitAfter(input: Input): number {
+    const step = this.#openStep();
+    if (!step) return input.kind === 'hardware.fault' ? DEFAULT_WAIT_MS : 0;
+    if (step.clock === 'manual') return 0;
+    // Faults and tasks of the web interface give no sign of when they are over.
+    const isTyped = input.kind === 'shell.line' || input.kind === 'shell.key' || input.kind === 'shell.type';
+    return isTyped ? (step.waitMs ?? DEFAULT_WAIT_MS) : step.timeoutMs;
+  }
+
+  #runFor(ms: number): void {
+    this.#position = this.#scene.mark().position;
+    this.#pauseAtMs = Math.max(this.#pauseAtMs ?? 0, this.#scene.nowMs.peek() + ms);
+    this.#limitMs = Number.POSITIVE_INFINITY;
+    if (this.#scene.pace.peek() === 'paused') this.#scene.setPace(speedOf(this.#scene).peek());
+  }
+
+  #onTime(nowMs: number): void {
+    if (this.#pauseAtMs === undefined) return;
+    for (const session of this.#commands) {
+      this.#pauseAtMs = Math.max(this.#pauseAtMs, nowMs + this.#afterCommandMs);
+      if (!this.#isBusy(session)) this.#commands.delete(session);
+    }
+    const isDue = this.#commands.size === 0 && nowMs >= this.#pauseAtMs;
+    if (isDue || nowMs >= this.#limitMs) this.#scene.setPace('paused');
+  }
+
+  #isBusy(session: string): boolean {
+    return this.#scene.world?.shell.sessions[session]?.mode === 'busy';
+  }
+}

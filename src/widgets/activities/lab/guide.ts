@@ -1,0 +1,254 @@
+/** Leads through a lab on the page's cluster: tracks the goals, and shows solutions without losing the learner's attempt. */
+import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
+import { isOff } from '../../../course/demo/checks.ts';
+import type { Failure } from '../../../course/demo/instruction.ts';
+import type { DemoStep } from '../../../course/demo/screenplay.ts';
+import type { LabEvent } from '../../../course/lab/credit.ts';
+import type { Lab, LabStep } from '../../../course/lab/lab.ts';
+import { type CheckView, type LabHistory, LabRun } from '../../../course/lab/lab-run.ts';
+import { type LabProgress, readProgress, writeProgress } from '../../../course/lab/progress.ts';
+import type { AskedQuestion } from '../../../course/lab/question.ts';
+import { verifyProgress } from '../../../course/lab/verify.ts';
+import type { SavedRun } from '../../../course/saved-run.ts';
+import type { Task } from '../../../course/task.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
+import { isLearnerInput } from '../../workbench/scene/inputs.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { stageOf } from '../../workbench/scene/scene-stage.ts';
+import { TaskRunner } from '../../workbench/scene/task-runner.ts';
+import type { Desk } from '../../workbench/terminal/desk.ts';
+import { RUN_FIELD } from '../../workbench/terminal/useSavedRun.ts';
+import { LabClock } from './clock.ts';
+
+/** What is shown instead of the learner's own attempt. */
+type Aside = 'solution' | 'mistake' | 'way-back';
+
+export interface LabView {
+  readonly isReady: boolean;
+  readonly stepIndex: number;
+  readonly checks: readonly CheckView[];
+  readonly questions: readonly AskedQuestion[];
+  /** Answered questions of the current step. */
+  readonly settled: readonly string[];
+  /** Number of revealed hints of the current step. */
+  readonly hints: number;
+  readonly aside?: Aside | undefined;
+  readonly hasFailed?: boolean | undefined;
+  /** The saved attempt claimed a later step than its replay reaches. */
+  readonly isSetBack?: boolean;
+  readonly canGoWrong: boolean;
+}
+
+const START: LabView = {
+  isReady: false,
+  stepIndex: 0,
+  checks: [],
+  questions: [],
+  settled: [],
+  hints: 0,
+  canGoWrong: false,
+};
+
+const hasOpenGoal = (checks: readonly CheckView[]) => checks.some(({ isMet }) => !isMet);
+
+export class Guide {
+  readonly lab: Lab;
+  readonly view: Signal<LabView> = signal(START);
+  readonly clock: LabClock;
+  readonly #scene: ClusterScene;
+  readonly #desk: Desk;
+  readonly #run: LabRun;
+  readonly #report: (event: LabEvent) => void;
+  readonly #verifier = new TaskRunner();
+  /** The learner's attempt while something else is shown, also as the text for a link. */
+  #own: { readonly run: SavedRun; readonly saved: string } | undefined;
+  #isReturning = false;
+
+  /** `report` hears what the learner does here, but nothing that a link brought. */
+  constructor(lab: Lab, scene: ClusterScene, desk: Desk, report: (event: LabEvent) => void = () => {}) {
+    this.#report = report;
+    this.lab = lab;
+    this.#desk = desk;
+    this.#scene = scene;
+    this.#run = new LabRun(lab, stageOf(scene));
+    this.clock = new LabClock(scene, () => this.#openStep());
+  }
+
+  /** Watches the scene until the returned function is called. `linked` gives the fields that its run was opened with. */
+  begin(linked: () => Fields | undefined = () => undefined): () => void {
+    const stops = [
+      this.#scene.runs.subscribe(() => this.#onRun(linked())),
+      effect(() => {
+        this.#scene.version.value;
+        this.#scene.generation.value;
+        // Quiet changes, such as a ZFS transaction group, only move the clock.
+        this.#scene.nowMs.value;
+        untracked(() => this.#update());
+      }),
+      this.clock.watch(),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+      this.#verifier.abort();
+    };
+  }
+
+  /** Whether the picture and the timeline must hide their details now. */
+  get isConcealed(): boolean {
+    const { isReady, stepIndex, aside, questions } = this.view.value;
+    if (!isReady) return true;
+    const conceal = aside ? false : this.lab.steps[stepIndex]?.conceal;
+    return conceal === 'while-asking' ? questions.length > 0 : Boolean(conceal);
+  }
+
+  /** Whether the picture must hide the guests as well. */
+  get hidesGuests(): boolean {
+    const { stepIndex, aside } = this.view.value;
+    return !aside && this.lab.steps[stepIndex]?.conceal === 'guests';
+  }
+
+  get history(): LabHistory {
+    return this.#run.history;
+  }
+
+  /** Virtual time and inputs that the finished steps took. */
+  get taken(): { readonly ms: number; readonly inputs: number } {
+    const { marks } = this.history;
+    const [first, last] = [marks[0], marks.at(-1)];
+    if (!first || !last) return { ms: 0, inputs: 0 };
+    const entries = (this.#own?.run ?? this.#scene.run)?.entries.slice(first.position, last.position) ?? [];
+    return {
+      ms: last.atMs - first.atMs,
+      inputs: entries.filter(({ input }) => isLearnerInput(input)).length,
+    };
+  }
+
+  /** What a link needs besides the run; undefined while saved progress is still being checked. */
+  get fields(): Fields | undefined {
+    const { isReady, stepIndex, settled, hints } = this.view.peek();
+    if (!isReady) return undefined;
+    const startMs = this.#scene.startMs.peek();
+    const marks = this.history.marks.map((mark) => ({ ...mark, atMs: mark.atMs - startMs }));
+    const fields = writeProgress({ step: stepIndex, answered: settled, hints, marks });
+    return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
+  }
+
+  showHint(): void {
+    this.#report({ kind: 'hint' });
+    this.#change({ hints: this.view.peek().hints + 1 });
+  }
+
+  /** A question has been answered correctly. */
+  settle(question: string): void {
+    this.#report({ kind: 'done', step: this.#run.step?.id ?? '', question });
+    this.#run.settle(question);
+    this.#update();
+  }
+
+  resetStep(): void {
+    this.#run.resetStep();
+    this.#scene.setPace('paused');
+  }
+
+  solve(): void {
+    this.#report({ kind: 'solution' });
+    this.#show('solution', this.#run.step, () => this.#run.solve());
+  }
+
+  showMistake(): void {
+    this.#show('mistake', this.lab.wrongTurn?.step, () => this.#run.takeWrongTurn());
+  }
+
+  showWayBack(): void {
+    this.#show('way-back', this.lab.wrongTurn?.wayBack, () => this.#run.takeWayBack());
+  }
+
+  /** Ends what is shown: the cluster is again as the learner had it. */
+  async returnToMine(): Promise<void> {
+    if (!this.#own || this.#isReturning) return;
+    this.#isReturning = true;
+    await this.#scene.play(this.#own.run);
+    this.#isReturning = false;
+  }
+
+  #openStep(): LabStep | undefined {
+    const { isReady, aside } = this.view.peek();
+    return isReady && !aside && hasOpenGoal(this.#run.look()) ? this.#run.step : undefined;
+  }
+
+  #onRun(fields: Fields | undefined): void {
+    this.#own = undefined;
+    if (this.#isReturning) {
+      this.#change({ aside: undefined, hasFailed: undefined });
+      this.#update();
+      return;
+    }
+    this.#verifier.abort();
+    this.view.value = START;
+    const { run } = this.#scene;
+    if (fields && run) {
+      const progress = readProgress(fields);
+      void this.#verifier.run(this.#verify(run, progress), (history) => this.#resume(history, progress));
+    } else this.#resume({ marks: [this.#scene.mark()], asked: [] }, readProgress());
+  }
+
+  *#verify(run: SavedRun, progress: LabProgress): Task<LabHistory> {
+    return yield* verifyProgress(this.lab, yield* buildCluster(this.#scene.start), run, progress);
+  }
+
+  #resume(history: LabHistory, { step, answered, hints }: LabProgress): void {
+    this.#run.resume(history);
+    const { stepIndex } = this.#run;
+    const isSetBack = stepIndex < Math.min(step, this.lab.steps.length);
+    if (!isSetBack) for (const question of answered) this.#run.settle(question);
+    const { world } = this.#scene;
+    const host = this.#run.step?.commands[0]?.on;
+    if (world && host && isOff(world, this.#desk.active.peek())) this.#desk.choose(host);
+    this.#change({ isReady: true, stepIndex, isSetBack, hints: isSetBack ? 0 : hints });
+    this.#update({ isOpening: true });
+  }
+
+  #show(aside: Aside, step: DemoStep | undefined, play: () => Failure | undefined): void {
+    const { run } = this.#scene;
+    if (!run || this.#scene.status.peek() !== 'ready') return;
+    this.#own ??= { run, saved: this.#scene.save() ?? '' };
+    batch(() => {
+      this.#change({ aside });
+      if (play()) this.#change({ hasFailed: true });
+      this.#desk.choose(step?.commands.at(-1)?.on ?? this.#desk.active.peek());
+    });
+    this.#scene.setPace('paused');
+  }
+
+  #update({ isOpening = false } = {}): void {
+    const before = this.view.peek();
+    if (!before.isReady) return;
+    // A demonstration or a look at the past neither finishes nor reopens a step.
+    const isLive = before.aside === undefined && !this.#scene.isInPast.peek();
+    if (isLive) this.#run.followBack();
+    let checks = this.#run.look();
+    if (isLive && !hasOpenGoal(checks)) {
+      if (hasOpenGoal(before.checks)) this.clock.windDown();
+      for (let { step } = this.#run; step && this.#run.advance(); { step } = this.#run) {
+        if (!isOpening) this.#report({ kind: 'done', step: step.id });
+        checks = this.#run.look();
+      }
+    }
+    const { stepIndex, settled, canGoWrong } = this.#run;
+    this.#change({
+      stepIndex,
+      settled,
+      canGoWrong,
+      checks,
+      questions: hasOpenGoal(checks) ? [] : this.#run.questions(),
+      ...(stepIndex === before.stepIndex ? {} : { hints: 0, isSetBack: false }),
+    });
+  }
+
+  /** Most clock ticks change nothing and must not render the guide again. */
+  #change(change: Partial<LabView>): void {
+    const next = { ...this.view.peek(), ...change };
+    if (JSON.stringify(next) !== JSON.stringify(this.view.peek())) this.view.value = next;
+  }
+}

@@ -1,0 +1,10 @@
+/** The texts around a lab. */
+import de from '../../../../content/i18n/lab.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/lab.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+
+export type LabText = keyof typeof de;
+
+export function labTexts(lang: Lang): Texts<LabText> {
+  return textsFor(lang, { de, en });
+}

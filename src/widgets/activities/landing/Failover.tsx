@@ -1,0 +1,87 @@
+/** The landing page's cluster: one click cuts the power, and the guest fails over in time-lapse. */
+import { useComputed } from '@preact/signals';
+import { RotateCcw } from 'lucide-preact';
+import { useEffect, useState } from 'preact/hooks';
+import type de from '../../../../content/i18n/cluster.de.json';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { fillPlaces, type Lang } from '../../ui/frame/texts.ts';
+import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
+import { loadModel } from '../../workbench/picture/usePicture.ts';
+import type { ClusterView } from '../../workbench/picture/view.ts';
+import { clockText } from '../../workbench/scene/clock-text.ts';
+import { runPageClock } from '../../workbench/scene/page-clock.ts';
+import './failover.css';
+import { FailoverRun, SPEED } from './failover-run.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly texts: typeof de;
+  /** Rendered on the server. */
+  readonly initial: ClusterView;
+  readonly sandboxHref: string;
+}
+
+function Failover({ lang, texts, initial, sandboxHref }: Props) {
+  const [run] = useState(() => new FailoverRun());
+  const [isLoading, setLoading] = useState(false);
+  const phase = run.phase.value;
+  // Rounded like the downtime counter, so that both stop at the same second.
+  const clock = useComputed(() => clockText(Math.round(run.nowMs.value / 1000) * 1000));
+  useEffect(() => {
+    if (phase !== 'running') return undefined;
+    return runPageClock((realMs) => {
+      run.tick(realMs);
+      return false;
+    });
+  }, [phase]);
+
+  const fault = run.nextFault ?? { kind: 'power-off', host: initial.nodes[0]?.label ?? '' };
+  const isUnderWay = phase === 'running' || phase === 'paused';
+  const load = () => Promise.all([run.wake(), loadModel()]);
+  const onClick = async () => {
+    if (isUnderWay) run.phase.value = phase === 'running' ? 'paused' : 'running';
+    if (isUnderWay || isLoading) return;
+    setLoading(!run.world);
+    await load();
+    setLoading(false);
+    run.apply({ kind: 'hardware.fault', fault });
+  };
+  const label = isUnderWay ? texts[`button.${phase}`] : fillPlaces(texts[`button.${fault.kind}`], fault);
+  return (
+    <section
+      id="living-cluster"
+      class="failover"
+      data-phase={phase}
+      aria-label={texts.title}
+      onPointerEnter={load}
+      onFocusIn={load}
+    >
+      <div class="failover-head">
+        <span>{texts.title}</span>
+        <span>
+          {fillPlaces(texts.speed, { speed: SPEED })} <b role="timer">{clock}</b>
+        </span>
+      </div>
+      <div class="failover-picture">
+        <ClusterPicture lang={lang} scene={run} initial={initial} />
+      </div>
+      <div class="failover-actions">
+        <button type="button" class="button button-primary" onClick={onClick}>
+          {isLoading ? texts.loading : label}
+        </button>
+        {phase === 'ready' ? <span>{texts.invitation}</span> : <a href={sandboxHref}>{texts.sandbox}</a>}
+        <button
+          type="button"
+          class="button failover-reset"
+          aria-label={texts.reset}
+          title={texts.reset}
+          onClick={() => run.reset()}
+        >
+          <RotateCcw size={18} aria-hidden="true" />
+        </button>
+      </div>
+    </section>
+  );
+}
+
+export default guarded(Failover);

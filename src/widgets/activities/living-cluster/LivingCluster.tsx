@@ -1,0 +1,48 @@
+/** The cluster picture on its own, for a lesson or a slide. The simulator loads when the reader approaches it. */
+
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { ClockControls } from '../../workbench/ClockControls.tsx';
+import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
+import type { ClusterView } from '../../workbench/picture/view.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { SceneNotice } from '../../workbench/scene/SceneNotice.tsx';
+import './living-cluster.css';
+
+interface Props {
+  readonly lang: Lang;
+  /** Name of the scene on this page. */
+  readonly scene: string;
+  readonly scenario: string;
+  /** Rendered on the server. */
+  readonly initial: ClusterView;
+  readonly title: string;
+  readonly resetLabel: string;
+}
+
+function LivingCluster({ lang, scene: name, scenario, initial, title, resetLabel }: Props) {
+  const scene = openScene(name, { scenario, lang, pace: '10', programs: 'on-demand' });
+  const wake = () => void scene.wake();
+  return (
+    <section
+      id={name}
+      class="living-cluster not-content"
+      aria-label={title}
+      onPointerEnter={wake}
+      onFocusIn={wake}
+    >
+      <div class="living-cluster-picture">
+        <ClusterPicture lang={lang} scene={scene} initial={initial} />
+      </div>
+      <div class="living-cluster-controls">
+        <ClockControls lang={lang} scene={scene} />
+        <button type="button" class="button" onClick={() => void scene.reset()}>
+          {resetLabel}
+        </button>
+      </div>
+      <SceneNotice lang={lang} scene={scene} />
+    </section>
+  );
+}
+
+export default guarded(LivingCluster);

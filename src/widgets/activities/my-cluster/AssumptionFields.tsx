@@ -1,0 +1,101 @@
+/** The editable assumptions. Links and QDevice can also be changed against the paste, to try an improvement. */
+import {
+  ASSUMPTION_RANGES,
+  type Assumptions,
+  type Cluster,
+  STORAGE_GUESSES,
+} from '../../../course/inspect/inventory.ts';
+import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
+import '../../ui/controls/fields.css';
+import { Select } from '../../ui/controls/Select.tsx';
+import { WholeNumberField } from '../../ui/controls/WholeNumberField.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { lacksDiskSize } from './assumed-text.ts';
+import { myClusterTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly cluster: Cluster;
+  readonly onChange: (assumptions: Assumptions) => void;
+}
+
+const NUMBERS = ['bootSeconds', 'diskGb'] as const;
+const FLAGS = ['hasQdevice', 'hasSharedSwitch', 'hasBonds'] as const;
+
+export function AssumptionFields({ lang, cluster, onChange }: Props) {
+  const { inventory, assumptions } = cluster;
+  const text = myClusterTexts(lang);
+  const { links, clientLink } = assumptions;
+  const change = (part: Partial<Assumptions>) => onChange({ ...assumptions, ...part });
+  const upTo = (count: number) => Array.from({ length: count }, (_, at) => at);
+  const isCluster = inventory.nodes.length > 1;
+  const guesses = STORAGE_GUESSES.filter((guess) => guess !== 'ceph' || inventory.nodes.length >= 3);
+  const matters = {
+    bootSeconds: inventory.guests.some(({ isStopped }) => !isStopped),
+    diskGb: lacksDiskSize(withAssumedStorage(cluster).inventory.pools),
+  };
+  return (
+    <div class="mc-fields">
+      {NUMBERS.filter((key) => matters[key]).map((key) => (
+        <WholeNumberField
+          key={key}
+          lang={lang}
+          id={`mc-${key}`}
+          label={text(`field.${key}`)}
+          value={assumptions[key]}
+          unit={key === 'bootSeconds' ? 's' : ''}
+          minimum={ASSUMPTION_RANGES[key][0]}
+          maximum={ASSUMPTION_RANGES[key][1]}
+          onChange={(value) => change({ [key]: value })}
+        />
+      ))}
+      {inventory.guests.some(({ storages }) => storages.length === 0) ? (
+        <Select
+          id="mc-storage"
+          label={text('field.storage')}
+          options={guesses.map((value) => ({ value, label: text(`storage.${value}`) }))}
+          value={assumptions.storage}
+          onChange={(storage) => change({ storage })}
+        />
+      ) : null}
+      {isCluster ? (
+        <>
+          <Select
+            id="mc-links"
+            label={text('field.links')}
+            options={upTo(Math.max(3, links, inventory.links ?? 0)).map((at) => ({
+              value: String(at + 1),
+              label: String(at + 1),
+            }))}
+            value={String(links)}
+            onChange={(value) =>
+              change({ links: Number(value), clientLink: Math.min(clientLink, Number(value) - 1) })
+            }
+          />
+          <Select
+            id="mc-client-link"
+            label={text('field.clientLink')}
+            options={[-1, ...upTo(links)].map((link) => ({
+              value: String(link),
+              label: text(link < 0 ? 'field.ownLan' : 'field.link', { link }),
+            }))}
+            value={String(clientLink)}
+            onChange={(value) => change({ clientLink: Number(value) })}
+          />
+          <div class="mc-actions">
+            {FLAGS.map((key) => (
+              <label key={key} class="mc-check">
+                <input
+                  type="checkbox"
+                  checked={assumptions[key]}
+                  onChange={({ currentTarget }) => change({ [key]: currentTarget.checked })}
+                />
+                {text(`field.${key}`)}
+              </label>
+            ))}
+          </div>
+        </>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+/** The page "My cluster". The pasted text stays in its box; only the inventory made from it goes anywhere else. */
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { type Cluster, defaultAssumptions } from '../../../course/inspect/inventory.ts';
+import type { LineRange, Paste } from '../../../course/inspect/parse/paste.ts';
+import { importCluster } from '../../../course/inspect/resolve/resolve.ts';
+import { onAddressChange, partInAddress, writePart } from '../../ui/frame/address.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { refusalText } from './input-text.ts';
+import '../../workbench/picture/tones.css';
+import './my-cluster.css';
+import { carryOnLanguageSwitch, takeCarriedCluster } from './language-switch.ts';
+import { PasteForm } from './PasteForm.tsx';
+import { Report } from './Report.tsx';
+import { decodeCluster, WIDGET_ID } from './share-link.ts';
+import { myClusterTexts } from './texts.ts';
+
+interface Imported {
+  readonly cluster: Cluster;
+  /** Absent for a cluster from a link or from the other language. */
+  readonly paste?: Paste;
+}
+
+function selectLines(box: HTMLTextAreaElement, { from, to }: LineRange): void {
+  const lines = box.value.split('\n');
+  const lengthOf = (count: number) => lines.slice(0, count).reduce((sum, line) => sum + line.length + 1, 0);
+  box.focus();
+  box.setSelectionRange(lengthOf(from - 1), lengthOf(to) - 1);
+  box.scrollTop = (box.scrollHeight * (from - 2)) / lines.length;
+}
+
+function MyCluster({ lang }: { readonly lang: Lang }) {
+  const text = myClusterTexts(lang);
+  const box = useRef<HTMLTextAreaElement>(null);
+  const [imported, setImported] = useState<Imported>();
+  const [problem, setProblem] = useState<string>();
+
+  useEffect(() => {
+    let followed = '';
+    const follow = () => {
+      const part = partInAddress(WIDGET_ID);
+      if (JSON.stringify(part) === followed) return;
+      followed = JSON.stringify(part);
+      if (part.kind === 'absent') return;
+      const cluster = part.kind === 'fields' ? decodeCluster(part.fields) : undefined;
+      const isRead = typeof cluster === 'object';
+      setProblem(isRead ? undefined : text(cluster === 'too-large' ? 'largeLink' : 'badLink'));
+      setImported(isRead ? { cluster } : undefined);
+    };
+    follow();
+    const carried = takeCarriedCluster();
+    if (carried) setImported({ cluster: carried });
+    return onAddressChange(follow);
+  }, []);
+  useLayoutEffect(() => imported && carryOnLanguageSwitch(imported.cluster), [imported]);
+
+  const show = (next: Imported | undefined, message?: string) => {
+    writePart(WIDGET_ID, null);
+    setImported(next);
+    setProblem(message);
+  };
+  const analyse = () => {
+    const result = importCluster(box.current?.value ?? '');
+    if (!result.ok) return show(undefined, refusalText(text, result.refusal));
+    const { inventory, paste } = result;
+    show({ cluster: { inventory, assumptions: defaultAssumptions(inventory) }, paste });
+  };
+  const clear = () => {
+    if (box.current) box.current.value = '';
+    box.current?.focus();
+    show(undefined);
+  };
+
+  return (
+    <div class="mc tones not-content" id={WIDGET_ID} data-pagefind-ignore>
+      <PasteForm {...{ text, box, problem }} onProblem={setProblem} onAnalyse={analyse} onClear={clear} />
+      {imported ? (
+        <Report
+          {...imported}
+          lang={lang}
+          onAssume={(assumptions) =>
+            setImported({ ...imported, cluster: { ...imported.cluster, assumptions } })
+          }
+          onShowLines={(range) => box.current && selectLines(box.current, range)}
+        />
+      ) : null}
+    </div>
+  );
+}
+
+export default guarded(MyCluster);

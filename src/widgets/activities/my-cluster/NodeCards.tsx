@@ -1,0 +1,111 @@
+/** The nodes with their guests and pools, and the links that open a pool in the vdev tools. */
+import type { Cluster, Guest, Pool } from '../../../course/inspect/inventory.ts';
+import { fragmentTo } from '../../ui/frame/fragment.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { poolText } from './input-text.ts';
+import { builderFields, plannerFields } from './pool-links.ts';
+import { guestLabel, guestMarks, myClusterTexts } from './texts.ts';
+
+const GUESTS_SHOWN = 24;
+
+function PoolLine({
+  lang,
+  pool,
+  diskGb,
+}: {
+  readonly lang: Lang;
+  readonly pool: Pool;
+  readonly diskGb: number;
+}) {
+  const text = myClusterTexts(lang);
+  const planner = plannerFields(pool, diskGb);
+  const links = [
+    {
+      label: text('pool.builder'),
+      href: pagePath(lang, 'tools/vdev-builder') + fragmentTo('vdev-builder', builderFields(pool, diskGb)),
+    },
+    ...(planner
+      ? [
+          {
+            label: text('pool.planner'),
+            href: pagePath(lang, 'tools/pool-planner') + fragmentTo('from-a-to-b', planner),
+          },
+        ]
+      : []),
+  ];
+  return (
+    <p class="mc-pool">
+      <b>{pool.name}</b> {poolText(text, pool)}
+      <span class="mc-pool-links">
+        {(pool.assumed ? [] : links).map(({ label, href }) => (
+          <a
+            key={label}
+            href={href}
+            target="_blank"
+            rel="noopener"
+            aria-label={`${label}: ${text('poolOn', { pool: pool.name, node: pool.node })}`}
+          >
+            {label}
+          </a>
+        ))}
+      </span>
+    </p>
+  );
+}
+
+function Guests({ lang, guests }: { readonly lang: Lang; readonly guests: readonly Guest[] }) {
+  const text = myClusterTexts(lang);
+  if (guests.length === 0) return null;
+  return (
+    <ul class="mc-guests">
+      {guests.slice(0, GUESTS_SHOWN).map((guest) => (
+        <li key={guest.id}>
+          {guestLabel(guest)} <small>{guestMarks(text, guest).join(' · ')}</small>
+        </li>
+      ))}
+      {guests.length > GUESTS_SHOWN ? (
+        <li>{text('read.more', { count: guests.length - GUESTS_SHOWN })}</li>
+      ) : null}
+    </ul>
+  );
+}
+
+export function NodeCards({
+  lang,
+  cluster: { inventory, assumptions },
+}: {
+  readonly lang: Lang;
+  readonly cluster: Cluster;
+}) {
+  const text = myClusterTexts(lang);
+  return (
+    <>
+      <ul class="mc-nodes">
+        {inventory.nodes.map(({ name, addresses, isAssumed, isOffline }) => (
+          <li key={name}>
+            <p>
+              <b>{name}</b> <small>{isAssumed ? text('assumedMark') : addresses.join(', ')}</small>{' '}
+              {isOffline ? <b data-tone="failed">{text('offlineMark')}</b> : null}
+            </p>
+            <Guests lang={lang} guests={inventory.guests.filter(({ node }) => node === name)} />
+            {inventory.pools
+              .filter(({ node }) => node === name)
+              .map((pool) => (
+                <PoolLine key={pool.name} lang={lang} pool={pool} diskGb={assumptions.diskGb} />
+              ))}
+          </li>
+        ))}
+        {assumptions.hasQdevice ? (
+          <li class="mc-qdevice">
+            <b>◇ {text('failure.qdevice')}</b>{' '}
+            <small>{inventory.hasQdevice ? inventory.qdeviceAddress : text('assumedMark')}</small>
+          </li>
+        ) : null}
+      </ul>
+      {inventory.pools.some(({ assumed }) => !assumed) ? (
+        <p class="mc-muted mc-screen">{text('pool.hint')}</p>
+      ) : null}
+    </>
+  );
+}

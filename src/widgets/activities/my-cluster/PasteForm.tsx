@@ -1,0 +1,114 @@
+/** The paste box, its file input, and the command that collects everything. */
+import type { RefObject } from 'preact';
+import { useRef } from 'preact/hooks';
+import { decodeFile } from '../../../course/decode-file.ts';
+import { COLLECT_COMMAND } from '../../../course/inspect/collect-command.ts';
+import { LIMITS } from '../../../course/inspect/parse/paste.ts';
+import { CopyButton } from '../../ui/frame/CopyButton.tsx';
+import { EXAMPLE } from './example.ts';
+import { refusalText } from './input-text.ts';
+import type { ClusterTexts } from './texts.ts';
+
+interface Props {
+  readonly text: ClusterTexts;
+  readonly box: RefObject<HTMLTextAreaElement>;
+  readonly problem: string | undefined;
+  readonly onProblem: (problem: string) => void;
+  readonly onAnalyse: () => void;
+  readonly onClear: () => void;
+}
+
+export function PasteForm({ text, box, problem, onProblem, onAnalyse, onClear }: Props) {
+  const picker = useRef<HTMLInputElement>(null);
+  const fill = (content: string) => {
+    if (box.current) box.current.value = content;
+    onAnalyse();
+  };
+  const addFiles = async (files: readonly File[]) => {
+    if (files.reduce((sum, { size }) => sum + size, 0) > LIMITS.bytes)
+      return onProblem(refusalText(text, 'bytes'));
+    const typed = box.current?.value ?? '';
+    const parts = typed.trim() === '' || typed === EXAMPLE ? [] : [typed];
+    for (const file of files) {
+      const bytes = await file.arrayBuffer().catch(() => undefined);
+      if (!bytes) return onProblem(text('input.unreadable', { name: file.name }));
+      parts.push(decodeFile(new Uint8Array(bytes)));
+    }
+    if (files.length > 0) fill(parts.join('\n'));
+  };
+  const refuseHugePaste = (event: ClipboardEvent) => {
+    if ((event.clipboardData?.getData('text').length ?? 0) <= LIMITS.bytes) return;
+    event.preventDefault();
+    onProblem(refusalText(text, 'bytes'));
+  };
+  const drop = (event: DragEvent) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length > 0) event.preventDefault();
+    void addFiles(files);
+  };
+  return (
+    <div class="mc-form">
+      <div class="mc-paste">
+        <label for="mc-paste">{text('input.label')}</label>
+        <textarea
+          ref={box}
+          id="mc-paste"
+          class="input"
+          rows={9}
+          wrap="off"
+          placeholder={text('input.placeholder')}
+          // Spell checkers may send the text to a server, and autocompletion stores it.
+          spellcheck={false}
+          autocomplete="off"
+          autocapitalize="off"
+          aria-describedby="mc-problem"
+          onPaste={refuseHugePaste}
+          onDrop={drop}
+        />
+        <div class="mc-actions">
+          <button type="button" class="button button-primary" onClick={onAnalyse}>
+            {text('input.analyse')}
+          </button>
+          <button type="button" class="button" onClick={() => picker.current?.click()}>
+            {text('input.files')}
+          </button>
+          <button type="button" class="button" onClick={() => fill(EXAMPLE)}>
+            {text('input.example')}
+          </button>
+          <button type="button" class="button" onClick={onClear}>
+            {text('input.clear')}
+          </button>
+          <input
+            ref={picker}
+            type="file"
+            multiple
+            hidden
+            onChange={async ({ currentTarget: input }) => {
+              await addFiles([...(input.files ?? [])]);
+              input.value = '';
+            }}
+          />
+        </div>
+        <p id="mc-problem" class="mc-problem" role="alert">
+          {problem}
+        </p>
+        <p class="mc-muted">{text('input.privacy')}</p>
+      </div>
+      <div class="mc-command">
+        <p>
+          <b>{text('command.title')}</b>
+        </p>
+        <p class="mc-muted">{text('command.hint')}</p>
+        <div class="mc-actions">
+          <CopyButton
+            label={text('command.copy')}
+            copied={text('copied')}
+            refused={text('copyRefused')}
+            content={async () => COLLECT_COMMAND}
+          />
+        </div>
+        <code>{COLLECT_COMMAND}</code>
+      </div>
+    </div>
+  );
+}

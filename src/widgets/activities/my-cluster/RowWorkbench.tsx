@@ -1,0 +1,93 @@
+/** A row of the report in the workbench. It opens over the page, so the user's names reach neither address nor storage. */
+import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
+import type { Cluster } from '../../../course/inspect/inventory.ts';
+import type { Row } from '../../../course/inspect/report/simulate.ts';
+import { failureRun } from '../../../course/inspect/twin/start.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterView } from '../../workbench/picture/view.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { deskOf } from '../../workbench/terminal/desk.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import { withGuestNames } from './named-guests.ts';
+import { rowText } from './row-text.ts';
+import { Statements } from './Statements.tsx';
+import { myClusterTexts } from './texts.ts';
+import { useCloseOnBack } from './useCloseOnBack.ts';
+
+const NAME = 'my-cluster-workbench';
+
+interface Props {
+  readonly lang: Lang;
+  readonly cluster: Cluster;
+  readonly row: Row;
+  readonly startMs: number;
+  readonly onClose: () => void;
+}
+
+/** The node with the failed disk, or else one that keeps running. */
+function hostToWatch({ failure: { kind, node } }: Row, hosts: readonly string[]): string {
+  return (kind === 'disk' ? node : hosts.find((host) => host !== node)) ?? hosts[0] ?? '';
+}
+
+export function RowWorkbench({ lang, cluster, row, startMs, onClose }: Props) {
+  const text = myClusterTexts(lang);
+  const dialog = useRef<HTMLDialogElement>(null);
+  useCloseOnBack(() => dialog.current?.close());
+  const run = useMemo(() => failureRun(cluster, row.failure.faults, startMs), [row]);
+  const scene = openScene(NAME, { scenario: run.scenario, lang, pace: '10' });
+  const hosts = cluster.inventory.nodes.map(({ name }) => name);
+  const adaptPicture = useCallback(
+    (view: ClusterView) => withGuestNames(view, cluster.inventory.guests),
+    [cluster],
+  );
+  const play = async () => {
+    await scene.play(run);
+    if (!dialog.current?.open) return;
+    deskOf(scene, hosts).choose(hostToWatch(row, hosts));
+    scene.setPace('10');
+  };
+  useEffect(() => {
+    dialog.current?.showModal();
+    void play();
+    return () => {
+      scene.cancel();
+      scene.setPace('paused');
+    };
+  }, [run]);
+  const { title, detail, quorum, effects } = rowText(text, cluster.inventory, row);
+  const quorumStatement = quorum ? [{ ...quorum, text: `${text('column.quorum')}: ${quorum.text}` }] : [];
+  const heading = text('bench.title', { failure: title });
+  return (
+    <dialog
+      ref={dialog}
+      class="mc-bench"
+      aria-label={heading}
+      onClose={onClose}
+      // In the terminal, Escape belongs to the shell.
+      onCancel={(event) =>
+        document.activeElement?.closest('[data-pane="terminal"]') && event.preventDefault()
+      }
+    >
+      <Workbench
+        {...{ lang, scene, adaptPicture }}
+        name={NAME}
+        hosts={hosts}
+        title={heading}
+        layout="embedded"
+        pane="cluster"
+        onReset={play}
+        onClose={() => dialog.current?.close()}
+        guide={
+          <div class="wb-prose">
+            <p>
+              <b>{title}</b> {detail}
+            </p>
+            <p>{text('bench.expect')}</p>
+            <Statements statements={[...quorumStatement, ...effects]} />
+            <p>{text('bench.hint')}</p>
+          </div>
+        }
+      />
+    </dialog>
+  );
+}

@@ -1,0 +1,36 @@
+import type { Guest } from '../../../course/inspect/inventory.ts';
+import type { ClusterView, GuestItem } from '../../workbench/picture/view.ts';
+import { guestLabel } from './texts.ts';
+
+const GUEST_IN_TEXT = /\b(?:VM|CT)\s(\d+)\b/g;
+
+/** Keeps the end too, which often tells similar guests apart. */
+function shorten(name: string): string {
+  return name.length > 11 ? `${name.slice(0, 7)}…${name.slice(-3)}` : name;
+}
+
+/** Labels the picture's guests as the report does: "erp (100)" instead of "VM 100". */
+export function withGuestNames(view: ClusterView, guests: readonly Guest[]): ClusterView {
+  const byId = new Map(guests.map((guest) => [String(guest.id), guest]));
+  const rename = (text: string, format = shorten): string =>
+    text.replace(GUEST_IN_TEXT, (match, id: string) => {
+      const guest = byId.get(id);
+      return guest ? guestLabel({ ...guest, name: format(guest.name) }) : match;
+    });
+  const renameGuest = (guest: GuestItem): GuestItem => ({
+    ...guest,
+    label: rename(guest.label),
+    // Screen readers and the tooltip get the full name.
+    name: rename(guest.name, (name) => name),
+  });
+  const { nodes, summary } = view;
+  return {
+    ...view,
+    nodes: nodes.map((node) => ({ ...node, guests: node.guests.map(renameGuest) })),
+    summary: summary && {
+      ...summary,
+      text: rename(summary.text),
+      counters: summary.counters.map((counter) => ({ ...counter, label: rename(counter.label) })),
+    },
+  };
+}

@@ -1,0 +1,76 @@
+/** The link fields that open a pool in the vdev builder and in the expansion planner. Both know only data vdevs. */
+import type { Pool, Vdev } from '../../../course/inspect/inventory.ts';
+import type { Layout } from '../../../simulator/zfs/layout.ts';
+import { limits } from '../../explorables/zfs/pool-planner/journey.ts';
+import { catalogue, catalogueDisks, diskRange } from '../../explorables/zfs/vdev-builder/design.ts';
+import { writeRack, writeVdevs } from '../../explorables/zfs/vdev-builder/notation.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+
+function layoutOf({ type, disks, draid }: Vdev): Layout {
+  if (type === 'disk' || type === 'mirror') return { type };
+  const parity = Number(type.at(-1));
+  if (type.startsWith('raidz')) return { type: 'raidz', parity };
+  return { type: 'draid', parity, data: Math.min(8, disks.length - parity), spares: 0, ...draid };
+}
+
+function dataVdevs({ vdevs }: Pool): Vdev[] {
+  return vdevs.filter((vdev) => vdev.class === 'data');
+}
+
+function sizesOf({ disks }: Vdev, diskGb: number): number[] {
+  return disks.map(({ sizeBytes = diskGb * 1e9 }) => Math.max(diskRange.minimum, sizeBytes));
+}
+
+export function builderFields(pool: Pool, diskGb: number): Fields {
+  const vdevs = dataVdevs(pool);
+  let place = 0;
+  return {
+    disks: writeRack(vdevs.flatMap((vdev) => sizesOf(vdev, diskGb))),
+    vdevs: writeVdevs(
+      vdevs.map((vdev) => ({ layout: layoutOf(vdev), disks: vdev.disks.map(() => place++) })),
+    ),
+    pool: pool.name,
+    // The pool exists, so the builder must not refuse mixed vdevs.
+    force: 'yes',
+  };
+}
+
+function nearestDisk(bytes: number): string {
+  const distance = (size: number) => Math.abs(size - bytes);
+  return (
+    [...catalogueDisks].sort((one, other) => distance(catalogue[one]) - distance(catalogue[other]))[0] ?? ''
+  );
+}
+
+/**
+ * The target mirrors each single disk, or else has one more vdev like the first.
+ * Undefined if the pool is too large for the planner, or a dRAID.
+ */
+export function plannerFields(pool: Pool, diskGb: number): Fields | undefined {
+  const vdevs = dataVdevs(pool);
+  const [first] = vdevs;
+  if (
+    !first ||
+    vdevs.some(({ type, disks }) => type.startsWith('draid') || disks.length > limits.disksPerRow)
+  )
+    return undefined;
+  const disksOf = (vdev: Vdev) => `${vdev.disks.length}.${nearestDisk(Math.min(...sizesOf(vdev, diskGb)))}`;
+  const rowsOf = (list: readonly Vdev[]) =>
+    list.map((vdev) => `${vdev.type === 'disk' ? 'stripe' : vdev.type}.${disksOf(vdev)}`).join('~');
+  const fits = (list: readonly Vdev[]) =>
+    list.length <= limits.rows && list.flatMap(({ disks }) => disks).length <= limits.disks;
+  if (!fits(vdevs)) return undefined;
+  const lone = vdevs.filter(({ type }) => type === 'disk');
+  const mirrored = vdevs.map(
+    (vdev): Vdev =>
+      vdev.type === 'disk' ? { ...vdev, type: 'mirror', disks: [...vdev.disks, ...vdev.disks] } : vdev,
+  );
+  const wanted = lone.length > 0 ? mirrored : [...vdevs, first];
+  const added = lone.length > 0 ? lone : [first];
+  return {
+    start: rowsOf(vdevs),
+    wanted: rowsOf(fits(wanted) ? wanted : vdevs),
+    free: fits(wanted) ? added.map(disksOf).join('~') : '',
+    used: String(Math.min(limits.used, pool.usedPercent ?? 50)),
+  };
+}

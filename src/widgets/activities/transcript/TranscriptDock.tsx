@@ -1,0 +1,44 @@
+/** The workbench in which a lesson's transcripts run. It has its own scene, so it never touches a lab or the demo. */
+import { useEffect } from 'preact/hooks';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { closeDock, docked } from '../../workbench/dock.ts';
+import type { WorkbenchProps } from '../../workbench/props.ts';
+import { onLearnerInput } from '../../workbench/scene/inputs.ts';
+import { useSavedRun } from '../../workbench/terminal/useSavedRun.ts';
+import { workbenchTexts } from '../../workbench/texts.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import type { TranscriptPlayer } from './player.ts';
+
+interface Props
+  extends Pick<WorkbenchProps, 'lang' | 'name' | 'scene' | 'hosts' | 'view' | 'pane' | 'paneKey'> {
+  readonly player: TranscriptPlayer;
+}
+
+function TranscriptDock({ player, ...props }: Props) {
+  const { lang, name, scene, hosts } = props;
+  const { link } = useSavedRun({ scene, name, session: hosts[0] ?? '', isFree: true });
+  const isOpen = docked.value === name;
+  useEffect(() => {
+    if (!isOpen) {
+      scene.setPace('paused');
+      return undefined;
+    }
+    // The clock stops at the state that the page shows, and starts when the reader does something.
+    return onLearnerInput(scene, () => {
+      if (!player.isPlaying.peek() && scene.pace.peek() === 'paused') scene.setPace('10');
+    });
+  }, [isOpen]);
+  if (!isOpen) return null;
+  return (
+    <Workbench
+      {...props}
+      layout="dock"
+      title={workbenchTexts(lang)('title')}
+      link={link}
+      ownsClock
+      onClose={() => closeDock()}
+    />
+  );
+}
+
+export default guarded(TranscriptDock);

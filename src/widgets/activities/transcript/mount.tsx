@@ -1,0 +1,59 @@
+/** Puts the transcript workbench on the page. Downloaded when the first Run button is pressed. */
+import { render } from 'preact';
+import type { Transcript } from '../../../course/script/transcript.ts';
+import { focusTerminal, openDock } from '../../workbench/dock.ts';
+import type { WorkbenchView } from '../../workbench/props.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { deskOf } from '../../workbench/terminal/desk.ts';
+import { TranscriptPlayer } from './player.ts';
+import TranscriptDock from './TranscriptDock.tsx';
+
+const name = 'transcript';
+const lang = document.documentElement.lang === 'en' ? 'en' : 'de';
+const scene = openScene(name, { scenario: 'pair-qdevice', lang, pace: 'paused' });
+const player = new TranscriptPlayer(scene, deskOf(scene, []));
+const container = document.createElement('div');
+container.style.display = 'contents';
+let presses = 0;
+
+/** ZFS work shows the pool, everything else the cluster. */
+function viewFor({ steps }: Transcript): WorkbenchView {
+  const lines = steps.flatMap(({ inputs }) =>
+    inputs.map((input) => (input.kind === 'shell.line' ? input.text : '')),
+  );
+  const uses = (programs: RegExp) => lines.some((line) => programs.test(line));
+  return uses(/\b(zpool|zfs|zdb)\s/) && !uses(/\b(qm|pct|pvesr|pvecm|ha-manager)\s/) ? 'pool' : 'cluster';
+}
+
+/** `source` is the line whose button was pressed. */
+export async function runStep(
+  transcript: Transcript,
+  index: number,
+  source: HTMLElement,
+  takesFocus: boolean,
+): Promise<void> {
+  // Directly after the transcript, where Tab and screen readers reach it next.
+  const block = source.closest('.sl-markdown-content > *') ?? source;
+  if (block.nextElementSibling !== container) block.after(container);
+  openDock(name, source);
+  const playing = player.play(transcript, index, !matchMedia('(prefers-reduced-motion: reduce)').matches);
+  const hosts = [...new Set(transcript.steps.map(({ host }) => host))];
+  const pane = source.dataset.shows === 'cluster' ? 'cluster' : 'terminal';
+  render(
+    <TranscriptDock
+      {...{ lang, name, scene, player, hosts, pane }}
+      paneKey={++presses}
+      view={viewFor(transcript)}
+    />,
+    container,
+  );
+  await playing;
+  if (takesFocus && source.contains(document.activeElement)) focusTerminal(name);
+}
+
+/** Opens the run in the page's address. */
+export function openLinkedRun(): void {
+  if (!container.isConnected) document.querySelector('.sl-markdown-content')?.prepend(container);
+  openDock(name);
+  render(<TranscriptDock {...{ lang, name, scene, player }} hosts={['PMX1']} />, container);
+}

@@ -1,0 +1,98 @@
+/** Runs one step of a transcript on a scene, after bringing the cluster to the state before that step. */
+import { signal } from '@preact/signals';
+import type { Transcript } from '../../../course/script/transcript.ts';
+import { isSameStart } from '../../../course/start/start.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import type { Desk } from '../../workbench/terminal/desk.ts';
+
+/** A wait is shown as a time-lapse of at most this many frames. */
+const FRAMES_MAX = 60;
+const FRAME_MS = 50;
+/** Virtual time per frame at the least, and per call into the simulator at the most. */
+const FRAME_SPAN_MIN_MS = 1000;
+const PIECE_MS = 10_000;
+/** Real time after which the page gets a turn. */
+const SLICE_MS = 20;
+
+export class TranscriptPlayer {
+  readonly isPlaying = signal(false);
+  readonly #scene: ClusterScene;
+  readonly #desk: Desk;
+  #request = 0;
+  /** Where the last step ended. A later step continues from there if nothing has changed since. */
+  #reached: { readonly transcript: Transcript; readonly index: number; readonly state: string } | undefined;
+
+  constructor(scene: ClusterScene, desk: Desk) {
+    this.#scene = scene;
+    this.#desk = desk;
+  }
+
+  /** The latest call wins. Input by the reader ends a time-lapse. */
+  async play(transcript: Transcript, index: number, isAnimated: boolean): Promise<void> {
+    const request = ++this.#request;
+    this.isPlaying.value = true;
+    await this.#play(transcript, index, isAnimated, () => request === this.#request);
+    if (request === this.#request) this.isPlaying.value = false;
+  }
+
+  async #play(
+    transcript: Transcript,
+    index: number,
+    isAnimated: boolean,
+    isLatest: () => boolean,
+  ): Promise<void> {
+    const scene = this.#scene;
+    const last = this.#reached;
+    const from =
+      last?.transcript === transcript && last.index < index && last.state === this.#state()
+        ? last.index + 1
+        : 0;
+    this.#reached = undefined;
+    this.#desk.clear();
+    this.#desk.choose(transcript.steps[index]?.host ?? '');
+    if (from === 0) await scene.begin(transcript.start);
+    if (!isLatest() || !isSameStart(scene.start, transcript.start)) return;
+    scene.setPace('paused');
+    let sliceEnd = performance.now() + SLICE_MS;
+    for (const [offset, { inputs }] of transcript.steps.slice(from, index + 1).entries()) {
+      for (const endsFrame of this.#apply(inputs)) {
+        const showsFrame = endsFrame && isAnimated && from + offset === index;
+        if (!showsFrame && performance.now() < sliceEnd) continue;
+        const state = this.#state();
+        await new Promise((resolve) => setTimeout(resolve, showsFrame ? FRAME_MS : 0));
+        if (!isLatest()) return;
+        if (state !== this.#state()) {
+          if (!scene.isInPast.peek()) scene.setPace('10');
+          return;
+        }
+        sliceEnd = performance.now() + SLICE_MS;
+      }
+    }
+    this.#reached = { transcript, index, state: this.#state() };
+    if (transcript.isOpenEnded) scene.setPace('10');
+  }
+
+  /** Yields after each piece of work: true at the end of a time-lapse frame. */
+  *#apply(inputs: readonly Input[]): Generator<boolean> {
+    for (const input of inputs) {
+      if (input.kind !== 'advance') {
+        this.#scene.apply(input);
+        yield false;
+        continue;
+      }
+      const frameSpanMs = Math.max(FRAME_SPAN_MIN_MS, Math.ceil(input.ms / FRAMES_MAX));
+      for (let doneMs = 0; doneMs < input.ms; ) {
+        const ms = Math.min(PIECE_MS, input.ms - doneMs, frameSpanMs - (doneMs % frameSpanMs));
+        this.#scene.advance(ms);
+        doneMs += ms;
+        yield doneMs % frameSpanMs === 0;
+      }
+    }
+  }
+
+  #state(): string {
+    const { position, atMs } = this.#scene.mark();
+    return `${this.#scene.generation.peek()} ${position} ${atMs}`;
+  }
+}

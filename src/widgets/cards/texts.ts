@@ -1,7 +1,0 @@
-import de from '../../../content/i18n/cards.de.json' with { type: 'json' };
-import en from '../../../content/i18n/cards.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../frame/texts.ts';
-
-export function cardTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}

@@ -1,9 +1,0 @@
-import de from '../../../content/i18n/expansion-game.de.json' with { type: 'json' };
-import en from '../../../content/i18n/expansion-game.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../frame/texts.ts';
-
-type GameText = keyof typeof de;
-
-export function gameTexts(lang: Lang): Texts<GameText> {
-  return textsFor(lang, { de, en });
-}

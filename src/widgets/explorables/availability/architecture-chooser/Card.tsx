@@ -1,0 +1,84 @@
+/** One architecture: its picture, its downtime and data loss against the targets, and what speaks against it. */
+import { type Assessment, MINIMUMS, type Needs } from '../../../../course/architecture/choose.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { chooserTexts, minutesText, missingText, quantityText } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly needs: Needs;
+  readonly assessment: Assessment;
+  readonly isRecommended: boolean;
+  readonly showsCapacity: boolean;
+}
+
+const SCALE_MINUTES = 1800;
+
+/** A logarithmic scale that starts at zero. */
+const position = (minutes: number) => `${(100 * Math.log1p(minutes)) / Math.log1p(SCALE_MINUTES)}%`;
+
+function Bar({
+  lang,
+  kind,
+  value,
+  limit,
+}: {
+  lang: Lang;
+  kind: 'downtime' | 'loss';
+  value: number;
+  limit: number;
+}) {
+  const text = chooserTexts(lang);
+  const isOver = value > limit;
+  return (
+    <p class="ac-bar" data-tone={isOver ? 'failed' : 'healthy'}>
+      <span>{text(kind)}</span>
+      <b>
+        <i class="pic-sign" /> {minutesText(lang, value)}
+        <span class="sr-only">, {text(isOver ? 'missed' : 'met')}</span>
+      </b>
+      <span class="ac-track" style={{ '--value': position(value), '--limit': position(limit) }} />
+    </p>
+  );
+}
+
+export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: Props) {
+  const text = chooserTexts(lang);
+  const { architecture, obstacles } = assessment;
+  const count =
+    architecture === 'ceph' ? Math.max(needs.servers, MINIMUMS.ceph.servers) : MINIMUMS[architecture].servers;
+  const missing = missingText(lang, assessment);
+  const fit = isRecommended ? 'recommended' : 'oversized';
+  const verdict = obstacles.length > 0 ? 'unsuitable' : fit;
+  const tones = { recommended: 'healthy', oversized: 'unknown', unsuitable: 'failed' };
+  const targets = obstacles.filter((one) => one === 'rto' || one === 'rpo');
+  return (
+    <div class="ac-card" data-verdict={verdict}>
+      <p class="ac-head" data-tone={tones[verdict]}>
+        <b>{text(architecture)}</b>
+        <span>
+          <i class="pic-sign" /> {text(`verdict.${verdict}`)}
+        </span>
+      </p>
+      <div class="ac-rack" data-architecture={architecture} aria-hidden="true">
+        {Array.from({ length: count }, (_, at) => (
+          <i key={at} class="ac-server" data-missing={at >= needs.servers} />
+        ))}
+        {architecture === 'dual-node' && <i class="ac-diamond" />}
+      </div>
+      <Bar lang={lang} kind="downtime" value={assessment.downtimeMinutes} limit={needs.rtoMinutes} />
+      <Bar lang={lang} kind="loss" value={assessment.lossMinutes} limit={needs.rpoMinutes} />
+      {showsCapacity && (
+        <p class="ac-bar">
+          <span>{text('capacity')}</span>
+          <b>{quantityText(lang, assessment.usableBytes / 1e12, 'TB')}</b>
+        </p>
+      )}
+      <p class="ac-reason">
+        {targets.length > 0 &&
+          `${text(targets.length > 1 ? 'why.both' : 'why.one', { target: targets.join().toUpperCase() })} `}
+        {missing && text('why.missing', { missing })}
+        {verdict !== 'unsuitable' && text(`why.${verdict}`)}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,75 @@
+/** The stops of the sliders, the example cases, and the link format. */
+import type { Needs } from '../../../../course/architecture/choose.ts';
+import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
+import { wordIn } from '../../../ui/controls/link-fields.ts';
+import type { Fields } from '../../../ui/frame/fragment.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+
+export const STOPS = {
+  rtoMinutes: [1, 2, 5, 10, 15, 30, 60, 120, 240, 480, 1440],
+  rpoMinutes: [0, 1, 2, 5, 10, 15, 30, 60, 240, 480, 1440],
+  servers: [1, 2, 3, 4, 5, 6, 7, 8],
+  gigabits: [1, 10, 25],
+  skill: [0, 1, 2],
+} as const;
+
+export const SLIDERS = [
+  ['rtoMinutes', 'rto'],
+  ['rpoMinutes', 'rpo'],
+  ['servers', 'servers'],
+  ['gigabits', 'gbit'],
+  ['skill', 'skill'],
+] as const;
+
+const FACTORY: Needs = { rtoMinutes: 5, rpoMinutes: 15, servers: 2, gigabits: 1, skill: 1, hasSpare: false };
+const SHOP: Needs = { ...FACTORY, rpoMinutes: 0, servers: 3, gigabits: 25, skill: 2 };
+
+export const CASES = {
+  practice: { rtoMinutes: 60, rpoMinutes: 240, servers: 1, gigabits: 1, skill: 0, hasSpare: true },
+  factory: FACTORY,
+  shop: SHOP,
+  wish: { ...FACTORY, rtoMinutes: 1, rpoMinutes: 0 },
+  office: { ...FACTORY, rtoMinutes: 15, rpoMinutes: 10, gigabits: 10 },
+  between: { ...FACTORY, rpoMinutes: 1, servers: 3, gigabits: 10 },
+  dataCentre: { ...SHOP, servers: 8 },
+} as const satisfies Record<string, Needs>;
+
+export type Topic = 'stages' | 'storage';
+
+interface TopicSetup {
+  readonly initial: Needs;
+  readonly cases: readonly (keyof typeof CASES)[];
+  readonly candidates: readonly Architecture[];
+}
+
+export const TOPICS: Readonly<Record<Topic, TopicSetup>> = {
+  stages: { initial: FACTORY, cases: ['practice', 'factory', 'shop', 'wish'], candidates: architectures },
+  storage: {
+    initial: CASES.office,
+    cases: ['office', 'between', 'dataCentre'],
+    candidates: ['dual-node', 'ceph'],
+  },
+};
+
+export const encode = (needs: Needs): Fields => ({
+  ...Object.fromEntries(SLIDERS.map(([key, name]) => [name, `${needs[key]}`])),
+  spare: needs.hasSpare ? 'on' : 'off',
+});
+
+function decode(initial: Needs, fields: Fields): Needs | null {
+  const spare = wordIn(fields, 'spare', 'off', ['on', 'off']);
+  const needs = { ...initial, hasSpare: spare === 'on' };
+  for (const [key, name] of SLIDERS) {
+    const word = wordIn(fields, name, `${initial[key]}`, STOPS[key].map(String));
+    if (word === null) return null;
+    needs[key] = Number(word);
+  }
+  return spare ? needs : null;
+}
+
+export const codecFor = (topic: Topic): SettingsCodec<Needs> => ({
+  id: `choose-${topic}`,
+  initial: TOPICS[topic].initial,
+  encode,
+  decode: (fields) => decode(TOPICS[topic].initial, fields),
+});

@@ -1,0 +1,181 @@
+/** Clients, switches, nodes and power. Every part is a button that fails or repairs it. */
+import { BatteryCharging, Network, Power, Users } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import { disksOf, linksOf, type Outcome, type Part } from '../../../../course/architecture/failure-points.ts';
+import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
+import type { Settings } from './settings.ts';
+import type { FailureTexts } from './texts.ts';
+
+export interface View {
+  readonly text: FailureTexts;
+  readonly settings: Settings;
+  readonly outcome: Outcome;
+  /** The single points of failure that the learner has found. */
+  readonly found: readonly Part[];
+  toggle(part: Part): void;
+}
+
+export const SERVICE_TONES = { running: 'healthy', failover: 'degraded', down: 'failed' } as const;
+const NODE_TONES = { up: 'healthy', off: 'unknown', blocked: 'blocked', fenced: 'fenced' } as const;
+
+const powerTone = (isOn: boolean) => (isOn ? 'healthy' : 'unknown');
+const rows = (count: number) => `calc(${count} * var(--unit))`;
+const at = (x: number, y: number) => ({ left: `${x}%`, top: rows(y) });
+
+interface PartProps {
+  readonly view: View;
+  readonly part: Part;
+  readonly name: string;
+  readonly class: string;
+  /** Its state while it has not failed. */
+  readonly tone?: string;
+  readonly style?: ReturnType<typeof at>;
+  readonly children?: ComponentChildren;
+}
+
+function PartButton({ view, part, name, tone, children, ...rest }: PartProps) {
+  const isFailed = view.settings.failed.includes(part);
+  const isFound = view.found.includes(part);
+  return (
+    <button
+      {...rest}
+      type="button"
+      data-tone={isFailed ? 'failed' : (tone ?? powerTone(view.outcome.hasPower))}
+      aria-pressed={isFailed}
+      aria-label={view.text(isFound ? 'failFound' : 'fail', { name })}
+      onClick={() => view.toggle(part)}
+    >
+      {children} <i class="pic-sign" />
+      {isFound && <b class="fp-badge">SPoF</b>}
+    </button>
+  );
+}
+
+function Node({ view, id, x }: { readonly view: View; readonly id: number; readonly x: number }) {
+  const { text, settings, outcome } = view;
+  const state = outcome.nodes[id - 1]?.state ?? 'off';
+  const isFailed = settings.failed.includes(`node${id}`);
+  const isDual = settings.architecture === 'dual-node';
+  const isCeph = settings.architecture === 'ceph';
+  const name = `PMX${id}`;
+  return (
+    <div
+      class="fp-node"
+      data-tone={isFailed ? 'failed' : NODE_TONES[state]}
+      style={{ ...at(x, ROWS.nodeTop), height: rows(ROWS.nodeBottom - ROWS.nodeTop) }}
+    >
+      <PartButton view={view} part={`node${id}`} name={name} class="fp-name" tone={NODE_TONES[state]}>
+        <Power aria-hidden="true" /> {name}
+      </PartButton>
+      {state !== 'up' && <span class="fp-state">{text(isFailed ? 'state.failed' : `state.${state}`)}</span>}
+      {isDual && id === 1 && settings.qdevice === 'guest' && (
+        <PartButton
+          view={view}
+          part="qdevice"
+          name="QDevice"
+          class="fp-guest"
+          tone={powerTone(outcome.isQdeviceUp)}
+        >
+          QDevice
+        </PartButton>
+      )}
+      {outcome.guests
+        .filter(({ node }) => node === id)
+        .map(({ name: guest, home, cause }) => (
+          <span
+            key={guest}
+            class="fp-guest"
+            data-tone={cause ? 'blocked' : 'healthy'}
+            style={{ '--moved': home - id }}
+          >
+            {guest} <i class="pic-sign" />
+          </span>
+        ))}
+      <div class="fp-disks">
+        <span>{isCeph ? 'Ceph OSD' : 'Pool tank'}</span>
+        {disksOf(settings.architecture, id).map((part, index) => (
+          <PartButton
+            key={part}
+            view={view}
+            part={part}
+            name={text('disk', { number: index + 1, node: name })}
+            class="fp-disk"
+            tone={powerTone(state !== 'off')}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** The direct Corosync cables and the replication arrow between two nodes. */
+function Between({ view }: { readonly view: View }) {
+  const { text, settings, outcome } = view;
+  const isReplicating = outcome.service === 'running';
+  return (
+    <>
+      {linksOf(settings).map((part, index) => (
+        <PartButton
+          key={part}
+          view={view}
+          part={part}
+          name={`Corosync ${index + 1}`}
+          class="fp-part fp-link"
+          style={at(50, LINK_ROWS[index] ?? 0)}
+        >
+          Corosync {index + 1}
+        </PartButton>
+      ))}
+      <span class="fp-replication" data-live={isReplicating} style={at(50, ROWS.replication)}>
+        {text(isReplicating ? 'replication' : 'replication.stopped')}
+      </span>
+    </>
+  );
+}
+
+export function Drawing({ view }: { readonly view: View }) {
+  const { text, settings, outcome } = view;
+  const layout = layoutOf(settings, outcome);
+  const row = (parts: typeof layout.ups, kind: 'switch' | 'ups', icon: ComponentChildren) =>
+    parts.map(({ part, x }, index) => {
+      const name = parts.length > 1 ? `${text(kind)} ${index + 1}` : text(kind);
+      return (
+        <PartButton key={part} view={view} part={part} name={name} class="fp-part" style={at(x, ROWS[kind])}>
+          {icon} {name}
+        </PartButton>
+      );
+    });
+  return (
+    <div class="fp-drawing" data-busy={settings.isLanBusy} style={{ height: rows(HEIGHT) }}>
+      <svg class="fp-wires" viewBox={`0 0 100 ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
+        {layout.wires.map(({ id, path, kind, isLive }) => (
+          <path key={id} d={path} data-kind={kind} data-live={isLive} data-lan={id.startsWith('switch')} />
+        ))}
+      </svg>
+      <span
+        class="fp-part fp-clients"
+        data-tone={SERVICE_TONES[outcome.service]}
+        style={at(layout.clientsX, ROWS.top)}
+      >
+        <Users aria-hidden="true" /> {text('clients')} <i class="pic-sign" />
+      </span>
+      {layout.hasExternalDevice && (
+        <PartButton
+          view={view}
+          part="qdevice"
+          name="QDevice"
+          class="fp-part"
+          style={at(layout.deviceX, ROWS.top)}
+        >
+          <i class="fp-diamond" /> QDevice
+        </PartButton>
+      )}
+      {row(layout.switches, 'switch', <Network aria-hidden="true" />)}
+      {layout.nodes.map(({ part, x }, index) => (
+        <Node key={part} view={view} id={index + 1} x={x} />
+      ))}
+      {settings.architecture === 'dual-node' && <Between view={view} />}
+      {row(layout.ups, 'ups', <BatteryCharging aria-hidden="true" />)}
+    </div>
+  );
+}

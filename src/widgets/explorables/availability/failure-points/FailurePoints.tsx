@@ -1,0 +1,103 @@
+/** Fail components to find the single points of failure, then add redundancy to remove them. */
+import { outcomeOf, QDEVICE_PLACES, singlePointsOf } from '../../../../course/architecture/failure-points.ts';
+import '../../../workbench/picture/picture.css';
+import { Select } from '../../../ui/controls/Select.tsx';
+import { Examples } from '../../../ui/explorable/Examples.tsx';
+import '../../../ui/controls/fields.css';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
+import './failure-points.css';
+import {
+  changed,
+  codecFor,
+  EXAMPLES,
+  encode,
+  type Settings,
+  TOPICS,
+  type Topic,
+  toggled,
+} from './settings.ts';
+import { describeOutcome, failureTexts } from './texts.ts';
+
+const OPTIONS = {
+  stages: ['hasSecondSwitch', 'hasSecondUps', 'isMultiple'],
+  'dual-node': ['hasLinks', 'hasSecondSwitch', 'hasSecondUps', 'isLanBusy', 'isMultiple'],
+} as const;
+
+function Score({ view: { text, outcome, found }, total }: { readonly view: View; readonly total: number }) {
+  return (
+    <p class="fp-score" data-tone={SERVICE_TONES[outcome.service]}>
+      <b>
+        <i class="pic-sign" /> {text(`service.${outcome.service}`)}
+      </b>
+      <span aria-live="polite">
+        {total === 0 ? text('noneLeft') : text('found', { found: found.length, total })}
+      </span>
+    </p>
+  );
+}
+
+export default function FailurePoints({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
+  const text = failureTexts(lang);
+  const linked = useLinkedSettings(codecFor(topic));
+  const { settings } = linked;
+  const change = (changes: Partial<Settings>) => linked.change(changed(settings, changes));
+  const singlePoints = singlePointsOf(settings);
+  const view: View = {
+    text,
+    settings,
+    outcome: outcomeOf(settings, settings.failed),
+    found: singlePoints.filter((part) => settings.tested.includes(part)),
+    toggle: (part) => linked.change(toggled(settings, part)),
+  };
+  const key = (one: Settings) =>
+    topic === 'stages' ? one.architecture : JSON.stringify(encode({ ...one, tested: [] }));
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={(name) => text(name === 'noScript' ? name : `${topic}.${name}`)}
+      stageClass="fp"
+      stage={
+        <>
+          <Examples
+            lang={lang}
+            names={TOPICS[topic].examples}
+            label={(name) => text(`example.${name}`)}
+            isCurrent={(name) => key(EXAMPLES[name]) === key(settings)}
+            load={(name) => linked.change(EXAMPLES[name])}
+          />
+          <div class="pic fp-body">
+            <Score view={view} total={singlePoints.length} />
+            <Drawing view={view} />
+            <div class="fp-options">
+              {settings.architecture === 'dual-node' && (
+                <Select
+                  id={`${linked.id}-qdevice`}
+                  label="QDevice"
+                  value={settings.qdevice}
+                  options={QDEVICE_PLACES.map((value) => ({ value, label: text(`qdevice.${value}`) }))}
+                  onChange={(qdevice) => change({ qdevice })}
+                />
+              )}
+              {OPTIONS[topic].map((option) => (
+                <label key={option} class="choice-option">
+                  <input
+                    type="checkbox"
+                    autocomplete="off"
+                    checked={settings[option]}
+                    onChange={(event) => change({ [option]: event.currentTarget.checked })}
+                  />
+                  {text(option)}
+                </label>
+              ))}
+            </div>
+          </div>
+        </>
+      }
+      happened={describeOutcome(text, settings, view.outcome)}
+    />
+  );
+}

@@ -1,0 +1,25 @@
+/** The downtime that the chosen availability allows. */
+import { formatHours } from '../../../../availability/notation/duration.ts';
+import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import { sharedTexts } from '../../../ui/controls/texts.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { RulerSettings, RulerView } from './model.ts';
+import { rulerTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly settings: RulerSettings;
+  readonly view: RulerView;
+}
+
+export function Headline({ lang, settings, view }: Props) {
+  const label = rulerTexts(lang)('headline', {
+    period: sharedTexts(lang)(`period.${settings.period}`),
+    availability: formatAvailability(view.unavailability, lang),
+  });
+  return (
+    <p class="ruler-headline">
+      <span>{label}</span> <strong>{formatHours(view.downtimeHours, lang)}</strong>
+    </p>
+  );
+}

@@ -1,0 +1,42 @@
+/** What the slide promises, what the formula gives, and what the simulated years came to. */
+import { formatHours } from '../../../../availability/notation/duration.ts';
+import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { arenaTexts } from '../three-worlds/texts.ts';
+import { WorldsTable } from '../three-worlds/WorldsTable.tsx';
+import { type Expectation, hoursOf, type Simulated, unavailabilityOf } from './model.ts';
+import { yearsTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly rows: readonly (Expectation & { readonly simulated: Simulated | undefined })[];
+}
+
+const columns = ['architecture', 'slide', 'formula', 'simulated'] as const;
+
+export function MeanTable({ lang, rows }: Props) {
+  const text = yearsTexts(lang);
+  const expected = (unavailability: number) =>
+    text('value', {
+      time: formatHours(hoursOf(unavailability), lang),
+      availability: formatAvailability(unavailability, lang),
+    });
+  const counted = ({ meanHours, marginHours }: Simulated) =>
+    text('valueMargin', {
+      time: formatHours(meanHours, lang),
+      margin: formatHours(marginHours, lang),
+      availability: formatAvailability(unavailabilityOf(meanHours), lang),
+    });
+  return (
+    <WorldsTable caption={text('meanCaption')} columns={columns.map((id) => ({ id, heading: text(id) }))}>
+      {rows.map(({ architecture, slide, formula, simulated }) => (
+        <tr key={architecture}>
+          <th scope="row">{arenaTexts(lang)(`architecture.${architecture}`)}</th>
+          <td data-label={text('slide')}>{expected(slide)}</td>
+          <td data-label={text('formula')}>{expected(formula)}</td>
+          <td data-label={text('simulated')}>{simulated ? counted(simulated) : text('notYet')}</td>
+        </tr>
+      ))}
+    </WorldsTable>
+  );
+}

@@ -1,0 +1,99 @@
+/** Years of random failures on three architectures, beside the formula and the slide. */
+import { formatHours } from '../../../../availability/notation/duration.ts';
+import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
+import { architectures } from '../../../../course/worlds/architectures.ts';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { JobBar } from '../../../ui/job/JobBar.tsx';
+import { arenaTexts } from '../three-worlds/texts.ts';
+import { Distribution } from './Distribution.tsx';
+import { MeanTable } from './MeanTable.tsx';
+import { commonShares, lengths, watches } from './settings.ts';
+import { yearsTexts } from './texts.ts';
+import { useYears } from './useYears.ts';
+import './years.css';
+
+interface YearsProps {
+  readonly lang: Lang;
+  readonly id?: string;
+}
+
+function Years({ lang, id = 'years' }: YearsProps) {
+  const text = yearsTexts(lang);
+  const { linked, request, job, rows, play } = useYears(id);
+  const { settings, change } = linked;
+  const { phase, parts } = job;
+  const current = rows.findLast(({ simulated }) => simulated) ?? rows[0];
+  const done = rows.reduce((sum, { downtimes }) => sum + downtimes.length, 0);
+  const number = (value: number) => formatNumber(value, lang, exact);
+  const dual = rows.find(({ architecture }) => architecture === 'dual-node');
+  const happened =
+    phase === 'done' && dual?.simulated
+      ? text('happened.done', {
+          none: number(dual.simulated.counts[0] ?? 0),
+          years: number(dual.simulated.years),
+          mean: formatHours(dual.simulated.meanHours, lang),
+          worst: formatHours(Math.max(...dual.downtimes), lang),
+        })
+      : text(`happened.${phase}`);
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      stageClass="years"
+      stage={
+        <>
+          <MeanTable lang={lang} rows={rows} />
+          {parts.length > 0 ? <Distribution lang={lang} rows={rows} /> : null}
+          <JobBar
+            phase={phase}
+            progress={done / (request.years * architectures.length)}
+            label={text('progress', {
+              architecture: arenaTexts(lang)(`architecture.${current?.architecture ?? 'single-node'}`),
+              years: number(current?.downtimes.length ?? 0),
+              all: number(request.years),
+            })}
+            words={{
+              start: text('start', { years: number(request.years) }),
+              cancel: text('cancel'),
+              again: text('again'),
+            }}
+            cancel={job.cancel}
+            run={play}
+          />
+        </>
+      }
+      controls={
+        <div class="years-controls">
+          <Choice
+            id={`${id}-years`}
+            legend={text('years')}
+            value={settings.years}
+            options={lengths.map((value) => ({ value, label: number(Number(value)) }))}
+            onChange={(years) => change({ ...settings, years })}
+          />
+          <Choice
+            id={`${id}-common`}
+            legend={text('common')}
+            value={settings.common}
+            options={commonShares.map((value) => ({ value, label: `${value}\u202f%` }))}
+            onChange={(common) => change({ ...settings, common })}
+          />
+          <Choice
+            id={`${id}-witness`}
+            legend={text('witness')}
+            value={settings.witness}
+            options={watches.map((value) => ({ value, label: text(`witness.${value}`) }))}
+            onChange={(witness) => change({ ...settings, witness })}
+          />
+        </div>
+      }
+      happened={happened}
+    />
+  );
+}
+
+export default guarded(Years);

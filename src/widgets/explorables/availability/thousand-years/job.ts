@@ -1,0 +1,11 @@
+/** Plays the years away from the page, one architecture after the other. */
+import { architectures } from '../../../../course/worlds/architectures.ts';
+import { simulateYears } from '../../../../course/worlds/years.ts';
+import type { YearsPart } from './model.ts';
+import type { YearsRequest } from './settings.ts';
+
+export function* playYears({ rates, years, seed }: YearsRequest): Iterable<YearsPart> {
+  for (const architecture of architectures)
+    for (const downtimes of simulateYears(architecture, rates, years, seed))
+      yield { architecture, downtimes };
+}

@@ -1,0 +1,54 @@
+/** What the years are drawn with: the values of the course's examples, and three that the reader changes. */
+import type { Rates } from '../../../../course/worlds/random-faults.ts';
+import { wordIn } from '../../../ui/controls/link-fields.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+
+/** Share of the nodes' failures that hits all of them at once, in percent. */
+export const commonShares = ['0', '5', '10'] as const;
+/** Is the QDevice's host looked after, or does a failure there go unnoticed for three months? */
+export const watches = ['watched', 'unwatched'] as const;
+
+/** How many years are simulated. */
+export const lengths = ['50', '200', '1000'] as const;
+
+export interface YearsSettings {
+  readonly years: (typeof lengths)[number];
+  readonly common: (typeof commonShares)[number];
+  readonly witness: (typeof watches)[number];
+}
+
+const UNNOTICED_HOURS = { watched: 0, unwatched: 90 * 24 } as const;
+/** The server of lesson 2.1. */
+export const server = { mttfHours: 26_280, repairHours: 8 } as const;
+
+/** What the worker is asked for. */
+export interface YearsRequest {
+  readonly rates: Rates;
+  readonly years: number;
+  /** Another seed, other years. */
+  readonly seed: number;
+}
+
+export function requestOf({ years, common, witness }: YearsSettings, seed: number): YearsRequest {
+  const unnoticedHours = UNNOTICED_HOURS[witness];
+  return {
+    rates: { ...server, commonShare: Number(common) / 100, unnoticedHours },
+    years: Number(years),
+    seed,
+  };
+}
+
+export function yearsCodec(id: string): SettingsCodec<YearsSettings> {
+  const initial: YearsSettings = { years: '1000', common: '5', witness: 'watched' };
+  return {
+    id,
+    initial,
+    encode: ({ years, common, witness }) => ({ years, common, witness }),
+    decode: (fields) => {
+      const years = wordIn(fields, 'years', initial.years, lengths);
+      const common = wordIn(fields, 'common', initial.common, commonShares);
+      const witness = wordIn(fields, 'witness', initial.witness, watches);
+      return years && common && witness ? { years, common, witness } : null;
+    },
+  };
+}

@@ -1,0 +1,10 @@
+/** The texts of the thousand years. */
+import de from '../../../../../content/i18n/years.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/years.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../../ui/frame/texts.ts';
+
+export type YearsText = keyof typeof de;
+
+export function yearsTexts(lang: Lang): Texts<YearsText> {
+  return textsFor(lang, { de, en });
+}

@@ -1,0 +1,30 @@
+/** The settings of the years and what has been simulated with them. */
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import type { Architecture } from '../../../../course/worlds/architectures.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { useJob } from '../../../ui/job/useJob.ts';
+import { expectations, summarise, type YearsPart } from './model.ts';
+import { requestOf, type YearsRequest, yearsCodec } from './settings.ts';
+
+export function useYears(id: string) {
+  const codec = useMemo(() => yearsCodec(id), [id]);
+  const linked = useLinkedSettings(codec);
+  const job = useJob<YearsRequest, YearsPart>('years');
+  const [seed, setSeed] = useState(1);
+  const request = requestOf(linked.settings, seed);
+  // At once: nothing that is begun then is called off.
+  useLayoutEffect(job.clear, [JSON.stringify(request.rates), request.years]);
+  const downtimesOf = (architecture: Architecture) =>
+    job.parts.filter((part) => part.architecture === architecture).flatMap(({ downtimes }) => downtimes);
+  const rows = expectations(linked.settings).map((expectation) => {
+    const downtimes = downtimesOf(expectation.architecture);
+    return { ...expectation, downtimes, simulated: summarise(downtimes) };
+  });
+  /** The same years under other settings; other years when these have been seen to the end. */
+  const play = () => {
+    const next = job.phase === 'done' ? seed + 1 : seed;
+    setSeed(next);
+    job.run({ ...request, seed: next });
+  };
+  return { linked, job, rows, request, play };
+}

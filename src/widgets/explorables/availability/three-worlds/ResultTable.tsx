@@ -1,0 +1,68 @@
+/** Downtime, lost records and the reason for each world, beside the learner's bet where that was about this fault. */
+import { formatDuration } from '../../../../availability/notation/duration.ts';
+import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
+import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
+import type { Wager } from '../../../study/bet/model.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { WorldResult } from './result.ts';
+import { arenaTexts } from './texts.ts';
+import type { ShownResults } from './useArena.ts';
+import { WorldsTable } from './WorldsTable.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  readonly results: ShownResults;
+  readonly isRunning: boolean;
+  readonly wager: Wager | undefined;
+}
+
+const columns = ['architecture', 'downtime', 'lost', 'reason'] as const;
+
+export function ResultTable({ lang, results, isRunning, wager }: Props) {
+  const text = arenaTexts(lang);
+  return (
+    <WorldsTable
+      caption={text('caption')}
+      columns={[...columns, ...(wager ? (['wager'] as const) : [])].map((id) => ({ id, heading: text(id) }))}
+    >
+      {architectures.map((each) => (
+        <tr key={each}>
+          <th scope="row">{text(`architecture.${each}`)}</th>
+          <Cells lang={lang} result={results[each]} isRunning={isRunning} />
+          {wager ? <td data-label={text('wager')}>{wagerText(lang, wager, each)}</td> : null}
+        </tr>
+      ))}
+    </WorldsTable>
+  );
+}
+
+function wagerText(lang: Lang, wager: Wager, architecture: Architecture): string {
+  const { downtime, lostData } = wager[architecture];
+  return arenaTexts(lang)('wagerValue', {
+    downtime: formatDuration(downtime, lang),
+    lost: formatDuration(lostData, lang),
+  });
+}
+
+interface CellsProps extends Pick<Props, 'lang' | 'isRunning'> {
+  readonly result: WorldResult | null | undefined;
+}
+
+function Cells({ lang, result, isRunning }: CellsProps) {
+  const text = arenaTexts(lang);
+  if (!result) {
+    const word = result === null ? 'notHit' : isRunning ? 'waiting' : 'missing';
+    return <td colSpan={3}>{text(word)}</td>;
+  }
+  const { downtimeS, downtime, isBack, lostRecords, lostTime, reason } = result;
+  const count = formatNumber(lostRecords, lang, exact);
+  const lost = lostRecords === 0 ? text('none') : text('lostValue', { count, time: lostTime });
+  const down = isBack ? downtime : text('stillAway', { time: downtime });
+  return (
+    <>
+      <td data-label={text('downtime')}>{downtimeS === 0 ? text('none') : down}</td>
+      <td data-label={text('lost')}>{lost}</td>
+      <td data-label={text('reason')}>{reason ?? text('unhurt')}</td>
+    </>
+  );
+}

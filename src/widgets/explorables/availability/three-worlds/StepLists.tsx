@@ -1,0 +1,24 @@
+/** What happened in each world, step by step, for those who want to know. */
+import { architectures } from '../../../../course/worlds/architectures.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { Steps } from '../../../workbench/timeline/Steps.tsx';
+import { arenaTexts } from './texts.ts';
+import type { ShownResults } from './useArena.ts';
+
+export function StepLists({ lang, results }: { readonly lang: Lang; readonly results: ShownResults }) {
+  const text = arenaTexts(lang);
+  return (
+    <>
+      {architectures.map((each) => {
+        const steps = results[each]?.steps ?? [];
+        if (steps.length === 0) return null;
+        return (
+          <details key={each} class="arena-steps">
+            <summary>{text('steps', { architecture: text(`architecture.${each}`) })}</summary>
+            <Steps steps={steps} startMs={0} />
+          </details>
+        );
+      })}
+    </>
+  );
+}

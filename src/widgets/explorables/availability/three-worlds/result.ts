@@ -1,0 +1,89 @@
+/** What became of each architecture in a timeline, in the reader's words. Made where the simulator is: in the worker, or at build. */
+import type { Architecture } from '../../../../course/worlds/architectures.ts';
+import type { Run } from '../../../../course/worlds/run.ts';
+import { typedLine } from '../../../../shell/typed-line.ts';
+import { downtimeMs, missingRecords } from '../../../../simulator/experiments/client-view.ts';
+import type { Span } from '../../../../simulator/guests/client-reach.ts';
+import { guestLabel } from '../../../../simulator/story/outages.ts';
+import { spanText } from '../../../../simulator/story/span-text.ts';
+import type { Step } from '../../../../simulator/story/step.ts';
+import { storiesOf } from '../../../../simulator/story/stories.ts';
+import { obstacleText, type Reader, stepText, waitText } from '../../../../simulator/story/telling.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { type ShownStep, shownStep } from '../../../workbench/timeline/shown-step.ts';
+import { momentText } from './moment-text.ts';
+import { arenaTexts } from './texts.ts';
+
+/** Seconds since the timeline began. */
+export interface Stretch {
+  readonly sinceS: number;
+  readonly untilS: number;
+}
+
+export interface WorldResult {
+  readonly downtimeS: number;
+  readonly downtime: string;
+  readonly lostRecords: number;
+  readonly lostTime: string;
+  readonly outages: readonly Stretch[];
+  /** When the lost records had been written. */
+  readonly lost: readonly Stretch[];
+  /** False when the guest was still away at the end. */
+  readonly isBack: boolean;
+  /** What held it up for the longest time. */
+  readonly reason?: string;
+  /** What led to it; their moments are counted from the beginning, too. */
+  readonly steps: readonly ShownStep[];
+}
+
+/** `null`: there is nothing that these faults could hit. */
+export type ArenaResult = Readonly<Record<Architecture, WorldResult | null>>;
+
+function reasonFor({ client, obstacles }: Run, steps: readonly Step[], reader: Reader): string | undefined {
+  const [outage] = client.outages;
+  if (outage === undefined) return undefined;
+  const obstacle = obstacles.find(({ kind }) => kind === 'no-quorum') ?? obstacles[0];
+  const repair = steps.find(({ what, atMs }) => what.kind === 'powered-on' && atMs > outage.sinceMs);
+  if (obstacle?.kind === 'all-off' && repair)
+    return arenaTexts(reader.lang)('untilRepair', { time: reader.clock(repair.atMs) });
+  if (obstacle) return obstacleText(obstacle, reader);
+  const [longest] = steps.flatMap(({ waitedFor }) => waitedFor ?? []).toSorted((a, b) => b.ms - a.ms);
+  if (longest) return waitText(longest, reader);
+  const first = steps[0];
+  return first && stepText(first, reader);
+}
+
+function secondsSince(startMs: number) {
+  return ({ sinceMs, untilMs }: Span): Stretch => ({
+    sinceS: (sinceMs - startMs) / 1000,
+    untilS: (untilMs - startMs) / 1000,
+  });
+}
+
+/** A run in numbers and words; `null` when there was none. */
+export function tellRun(run: Run | undefined, lang: Lang): WorldResult | null {
+  if (!run) return null;
+  const { world, startMs, client } = run;
+  const reader: Reader = {
+    lang,
+    clock: (atMs) => momentText(atMs - startMs),
+    guest: (vmid) => guestLabel(world, vmid),
+  };
+  const steps = storiesOf(world, typedLine)
+    .flatMap((story) => [...story.faults, ...story.steps])
+    .filter(({ atMs }) => atMs >= startMs);
+  const downtimeS = downtimeMs(client) / 1000;
+  const lostRecords = missingRecords(client);
+  const reason = reasonFor(run, steps, reader);
+  return {
+    downtimeS,
+    downtime: spanText(Math.round(downtimeS) * 1000, lang),
+    lostRecords,
+    lostTime: spanText(lostRecords * 1000, lang),
+    outages: client.outages.map(secondsSince(startMs)),
+    lost: client.lost.map(secondsSince(startMs)),
+    isBack: client.isAnswered,
+    ...(reason === undefined ? {} : { reason }),
+    steps: steps.map((step) => ({ ...shownStep(step, reader), atMs: step.atMs - startMs })),
+  };
+}

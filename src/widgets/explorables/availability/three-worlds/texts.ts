@@ -1,0 +1,10 @@
+/** The texts of the arena. */
+import de from '../../../../../content/i18n/arena.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/arena.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../../ui/frame/texts.ts';
+
+export type ArenaText = keyof typeof de;
+
+export function arenaTexts(lang: Lang): Texts<ArenaText> {
+  return textsFor(lang, { de, en });
+}

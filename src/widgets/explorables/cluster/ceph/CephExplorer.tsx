@@ -1,0 +1,13 @@
+/** Ceph's placement and write path, or its behaviour when nodes and disks fail. */
+import '../../../workbench/picture/picture.css';
+import '../../../ui/controls/fields.css';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import './ceph-explorer.css';
+import { FailureTest } from './FailureTest.tsx';
+import type { Topic } from './settings.ts';
+import './side.css';
+import { WritePath } from './WritePath.tsx';
+
+export default function CephExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
+  return topic === 'write' ? <WritePath lang={lang} /> : <FailureTest lang={lang} />;
+}

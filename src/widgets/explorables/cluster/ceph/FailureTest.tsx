@@ -1,0 +1,128 @@
+/** Fails hosts and OSDs, and shows the three limits that decide whether the cluster keeps working. */
+import {
+  type CephEvent,
+  GRACE_SECONDS,
+  majorityOf,
+  OUT_SECONDS,
+  POOL_SIZE,
+} from '../../../../course/architecture/ceph-model.ts';
+import { Examples } from '../../../ui/explorable/Examples.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { Nodes } from './Nodes.tsx';
+import { codecFor, EXAMPLES, encode, type Settings, stateOf, withEvent } from './settings.ts';
+import { type CephTexts, cephTexts, describeState } from './texts.ts';
+
+const IO_TONES = { flows: 'healthy', pauses: 'degraded', blocked: 'blocked' } as const;
+
+interface MeterProps {
+  readonly text: CephTexts;
+  readonly name: 'votes' | 'monitors' | 'copies';
+  readonly count: number;
+  readonly total: number;
+  readonly needed: number;
+}
+
+function Meter({ text, name, count, total, needed }: MeterProps) {
+  const tone = count < total ? 'degraded' : 'healthy';
+  return (
+    <p class="cx-meter" data-tone={count < needed ? 'blocked' : tone}>
+      <b>
+        <i class="pic-sign" /> {text(name)}
+      </b>
+      <span>{text('count', { count, total, needed })}</span>
+      <span class="cx-cells" aria-hidden="true">
+        {Array.from({ length: total }, (_, at) => (
+          <i key={at} data-filled={at < count} data-limit={at + 1 === needed} />
+        ))}
+      </span>
+    </p>
+  );
+}
+
+export function FailureTest({ lang }: { readonly lang: Lang }) {
+  const text = cephTexts(lang);
+  const linked = useLinkedSettings(codecFor('failure'));
+  const { settings } = linked;
+  const { nodes, minSize } = settings;
+  const state = stateOf('failure', settings);
+  const monitors = state.cluster.monitors.length;
+  const apply = (event: CephEvent) => linked.change(withEvent(settings, event));
+  const key = (one: Settings) => JSON.stringify(encode('failure', one));
+  const byState = [...Map.groupBy(state.groups, (group) => group.state)];
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={(name) => text(name === 'noScript' ? name : `failure.${name}`)}
+      stageClass="cx"
+      stage={
+        <>
+          <Examples
+            lang={lang}
+            names={['one', 'two', 'four', 'single', 'lost']}
+            label={(name) => text(`example.${name}`)}
+            isCurrent={(name) => key(EXAMPLES[name]) === key(settings)}
+            load={(name) => linked.change(EXAMPLES[name])}
+          />
+          <div class="pic cx-body">
+            <div class="cx-drawing">
+              <b class="cx-guest" data-tone={IO_TONES[state.io]}>
+                <i class="pic-sign" /> {text(`io.${state.io}`)}
+              </b>
+              <div class="cx-network" data-flows={state.io === 'flows'} style={{ '--nodes': nodes }} />
+              <Nodes text={text} nodes={nodes} state={state} toggle={apply} />
+              <p class="cx-states">
+                {state.cluster.quorum.length === 0
+                  ? text('noStatus')
+                  : byState.map(([name, groups]) => (
+                      <span key={name}>
+                        {groups.length} {groups.length === 1 ? 'PG' : 'PGs'} {name}
+                      </span>
+                    ))}
+              </p>
+            </div>
+            <div class="cx-side">
+              <Meter
+                text={text}
+                name="votes"
+                count={state.runningNodes}
+                total={nodes}
+                needed={majorityOf(nodes)}
+              />
+              <Meter
+                text={text}
+                name="monitors"
+                count={state.runningMonitors}
+                total={monitors}
+                needed={majorityOf(monitors)}
+              />
+              <Meter text={text} name="copies" count={state.copies} total={POOL_SIZE} needed={minSize} />
+              <div class="button-row cx-actions">
+                <button type="button" class="button" onClick={() => apply('grace')}>
+                  {text('grace', { seconds: GRACE_SECONDS })}
+                </button>
+                <button type="button" class="button" onClick={() => apply('wait')}>
+                  {text('wait', { minutes: OUT_SECONDS / 60 })}
+                </button>
+                <label class="choice-option">
+                  <input
+                    type="checkbox"
+                    autocomplete="off"
+                    checked={minSize === 1}
+                    onChange={(event) =>
+                      linked.change({ ...settings, minSize: event.currentTarget.checked ? 1 : 2 })
+                    }
+                  />
+                  {text('minSize')}
+                </label>
+              </div>
+            </div>
+          </div>
+        </>
+      }
+      happened={describeState(text, settings, state)}
+    />
+  );
+}

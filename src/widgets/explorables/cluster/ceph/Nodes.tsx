@@ -1,0 +1,109 @@
+/** The nodes with their monitors and OSDs. Each OSD shows the placement groups that it holds. */
+import { Power } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import {
+  type CephPart,
+  type CephState,
+  hostsOf,
+  POOL_SIZE,
+} from '../../../../course/architecture/ceph-model.ts';
+import type { GroupState } from '../../../../simulator/ceph/groups.ts';
+import type { Osd } from '../../../../simulator/ceph/types.ts';
+import type { CephTexts } from './texts.ts';
+
+interface Props {
+  readonly text: CephTexts;
+  readonly nodes: number;
+  readonly state: CephState;
+  /** The PG being written to, and the OSDs that have stored the write. */
+  readonly write?: { readonly group: GroupState; readonly stored: readonly number[] };
+  /** Makes hosts and OSDs buttons. */
+  readonly toggle?: (part: CephPart) => void;
+}
+
+function groupTone({ canServe, acting }: GroupState, { cluster }: CephState) {
+  if (!canServe || cluster.quorum.length === 0) return 'blocked';
+  return acting.length < POOL_SIZE ? 'degraded' : 'healthy';
+}
+
+function Name(
+  props: Props & { readonly part: CephPart; readonly name: string; readonly children?: ComponentChildren },
+) {
+  const { text, state, toggle, part, name, children } = props;
+  if (!toggle) return <b class="cx-name">{name}</b>;
+  return (
+    <button
+      type="button"
+      class="cx-name"
+      aria-pressed={state.failed.includes(part)}
+      aria-label={text('fail', { name })}
+      onClick={() => toggle(part)}
+    >
+      <Power aria-hidden="true" /> {name} {children}
+    </button>
+  );
+}
+
+function Slab(props: Props & { readonly osd: Osd }) {
+  const { text, state, write, osd } = props;
+  const isSilent = osd.silentSinceMs !== undefined;
+  const role = write?.group.acting.indexOf(osd.id) ?? -1;
+  const holds = (group: GroupState) => group.osds.some(({ id }) => id === osd.id);
+  const names = state.groups.flatMap((group) => (holds(group) ? group.id : []));
+  const toneOf = (group: GroupState) => {
+    if (!write) return isSilent ? 'unknown' : groupTone(group, state);
+    return group === write.group && write.stored.includes(osd.id) ? 'healthy' : undefined;
+  };
+  const mapState = osd.isUp
+    ? text(isSilent ? 'osd.silent' : 'osd.up')
+    : text(osd.isIn ? 'osd.down' : 'osd.out');
+  const roleName = role < 0 ? '' : text(role === 0 ? 'primary' : 'replica');
+  return (
+    <div class="cx-osd" data-silent={isSilent} data-chosen={role >= 0}>
+      <Name {...props} part={`osd${osd.id}`} name={`osd.${osd.id}`} />
+      <span class="cx-role">{write ? roleName : mapState}</span>
+      <span class="cx-groups" role="img" aria-label={text('holds', { groups: names.join(', ') || '–' })}>
+        {state.groups.map((group) => (
+          <span
+            key={group.id}
+            data-held={holds(group)}
+            data-chosen={group === write?.group}
+            data-tone={holds(group) ? toneOf(group) : undefined}
+          >
+            {holds(group) && group.id}
+          </span>
+        ))}
+      </span>
+    </div>
+  );
+}
+
+export function Nodes(props: Props) {
+  const { nodes, state } = props;
+  const { monitors, quorum, osds } = state.cluster;
+  return (
+    <div class="cx-nodes">
+      {hostsOf(nodes).map((host) => {
+        const isOff = state.failed.includes(host);
+        const monitorTone = quorum.includes(host) ? 'healthy' : 'blocked';
+        return (
+          <div key={host} class="cx-node" data-off={isOff}>
+            <Name {...props} part={host} name={host} />
+            {monitors.some((monitor) => monitor.host === host) && (
+              <span class="cx-monitor" data-tone={isOff ? 'failed' : monitorTone}>
+                <i class="pic-sign" /> MON
+              </span>
+            )}
+            <div class="cx-osds">
+              {osds
+                .filter((osd) => osd.host === host)
+                .map((osd) => (
+                  <Slab key={osd.id} {...props} osd={osd} />
+                ))}
+            </div>
+          </div>
+        );
+      })}
+    </div>
+  );
+}

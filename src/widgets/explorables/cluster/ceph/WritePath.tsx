@@ -1,0 +1,93 @@
+/** Follows one write from the VM to three OSDs and back. */
+import { groupOfObject } from '../../../../course/architecture/ceph-model.ts';
+import { Slider } from '../../../ui/explorable/Slider.tsx';
+import { Stepper } from '../../../ui/explorable/Stepper.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { Arrows } from './Arrows.tsx';
+import { Nodes } from './Nodes.tsx';
+import { codecFor, OBJECTS, STEPS, stateOf, TOPICS } from './settings.ts';
+import { cephTexts } from './texts.ts';
+
+const LEGS = [undefined, 'client', 'replicas', 'replicas', 'client'] as const;
+/** How many copies are stored at each step. */
+const STORED = [0, 0, 1, 3, 3];
+
+export function WritePath({ lang }: { readonly lang: Lang }) {
+  const text = cephTexts(lang);
+  const linked = useLinkedSettings(codecFor('write'));
+  const { settings } = linked;
+  const { nodes, object, step } = settings;
+  const state = stateOf('write', settings);
+  const group = state.groups[groupOfObject(object)];
+  if (!group) throw new RangeError(`Object ${object} has no placement group.`);
+  const [primary = '', first = '', second = ''] = group.acting.map((id) => `osd.${id}`);
+  const name = STEPS[step] ?? 'locate';
+  const isDone = name === 'acknowledge';
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={(key) => text(key === 'noScript' ? key : `write.${key}`)}
+      stageClass="cx"
+      stage={
+        <>
+          <Stepper
+            lang={lang}
+            labels={STEPS.map((one) => text(`step.${one}`))}
+            at={step}
+            onChange={(at) => linked.change({ ...settings, step: at })}
+          />
+          <div class="pic cx-body">
+            <div class="cx-drawing">
+              <Arrows
+                nodes={nodes}
+                positions={group.acting.map((id) => Math.floor(id / TOPICS.write.osdsPerNode))}
+                leg={LEGS[step]}
+                isReply={step >= STEPS.indexOf('confirm')}
+              >
+                <b class="cx-guest" data-tone={isDone ? 'healthy' : 'blocked'}>
+                  <i class="pic-sign" /> {text(isDone ? 'guest.saved' : 'guest.waiting')}
+                </b>
+              </Arrows>
+              <Nodes
+                text={text}
+                nodes={nodes}
+                state={state}
+                write={{ group, stored: group.acting.slice(0, STORED[step]) }}
+              />
+            </div>
+            <div class="cx-side">
+              <Slider
+                label={text('object')}
+                value={object}
+                valueText={`${object}`}
+                range={{ min: 1, max: OBJECTS }}
+                onChange={(next) => linked.change({ ...settings, object: next })}
+              />
+              <p class="cx-chain">
+                <span>↓ Hash</span>
+                <b>PG {group.id}</b>
+                <span>↓ CRUSH</span>
+                <b>{[primary, first, second].join(', ')}</b>
+              </p>
+              <label class="choice-option">
+                <input
+                  type="checkbox"
+                  autocomplete="off"
+                  checked={nodes === 4}
+                  onChange={(event) =>
+                    linked.change({ ...settings, nodes: event.currentTarget.checked ? 4 : 3 })
+                  }
+                />
+                {text('fourth')}
+              </label>
+            </div>
+          </div>
+        </>
+      }
+      happened={text(`say.${name}`, { object, group: group.id, primary, first, second })}
+    />
+  );
+}

@@ -1,0 +1,163 @@
+/** The timeline: one lane for each node, and between them the timers that start with the last LRM round. */
+import { useRef } from 'preact/hooks';
+import { Chart, type Plot } from '../../../ui/explorable/Chart.tsx';
+import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/timed/parts.tsx';
+import { secondsText } from '../../../ui/timed/units.ts';
+import type { Phase, Story } from './model.ts';
+import { RANGES, type Settings, type Setup } from './settings.ts';
+import type { FailoverTexts } from './texts.ts';
+
+/** The top of each row. */
+const Y = { handles: 10, failed: 24, timers: 53, survivor: 100, result: 134 } as const;
+const LANE_HEIGHT = 24;
+const TIMER_HEIGHT = 19;
+const HEIGHT = 204;
+/** A press up to this long after the failure grabs the failure, not the time slider. */
+const GRAB_S = 12;
+const AXIS_S = RANGES.loss.max + RANGES.at.max;
+const TICK_S = 60;
+
+interface Props {
+  readonly text: FailoverTexts;
+  readonly setup: Setup;
+  readonly story: Story;
+  readonly settings: Settings;
+  readonly change: (changes: Partial<Settings>) => void;
+}
+
+/** The margin, the overlap or the downtime, as a bracket below the lanes. */
+function Result({ text, setup, story, plot }: Props & { readonly plot: Plot }) {
+  const { resetS, startedS, answeredS, marginS } = story;
+  const fencing = marginS < 0 ? 'overlap' : 'margin';
+  const kind = setup.topic === 'mttr' ? 'downtime' : fencing;
+  const [from, to] =
+    kind === 'downtime' ? [0, answeredS] : [Math.min(resetS, startedS), Math.max(resetS, startedS)];
+  const [left, right] = [plot.x(from), plot.x(to)];
+  const label = text(`result.${kind}`, { seconds: to - from });
+  const isCentred = fittingLabel([label], 2 * Math.min((left + right) / 2, plot.right - (left + right) / 2));
+  return (
+    <g data-tone={kind === 'margin' ? 'healthy' : 'failed'}>
+      {kind === 'overlap' && (
+        <rect
+          class="fx-band"
+          x={left}
+          y={Y.failed + LANE_HEIGHT}
+          width={right - left}
+          height={Y.survivor - Y.failed - LANE_HEIGHT}
+        />
+      )}
+      <path class="fx-bracket" d={`M${left} ${Y.result - 6}v6H${right}v-6`} />
+      <text
+        class="timed-strong timed-halo"
+        x={isCentred ? (left + right) / 2 : plot.left}
+        y={Y.result + 17}
+        text-anchor={isCentred ? 'middle' : 'start'}
+      >
+        {label}
+      </text>
+    </g>
+  );
+}
+
+function Marks(props: Props & { readonly plot: Plot }) {
+  const { text, setup, story, settings, plot } = props;
+  const spansOf = (phases: readonly Phase[]) =>
+    phases.map((phase) => ({ ...phase, labels: [text(`bar.${phase.name}`), text(`short.${phase.name}`)] }));
+  const timer = (key: 'watchdog' | 'lock', tone: Span['tone']): Span => {
+    const length = secondsText(settings[key]);
+    return {
+      from: -story.lockAgeS,
+      to: settings[key] - story.lockAgeS,
+      tone,
+      labels: [`${text(`bar.${key}`)} ${length}`, length],
+    };
+  };
+  const timers =
+    setup.topic === 'fencing'
+      ? [timer('watchdog', 'fenced'), timer('lock', 'blocked')]
+      : [timer('lock', 'blocked')];
+  const firstTimerY = Y.timers + ((2 - timers.length) * TIMER_HEIGHT) / 2;
+  const { roundS } = setup.timeouts;
+  const rounds = Array.from(
+    { length: Math.floor(settings.loss / roundS) + 1 },
+    (_, round) => round * roundS - settings.loss,
+  );
+  return (
+    <>
+      <Result {...props} />
+      <Cursor x={plot.x(0)} top={Y.handles} bottom={Y.result - 6} tone="failed" />
+      <Cursor x={plot.x(settings.at)} top={Y.handles} bottom={Y.result - 6} />
+      <text class="timed-strong" y={Y.failed + 17}>
+        PMX1
+      </text>
+      <text class="timed-strong" y={Y.survivor + 17}>
+        PMX2
+      </text>
+      <Lane
+        plot={plot}
+        y={Y.failed}
+        spans={spansOf(story.failed).map((span) => (span.to > 0 ? span : { ...span, labels: [] }))}
+      />
+      {rounds.map((seconds) => (
+        <circle
+          key={seconds}
+          class="timed-solid"
+          data-tone="healthy"
+          cx={plot.x(seconds)}
+          cy={Y.failed + 12}
+          r={3}
+        />
+      ))}
+      {timers.map((span, row) => (
+        <Lane
+          key={span.tone}
+          plot={plot}
+          y={firstTimerY + row * (TIMER_HEIGHT + 3)}
+          height={TIMER_HEIGHT}
+          spans={[span]}
+        />
+      ))}
+      <Lane plot={plot} y={Y.survivor} spans={spansOf(story.survivor)} />
+    </>
+  );
+}
+
+export function Lanes(props: Props) {
+  const { text, story, settings, change } = props;
+  const { loss } = settings;
+  /** A drag keeps the handle that it began with. */
+  const dragged = useRef<'loss' | 'at'>();
+  const pick = (seconds: number) => {
+    dragged.current ??= seconds < Math.min(settings.at / 2, GRAB_S) ? 'loss' : 'at';
+    const key = dragged.current;
+    const value = Math.round(key === 'loss' ? loss + seconds : seconds);
+    change({ [key]: Math.min(RANGES[key].max, Math.max(0, value)) });
+  };
+  const describe = (phases: readonly Phase[]) =>
+    phases
+      .filter(({ from }) => from >= 0)
+      .map(({ name, from }) => `${secondsText(from)} ${text(`bar.${name}`)}`)
+      .join(', ');
+  return (
+    <div
+      onPointerDownCapture={() => {
+        dragged.current = undefined;
+      }}
+    >
+      <Chart
+        description={`PMX1: ${describe(story.failed)}. PMX2: ${describe(story.survivor)}.`}
+        x={{
+          domain: [-loss, AXIS_S - loss],
+          ticks: [0, 1, 2, 3, 4].map((n) => n * TICK_S),
+          label: text('axis'),
+          format: String,
+        }}
+        height={HEIGHT}
+        y={NO_SCALE}
+        onPick={pick}
+      >
+        {(plot) => <Marks {...props} plot={plot} />}
+      </Chart>
+    </div>
+  );
+}

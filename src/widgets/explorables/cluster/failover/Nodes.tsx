@@ -1,0 +1,70 @@
+/** Both nodes at the moment that the time slider points to. */
+import type { ComponentChildren } from 'preact';
+import { NodeBox } from '../../../ui/timed/parts.tsx';
+import { secondsText } from '../../../ui/timed/units.ts';
+import { phaseAt, type Story } from './model.ts';
+import type { Settings } from './settings.ts';
+import type { FailoverTexts } from './texts.ts';
+
+interface CountdownProps {
+  readonly label: string;
+  readonly leftS: number;
+  readonly totalS: number;
+}
+
+function Countdown({ label, leftS, totalS }: CountdownProps) {
+  return (
+    <div class="fx-countdown" style={{ '--left': Math.max(0, leftS) / totalS }}>
+      <span>{label}</span>
+      {leftS > 0 && <b>{secondsText(leftS)}</b>}
+    </div>
+  );
+}
+
+interface Props {
+  readonly text: FailoverTexts;
+  readonly story: Story;
+  readonly settings: Settings;
+  /** Shown between the nodes. */
+  readonly children: ComponentChildren;
+}
+
+export function Nodes({ text, story, settings: { at, watchdog, lock }, children }: Props) {
+  const [old, next] = [phaseAt(story.failed, at), phaseAt(story.survivor, at)];
+  const [isAlive, hasStarted] = [old === 'isolated', at >= story.startedS];
+  const copyTone = isAlive && hasStarted ? 'failed' : undefined;
+  const lockLeftS = lock - story.lockAgeS - at;
+  const guestOnOld = copyTone ? 'guest.twice' : 'guest.running';
+  const guestOnNext = next === 'boot' && !copyTone ? 'guest.booting' : guestOnOld;
+  const nextTone = copyTone ?? (next === 'boot' ? 'degraded' : 'healthy');
+  return (
+    <div class="timed-nodes">
+      <NodeBox
+        name="PMX1"
+        isDown={!isAlive}
+        tone={isAlive ? (copyTone ?? 'healthy') : 'unknown'}
+        guest={text(isAlive ? guestOnOld : 'guest.stopped')}
+      >
+        <span class="fx-status">{text(`status.${old}`)}</span>
+        <Countdown
+          label={text(old === 'off' ? 'timer.none' : `timer.watchdog.${isAlive ? 'left' : 'over'}`)}
+          leftS={isAlive ? story.resetS - at : 0}
+          totalS={watchdog}
+        />
+      </NodeBox>
+      {children}
+      <NodeBox
+        name="PMX2"
+        tone={hasStarted ? nextTone : 'unknown'}
+        guest={text(hasStarted ? guestOnNext : 'guest.stopped')}
+      >
+        <span class="fx-status">{text(`status.${next}`, { delay: story.fenceDelayS })}</span>
+        <Countdown
+          label={text(lockLeftS > 0 ? 'timer.lock.left' : 'timer.lock.over')}
+          leftS={lockLeftS}
+          totalS={lock}
+        />
+      </NodeBox>
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+/** The phases that both nodes go through, in seconds after the failure. */
+import { type FailoverTimes, failoverTimes } from '../../../../course/failover-timeline.ts';
+import type { Tone } from '../../../ui/timed/parts.tsx';
+import type { Settings, Setup } from './settings.ts';
+
+const TONES = {
+  running: 'healthy',
+  isolated: 'blocked',
+  reset: 'fenced',
+  off: 'failed',
+  notice: 'unknown',
+  masterLock: 'blocked',
+  delay: 'unknown',
+  nodeLock: 'blocked',
+  start: 'degraded',
+  boot: 'degraded',
+} as const satisfies Record<string, Tone>;
+
+export interface Phase {
+  readonly name: keyof typeof TONES;
+  readonly tone: Tone;
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Story extends FailoverTimes {
+  readonly lockAgeS: number;
+  readonly fenceDelayS: number;
+  /** The guest has booted and answers its clients. */
+  readonly answeredS: number;
+  /** From the end of the old copy to the start of the new one. Negative while both run. */
+  readonly marginS: number;
+  readonly failed: readonly Phase[];
+  readonly survivor: readonly Phase[];
+}
+
+/** Longer than any time axis. */
+const FOREVER = 1000;
+
+/** Each phase lasts from the end of the previous one until its own end. Empty ones are dropped. */
+function phasesFrom(start: number, ends: readonly (readonly [Phase['name'], number])[]): readonly Phase[] {
+  const phases: Phase[] = [];
+  for (const [name, to] of ends) {
+    const from = phases.at(-1)?.to ?? start;
+    if (to > from) phases.push({ name, tone: TONES[name], from, to });
+  }
+  return phases;
+}
+
+export function storyOf({ topic, timeouts }: Setup, { loss, master, watchdog, lock, boot }: Settings): Story {
+  const lockAgeS = loss % timeouts.roundS;
+  // A shorter lock alone would change little, so the fence delay shrinks with it.
+  const fenceDelayS = (timeouts.fenceDelayS * lock) / timeouts.lockS;
+  const times = failoverTimes(
+    { ...timeouts, watchdogS: watchdog, lockS: lock, fenceDelayS },
+    { lockAgeS, masterLockAgeS: master ? lockAgeS : undefined },
+  );
+  const answeredS = times.startedS + boot;
+  const isIsolated = topic === 'fencing';
+  const failed = phasesFrom(-FOREVER, [
+    ['running', 0],
+    ['isolated', isIsolated ? times.resetS : 0],
+    [isIsolated ? 'reset' : 'off', FOREVER],
+  ]);
+  const survivor = phasesFrom(0, [
+    ['notice', times.noticedS],
+    ['masterLock', times.masterS],
+    ['delay', times.fenceS],
+    ['nodeLock', times.recoveryS],
+    ['start', times.startedS],
+    ['boot', answeredS],
+    ['running', FOREVER],
+  ]);
+  return {
+    ...times,
+    lockAgeS,
+    fenceDelayS,
+    answeredS,
+    marginS: times.startedS - times.resetS,
+    failed,
+    survivor,
+  };
+}
+
+export const phaseAt = (phases: readonly Phase[], seconds: number): Phase['name'] =>
+  phases.find(({ to }) => seconds < to)?.name ?? 'running';

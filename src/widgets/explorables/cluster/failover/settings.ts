@@ -1,0 +1,59 @@
+/** What the learner can change, the presets, and the link format. All times are seconds. */
+import type { HaTimeouts } from '../../../../course/failover-timeline.ts';
+import { numberCodec, type Range, SWITCH } from '../../../ui/timed/settings.ts';
+
+/** `fencing`: PMX1 is isolated and the timeouts can be changed. `mttr`: PMX1 loses power and the boot time counts. */
+export const TOPICS = ['fencing', 'mttr'] as const;
+export type Topic = (typeof TOPICS)[number];
+
+export interface Setup {
+  readonly topic: Topic;
+  readonly timeouts: HaTimeouts;
+  readonly bootS: number;
+}
+
+export const RANGES = {
+  /** When PMX1 fails. Its LRM runs a round at 0, 10 and 20. */
+  loss: { min: 0, max: 29 },
+  master: SWITCH,
+  watchdog: { min: 30, max: 200, step: 10 },
+  lock: { min: 20, max: 120, step: 10 },
+  boot: { min: 10, max: 80, step: 5 },
+  /** The time slider, counted from the failure. */
+  at: { min: 0, max: 280 },
+} as const;
+
+export type Settings = Readonly<Record<keyof typeof RANGES, number>>;
+
+export const PRESET_NAMES = {
+  fencing: ['isolated', 'master', 'shortLock', 'longWatchdog'],
+  mttr: ['powerCut', 'master', 'fastBoot'],
+} as const;
+
+export function presetsFor({ timeouts, bootS }: Setup) {
+  const usual: Settings = {
+    loss: 25,
+    master: 0,
+    watchdog: timeouts.watchdogS,
+    lock: timeouts.lockS,
+    boot: bootS,
+    at: 40,
+  };
+  return {
+    isolated: usual,
+    powerCut: usual,
+    master: { ...usual, master: 1, at: 100 },
+    shortLock: { ...usual, lock: 20, at: 50 },
+    longWatchdog: { ...usual, watchdog: 180, at: 160 },
+    fastBoot: { ...usual, boot: 10, at: 150 },
+  } as const;
+}
+
+export function codecFor(setup: Setup) {
+  const initial = presetsFor(setup).isolated;
+  const fixed: Partial<Record<keyof Settings, Range>> =
+    setup.topic === 'mttr'
+      ? { watchdog: [initial.watchdog], lock: [initial.lock] }
+      : { boot: [initial.boot] };
+  return numberCodec(`failover-${setup.topic}`, initial, { ...RANGES, ...fixed });
+}

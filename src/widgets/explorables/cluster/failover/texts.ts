@@ -1,0 +1,16 @@
+/** The explorer's texts, and the live sentence that describes a failover. */
+import de from '../../../../../content/i18n/failover.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/failover.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import type { Story } from './model.ts';
+import type { Topic } from './settings.ts';
+
+export const failoverTexts = (lang: Lang) => textsFor(lang, { de, en });
+export type FailoverTexts = ReturnType<typeof failoverTexts>;
+
+export function describeFailover(lang: Lang, topic: Topic, story: Story): string {
+  const text = failoverTexts(lang);
+  const { resetS: reset, startedS: start, answeredS: total, marginS } = story;
+  if (topic === 'mttr') return text('say.downtime', { start, total, boot: total - start });
+  return text(marginS < 0 ? 'say.overlap' : 'say.safe', { reset, start, seconds: Math.abs(marginS) });
+}

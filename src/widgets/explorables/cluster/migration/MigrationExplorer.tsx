@@ -1,0 +1,148 @@
+/** Pre-copy, page by page: see how memory, bandwidth and dirty rate decide whether a live migration ends. */
+import { formatNumber } from '../../../../availability/notation/format-number.ts';
+import type { MigrationPlan } from '../../../../course/migration-plan.ts';
+import { gibPerSecond } from '../../../../course/precopy.ts';
+import { Chart, type Plot } from '../../../ui/explorable/Chart.tsx';
+import { Examples } from '../../../ui/explorable/Examples.tsx';
+import { Slider } from '../../../ui/explorable/Slider.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { Player } from '../../../ui/timed/Player.tsx';
+import { Checkbox, Cursor, Lane } from '../../../ui/timed/parts.tsx';
+import { matches } from '../../../ui/timed/settings.ts';
+import { withUnit } from '../../../ui/timed/units.ts';
+import { Memory } from './Memory.tsx';
+import './migration.css';
+import { momentAt, planOf, positionAt } from './model.ts';
+import { codec, PRESET_NAMES, PRESETS, RANGES, type Settings } from './settings.ts';
+import { describeMigration, migrationTexts } from './texts.ts';
+
+/** Each round is a bar as wide as its duration and as high as its data. */
+function Rounds({
+  lang,
+  plan,
+  plot,
+}: {
+  readonly lang: Lang;
+  readonly plan: MigrationPlan;
+  readonly plot: Plot;
+}) {
+  const text = migrationTexts(lang);
+  return (
+    <>
+      {plan.rounds.map(({ startS, lengthS, sentGiB, throttle }, index) => {
+        const height = Math.max(1, plot.bottom - plot.y(sentGiB));
+        const labels = height < 18 ? [] : [text('phase.copy', { round: index + 1 }), String(index + 1)];
+        const span = {
+          from: startS,
+          to: startS + lengthS,
+          labels,
+          tone: throttle > 0 ? 'degraded' : 'healthy',
+        } as const;
+        return <Lane key={index} plot={plot} y={plot.bottom - height} height={height} spans={[span]} />;
+      })}
+      {plan.pauseS === undefined ? (
+        <text class="timed-strong" x={plot.right} y={plot.y(plan.restGiB / 2)} text-anchor="end">
+          …
+        </text>
+      ) : (
+        <g data-tone="blocked" transform={`translate(${plot.x(plan.copyS)} ${plot.bottom})`}>
+          <rect
+            class="timed-solid"
+            y={plot.top - plot.bottom - 8}
+            width={2}
+            height={plot.bottom - plot.top + 8}
+          />
+          <text class="timed-strong timed-halo" x={8} y={plot.top - plot.bottom - 14} text-anchor="end">
+            {text('chart.pause', { pause: Math.round(plan.pauseS * 1000) })}
+          </text>
+        </g>
+      )}
+    </>
+  );
+}
+
+export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
+  const text = migrationTexts(lang);
+  const linked = useLinkedSettings(codec);
+  const { settings } = linked;
+  const set = (key: keyof Settings) => (value: number) => linked.change({ ...settings, [key]: value });
+  const slider = (key: 'ram' | 'network' | 'dirty', valueText: string) => (
+    <Slider
+      label={text(key)}
+      value={settings[key]}
+      valueText={valueText}
+      range={RANGES[key]}
+      onChange={set(key)}
+    />
+  );
+  const plan = planOf(settings);
+  const moment = momentAt(plan, settings.ram, settings.at);
+  const format = (value: number) => formatNumber(value, lang);
+  const bandwidth = withUnit(lang, gibPerSecond(settings.network), 'GiB/s');
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      stageClass="pic timed"
+      happened={describeMigration(lang, plan)}
+      stage={
+        <>
+          <Examples
+            lang={lang}
+            names={PRESET_NAMES}
+            label={(name) => text(`preset.${name}`)}
+            isCurrent={(name) => matches(PRESETS[name], settings)}
+            load={(name) => linked.change(PRESETS[name])}
+          />
+          <Memory lang={lang} moment={moment} />
+          <div class="mx-bottom">
+            <div class="mx-rounds">
+              <Chart
+                description={text('chart.description', {
+                  first: format(settings.ram),
+                  rest: format(plan.restGiB),
+                })}
+                x={{ domain: [0, plan.copyS * 1.05], label: text('chart.x'), format }}
+                y={{
+                  domain: [0, settings.ram * 1.2],
+                  ticks: [0, settings.ram / 2, settings.ram],
+                  label: text('chart.y'),
+                  format,
+                }}
+                height={160}
+                onPick={(seconds) => set('at')(positionAt(plan, seconds))}
+              >
+                {(plot) => (
+                  <>
+                    <Cursor x={plot.x(moment.seconds)} top={plot.top + 4} bottom={plot.bottom} />
+                    <Rounds lang={lang} plan={plan} plot={plot} />
+                  </>
+                )}
+              </Chart>
+              <Player
+                text={text}
+                value={settings.at}
+                valueText={`${text(`phase.${moment.phase}`, { round: moment.round + 1 })}, ${withUnit(lang, moment.seconds, 's')}`}
+                max={RANGES.at.max}
+                onChange={set('at')}
+              />
+            </div>
+            <div class="timed-controls">
+              {slider('dirty', withUnit(lang, settings.dirty, 'GiB/s'))}
+              {slider('network', `${withUnit(lang, settings.network, 'Gbit/s')} (${bandwidth})`)}
+              {slider('ram', withUnit(lang, settings.ram, 'GiB'))}
+              <Checkbox
+                label={text('throttle')}
+                isOn={settings.throttle === 1}
+                onChange={(isOn) => set('throttle')(Number(isOn))}
+              />
+            </div>
+          </div>
+        </>
+      }
+    />
+  );
+}

@@ -1,0 +1,30 @@
+/** What the learner can change, the presets, and the link format. */
+import { numberCodec, SWITCH } from '../../../ui/timed/settings.ts';
+
+export const RANGES = {
+  /** GiB. */
+  ram: [2, 4, 8, 16, 32, 64, 128],
+  /** Gbit/s. */
+  network: [1, 2.5, 5, 10, 25],
+  /** GiB/s. */
+  dirty: [0, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.8, 1, 1.2, 1.5, 2, 3],
+  throttle: SWITCH,
+  /** Progress in per cent. Every round takes an equal share, so that the short ones can be seen. */
+  at: { min: 0, max: 100 },
+} as const;
+
+export type Settings = Readonly<Record<keyof typeof RANGES, number>>;
+
+const busy: Settings = { ram: 16, network: 10, dirty: 0.4, throttle: 0, at: 10 };
+const slow: Settings = { ...busy, network: 1, dirty: 0.2, at: 60 };
+
+export const PRESETS = {
+  busy,
+  idle: { ...busy, dirty: 0.02, at: 30 },
+  slow,
+  throttled: { ...slow, throttle: 1, at: 50 },
+} as const;
+
+export const PRESET_NAMES = ['busy', 'idle', 'slow', 'throttled'] as const;
+
+export const codec = numberCodec('migration', busy, RANGES);

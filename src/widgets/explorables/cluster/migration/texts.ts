@@ -1,0 +1,17 @@
+/** The explorer's texts, and the live sentence that describes a migration. */
+import de from '../../../../../content/i18n/migration.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/migration.en.json' with { type: 'json' };
+import type { MigrationPlan } from '../../../../course/migration-plan.ts';
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { durationText } from '../../../ui/timed/units.ts';
+
+export const migrationTexts = (lang: Lang) => textsFor(lang, { de, en });
+
+export function describeMigration(lang: Lang, { rounds, copyS, pauseS }: MigrationPlan): string {
+  const text = migrationTexts(lang);
+  if (pauseS === undefined) return text('say.never');
+  const values = { count: rounds.length, time: durationText(copyS), pause: Math.round(pauseS * 1000) };
+  const percent = Math.round((rounds.at(-1)?.throttle ?? 0) * 100);
+  const result = text(rounds.length === 1 ? 'say.one' : 'say.many', values);
+  return percent > 0 ? `${result} ${text('say.throttled', { percent })}` : result;
+}

@@ -1,0 +1,101 @@
+/** Turns settings into a split for the simulator's quorum rules, and applies the learner's changes. */
+import { type SteadyState, steadyState, type Tally } from '../../../../simulator/quorum/steady-state.ts';
+import { cluster, type Settings } from './settings.ts';
+
+export type NodeTone = 'healthy' | 'blocked' | 'fenced' | 'failed';
+
+/** A stretch of the network between two cuts. */
+export interface Segment {
+  readonly first: number;
+  readonly size: number;
+  /** The highest count among its nodes: only those that reach the QDevice count its vote. Undefined if all are off. */
+  readonly tally: Tally | undefined;
+}
+
+export interface Outcome extends SteadyState {
+  readonly segments: readonly Segment[];
+  readonly nodes: readonly { readonly id: number; readonly tone: NodeTone }[];
+  readonly isSplitBrain: boolean;
+}
+
+export const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
+export const nodeName = (id: number) => `PMX${id}`;
+
+export function toggled(ids: readonly number[], id: number): number[] {
+  return ids.includes(id) ? ids.filter((one) => one !== id) : [...ids, id].sort();
+}
+
+function toneOf(tally: Tally | undefined, hasHa: boolean): NodeTone {
+  if (!tally) return 'failed';
+  if (tally.isQuorate) return 'healthy';
+  return hasHa ? 'fenced' : 'blocked';
+}
+
+export function outcomeOf({
+  votes,
+  cuts,
+  off,
+  device,
+  unlinked,
+  previous,
+  forced,
+  hasHa,
+}: Settings): Outcome {
+  const ids = upTo(votes.length);
+  const starts = ids.filter((id) => id === 1 || cuts.includes(id - 1));
+  const stretches = starts.map((first, at) => {
+    const all = ids.filter((id) => id >= first && id < (starts[at + 1] ?? Infinity));
+    return { first, size: all.length, running: all.filter((id) => !off.includes(id)) };
+  });
+  const state = steadyState({
+    votes,
+    previous,
+    forced,
+    groups: stretches.map(({ running }) => running).filter((group) => group.length > 0),
+    hasDevice: device !== 'none',
+    deviceClients: device === 'on' ? ids.filter((id) => !unlinked.includes(id)) : [],
+  });
+  const segments = stretches.map(({ first, size, running }) => {
+    const [tally] = running.flatMap((id) => state.tallies.get(id) ?? []).sort((a, b) => b.total - a.total);
+    return { first, size, tally };
+  });
+  return {
+    ...state,
+    segments,
+    nodes: ids.map((id) => ({ id, tone: toneOf(state.tallies.get(id), hasHa) })),
+    isSplitBrain: segments.filter(({ tally }) => tally?.isQuorate).length > 1,
+  };
+}
+
+/** After a change, connected nodes share the newest file version, and an override lasts only while its node runs alone. */
+export function changed(settings: Settings, changes: Partial<Settings>): Settings {
+  const next = { ...settings, ...changes, previous: outcomeOf(settings).chosen };
+  const { tallies } = outcomeOf(next);
+  const newest = (id: number) =>
+    Math.max(...(tallies.get(id)?.members ?? [id]).map((member) => next.versions[member - 1] ?? 1));
+  return {
+    ...next,
+    versions: upTo(next.votes.length).map(newest),
+    forced: next.forced.filter((id) => tallies.get(id)?.members.length === 1),
+  };
+}
+
+/** Writes the file on one node. Returns undefined if that node has no quorum. */
+export function written(settings: Settings, id: number): Settings | undefined {
+  if (!outcomeOf(settings).tallies.get(id)?.isQuorate) return undefined;
+  return changed(settings, {
+    versions: settings.versions.map((version, at) => (at + 1 === id ? version + 1 : version)),
+  });
+}
+
+/** Keeps the votes and faults of the nodes that remain. */
+export function resized(settings: Settings, nodes: number): Settings {
+  return cluster(nodes, {
+    votes: upTo(nodes).map((id) => settings.votes[id - 1] ?? 1),
+    off: settings.off.filter((id) => id <= nodes),
+    unlinked: settings.unlinked.filter((id) => id <= nodes),
+    cuts: settings.cuts.filter((id) => id < nodes),
+    device: nodes === 1 ? 'none' : settings.device,
+    hasHa: settings.hasHa,
+  });
+}

@@ -1,0 +1,44 @@
+/** The explorer's texts, and the live sentence that describes an outcome. */
+import de from '../../../../../content/i18n/quorum.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/quorum.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { type NodeTone, nodeName, type Outcome } from './model.ts';
+import type { Settings } from './settings.ts';
+
+export const quorumTexts = (lang: Lang) => textsFor(lang, { de, en });
+export type QuorumTexts = ReturnType<typeof quorumTexts>;
+
+export const votesText = (text: QuorumTexts, count: number) =>
+  text(count === 1 ? 'votes.one' : 'votes.many', { count });
+
+const listOf = (lang: Lang, ids: readonly number[]) =>
+  new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang).format(ids.map(nodeName));
+
+export function describeOutcome(lang: Lang, outcome: Outcome): string {
+  const text = quorumTexts(lang);
+  if (outcome.tallies.size === 0) return text('say.allOff');
+  if (outcome.isSplitBrain) return text('say.splitBrain');
+  const about = (tone: Exclude<NodeTone, 'failed'>) => {
+    const ids = outcome.nodes.filter((node) => node.tone === tone).map(({ id }) => id);
+    return ids.length === 0
+      ? ''
+      : text(`say.${tone}.${ids.length === 1 ? 'one' : 'many'}`, { nodes: listOf(lang, ids) });
+  };
+  const isDecisive = outcome.segments.some(
+    ({ tally }) => tally?.isQuorate && tally.total - tally.fromDevice < tally.quorum,
+  );
+  return [
+    isDecisive ? text('say.device') : '',
+    about('healthy') || text('say.nobody', { quorum: outcome.quorum }),
+    about('blocked'),
+    about('fenced'),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export function describeFile(lang: Lang, { versions }: Settings): string {
+  const version = Math.max(...versions);
+  const count = versions.filter((one) => one === version).length;
+  return quorumTexts(lang)('say.version', { version, count, nodes: versions.length });
+}

@@ -1,0 +1,104 @@
+/** Drag the crash along an hour of replication runs and see what is lost. */
+import { Chart } from '../../../ui/explorable/Chart.tsx';
+import { Examples } from '../../../ui/explorable/Examples.tsx';
+import { Slider } from '../../../ui/explorable/Slider.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { NO_SCALE } from '../../../ui/timed/parts.tsx';
+import { matches } from '../../../ui/timed/settings.ts';
+import { durationText, withUnit } from '../../../ui/timed/units.ts';
+import { Marks } from './Marks.tsx';
+import { clockText, type Hour, hourOf } from './model.ts';
+import './replication.css';
+import { codec, HOUR_S, PRESET_NAMES, PRESETS, RANGES, type Settings } from './settings.ts';
+import { describeLoss, replicationTexts } from './texts.ts';
+
+const TICKS = [0, 1 / 3, 2 / 3, 1].map((share) => share * HOUR_S);
+
+function Figures({ lang, hour }: { readonly lang: Lang; readonly hour: Hour }) {
+  const text = replicationTexts(lang);
+  const figures = [
+    ['LastSync', clockText(hour.lastSyncS)],
+    ['FailCount', hour.failCount],
+    [text('mean'), durationText(hour.age.meanS)],
+    [text('worst'), durationText(hour.age.worstS)],
+  ] as const;
+  const amount =
+    hour.lostMb < 1000 ? withUnit(lang, hour.lostMb, 'MB') : withUnit(lang, hour.lostMb / 1000, 'GB');
+  return (
+    <dl class="rx-figures">
+      <div class="rx-loss">
+        <dt>{text('lost')}</dt>
+        <dd>
+          <b>{durationText(hour.lostS)}</b> ({amount})
+        </dd>
+      </div>
+      {figures.map(([label, value]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
+  const text = replicationTexts(lang);
+  const linked = useLinkedSettings(codec);
+  const { settings } = linked;
+  const set = (key: keyof Settings) => (value: number) => linked.change({ ...settings, [key]: value });
+  const slider = (key: keyof Settings, valueText: string) => (
+    <Slider
+      label={text(key)}
+      value={settings[key]}
+      valueText={valueText}
+      range={RANGES[key]}
+      onChange={set(key)}
+    />
+  );
+  const hour = hourOf(settings);
+  const { step } = RANGES.crash;
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      stageClass="pic timed"
+      happened={describeLoss(lang, hour)}
+      stage={
+        <>
+          <Examples
+            lang={lang}
+            names={PRESET_NAMES}
+            label={(name) => text(`preset.${name}`)}
+            isCurrent={(name) => matches(PRESETS[name], settings)}
+            load={(name) => linked.change(PRESETS[name])}
+          />
+          <Figures lang={lang} hour={hour} />
+          <Chart
+            description={text('description')}
+            x={{
+              domain: [0, HOUR_S],
+              ticks: TICKS,
+              label: text('axis'),
+              format: (at) => clockText(at).slice(0, 5),
+            }}
+            y={NO_SCALE}
+            height={272}
+            onPick={(seconds) => set('crash')(Math.round(seconds / step) * step)}
+          >
+            {(plot) => <Marks text={text} hour={hour} settings={settings} plot={plot} />}
+          </Chart>
+          <div class="timed-controls">
+            {slider('crash', clockText(settings.crash))}
+            {slider('interval', durationText(settings.interval * 60))}
+            {slider('load', withUnit(lang, settings.load, 'MB/s'))}
+            {slider('failures', String(settings.failures))}
+          </div>
+        </>
+      }
+    />
+  );
+}

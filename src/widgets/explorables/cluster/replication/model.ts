@@ -1,0 +1,22 @@
+/** One hour of a replication job, and what the crash loses. */
+import { lossAt, replicaAge, replicationRuns } from '../../../../course/replication-timeline.ts';
+import { HOUR_S, type Settings } from './settings.ts';
+
+const FIRST_HOUR = 8;
+/** Runs fail from 08:10 on. */
+const FAILING_FROM_S = 600;
+
+export function hourOf({ crash, interval, load, failures }: Settings) {
+  const runs = replicationRuns(
+    { intervalMin: interval, writeMbPerS: load, failedRuns: failures, failingFromS: FAILING_FROM_S },
+    HOUR_S,
+  );
+  const loss = lossAt(runs, crash);
+  return { runs, ...loss, lostMb: loss.lostS * load, age: replicaAge(runs, HOUR_S) };
+}
+
+export type Hour = ReturnType<typeof hourOf>;
+
+/** The time of day, as `08:05:00`. */
+export const clockText = (seconds: number) =>
+  new Date((FIRST_HOUR * HOUR_S + seconds) * 1000).toISOString().slice(11, 19);

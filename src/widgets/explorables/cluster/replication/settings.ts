@@ -1,0 +1,31 @@
+/** What the learner can change, the presets, and the link format. */
+import { numberCodec } from '../../../ui/timed/settings.ts';
+
+export const HOUR_S = 3600;
+
+export const RANGES = {
+  /** Seconds after 08:00. */
+  crash: { min: 0, max: HOUR_S, step: 10 },
+  /** Minutes. */
+  interval: [1, 2, 5, 10, 15, 30],
+  /** MB/s. */
+  load: [1, 2.5, 5, 7.5, 15, 30, 60, 100, 150],
+  failures: { min: 0, max: 4 },
+} as const;
+
+export type Settings = Readonly<Record<keyof typeof RANGES, number>>;
+
+/** With this load, a run every five minutes takes 20 s. */
+const usual: Settings = { crash: 2640, interval: 5, load: 7.5, failures: 0 };
+
+export const PRESETS = {
+  usual,
+  midRun: { ...usual, crash: 2710 },
+  failing: { ...usual, crash: 2460, failures: 3 },
+  heavy: { ...usual, crash: 2620, load: 100 },
+  minutely: { ...usual, crash: 2680, interval: 1 },
+} as const;
+
+export const PRESET_NAMES = ['usual', 'midRun', 'heavy', 'failing', 'minutely'] as const;
+
+export const codec = numberCodec('replication', usual, RANGES);

@@ -1,0 +1,20 @@
+/** The explorer's texts, and the live sentence that describes the loss. */
+import de from '../../../../../content/i18n/replication.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/replication.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { durationText } from '../../../ui/timed/units.ts';
+import { clockText, type Hour } from './model.ts';
+
+export const replicationTexts = (lang: Lang) => textsFor(lang, { de, en });
+export type ReplicationTexts = ReturnType<typeof replicationTexts>;
+
+export function describeLoss(lang: Lang, { lastSyncS, lostS, failCount, isMidRun }: Hour): string {
+  const text = replicationTexts(lang);
+  return [
+    failCount > 0 && text(failCount === 1 ? 'say.failed.one' : 'say.failed.many', { count: failCount }),
+    isMidRun && text('say.midRun'),
+    text('say.loss', { clock: clockText(lastSyncS), time: durationText(lostS) }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

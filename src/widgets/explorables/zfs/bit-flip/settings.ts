@@ -1,0 +1,56 @@
+/** Presets and link formats of the two bit flip explorables. */
+import {
+  CHECKSUM_PLACES,
+  DAMAGES,
+  DATA_BLOCKS,
+  disksOf,
+  POOL_LAYOUTS,
+  TREE_BLOCKS,
+  type TreeAction,
+} from '../../../../course/storage/checksum-tree.ts';
+import { type MirrorAction, WRITTEN } from '../../../../course/storage/mirrors.ts';
+import { actionCodec } from '../../../ui/block-parts/action-log.ts';
+import { indices } from '../../../ui/block-parts/link-numbers.ts';
+
+/** Setting bit 4 turns the digit 1 into a 9. */
+export const MIRROR_PRESETS = {
+  flipped: [['set', 0, 4, 1], ['read']],
+  unnoticed: [['set', 1, 4, 1], ['read']],
+  repair: [['set', 0, 4, 1], ['scrub']],
+  both: [['set', 0, 4, 1], ['set', 1, 13, 1], ['read']],
+} as const satisfies Record<string, readonly MirrorAction[]>;
+
+export const mirrorCodec = actionCodec<MirrorAction>('bit-flip-mirror', MIRROR_PRESETS.flipped, [
+  ['read'],
+  ['scrub'],
+  ...indices(8 * WRITTEN.length).flatMap((bit) =>
+    [0, 1].flatMap((disk) => [0, 1].map((value) => ['set', disk, bit, value] as const)),
+  ),
+]);
+
+const DAMAGE_AND_READ = [
+  ['damage', 'B', 0],
+  ['read', 'B'],
+] as const;
+
+export const TREE_PRESETS = {
+  heal: DAMAGE_AND_READ,
+  beside: [['place', 'beside'], ['kind', 'lost'], ...DAMAGE_AND_READ],
+  single: [['layout', 'single'], ...DAMAGE_AND_READ],
+  metadata: [
+    ['layout', 'single'],
+    ['damage', 'P2', 0],
+    ['read', 'C'],
+  ],
+} as const satisfies Record<string, readonly TreeAction[]>;
+
+export const treeCodec = actionCodec<TreeAction>('bit-flip-tree', TREE_PRESETS.heal, [
+  ['scrub'],
+  ...POOL_LAYOUTS.map((layout) => ['layout', layout] as const),
+  ...CHECKSUM_PLACES.map((place) => ['place', place] as const),
+  ...DAMAGES.map((damage) => ['kind', damage] as const),
+  ...DATA_BLOCKS.map((block) => ['read', block] as const),
+  ...TREE_BLOCKS.flatMap((block) =>
+    disksOf('mirror', block).map((_, copy) => ['damage', block, copy] as const),
+  ),
+]);

@@ -1,0 +1,15 @@
+import de from '../../../../../content/i18n/bit-flip.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/bit-flip.en.json' with { type: 'json' };
+import type { CopyStatus } from '../../../../course/storage/self-healing.ts';
+import type { Tone } from '../../../ui/block-parts/parts.tsx';
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+
+export const bitFlipTexts = (lang: Lang) => textsFor(lang, { de, en });
+export type BitFlipTexts = ReturnType<typeof bitFlipTexts>;
+
+export const COPY_TONES: Readonly<Record<CopyStatus, Tone>> = {
+  unread: 'unknown',
+  valid: 'healthy',
+  repaired: 'degraded',
+  invalid: 'failed',
+};

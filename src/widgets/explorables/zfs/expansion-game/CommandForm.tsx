@@ -1,0 +1,73 @@
+/** Selects a zpool command, previews it and runs it. */
+import { formatMove, VDEV_TYPES, VERBS } from '../../../../course/expansion/move.ts';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { Select } from '../../../ui/controls/Select.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { type Draft, isComplete, toMove, withVerb } from './draft.ts';
+import { gameTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: string;
+  readonly draft: Draft;
+  readonly onDraft: (draft: Draft) => void;
+  readonly onRun: () => void;
+}
+
+export function CommandForm({ lang, id, draft, onDraft, onRun }: Props) {
+  const text = gameTexts(lang);
+  const canRun = isComplete(draft);
+  return (
+    <div class="game-form">
+      <Choice
+        id={`${id}-verb`}
+        legend={text('command')}
+        value={draft.verb}
+        options={VERBS.map((value) => ({ value, label: value }))}
+        onChange={(verb) => onDraft(withVerb(draft, verb))}
+      />
+      <div class="game-options">
+        <p class="game-help" id={`${id}-help`}>
+          {text(`help.${draft.verb}`)}
+        </p>
+        {draft.verb === 'add' ? (
+          <div class="game-bar">
+            <Select
+              id={`${id}-type`}
+              label={text('type')}
+              value={draft.type}
+              options={VDEV_TYPES.map((value) => ({
+                value,
+                label: value === 'stripe' ? text('single') : value,
+              }))}
+              onChange={(type) => onDraft({ ...draft, type })}
+            />
+            <label class="choice-option">
+              <input
+                type="checkbox"
+                checked={draft.isForced}
+                onChange={(event) => onDraft({ ...draft, isForced: event.currentTarget.checked })}
+              />
+              <span>{text('force')}</span>
+            </label>
+          </div>
+        ) : null}
+      </div>
+      <div class="game-run">
+        <code id={`${id}-preview`} lang="en">
+          {formatMove(toMove(draft))}
+        </code>
+        {/* aria-disabled keeps the keyboard focus here after a move clears the selection. */}
+        <button
+          type="button"
+          class={canRun ? 'button button-primary' : 'button'}
+          aria-disabled={!canRun}
+          aria-describedby={canRun ? `${id}-preview` : `${id}-help`}
+          onClick={canRun ? onRun : undefined}
+        >
+          {text('run')}
+        </button>
+      </div>
+    </div>
+  );
+}

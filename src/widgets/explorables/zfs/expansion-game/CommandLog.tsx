@@ -1,0 +1,14 @@
+/** The commands that have run, followed by the last one if zpool refused it. */
+import type { Position } from '../../../../course/expansion/game.ts';
+import { formatMove } from '../../../../course/expansion/move.ts';
+
+export function CommandLog({ accepted, last }: Pick<Position, 'accepted' | 'last'>) {
+  if (!last) return null;
+  const lines = accepted.map((move) => `# ${formatMove(move)}`);
+  if (!last.result.ok) lines.push(`# ${formatMove(last.move)}`, last.result.message);
+  return (
+    <pre class="game-log" lang="en">
+      {lines.join('\n')}
+    </pre>
+  );
+}

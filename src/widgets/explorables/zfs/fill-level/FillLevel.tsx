@@ -1,0 +1,65 @@
+/** Füllstand: a pool that fills up, metaslab by metaslab, and what deleting gives back. */
+import { useMemo, useState } from 'preact/hooks';
+import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Fold } from '../../../ui/frame/Fold.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { terminalLink } from '../../../workbench/terminal/bench-link.ts';
+import { Controls } from './Controls.tsx';
+import { fillStart } from './terminal-start.ts';
+import './fill-level.css';
+import { Headline } from './Headline.tsx';
+import { happened } from './happened.ts';
+import { LevelBar } from './LevelBar.tsx';
+import { Listings } from './Listings.tsx';
+import { MetaslabMap } from './MetaslabMap.tsx';
+import { fillView, runOf } from './model.ts';
+import { OneMetaslab } from './OneMetaslab.tsx';
+import { fillCodec } from './settings.ts';
+import { fillTexts } from './texts.ts';
+
+interface FillLevelProps {
+  readonly lang: Lang;
+  readonly id?: string;
+}
+
+function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
+  const text = fillTexts(lang);
+  const codec = useMemo(() => fillCodec(id), [id]);
+  const linked = useLinkedSettings(codec);
+  const { settings, change } = linked;
+  const { files, seed, search } = settings;
+  const run = useMemo(() => runOf({ files, seed, search }), [files, seed, search]);
+  const view = useMemo(() => fillView(run, settings), [run, settings]);
+  const [wanted, choose] = useState<number>();
+  const chosen = wanted ?? view.active;
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      isCompact
+      headline={<Headline lang={lang} view={view} />}
+      stageClass="fl"
+      stage={
+        <>
+          <LevelBar lang={lang} view={view} />
+          <MetaslabMap lang={lang} view={view} chosen={chosen} />
+          <Listings lang={lang} view={view} />
+        </>
+      }
+      controls={<Controls lang={lang} id={id} settings={settings} change={change} />}
+      details={
+        <Fold title={text('one')}>
+          <OneMetaslab lang={lang} id={id} view={view} chosen={chosen} choose={choose} />
+        </Fold>
+      }
+      happened={happened(lang, view)}
+      onReset={() => choose(undefined)}
+      terminal={terminalLink(lang, fillStart)}
+    />
+  );
+}
+
+export default guarded(FillLevel);

@@ -1,0 +1,19 @@
+/** How many metaslabs use best fit, or that the pool is full. */
+import { formatPercent } from '../../../../availability/notation/percent.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { FillView } from './model.ts';
+import { fillTexts } from './texts.ts';
+
+export function Headline({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {
+  const text = fillTexts(lang);
+  if (view.isFull)
+    return (
+      <p class="fl-headline fl-full">
+        <span aria-hidden="true">✕ </span>
+        {text('full')}
+      </p>
+    );
+  const all = view.metaslabs.length;
+  const share = formatPercent(view.bySize / all, lang, 0);
+  return <p class="fl-headline">{text('bySize', { count: view.bySize, all, share })}</p>;
+}

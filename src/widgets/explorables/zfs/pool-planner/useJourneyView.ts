@@ -1,0 +1,30 @@
+/** Answers small tasks while rendering, also on the server, and large ones in slices. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
+import type { Journey } from './journey.ts';
+import { type JourneyView, journeyView } from './model.ts';
+
+/** Enough for the presets. */
+const STEPS_AT_ONCE = 500;
+
+export function beginSearch(journey: Journey) {
+  const task = journeyView(journey);
+  for (let count = 0; count < STEPS_AT_ONCE; count++) {
+    const step = task.next();
+    if (step.done) return { task, view: step.value };
+  }
+  return { task };
+}
+
+/** Undefined while the search is running. */
+export function useJourneyView(journey: Journey): JourneyView | undefined {
+  const search = useMemo(() => beginSearch(journey), [journey]);
+  const [late, setLate] = useState<{ readonly search: object; readonly view: JourneyView }>();
+  useEffect(() => {
+    if (search.view) return undefined;
+    const runner = new TaskRunner();
+    void runner.run(search.task, (view) => setLate({ search, view }));
+    return () => runner.abort();
+  }, [search]);
+  return search.view ?? (late?.search === search ? late.view : undefined);
+}

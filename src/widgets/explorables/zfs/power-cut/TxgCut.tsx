@@ -1,0 +1,127 @@
+/** Cut the power while ZFS writes a transaction group, and see what the import finds. */
+import { Zap } from 'lucide-preact';
+import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/storage/interrupted-write.ts';
+import { BlockFrame, Lane, Result, Status } from '../../../ui/block-parts/parts.tsx';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { Stepper } from '../../../ui/explorable/Stepper.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import './power-cut.css';
+import { TXG_PRESETS, txgCodec } from './settings.ts';
+import { type PowerCutTexts, powerCutTexts } from './texts.ts';
+
+interface Props {
+  readonly text: PowerCutTexts;
+  readonly after: ReturnType<typeof txgAfter>;
+}
+
+const balance = (text: PowerCutTexts, version: 'old' | 'new') =>
+  text('euros', { value: version === 'old' ? 100 : 250 });
+
+/** The edges of the old tree, in a box of 100 × 100. The new tree is their mirror image. */
+const EDGES = { root: 'M25 11V50', leaves: 'M25 58L12.5 79M25 58L37.5 79M25 58L62.5 79' };
+
+function Tree({ text, after }: Props) {
+  const old = after.isCommitted ? 'freed' : 'live';
+  const fresh = (isWritten: boolean) => {
+    if (after.isCommitted) return 'live';
+    return isWritten ? 'orphan' : 'free';
+  };
+  const uberblock = after.hasUberblock && !after.isCommitted ? 'torn' : fresh(false);
+  const blocks = [
+    { area: 'u1', name: 'Uberblock 41', state: after.isCommitted ? 'previous' : 'live' },
+    { area: 'u2', name: 'Uberblock 42', state: uberblock },
+    { area: 'p1', name: text('pointers'), state: old },
+    { area: 'p2', name: `${text('pointers')}′`, state: fresh(after.hasPointers) },
+    { area: 'a1', name: `A: ${balance(text, 'old')}`, state: old },
+    { area: 'b', name: 'B', state: 'live' },
+    { area: 'c', name: 'C', state: 'live' },
+    { area: 'a2', name: `A′: ${balance(text, 'new')}`, state: fresh(after.hasData) },
+  ] as const;
+  return (
+    <div class="cut-tree">
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        <path d={EDGES.root + EDGES.leaves} data-live={!after.isCommitted} />
+        <g transform="matrix(-1 0 0 1 100 0)">
+          {after.hasPointers && <path d={EDGES.leaves} data-live={after.isCommitted} />}
+          {after.isCommitted && <path d={EDGES.root} data-live />}
+        </g>
+      </svg>
+      {blocks.map(({ area, name, state }) => (
+        <p key={area} data-area={area} data-state={state}>
+          <b>{name}</b> <span>{text(`block.${state}`)}</span>
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Import({ text, after }: Props) {
+  const { isCommitted, isLogged, survives, outcome } = after;
+  const logState = isCommitted ? 'zil.obsolete' : 'zil.replayed';
+  const lossTone = outcome === 'lost' ? 'degraded' : 'failed';
+  return (
+    <Lane name={text('afterImport')}>
+      <dl class="cut-facts">
+        <dt>RAM</dt>
+        <dd>{text(isCommitted ? 'ram.clean' : 'ram.lost', { value: balance(text, 'new') })}</dd>
+        <dt>ZIL</dt>
+        <dd>{text(isLogged ? logState : 'zil.empty', { value: balance(text, 'new') })}</dd>
+        <dt>Pool</dt>
+        <dd>
+          <Status tone="healthy">{text('consistent', { txg: isCommitted ? 42 : 41 })}</Status>
+        </dd>
+      </dl>
+      <Result
+        tone={survives ? 'healthy' : lossTone}
+        label="A"
+        value={survives ? balance(text, 'new') : balance(text, 'old')}
+        verdict={text(`outcome.${outcome}`)}
+      />
+    </Lane>
+  );
+}
+
+export default function TxgCut({ lang }: { readonly lang: Lang }) {
+  const text = powerCutTexts(lang);
+  const linked = useLinkedSettings(txgCodec);
+  const { step, mode } = linked.settings;
+  const after = txgAfter(step, mode);
+  return (
+    <BlockFrame
+      {...{ lang, linked }}
+      title={text('txg.title')}
+      question={text('txg.question', { from: balance(text, 'old'), to: balance(text, 'new') })}
+      presets={TXG_PRESETS}
+      presetLabel={(name) => text(`preset.${name}`)}
+      sentence={`${text(`say.${TXG_STEPS[step] ?? 'open'}`)} ${text(`say.outcome.${after.outcome}`)}`}
+    >
+      <div class="blk-controls cut-moment">
+        <span>
+          <Zap size={16} aria-hidden="true" /> {text('moment')}
+        </span>
+        <Stepper
+          lang={lang}
+          labels={TXG_STEPS.map((name) => text(`txg.${name}`))}
+          at={step}
+          onChange={(next) => linked.change({ step: next, mode })}
+        />
+      </div>
+      <div class="pic cut-txg">
+        <Lane name={text('onDisk')}>
+          <Tree text={text} after={after} />
+        </Lane>
+        <Import text={text} after={after} />
+      </div>
+      <div class="blk-controls blk-secondary">
+        <Choice
+          id={`${linked.id}-mode`}
+          legend={text('mode')}
+          options={WRITE_MODES.map((value) => ({ value, label: text(`mode.${value}`) }))}
+          value={mode}
+          onChange={(next) => linked.change({ step, mode: next })}
+        />
+      </div>
+    </BlockFrame>
+  );
+}

@@ -1,0 +1,173 @@
+/** How long a rebuild takes, how likely it is to hit a read error, and what that costs. */
+import de from '../../../../../content/i18n/rebuild-risk.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/rebuild-risk.en.json' with { type: 'json' };
+import {
+  fixedDecimals,
+  formatNumber,
+  upToDecimals,
+} from '../../../../availability/notation/format-number.ts';
+import { TERABYTE } from '../../../../availability/read-errors.ts';
+import {
+  ARRAY_LAYOUTS,
+  DISK_BYTES_PER_SECOND,
+  ERRORS_PER_CLUSTER,
+  errorChance,
+  type RebuildSetup,
+  rebuildOf,
+} from '../../../../course/storage/rebuild.ts';
+import { indices } from '../../../ui/block-parts/link-numbers.ts';
+import { BlockFrame, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { Chart } from '../../../ui/explorable/Chart.tsx';
+import { Slider } from '../../../ui/explorable/Slider.tsx';
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import './rebuild-risk.css';
+import { codec, PRESETS, STOPS } from './settings.ts';
+
+const TONES = { array: 'failed', file: 'degraded', none: 'unknown' } as const;
+const superscript = (value: number) => String(value).replace(/\d/g, (digit) => '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(+digit));
+
+function percentText(lang: Lang, share: number): string {
+  if (share > 0.999) return `> ${percentText(lang, 0.999)}`;
+  if (share < 0.0001) return `< ${percentText(lang, 0.0001)}`;
+  return `${formatNumber(100 * share, lang, fixedDecimals(share < 0.01 ? 2 : 1))}\u202f%`;
+}
+
+function viewOf(lang: Lang, setup: RebuildSetup) {
+  const rebuild = rebuildOf(setup);
+  const rounded = (value: number) => formatNumber(value, lang, upToDecimals(1));
+  const values = {
+    volume: `${rounded(rebuild.bytesRead / TERABYTE)}\u00a0TB`,
+    time: `${rounded(rebuild.hours)}\u00a0h`,
+    speed: DISK_BYTES_PER_SECOND / 1e6,
+    chance: percentText(lang, rebuild.chance),
+  };
+  return { text: textsFor(lang, { de, en }), setup, rebuild, values };
+}
+
+type Props = { readonly view: ReturnType<typeof viewOf> };
+
+function Disks({ view: { text, setup, rebuild, values } }: Props) {
+  return (
+    <div class="pic risk-panel">
+      <p>
+        <b>{values.time}</b> {text('time', values)}
+      </p>
+      <div class="risk-disks" role="img" aria-label={text('disks.description', values)}>
+        {indices(setup.disks).map((disk) => (
+          <span key={disk} data-tone={disk === 0 ? 'failed' : 'healthy'}>
+            {disk === 0 ? (
+              <i class="pic-sign" />
+            ) : (
+              <i class="risk-used" style={{ blockSize: `${setup.usedPercent}%` }} />
+            )}
+            {disk > 0 && disk <= rebuild.disksRead && (
+              <i class="risk-read" style={{ blockSize: `${100 * rebuild.shareRead}%` }} />
+            )}
+          </span>
+        ))}
+      </div>
+      <p class="risk-legend">
+        <i class="risk-used" /> {text('used')} <i class="risk-read" /> {text('read', values)}
+      </p>
+    </div>
+  );
+}
+
+function Rebuilds({ view: { text, rebuild, values } }: Props) {
+  const hit = Math.round(100 * rebuild.chance);
+  return (
+    <div class="pic risk-panel">
+      <p>
+        <b>{values.chance}</b> {text('chance')}
+      </p>
+      <div class="risk-runs" role="img" aria-label={text('runs.description', { hit })}>
+        {indices(100).map((run) => (
+          <i key={run} class="pic-sign" data-tone={run < hit ? TONES[rebuild.loss] : 'healthy'} />
+        ))}
+      </div>
+      <p>
+        <Status tone={TONES[rebuild.loss]}>{text(`loss.${rebuild.loss}`, { hit })}</Status>
+      </p>
+    </div>
+  );
+}
+
+function Curve({ view: { text, setup, rebuild, values } }: Props) {
+  const terabytes = rebuild.bytesRead / TERABYTE;
+  const max = [50, 150].find((limit) => terabytes <= limit) ?? 300;
+  const points = indices(101).map((at) => {
+    const read = (at * max) / 100;
+    return [read, errorChance(setup, read * TERABYTE)] as const;
+  });
+  return (
+    <Chart
+      description={text('curve.description', values)}
+      height={190}
+      x={{ domain: [0, max], label: text('curve.x'), format: String }}
+      y={{ domain: [0, 1], ticks: [0, 0.5, 1], label: text('curve.y'), format: (y) => `${100 * y}\u202f%` }}
+      series={[{ id: 'chance', points }]}
+    >
+      {({ x, y, left, bottom }) => (
+        <g class="risk-marker">
+          <path d={`M${left} ${y(rebuild.chance)}H${x(terabytes)}V${bottom}`} />
+          <circle cx={x(terabytes)} cy={y(rebuild.chance)} r={6} />
+        </g>
+      )}
+    </Chart>
+  );
+}
+
+export default function RebuildRisk({ lang }: { readonly lang: Lang }) {
+  const linked = useLinkedSettings(codec);
+  const setup = linked.settings;
+  const view = viewOf(lang, setup);
+  const { text, rebuild, values } = view;
+  const change = (changes: Partial<RebuildSetup>) => linked.change({ ...setup, ...changes });
+  const slider = (name: keyof typeof STOPS, valueText: string) => (
+    <Slider
+      label={text(`slider.${name}`)}
+      value={setup[name]}
+      valueText={valueText}
+      range={STOPS[name]}
+      onChange={(value) => change({ [name]: value })}
+    />
+  );
+  return (
+    <BlockFrame
+      {...{ lang, linked }}
+      title={text('title')}
+      question={text('question')}
+      presets={PRESETS}
+      presetLabel={(name) => text(`preset.${name}`)}
+      sentence={`${text('say', values)} ${text(`say.${rebuild.loss}`)}`}
+    >
+      <div class="blk-controls blk-secondary">
+        <Choice
+          id="rebuild-risk-layout"
+          legend={text('layout')}
+          options={ARRAY_LAYOUTS.map((value) => ({ value, label: text(`layout.${value}`) }))}
+          value={setup.layout}
+          onChange={(layout) => change({ layout })}
+        />
+        <Toggle
+          label={text('clustered', { count: ERRORS_PER_CLUSTER })}
+          isOn={setup.isClustered}
+          onChange={(isClustered) => change({ isClustered })}
+        />
+      </div>
+      <div class="blk-sliders">
+        {slider('disks', String(setup.disks))}
+        {slider('terabytes', `${setup.terabytes}\u00a0TB`)}
+        {slider('usedPercent', `${setup.usedPercent}\u202f%`)}
+        {slider('exponent', text('rate', { exponent: superscript(setup.exponent) }))}
+      </div>
+      <div class="risk">
+        <Disks view={view} />
+        <Rebuilds view={view} />
+        <Curve view={view} />
+      </div>
+    </BlockFrame>
+  );
+}

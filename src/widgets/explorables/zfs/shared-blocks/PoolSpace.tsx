@@ -1,0 +1,131 @@
+/** The same data on three fixed partitions and in three datasets that share a pool. */
+import {
+  DB_RESERVATION,
+  FILE_SYSTEMS,
+  inPool,
+  onPartitions,
+  PARTITION_BLOCKS,
+  type SpaceDemand,
+  type Stored,
+  TOTAL_BLOCKS,
+  VAR_QUOTA,
+} from '../../../../course/storage/shared-space.ts';
+import { indices } from '../../../ui/block-parts/link-numbers.ts';
+import { BlockFrame, Lane, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { Slider } from '../../../ui/explorable/Slider.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import './pool-space.css';
+import { POOL_PRESETS, poolCodec } from './settings.ts';
+import { type SharedBlockTexts, sharedBlockTexts } from './texts.ts';
+
+interface SideProps {
+  readonly text: SharedBlockTexts;
+  readonly name: string;
+  readonly demand: SpaceDemand;
+  readonly stored: Stored;
+  /** The owner of each block, grouped by partition. */
+  readonly areas: readonly (readonly string[])[];
+}
+
+const repeat = (owner: string, count: number) => indices(Math.max(0, count)).map(() => owner);
+const padded = (owners: readonly string[], size: number) => [
+  ...owners,
+  ...repeat('free', size - owners.length),
+];
+
+function Side({ text, name, demand, stored, areas }: SideProps) {
+  return (
+    <Lane name={name}>
+      <div class="space-areas" aria-hidden="true">
+        {areas.map((owners, area) => (
+          <div key={area}>
+            {owners.map((owner, at) => (
+              <i key={at} data-owner={owner}>
+                {owner === 'free' || owner === 'reserved' ? '' : owner}
+              </i>
+            ))}
+          </div>
+        ))}
+      </div>
+      {FILE_SYSTEMS.map((system) => {
+        const missing = demand[system] - stored[system];
+        return (
+          <p key={system} class="space-line">
+            <code>/{system}</code> {stored[system]}&nbsp;GiB
+            <Status tone={missing > 0 ? 'failed' : 'healthy'}>
+              {missing > 0 ? text('missing', { missing }) : text('fits')}
+            </Status>
+          </p>
+        );
+      })}
+    </Lane>
+  );
+}
+
+export default function PoolSpace({ lang }: { readonly lang: Lang }) {
+  const text = sharedBlockTexts(lang);
+  const linked = useLinkedSettings(poolCodec);
+  const demand = linked.settings;
+  const change = (changes: Partial<SpaceDemand>) => linked.change({ ...demand, ...changes });
+  const [partitions, pool] = [onPartitions(demand), inPool(demand)];
+  const poolOwners = [
+    ...FILE_SYSTEMS.flatMap((name) => repeat(name, pool[name])),
+    ...repeat('reserved', demand.hasReservation ? DB_RESERVATION - pool.db : 0),
+  ];
+  const describe = (side: 'partitions' | 'pool', stored: Stored) => {
+    const short = FILE_SYSTEMS.filter((name) => stored[name] < demand[name]).map((name) => `/${name}`);
+    const free = FILE_SYSTEMS.reduce((left, name) => left - stored[name], TOTAL_BLOCKS);
+    const names = new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang).format(short);
+    return text(`say.${side}.${short.length > 0 ? 'short' : 'fits'}`, { names, free });
+  };
+  return (
+    <BlockFrame
+      {...{ lang, linked }}
+      title={text('pool.title')}
+      question={text('pool.question')}
+      presets={POOL_PRESETS}
+      presetLabel={(name) => text(`preset.${name}`)}
+      sentence={`${describe('partitions', partitions)} ${describe('pool', pool)}`}
+    >
+      <div class="blk-sliders">
+        {FILE_SYSTEMS.map((name) => (
+          <Slider
+            key={name}
+            label={text('demand', { name })}
+            value={demand[name]}
+            valueText={`${demand[name]}\u00a0GiB`}
+            range={{ min: 0, max: TOTAL_BLOCKS }}
+            onChange={(value) => change({ [name]: value })}
+          />
+        ))}
+      </div>
+      <div class="pic blk-lanes">
+        <Side
+          {...{ text, demand }}
+          name={text('partitions', { size: PARTITION_BLOCKS })}
+          stored={partitions}
+          areas={FILE_SYSTEMS.map((name) => padded(repeat(name, partitions[name]), PARTITION_BLOCKS))}
+        />
+        <Side
+          {...{ text, demand }}
+          name={text('onePool', { size: TOTAL_BLOCKS })}
+          stored={pool}
+          areas={[padded(poolOwners, TOTAL_BLOCKS)]}
+        />
+      </div>
+      <div class="blk-controls blk-secondary">
+        <Toggle
+          label={text('quota', { size: VAR_QUOTA })}
+          isOn={demand.hasQuota}
+          onChange={(hasQuota) => change({ hasQuota })}
+        />
+        <Toggle
+          label={text('reservation', { size: DB_RESERVATION })}
+          isOn={demand.hasReservation}
+          onChange={(hasReservation) => change({ hasReservation })}
+        />
+      </div>
+    </BlockFrame>
+  );
+}

@@ -1,0 +1,81 @@
+/** Overwrite blocks, take snapshots, clone and send, and watch who holds which block. */
+import { useRef } from 'preact/hooks';
+import {
+  applyToPool,
+  type BlockAction,
+  NEW_POOL,
+  POOL_BLOCKS,
+  spaceOf,
+} from '../../../../course/storage/shared-blocks.ts';
+import { useActionLog } from '../../../ui/block-parts/action-log.ts';
+import { indices } from '../../../ui/block-parts/link-numbers.ts';
+import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { BlockTable } from './BlockTable.tsx';
+import { SNAPSHOT_PRESETS, snapshotCodec } from './settings.ts';
+import './shared-blocks.css';
+import { describePool, sharedBlockTexts } from './texts.ts';
+
+const COMMANDS = ['snapshot', 'rollback', 'clone', 'send', 'delete'] as const;
+
+export default function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
+  const text = sharedBlockTexts(lang);
+  const { linked, actions, run, isFull } = useActionLog(snapshotCodec);
+  const commands = useRef<HTMLDivElement>(null);
+  const pool = actions.reduce(applyToPool, NEW_POOL);
+  const space = spaceOf(pool);
+  const shares = [
+    ['dataset', space.byDataset],
+    ['snapshot', space.bySnapshots],
+    ['clone', space.byClone],
+    ['free', POOL_BLOCKS - space.total],
+  ] as const;
+  const runInTable = (action: BlockAction) => {
+    // The button that destroys a row disappears with it.
+    if (action[0].startsWith('destroy')) commands.current?.querySelector('button')?.focus();
+    run(action);
+  };
+  return (
+    <BlockFrame
+      {...{ lang, linked, isFull }}
+      title={text('snapshots.title')}
+      question={text('snapshots.question')}
+      presets={SNAPSHOT_PRESETS}
+      presetLabel={(name) => text(`preset.${name}`)}
+      sentence={describePool(text, pool)}
+    >
+      <div class="blk-controls blk-secondary" ref={commands}>
+        {COMMANDS.map((name) => (
+          <button
+            key={name}
+            type="button"
+            class={name === 'snapshot' ? 'button button-primary' : 'button'}
+            onClick={() => run([name])}
+          >
+            {text(`command.${name}`)}
+          </button>
+        ))}
+      </div>
+      <div class="pic share">
+        <BlockTable text={text} pool={pool} run={runInTable} />
+        <div class="share-pool">
+          <p>
+            <b>{text('poolUse', { used: space.total, total: POOL_BLOCKS })}</b>
+          </p>
+          <div class="share-slots" aria-hidden="true">
+            {shares
+              .flatMap(([owner, count]) => indices(count).map(() => owner))
+              .map((owner, at) => (
+                <i key={at} data-owner={owner} />
+              ))}
+          </div>
+          {shares.slice(0, -1).map(([owner, count]) => (
+            <p key={owner} class="share-key">
+              <i data-owner={owner} /> {text(`owner.${owner}`)} <b>{count}&nbsp;GiB</b>
+            </p>
+          ))}
+        </div>
+      </div>
+    </BlockFrame>
+  );
+}

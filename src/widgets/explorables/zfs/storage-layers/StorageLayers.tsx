@@ -1,0 +1,115 @@
+/** Injects one fault into three storage stacks and shows how far the bad data gets. */
+import de from '../../../../../content/i18n/storage-layers.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/storage-layers.en.json' with { type: 'json' };
+import {
+  FAULTS,
+  type Fault,
+  LAYERS,
+  type Layer,
+  ORIGINS,
+  STACKS,
+  type Stack,
+  type Trace,
+  traceFault,
+} from '../../../../course/architecture/storage-layers.ts';
+import '../../../workbench/picture/picture.css';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { codec } from './settings.ts';
+import './storage-layers.css';
+
+const RESULT_TONES = { correct: 'healthy', impossible: 'healthy', readError: 'degraded', corrupt: 'failed' };
+const MARK_TONES = { detected: 'healthy', origin: 'failed', passed: 'degraded' };
+
+function markOf({ detectedBy, passed, result }: Trace, fault: Fault, layer: Layer) {
+  if (layer === detectedBy) return 'detected';
+  if (layer === ORIGINS[fault] && result !== 'impossible') return 'origin';
+  return passed.includes(layer) ? 'passed' : undefined;
+}
+
+function nameOf(stack: Stack, layer: Layer) {
+  if (layer === 'fileSystem' && stack !== 'ext4') return 'zfs';
+  return layer === 'controller' && stack === 'zfsHba' ? 'hba' : layer;
+}
+
+function Column({
+  lang,
+  stack,
+  fault,
+}: {
+  readonly lang: Lang;
+  readonly stack: Stack;
+  readonly fault: Fault;
+}) {
+  const text = textsFor(lang, { de, en });
+  const trace = traceFault(stack, fault);
+  const layers = LAYERS.filter((layer) => stack === 'ext4' || layer !== 'volumes');
+  return (
+    <div class="sy-stack">
+      <p class="sy-head" data-tone={RESULT_TONES[trace.result]}>
+        <span>{text(`stack.${stack}`)}</span>
+        <b>
+          <i class="pic-sign" /> {text(`result.${trace.result}`)}
+        </b>
+      </p>
+      {layers.map((layer) => {
+        const mark = markOf(trace, fault, layer);
+        const name = nameOf(stack, layer);
+        const distance = Math.abs(LAYERS.indexOf(layer) - LAYERS.indexOf(ORIGINS[fault]));
+        return (
+          <p
+            key={layer}
+            class="sy-layer"
+            data-layer={name}
+            data-tone={mark && MARK_TONES[mark]}
+            style={{ '--distance': distance }}
+          >
+            <span>{text(`layer.${name}`)}</span>
+            {mark && (
+              <b>
+                <i class="pic-sign" /> {text(`mark.${mark}`)}
+              </b>
+            )}
+          </p>
+        );
+      })}
+    </div>
+  );
+}
+
+export default function StorageLayers({ lang }: { readonly lang: Lang }) {
+  const text = textsFor(lang, { de, en });
+  const linked = useLinkedSettings(codec);
+  const fault = linked.settings;
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      stageClass="sy"
+      stage={
+        <div class="pic sy-body">
+          <fieldset class="sy-faults" aria-label={text('faults')}>
+            <b aria-hidden="true">{text('faults')}</b>
+            {FAULTS.map((one) => (
+              <label key={one} data-origin={ORIGINS[one]}>
+                <input
+                  type="radio"
+                  name={linked.id}
+                  checked={one === fault}
+                  onChange={() => linked.change(one)}
+                />
+                {text(`fault.${one}`)}
+              </label>
+            ))}
+          </fieldset>
+          {STACKS.map((stack) => (
+            <Column key={stack} lang={lang} stack={stack} fault={fault} />
+          ))}
+        </div>
+      }
+      happened={text(`say.${fault}`)}
+    />
+  );
+}

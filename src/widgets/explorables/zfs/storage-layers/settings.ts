@@ -1,0 +1,11 @@
+/** The selected fault in the link. */
+import { FAULTS, type Fault } from '../../../../course/architecture/storage-layers.ts';
+import { wordIn } from '../../../ui/controls/link-fields.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+
+export const codec: SettingsCodec<Fault> = {
+  id: 'storage-layers',
+  initial: 'lostWrite',
+  encode: (fault) => ({ fault }),
+  decode: (fields) => wordIn(fields, 'fault', codec.initial, FAULTS),
+};

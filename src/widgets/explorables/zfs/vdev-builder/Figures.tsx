@@ -1,0 +1,62 @@
+/** Capacity and fault tolerance, and the bar with its marks. */
+
+import { binaryText } from '../../../ui/controls/byte-text.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { effectiveBytes } from './capacity.ts';
+import { bothUnits, failuresText } from './labels.ts';
+import type { BuilderResult } from './model.ts';
+import { builderTexts } from './texts.ts';
+
+/** Shares of the usable space at which one plans and acts: operational rules, no limits of ZFS. */
+const marks = [
+  { name: 'plan', share: 0.8 },
+  { name: 'act', share: 0.9 },
+] as const;
+
+interface Props {
+  readonly lang: Lang;
+  readonly view: BuilderResult;
+}
+
+export function Figures({ lang, view }: Props) {
+  const text = builderTexts(lang);
+  return (
+    <dl class="vb-figures">
+      <Figure term={text('usable')} value={bothUnits(lang, effectiveBytes(view.capacity))} />
+      <Figure term={text('survives')} value={failuresText(lang, view.survival)} />
+    </dl>
+  );
+}
+
+export function FillMarks({ lang, view }: Props) {
+  const text = builderTexts(lang);
+  const bytes = effectiveBytes(view.capacity);
+  const listed = view.capacity.space.usableBytes;
+  const sizes = marks.map(({ share }) => binaryText(bytes * share, lang));
+  return (
+    <>
+      {bytes === listed ? null : <p class="vb-soft">{text('listed', { size: binaryText(listed, lang) })}</p>}
+      <div class="vb-bar" role="img" aria-label={text('bar', { plan: sizes[0] ?? '', act: sizes[1] ?? '' })}>
+        <span class="vb-zone vb-zone-calm" />
+        <span class="vb-zone vb-zone-plan" />
+        <span class="vb-zone vb-zone-act" />
+      </div>
+      <ul class="vb-marks">
+        {marks.map(({ name }, at) => (
+          <li key={name} class={`vb-mark vb-mark-${name}`}>
+            {text(name, { size: sizes[at] ?? '' })} <span class="vb-soft">{text(`${name}Note`)}</span>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Figure({ term, value }: { readonly term: string; readonly value: string }) {
+  return (
+    <div>
+      <dt>{term}</dt>
+      <dd>{value}</dd>
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+/** vdev-Baukasten: a pool from a rack of disks, with its space, its chances and what it may become. */
+import { useMemo, useState } from 'preact/hooks';
+import { Presets } from '../../../ui/controls/Presets.tsx';
+import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Fold } from '../../../ui/frame/Fold.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { terminalLink } from '../../../workbench/terminal/bench-link.ts';
+import { CommandField } from './CommandField.tsx';
+import { Figures, FillMarks } from './Figures.tsx';
+import { happened } from './happened.ts';
+import { MoveDisks } from './MoveDisks.tsx';
+import { view } from './model.ts';
+import { Panels } from './Panels.tsx';
+import { PoolDrawing } from './PoolDrawing.tsx';
+import { BlockSize, Properties } from './Properties.tsx';
+import { type BuilderPreset, presetDesign, presetNames } from './presets.ts';
+import { RackEditor } from './RackEditor.tsx';
+import { Refusals } from './Refusals.tsx';
+import { builderCodec } from './settings.ts';
+import { builderStart } from './terminal-start.ts';
+import { builderTexts } from './texts.ts';
+import { VdevEditor } from './VdevEditor.tsx';
+import './vdev-builder.css';
+
+interface VdevBuilderProps {
+  readonly lang: Lang;
+  readonly preset?: BuilderPreset;
+  readonly id?: string;
+}
+
+function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevBuilderProps) {
+  const text = builderTexts(lang);
+  const codec = useMemo(() => builderCodec(id, presetDesign(preset)), [id, preset]);
+  const linked = useLinkedSettings(codec);
+  const { settings: design, change } = linked;
+  const [wantedVdev, selectVdev] = useState(0);
+  const [wantedDisks, selectDisks] = useState<readonly number[]>([]);
+  const shown = useMemo(() => view(design), [design]);
+  const selectedVdev = Math.max(0, Math.min(wantedVdev, design.vdevs.length - 1));
+  const selectedDisks = wantedDisks.filter((place) => (design.rack[place] ?? 0) > 0);
+  const start = builderStart(design);
+  const common = { lang, id, design, change };
+  const disks = { selected: selectedDisks, select: selectDisks };
+  const noResult = <p>{text(shown.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      isCompact
+      presets={
+        <Presets
+          legend={text('presets')}
+          names={presetNames}
+          label={(name) => text(`preset.${name}`)}
+          load={(name) => change(presetDesign(name))}
+        />
+      }
+      headline={shown.kind === 'result' ? <Figures lang={lang} view={shown} /> : noResult}
+      details={
+        <Fold title={text('details')} note={text('detailsNote')}>
+          {shown.kind === 'result' ? <Panels lang={lang} design={design} view={shown} /> : noResult}
+        </Fold>
+      }
+      stageClass="vb"
+      stage={
+        <>
+          {shown.kind === 'result' ? <FillMarks lang={lang} view={shown} /> : null}
+          <Refusals lang={lang} design={design} problems={shown.problems} />
+          <PoolDrawing
+            lang={lang}
+            design={design}
+            problems={shown.problems}
+            selectedVdev={selectedVdev}
+            selectVdev={selectVdev}
+            selectedDisks={selectedDisks}
+            selectDisks={selectDisks}
+            change={change}
+          />
+          <MoveDisks {...common} {...disks} />
+        </>
+      }
+      controls={
+        <div class="vb-controls">
+          <VdevEditor {...common} selected={selectedVdev} select={selectVdev} />
+          <BlockSize {...common} />
+          <div>
+            <Fold title={text('add')}>
+              <RackEditor {...common} />
+            </Fold>
+            <Fold title={text('command')} note="zpool create">
+              <CommandField {...common} />
+            </Fold>
+            <Fold
+              title={text('settings')}
+              note={text('settingsNote', { ratio: design.ratio.toLocaleString(lang), ashift: design.ashift })}
+            >
+              <Properties {...common} />
+            </Fold>
+          </div>
+        </div>
+      }
+      happened={happened(lang, design, shown)}
+      terminal={start && { ...terminalLink(lang, start), lines: [] }}
+    />
+  );
+}
+
+export default guarded(VdevBuilder);

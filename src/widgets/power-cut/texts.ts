@@ -1,6 +1,0 @@
-import de from '../../../content/i18n/power-cut.de.json' with { type: 'json' };
-import en from '../../../content/i18n/power-cut.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../frame/texts.ts';
-
-export const powerCutTexts = (lang: Lang) => textsFor(lang, { de, en });
-export type PowerCutTexts = ReturnType<typeof powerCutTexts>;

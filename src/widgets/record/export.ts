@@ -1,8 +1,0 @@
-import { formatRecord } from '../../course/record/format.ts';
-import type { LearnerRecord } from '../../course/record/record.ts';
-import { saveJsonFile } from '../frame/save-file.ts';
-
-/** Downloads the file that the progress page imports. */
-export function downloadRecord(record: LearnerRecord): void {
-  saveJsonFile(`quorate-progress-${new Date().toISOString().slice(0, 10)}.json`, formatRecord(record));
-}

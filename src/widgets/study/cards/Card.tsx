@@ -1,0 +1,71 @@
+/** One card: its front is a button that turns it; then its back, the way to the lesson, and four answers. */
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { cardTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly front: ComponentChildren;
+  /** Belongs to the front, but may scroll or be a list, so it stands outside the button. */
+  readonly details?: ComponentChildren;
+  readonly back: ComponentChildren;
+  /** When the card comes again after each answer. */
+  readonly comesAgain: Readonly<Record<Grade, string>>;
+  readonly onGrade: (grade: Grade) => void;
+}
+
+export function Card({ lang, front, details, back, comesAgain, onGrade }: Props) {
+  const text = cardTexts(lang);
+  const [isTurned, setTurned] = useState(false);
+  const known = useRef<HTMLButtonElement>(null);
+  // The key that turned the card goes on: it says “well”.
+  useLayoutEffect(() => {
+    if (isTurned) known.current?.focus();
+  }, [isTurned]);
+
+  return (
+    <form
+      class="card"
+      onKeyDown={({ key, ctrlKey, altKey, metaKey }) => {
+        const grade = GRADES.find((one) => String(one) === key);
+        if (isTurned && grade && !ctrlKey && !altKey && !metaKey) onGrade(grade);
+      }}
+    >
+      <div class="card-face" data-turned={isTurned}>
+        {isTurned ? (
+          <p class="card-front">{front}</p>
+        ) : (
+          <button type="button" class="card-front" onClick={() => setTurned(true)}>
+            {front} <span class="card-hint">{text('turn')}</span>
+          </button>
+        )}
+        {details}
+        <div class="card-back" role="status">
+          {isTurned ? back : null}
+        </div>
+      </div>
+      <fieldset class="card-grades" hidden={!isTurned}>
+        <legend>{text('grades')}</legend>
+        {GRADES.map((grade) => (
+          <button
+            key={grade}
+            type="button"
+            class="button"
+            ref={grade === 3 ? known : undefined}
+            onClick={() => onGrade(grade)}
+          >
+            <span>
+              <span class="quiz-digit" aria-hidden="true">
+                {grade}
+              </span>{' '}
+              {text(`grade.${grade}`)}
+            </span>{' '}
+            <span class="question-hint">{comesAgain[grade]}</span>
+          </button>
+        ))}
+      </fieldset>
+    </form>
+  );
+}

@@ -1,0 +1,145 @@
+/** Flash cards: the day's cards of a deck one by one, each comes again by how well it was known. */
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { parseLearned } from '../../../course/cards/saved-cards.ts';
+import { begunToday, NEW_A_DAY, today } from '../../../course/cards/today.ts';
+import { Select } from '../../ui/controls/Select.tsx';
+import '../../ui/controls/fields.css';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import '../quiz/quiz.css';
+import { Card } from './Card.tsx';
+import './cards.css';
+import { faceOf, faceOfQuestion } from './faces.tsx';
+import {
+  type CardFace,
+  comesAgain,
+  deckOf,
+  doneSentence,
+  KINDS,
+  type Module,
+  missedIn,
+  SIDES,
+  type Side,
+} from './model.ts';
+import { cardTexts } from './texts.ts';
+import { useCards } from './useCards.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** In the order in which the course explains them. */
+  readonly cards: readonly CardFace[];
+  readonly modules: readonly Module[];
+}
+
+function Cards({ lang, cards, modules }: Props) {
+  const text = cardTexts(lang);
+  const { memory, nowMs, isReady, notice, missed, answer, forgetAll } = useCards(
+    lang,
+    modules.map(({ id }) => id),
+  );
+  const [deckName, setDeckName] = useState('');
+  const [side, setSide] = useState<Side>('term');
+  const [newMost, setNewMost] = useState(NEW_A_DAY);
+  const frame = useRef<HTMLElement>(null);
+  const hasMoved = useRef(false);
+
+  const deck = deckOf(cards, deckName, side);
+  const questions = missedIn(missed, deckName, modules);
+  const { queue, unseen, next } = today([...questions.keys(), ...deck.keys()], memory, nowMs, newMost);
+  const [id = ''] = queue;
+  const card = deck.get(id);
+  const question = questions.get(id);
+  const asked = card ? faceOf(card, side) : question && faceOfQuestion(question, lang);
+  const learned = parseLearned(memory[id]);
+  const place = `${id} ${learned?.reps}`;
+  // The next card takes the focus, and the last one gives it to the sentence at the end. Changing the deck leaves it there.
+  useEffect(() => {
+    if (hasMoved.current)
+      frame.current?.querySelector<HTMLElement>('button.card-front, .quiz-score')?.focus();
+    hasMoved.current = false;
+  }, [place]);
+  const moving = (step: () => void) => {
+    hasMoved.current = true;
+    step();
+  };
+
+  const count = (slug: string) => deckOf(cards, slug, side).size + missedIn(missed, slug, modules).size;
+  const more = Math.min(unseen, NEW_A_DAY);
+  return (
+    <section class="quiz cards not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
+      <p class="quiz-notice" role="status">
+        {notice ? text(`notice.${notice}`) : ''}
+      </p>
+      <div class="field-grid">
+        <Select
+          id="cards-deck"
+          label={text('deck')}
+          value={deckName}
+          options={[
+            { value: '', label: text('deckAll', { count: count('') }) },
+            ...KINDS.map((kind) => ({
+              value: kind,
+              label: text('deckOf', { module: text(`kind.${kind}`), count: count(kind) }),
+            })),
+            ...modules.map(({ slug, title }) => ({
+              value: slug,
+              label: text('deckOf', { module: title, count: count(slug) }),
+            })),
+          ]}
+          onChange={setDeckName}
+        />
+        <Select
+          id="cards-side"
+          label={text('side')}
+          value={side}
+          options={SIDES.map((value) => ({ value, label: text(`side.${value}`) }))}
+          onChange={setSide}
+        />
+      </div>
+      <div class="cards-table">
+        {isReady && asked ? (
+          <>
+            <p class="question-hint">
+              {queue.length === 1 ? text('leftOne') : text('left', { count: queue.length })}
+            </p>
+            <Card
+              key={place}
+              lang={lang}
+              {...asked}
+              comesAgain={comesAgain(learned, nowMs, lang)}
+              onGrade={(grade) => moving(() => answer(id, grade))}
+            />
+          </>
+        ) : null}
+        {isReady && !asked ? (
+          <div class="card cards-end">
+            <p class="quiz-score" tabIndex={-1}>
+              {count(deckName) === 0 ? text('noneMissed') : doneSentence(next, lang)}
+            </p>
+            {more > 0 ? (
+              <button
+                type="button"
+                class="button button-primary"
+                onClick={() => moving(() => setNewMost(begunToday(memory, nowMs) + more))}
+              >
+                {more === 1 ? text('moreOne') : text('more', { count: more })}
+              </button>
+            ) : null}
+          </div>
+        ) : null}
+      </div>
+      <div class="quiz-foot">
+        <p>{text('keys')}</p>
+        <p>{text('where')}</p>
+        <details>
+          <summary>{text('forget')}</summary>
+          <button type="button" class="button" onClick={forgetAll}>
+            {text('forgetAll')}
+          </button>
+        </details>
+      </div>
+    </section>
+  );
+}
+
+export default guarded(Cards);

@@ -1,0 +1,101 @@
+/** What the two sides of each kind of card show. */
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { valueText } from '../quiz/model.ts';
+import { QuestionLinks } from '../quiz/QuestionLinks.tsx';
+import { TerminalText } from '../quiz/TerminalText.tsx';
+import { quizTexts } from '../quiz/texts.ts';
+import { Words } from '../quiz/Words.tsx';
+import type { CardFace, Side } from './model.ts';
+
+export function faceOf(card: CardFace, side: Side) {
+  const term = (
+    <span class={card.kind ? 'card-question' : 'card-term'}>
+      <Words text={card.term} />
+    </span>
+  );
+  const meaning = (
+    <span class="card-meaning">
+      <Words text={card.meaning} />
+    </span>
+  );
+  const full = card.full === '' ? null : <span class="card-full">{card.full}</span>;
+  const isReversed = side === 'meaning' && !card.kind;
+  return {
+    front: isReversed ? meaning : term,
+    back: (
+      <>
+        {isReversed ? term : full}
+        {isReversed ? full : meaning}
+        <p class="question-hint">
+          <a href={card.lesson.href}>{card.lesson.name}</a>
+        </p>
+      </>
+    ),
+  };
+}
+
+/** What there is to choose from, order or match. */
+function choicesOf(question: LocalQuestion): readonly string[] {
+  if (question.type === 'numeric') return [];
+  if (question.type === 'match') return question.pairs.map(({ left }) => left);
+  const parts = question.type === 'order' ? question.items : question.options;
+  return shownOrder(question, 0).flatMap((at) => parts[at]?.text ?? []);
+}
+
+function answersOf(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
+  switch (question.type) {
+    case 'numeric':
+      return [{ text: valueText(question.value, question.unit, lang), why: question.why }];
+    case 'order':
+      return question.items;
+    case 'match':
+      return question.pairs.map(({ left, right, why }) => ({ text: `${left} → ${right}`, why }));
+    default:
+      return question.options.filter(({ right }) => right);
+  }
+}
+
+export function faceOfQuestion(question: LocalQuestion, lang: Lang) {
+  const choices = choicesOf(question);
+  const List = question.type === 'order' ? 'ol' : 'ul';
+  return {
+    front: (
+      <span class="card-question">
+        <Words text={question.question} />
+      </span>
+    ),
+    details: choices.length > 0 && (
+      <div class="card-details">
+        {question.type === 'read-output' && (
+          <TerminalText label={quizTexts(lang)('output')} output={question.output} />
+        )}
+        <ul>
+          {choices.map((choice) => (
+            <li key={choice}>
+              <Words text={choice} />
+            </li>
+          ))}
+        </ul>
+      </div>
+    ),
+    back: (
+      <>
+        <List class="card-answers">
+          {answersOf(question, lang).map(({ text, why }) => (
+            <li key={text}>
+              <strong>
+                <Words text={text} />
+              </strong>
+              <p class="quiz-why">
+                <Words text={why} />
+              </p>
+            </li>
+          ))}
+        </List>
+        <QuestionLinks lang={lang} question={question} />
+      </>
+    ),
+  };
+}

@@ -1,0 +1,77 @@
+/** The cards as the page shows them: decks, sides, and when a card comes again, in words. */
+import { daysBetween, GRADES, type Grade, type Learned, withGrade } from '../../../course/cards/schedule.ts';
+import type { Today } from '../../../course/cards/today.ts';
+import { missedCardId, moduleOfKey } from '../../../course/quiz/key.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { cardTexts } from './texts.ts';
+
+export const KINDS = ['term', 'command', 'figure', 'question'] as const;
+
+/** A card in the page's language. For commands and key figures, `term` is the front and `meaning` the back. */
+export interface CardFace {
+  /** Absent for a term of the glossary. */
+  readonly kind?: 'command' | 'figure';
+  readonly id: string;
+  readonly module: string;
+  readonly term: string;
+  /** An abbreviation spelt out. */
+  readonly full: string;
+  readonly meaning: string;
+  /** False where the explanation names the term: then there is no riddle in it. */
+  readonly isTwoWay: boolean;
+  /** The lesson that explains the term. */
+  readonly lesson: { readonly name: string; readonly href: string };
+}
+
+export interface Module {
+  readonly id: string;
+  readonly slug: string;
+  readonly title: string;
+}
+
+export const SIDES = ['term', 'meaning'] as const;
+/** What the front of a card shows. */
+export type Side = (typeof SIDES)[number];
+
+/**
+ * The cards of a deck by their ids in the learner record. `deck` is a module's slug, a kind, or `''` for all.
+ * Each side of a term is a card of its own.
+ */
+export function deckOf(cards: readonly CardFace[], deck: string, side: Side): ReadonlyMap<string, CardFace> {
+  const chosen = cards.filter(
+    ({ kind, module, isTwoWay }) =>
+      ['', module, kind ?? 'term'].includes(deck) && (kind !== undefined || side === 'term' || isTwoWay),
+  );
+  return new Map(chosen.map((card) => [`${card.kind ?? side}/${card.id}`, card]));
+}
+
+/** The missed questions that belong to a deck, by their ids in the learner record. */
+export function missedIn(
+  missed: readonly LocalQuestion[],
+  deck: string,
+  modules: readonly Module[],
+): ReadonlyMap<string, LocalQuestion> {
+  const slugOf = (key: string) => modules.find(({ id }) => id === moduleOfKey(key))?.slug;
+  const chosen = missed.filter(({ id }) => ['', 'question', slugOf(id)].includes(deck));
+  return new Map(chosen.map((question) => [missedCardId(question.id), question]));
+}
+
+/** When the card would come again after each answer: “today”, “in 3 days”. */
+export function comesAgain(learned: Learned | undefined, nowMs: number, lang: Lang): Record<Grade, string> {
+  const when = (grade: Grade) => dayText(daysBetween(nowMs, withGrade(learned, grade, nowMs).due), lang);
+  const [again, hard, good, easy] = GRADES.map(when);
+  return { 1: again ?? '', 2: hard ?? '', 3: good ?? '', 4: easy ?? '' };
+}
+
+/** The sentence at the end of a day's cards. */
+export function doneSentence(next: Today['next'], lang: Lang): string {
+  const text = cardTexts(lang);
+  if (!next) return text('done');
+  const when = dayText(next.days, lang);
+  return next.count === 1 ? text('doneNextOne', { when }) : text('doneNext', { when, count: next.count });
+}
+
+function dayText(days: number, lang: Lang): string {
+  return new Intl.RelativeTimeFormat(lang, { numeric: 'auto' }).format(days, 'day');
+}

@@ -1,0 +1,51 @@
+/** The flash cards' dates in the learner record, and the missed questions that have become cards. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { missedKeyOf, parseLearned } from '../../../course/cards/saved-cards.ts';
+import { type Grade, withGrade } from '../../../course/cards/schedule.ts';
+import type { Memory } from '../../../course/cards/today.ts';
+import type { Questions } from '../../../course/quiz/round.ts';
+import { readSection, withEntry } from '../../../course/record/record.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { loadQuestions } from '../quiz/load-bank.ts';
+
+export function useCards(lang: Lang, modules: readonly string[]) {
+  const { record, isLoaded } = useRecord();
+  const { memory, nowMs } = useMemo<{ memory: Memory; nowMs: number }>(
+    () => ({ memory: Object.fromEntries(readSection(record, 'cards')), nowMs: Date.now() }),
+    [record, isLoaded],
+  );
+  const keys = Object.values(memory).flatMap((card) => missedKeyOf(card) ?? []);
+  const [questions, setQuestions] = useState<Questions>();
+  const [notice, setNotice] = useState<'failed' | 'forgotten'>();
+  useEffect(() => {
+    if (!isLoaded) return;
+    loadQuestions(lang, modules, keys).then(setQuestions, () => {
+      setQuestions((known) => known ?? new Map());
+      setNotice('failed');
+    });
+  }, [isLoaded, keys.toSorted().join()]);
+
+  return {
+    memory,
+    nowMs,
+    notice,
+    isReady: questions !== undefined,
+    missed: keys.flatMap((key) => questions?.get(key) ?? []),
+    answer: (id: string, grade: Grade) => {
+      const stored = recordStore.get('cards', id);
+      recordStore.set('cards', id, { ...stored, ...withGrade(parseLearned(stored), grade, Date.now()) });
+      setNotice(undefined);
+    },
+    forgetAll: () => {
+      recordStore.update((latest) =>
+        [...readSection(latest, 'cards').keys()].reduce(
+          (rest, id) => withEntry(rest, 'cards', id, undefined, Date.now()),
+          latest,
+        ),
+      );
+      setNotice('forgotten');
+    },
+  };
+}

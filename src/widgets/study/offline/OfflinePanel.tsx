@@ -1,0 +1,39 @@
+/** The offline copies of both languages, the page's own first. */
+import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
+import { useEffect, useState } from 'preact/hooks';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { CopyControls } from './CopyControls.tsx';
+import { offlineTexts } from './texts.ts';
+import { useOffline } from './useOffline.ts';
+
+function OfflinePanel({ lang }: { readonly lang: Lang }) {
+  const text = offlineTexts(lang);
+  const copyOf = useOffline();
+  const [isRedirected, setRedirected] = useState(false);
+  useEffect(() => setRedirected(location.search === '?missing'), []);
+  const languages: readonly Lang[] = [lang, lang === 'de' ? 'en' : 'de'];
+  return (
+    <div class="offline-panel not-content">
+      {isRedirected ? (
+        <p class="offline-missing" role="alert">
+          {text('missing')}
+        </p>
+      ) : null}
+      {languages.map((of) => {
+        const copy = copyOf(of);
+        const Icon =
+          copy.status === 'saved' ? CircleCheck : copy.status === 'outdated' ? RefreshCw : CloudDownload;
+        return (
+          <section key={of} class="offline-card" data-state={copy.status}>
+            <Icon size={28} aria-hidden="true" />
+            <h2>{text(`language.${of}`)}</h2>
+            <CopyControls lang={lang} of={of} copy={copy} />
+          </section>
+        );
+      })}
+    </div>
+  );
+}
+
+export default guarded(OfflinePanel);

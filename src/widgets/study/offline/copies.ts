@@ -1,0 +1,101 @@
+/** Offline copies in the Cache API: one cache per language and version. Pages and the service worker both use this. */
+import type { Lang } from '../../ui/frame/texts.ts';
+import { CATALOG_PATH, type Catalog, type Offer, unpack } from './pack.ts';
+
+/** Only the cache in use has this entry. It is written last, so an interrupted download changes nothing. */
+const MARKER = 'offline/in-use';
+
+export type Versions = Readonly<Partial<Record<Lang, string>>>;
+
+export class OfflineCopies {
+  /** Absolute address of the site's root. */
+  readonly root: string;
+
+  constructor(root: string) {
+    this.root = root;
+  }
+
+  async fetchCatalog(): Promise<Catalog> {
+    return (await this.#fetch(CATALOG_PATH)).json();
+  }
+
+  async savedVersions(): Promise<Versions> {
+    const names = await this.#namesInUse();
+    return Object.fromEntries(names.reverse().map((name) => name.split(' ').slice(-2)));
+  }
+
+  /** `onProgress` gets the bytes received so far. */
+  async save(lang: Lang, offer: Offer, onProgress?: (bytes: number) => void): Promise<void> {
+    let received = 0;
+    const counter = new TransformStream<Uint8Array, Uint8Array>({
+      transform(chunk, controller) {
+        received += chunk.length;
+        onProgress?.(received);
+        controller.enqueue(chunk);
+      },
+    });
+    await this.#locked(async () => {
+      if ((await this.savedVersions())[lang] === offer.version) return;
+      const name = `${this.#prefix(lang)}${offer.version}`;
+      const { body } = await this.#fetch(offer.path);
+      try {
+        const cache = await caches.open(name);
+        for await (const [path, file] of unpack(new Response(body?.pipeThrough(counter))))
+          await cache.put(this.root + path, file);
+        await cache.put(this.root + MARKER, new Response());
+      } catch (error) {
+        await caches.delete(name);
+        throw error;
+      }
+      // The previous version stays until the next update: a lab in another tab may still load its scripts.
+      for (const old of await this.#names(lang)) {
+        if (old === name) continue;
+        const wasInUse = await (await caches.open(old)).delete(this.root + MARKER);
+        if (!wasInUse) await caches.delete(old);
+      }
+    });
+  }
+
+  async remove(lang: Lang): Promise<void> {
+    await this.#locked(async () => {
+      for (const name of await this.#names(lang)) await caches.delete(name);
+    });
+  }
+
+  /** A saved file. One with a content hash in its name may also come from the previous version. */
+  async match(path: string): Promise<Response | undefined> {
+    const isHashed = /^_astro\/|\.pf_\w+$/.test(path);
+    for (const cacheName of await (isHashed ? this.#names() : this.#namesInUse())) {
+      const file = await caches.match(this.root + path, { cacheName });
+      if (file) return file;
+    }
+    return undefined;
+  }
+
+  #prefix(lang?: Lang): string {
+    return `quorate-offline ${this.root} ${lang ? `${lang} ` : ''}`;
+  }
+
+  /** Newest first. */
+  async #names(lang?: Lang): Promise<string[]> {
+    return (await caches.keys()).filter((name) => name.startsWith(this.#prefix(lang))).reverse();
+  }
+
+  async #namesInUse(): Promise<string[]> {
+    const names = await this.#names();
+    const markers = await Promise.all(
+      names.map((cacheName) => caches.match(this.root + MARKER, { cacheName })),
+    );
+    return names.filter((_, index) => markers[index]);
+  }
+
+  async #fetch(path: string): Promise<Response> {
+    const response = await fetch(this.root + path, { cache: 'no-store' });
+    if (!response.ok) throw new Error(`${path}: HTTP ${response.status}`);
+    return response;
+  }
+
+  async #locked(work: () => Promise<void>): Promise<void> {
+    await navigator.locks.request(this.#prefix(), work);
+  }
+}

@@ -1,0 +1,51 @@
+/** What a page does to save, update and remove offline copies. */
+import type { Lang } from '../../ui/frame/texts.ts';
+import { OfflineCopies, type Versions } from './copies.ts';
+import { type Catalog, LANGUAGES } from './pack.ts';
+
+export const siteCopies = () => new OfflineCopies(new URL(import.meta.env.BASE_URL, location.href).href);
+
+export function outdatedLanguages(saved: Versions, catalog: Catalog): Lang[] {
+  return LANGUAGES.filter((lang) => saved[lang] !== undefined && saved[lang] !== catalog[lang].version);
+}
+
+/** Outdated copies are updated too, because the languages share the search's list of index files. */
+export function languagesToLoad(lang: Lang, saved: Versions, catalog: Catalog): Lang[] {
+  return [...new Set([lang, ...outdatedLanguages(saved, catalog)])];
+}
+
+async function startWorker(root: string): Promise<void> {
+  const registration = await navigator.serviceWorker.register(`${root}service-worker.js`);
+  const worker = registration.installing ?? registration.waiting ?? registration.active;
+  await new Promise<void>((resolve, reject) => {
+    const check = () => {
+      if (worker?.state === 'installed') worker.postMessage('activate');
+      if (worker?.state === 'activated') resolve();
+      if (!worker || worker.state === 'redundant') reject(new Error('The service worker did not start.'));
+    };
+    worker?.addEventListener('statechange', check);
+    check();
+  });
+}
+
+export async function saveCopy(lang: Lang, onProgress: (bytes: number) => void): Promise<void> {
+  const copies = siteCopies();
+  const catalog = await copies.fetchCatalog();
+  const languages = languagesToLoad(lang, await copies.savedVersions(), catalog);
+  await startWorker(copies.root);
+  let done = 0;
+  for (const one of languages) {
+    await copies.save(one, catalog[one], (bytes) => onProgress(done + bytes));
+    done += catalog[one].bytes;
+  }
+  // Asks the browser not to evict the copy. It works without that permission too.
+  navigator.storage?.persist?.().catch(() => false);
+}
+
+export async function removeCopy(lang: Lang): Promise<void> {
+  const copies = siteCopies();
+  await copies.remove(lang);
+  if (Object.keys(await copies.savedVersions()).length > 0) return;
+  const registration = await navigator.serviceWorker.getRegistration(copies.root);
+  if (registration?.scope === copies.root) await registration.unregister();
+}

@@ -1,0 +1,121 @@
+/** Lesson 11.1: the learner's bet beside what they measured, and how far they are with each of the five tools. */
+import { Check, Circle } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { hoursOf } from '../../../availability/notation/time-unit.ts';
+import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
+import type { Measurement } from '../../../course/record/sections.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { readWager } from '../bet/model.ts';
+import './own-results.css';
+import { progressTexts } from './texts.ts';
+
+export interface Tool {
+  readonly name: 'quorum' | 'fencing' | 'replication' | 'checksums' | 'backup';
+  readonly lesson: string;
+  readonly lessonPath: string;
+  readonly lab: string;
+  readonly labPath: string;
+}
+
+interface Props {
+  readonly lang: Lang;
+  /** The course's own run, simulated at build time. */
+  readonly reference: Measurement;
+  readonly tools: readonly Tool[];
+}
+
+const FIGURES = ['downtimeS', 'lostS'] as const;
+const PAGES = { bet: 'getting-started/arriving', lab: 'labs/lab-11', exam: 'exam/final' } as const;
+
+function betOf(record: LearnerRecord): Measurement | undefined {
+  const stored = readWager(readEntry(record, 'bet', 'bet') ?? null);
+  if (stored.kind !== 'placed') return undefined;
+  const { downtime, lostData } = stored.wager['dual-node'];
+  return { downtimeS: hoursOf(downtime) * 3600, lostS: hoursOf(lostData) * 3600 };
+}
+
+function Comparison({ lang, reference, record }: Props & { readonly record: LearnerRecord }) {
+  const text = progressTexts(lang);
+  const [figure, setFigure] = useState<keyof Measurement>('downtimeS');
+  const rows = [
+    ['bet', betOf(record)],
+    ['lab', readEntry(record, 'measurements', 'lab')],
+    ['exam', readEntry(record, 'measurements', 'exam')],
+    ['reference', reference],
+  ] as const;
+  const longest = Math.max(1, ...rows.map(([, values]) => values?.[figure] ?? 0));
+  return (
+    <div>
+      <fieldset class="button-row">
+        <legend>{text('own.title')}</legend>
+        {FIGURES.map((one) => (
+          <button
+            key={one}
+            type="button"
+            class={one === figure ? 'button button-primary' : 'button'}
+            aria-pressed={one === figure}
+            onClick={() => setFigure(one)}
+          >
+            {text(`own.${one}`)}
+          </button>
+        ))}
+      </fieldset>
+      <dl class="own-bars" aria-live="polite">
+        {rows.map(([source, values]) => (
+          <div key={source} data-source={source}>
+            <dt>{text(`own.${source}`)}</dt>
+            <dd>
+              {values ? (
+                <>
+                  <span
+                    class="own-bar"
+                    style={{ inlineSize: `calc((100% - 7rem) * ${values[figure] / longest})` }}
+                  />
+                  <strong>{spanText(values[figure] * 1000, lang)}</strong>
+                </>
+              ) : null}
+              {values || source === 'reference' ? null : (
+                <a href={pagePath(lang, PAGES[source])}>{text(`own.${source}Missing`)}</a>
+              )}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  );
+}
+
+function OwnResults(props: Props) {
+  const text = progressTexts(props.lang);
+  const { record } = useRecord();
+  const link = (href: string, label: string, isDone: boolean) => (
+    <a href={href} data-done={isDone}>
+      {isDone ? <Check /> : <Circle />} {label}{' '}
+      <span class="sr-only">({text(isDone ? 'status.finished' : 'status.new')})</span>
+    </a>
+  );
+  return (
+    <div class="own-results not-content" data-pagefind-ignore>
+      <Comparison {...props} record={record} />
+      <ul class="own-tools">
+        {props.tools.map(({ name, lesson, lessonPath, lab, labPath }) => (
+          <li key={name} data-done={readEntry(record, 'labs', lab) !== undefined}>
+            <strong>{text(`tool.${name}`)}</strong> <span>{text(`risk.${name}`)}</span>{' '}
+            {link(
+              lessonPath,
+              text('own.lesson', { number: lesson.slice(1) }),
+              readEntry(record, 'lessons', lesson) === true,
+            )}{' '}
+            {link(labPath, text('own.practice'), readEntry(record, 'labs', lab) !== undefined)}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export default guarded(OwnResults);

@@ -1,0 +1,60 @@
+/** The course with its titles, and the pages that its steps lead to. */
+import { labName } from '../../../../labs/name.ts';
+import type { NextStep } from '../../../course/progress.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { progressTexts } from './texts.ts';
+
+export interface TitledModule {
+  readonly slug: string;
+  readonly title: string;
+  readonly lessons: readonly {
+    readonly id: string;
+    readonly slug: string;
+    readonly title: string;
+    readonly lab: string | undefined;
+    readonly labTitle: string | undefined;
+  }[];
+}
+
+export interface StepLink {
+  readonly kind: 'lesson' | 'lab' | 'quiz';
+  readonly id: string;
+  readonly label: string;
+  readonly href: string;
+}
+
+/** A module's lessons, labs and quiz, in the order of the course. */
+export function stepLinks(lang: Lang, module: TitledModule): readonly StepLink[] {
+  const text = progressTexts(lang);
+  const link = (kind: StepLink['kind'], id: string, title: string, slug: string): StepLink => ({
+    kind,
+    id,
+    label: text(`step.${kind}`, { number: id.slice(1), title }),
+    href: pagePath(lang, slug),
+  });
+  return [
+    ...module.lessons.flatMap(({ id, slug, title, lab, labTitle = '' }) => [
+      link('lesson', id, title, `${module.slug}/${slug}`),
+      ...(lab ? [link('lab', lab, labTitle, `labs/${labName(lab)}`)] : []),
+    ]),
+    link('quiz', module.slug, module.title, `${module.slug}/quiz`),
+  ];
+}
+
+const PAGES = {
+  'resume-exam': 'exam/final',
+  cards: 'flash-cards',
+  drills: 'drills',
+  exam: 'exam/final',
+  done: 'exam/final',
+} as const;
+
+export function nextLink(lang: Lang, modules: readonly TitledModule[], step: NextStep) {
+  if (!('id' in step)) {
+    return { label: progressTexts(lang)(`step.${step.kind}`), href: pagePath(lang, PAGES[step.kind]) };
+  }
+  return modules
+    .flatMap((module) => stepLinks(lang, module))
+    .find(({ kind, id }) => kind === step.kind && id === step.id);
+}

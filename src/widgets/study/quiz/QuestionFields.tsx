@@ -1,0 +1,57 @@
+/** A question and the fields for its answer. It shows no feedback unless it is given a grade. */
+import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Entry } from './Entry.tsx';
+import { blankAnswer } from './model.ts';
+import './quiz.css';
+import { TerminalText } from './TerminalText.tsx';
+import { quizTexts } from './texts.ts';
+import { Words } from './Words.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  /** Unique on the page. */
+  readonly id: string;
+  readonly question: LocalQuestion;
+  /** Shuffles the options. */
+  readonly seed: number;
+  /** Shown above the question, such as its number. */
+  readonly label: string;
+  /** Undefined until the learner has touched it. */
+  readonly answer: Answer | undefined;
+  readonly graded?: SettledGrade | undefined;
+  readonly onChange: (answer: Answer) => void;
+}
+
+export function QuestionFields({ label, answer, graded, ...props }: Props) {
+  const { lang, question, seed } = props;
+  return (
+    <fieldset onKeyDown={chooseByDigit}>
+      <legend tabIndex={-1}>
+        <span class="question-label">{label}</span>
+        <span class="quiz-question">
+          <Words text={question.question} />
+        </span>
+      </legend>
+      {question.type === 'read-output' ? (
+        <TerminalText label={quizTexts(lang)('output')} output={question.output} />
+      ) : null}
+      <Entry {...props} answer={answer ?? blankAnswer(question, seed)} graded={graded} />
+    </fieldset>
+  );
+}
+
+/** 1 to 9 choose the option with that number while the focus is in the question and not in a field. */
+function chooseByDigit(event: KeyboardEvent) {
+  const { target, currentTarget, key } = event;
+  if (!(currentTarget instanceof HTMLElement) || !/^[1-9]$/.test(key)) return;
+  if (event.ctrlKey || event.altKey || event.metaKey) return;
+  if (target instanceof HTMLSelectElement || (target instanceof HTMLInputElement && target.type === 'text'))
+    return;
+  const input = currentTarget.querySelector<HTMLInputElement>(`input[data-digit="${key}"]:not(:disabled)`);
+  if (!input) return;
+  event.preventDefault();
+  input.focus();
+  input.click();
+}

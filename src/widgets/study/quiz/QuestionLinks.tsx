@@ -1,0 +1,23 @@
+/** Where to go after an answer: the section that teaches it, and the situation in the sandbox. */
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { quizTexts } from './texts.ts';
+
+export function QuestionLinks({ lang, question }: { readonly lang: Lang; readonly question: LocalQuestion }) {
+  const { place, anchor, watch } = question;
+  const text = quizTexts(lang);
+  if (!place && !watch) return null;
+  return (
+    <p class="quiz-links">
+      {watch ? (
+        <a href={`${pagePath(lang, 'sandbox')}${watch}`} target="_blank" rel="noopener">
+          {text('watch')} <span class="sr-only">({text('newTab')})</span>
+        </a>
+      ) : null}
+      {place ? (
+        <a href={`${pagePath(lang, place.slug)}${anchor}`}>{text('readAt', { place: place.name })}</a>
+      ) : null}
+    </p>
+  );
+}

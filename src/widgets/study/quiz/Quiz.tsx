@@ -1,0 +1,96 @@
+/** A whole quiz: a start, the questions one by one, the result; wrong answers can be practised again. */
+import { useEffect, useRef } from 'preact/hooks';
+import { presentId } from '../../../course/quiz/round.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { QuestionForm } from './QuestionForm.tsx';
+import { Result } from './Result.tsx';
+import { quizTexts } from './texts.ts';
+import { type QuizSpec, useRound } from './useRound.ts';
+
+interface Props extends QuizSpec {
+  /** How many questions it draws from. */
+  readonly pool: number;
+}
+
+function Quiz(props: Props) {
+  const { lang, size, pool } = props;
+  const text = quizTexts(lang);
+  const { isReady, hasFailed, round, notice, questions, best, start, reload, answer, next, retry } =
+    useRound(props);
+  const frame = useRef<HTMLElement>(null);
+  const hasMoved = useRef(false);
+  const place = round && `${round.seed} ${round.pass} ${round.at}`;
+  // A new question or the result takes the focus. On a page just opened only a question that waits for its answer does,
+  // so that the keys go on working, and only while nobody has the focus elsewhere.
+  useEffect(() => {
+    const heading = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title');
+    if (hasMoved.current) heading?.focus();
+    else if (heading?.localName === 'legend' && document.activeElement === document.body)
+      heading.focus({ preventScroll: true });
+  }, [place]);
+  const moving = (step: () => unknown) => () => {
+    hasMoved.current = true;
+    step();
+  };
+
+  const asked = round && questions.get(presentId(round) ?? '');
+  const isLast = round !== undefined && round.at === round.queue.length - 1;
+  const shownNotice = hasFailed ? 'failed' : notice === 'continued' && !asked ? undefined : notice;
+  return (
+    <section class="quiz not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
+      <p class="quiz-notice" role="status">
+        {shownNotice ? text(`notice.${shownNotice}`) : ''}
+      </p>
+      {round ? null : (
+        <div class="quiz-start">
+          <p>{text('intro', { count: size, all: pool })}</p>
+          {best ? <p>{text('best', { right: best.right, count: best.total })}</p> : null}
+          <p class="question-hint">{text('keys')}</p>
+          <button
+            type="button"
+            class="button button-primary"
+            disabled={!isReady && !hasFailed}
+            onClick={moving(reload)}
+          >
+            {text(hasFailed ? 'reload' : 'start')}
+          </button>
+        </div>
+      )}
+      {round && asked ? (
+        <>
+          <progress value={round.at} max={round.queue.length} aria-hidden="true" />
+          <QuestionForm
+            key={place}
+            lang={lang}
+            id={`quiz-${round.at}`}
+            question={asked}
+            seed={round.seed}
+            label={text(round.pass === 1 ? 'progress' : 'progressRetry', {
+              at: round.at + 1,
+              count: round.queue.length,
+            })}
+            settled={round.given[asked.id]}
+            onSettle={(given) => answer(asked, given)}
+          >
+            <button type="button" class="button button-primary" onClick={moving(next)}>
+              {text(isLast ? 'finish' : 'next')}
+            </button>
+          </QuestionForm>
+        </>
+      ) : null}
+      {round && !asked ? (
+        <Result
+          lang={lang}
+          round={round}
+          questions={questions}
+          best={best}
+          onRetry={moving(retry)}
+          onRestart={moving(start)}
+        />
+      ) : null}
+      {asked ? null : <p class="quiz-foot">{text('where')}</p>}
+    </section>
+  );
+}
+
+export default guarded(Quiz);

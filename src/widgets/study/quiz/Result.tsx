@@ -1,0 +1,68 @@
+/** How the round went, which questions were missed, and where to read about them. */
+import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
+import type { Score } from '../../../course/record/sections.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { QuestionLinks } from './QuestionLinks.tsx';
+import { quizTexts } from './texts.ts';
+import { Words } from './Words.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  readonly round: Round;
+  readonly questions: Questions;
+  readonly best: Score | undefined;
+  readonly onRetry: () => void;
+  readonly onRestart: () => void;
+}
+
+export function Result({ lang, round, questions, best, onRetry, onRestart }: Props) {
+  const text = quizTexts(lang);
+  const wrong = wrongIds(round, questions).length;
+  const missed = round.missed.flatMap((key) => questions.get(key) ?? []);
+  const right = round.size - round.missed.length;
+  return (
+    <div class="quiz-result">
+      <h2 class="quiz-result-title" tabIndex={-1}>
+        {text('result')}
+      </h2>
+      <p class="quiz-score">{text('score', { right, count: round.size })}</p>
+      <p>
+        {wrong === 0
+          ? text('allRight')
+          : text(wrong === 1 ? 'stillWrongOne' : 'stillWrong', { count: wrong })}{' '}
+        {best && best.right / best.total > right / round.size
+          ? text('best', { right: best.right, count: best.total })
+          : null}
+      </p>
+      <div class="quiz-actions">
+        {wrong > 0 ? (
+          <button type="button" class="button button-primary" onClick={onRetry}>
+            {text('retry')}
+          </button>
+        ) : null}
+        <button type="button" class="button" onClick={onRestart}>
+          {text('restart')}
+        </button>
+      </div>
+      {missed.length > 0 ? (
+        <>
+          <h3>{text('missed')}</h3>
+          <ul class="quiz-missed">
+            {missed.map((question) => (
+              <li key={question.id}>
+                <p>
+                  <Words text={question.question} />
+                </p>
+                <QuestionLinks lang={lang} question={question} />
+              </li>
+            ))}
+          </ul>
+          <p class="quiz-links">
+            <a href={pagePath(lang, 'flash-cards')}>{text('cards')}</a>
+          </p>
+        </>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+/** The feedback on an order or a match: for each place the learner's choice, the correct entry and the reason. */
+import type { SettledGrade } from '../../../course/quiz/grade.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { quizTexts } from './texts.ts';
+import { Words } from './Words.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  readonly graded: SettledGrade;
+}
+
+export function RightParts({ lang, graded }: Props) {
+  const text = quizTexts(lang);
+  return (
+    <>
+      <ol class="quiz-solution">
+        {graded.notes.map((note, at) => (
+          <li key={note.text}>
+            <p class="quiz-part">
+              <Words text={note.label ?? text('step', { n: at + 1 })} />
+            </p>
+            <div>
+              <p data-state={note.isRight ? 'right' : 'wrong'}>
+                <strong>{text(note.isRight ? 'yourRightChoice' : 'yourChoice')}:</strong>{' '}
+                <Words text={note.chosen || text('noChoice')} />
+              </p>
+              {note.isRight ? null : (
+                <p data-state="right">
+                  <strong>{text('correct')}:</strong> <Words text={note.text} />
+                </p>
+              )}
+              <p class="quiz-why">
+                <Words text={note.why} />
+              </p>
+            </div>
+          </li>
+        ))}
+      </ol>
+      <p class="quiz-why">
+        <Words text={graded.why} />
+      </p>
+    </>
+  );
+}

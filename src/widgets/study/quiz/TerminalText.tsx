@@ -1,0 +1,14 @@
+/** What a terminal shows, to the letter; it scrolls sideways, also by keyboard. */
+import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
+
+export function TerminalText({ label, output }: { readonly label: string; readonly output: string }) {
+  const { ref, tabIndex } = useScrollStop<HTMLPreElement>();
+  return (
+    <figure class="quiz-terminal">
+      <figcaption class="question-hint">{label}</figcaption>
+      <pre class="question-output" ref={ref} tabIndex={tabIndex}>
+        {output}
+      </pre>
+    </figure>
+  );
+}

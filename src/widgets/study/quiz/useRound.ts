@@ -1,0 +1,100 @@
+/** The round of a quiz in the learner record, with the questions it needs. Another tab's answers show up at once. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { drawQuiz } from '../../../course/quiz/draw.ts';
+import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
+import { byKey } from '../../../course/quiz/local-bank.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import {
+  type Questions,
+  type Round,
+  scoreOf,
+  startRound,
+  withAnswer,
+  withNext,
+  withRetry,
+} from '../../../course/quiz/round.ts';
+import { parseRound, toSavedRound, withKnownQuestions } from '../../../course/quiz/saved-round.ts';
+import { readEntry } from '../../../course/record/record.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { addMissedCard } from '../cards/missed.ts';
+import { loadBank, loadQuestions } from './load-bank.ts';
+
+export interface QuizSpec {
+  readonly lang: Lang;
+  /** Its id in the learner record: the module's slug, or `mixed`. */
+  readonly quiz: string;
+  /** The ids of the modules that it draws from. */
+  readonly modules: readonly string[];
+  readonly size: number;
+}
+
+type Notice = 'continued' | 'outdated' | 'damaged' | 'newer';
+
+interface Loaded {
+  /** The keys that were looked for; some may no longer exist. */
+  readonly keys: readonly string[];
+  readonly questions: Questions;
+}
+
+export function useRound({ lang, quiz, modules, size }: QuizSpec) {
+  const { record, isLoaded } = useRecord();
+  const entry = readEntry(record, 'quizzes', quiz);
+  const saved = useMemo(() => parseRound(entry), [entry]);
+  const stored = saved.kind === 'found' ? saved.round : undefined;
+  const [{ keys, questions }, setLoaded] = useState<Loaded>({ keys: [], questions: new Map() });
+  const [hasFailed, setFailed] = useState(false);
+  const [hasActed, setActed] = useState(false);
+
+  const needed = stored ? [...stored.queue, ...stored.missed] : [];
+  const isComplete = needed.every((key) => keys.includes(key));
+  const load = () => {
+    setFailed(false);
+    loadQuestions(lang, modules, needed).then(
+      (found) => setLoaded({ keys: needed, questions: found }),
+      () => setFailed(true),
+    );
+  };
+  useEffect(() => {
+    if (!isComplete) load();
+  }, [isComplete, stored?.seed]);
+
+  const known = stored && isComplete ? withKnownQuestions(stored, questions) : undefined;
+  const round = known && known.queue.length > 0 ? known : undefined;
+  const save = (next: Round) => {
+    setActed(true);
+    recordStore.set('quizzes', quiz, toSavedRound(next));
+    const score = scoreOf(next);
+    if (score) recordStore.set('scores', quiz, score);
+  };
+  const start = async () => {
+    setFailed(false);
+    const bank = await loadBank(lang, modules).catch(() => setFailed(true));
+    if (!bank) return;
+    const [seed = 1] = crypto.getRandomValues(new Int32Array(1));
+    const drawn = drawQuiz(bank, seed, size);
+    setLoaded({ keys: [...needed, ...drawn], questions: new Map([...questions, ...byKey(bank)]) });
+    save(startRound(drawn, seed));
+  };
+  const found = known === stored ? 'continued' : 'outdated';
+  const opening = saved.kind === 'found' ? found : saved.kind;
+  const notice: Notice | undefined = hasActed || !isComplete || opening === 'none' ? undefined : opening;
+  return {
+    isReady: isLoaded && isComplete,
+    hasFailed,
+    notice,
+    round,
+    questions,
+    best: readEntry(record, 'scores', quiz),
+    start,
+    reload: isComplete ? start : load,
+    answer: (question: LocalQuestion, given: Answer) => {
+      if (!round) return;
+      save(withAnswer(round, question, given));
+      if (!isRightAnswer(question, given)) addMissedCard(question.id);
+    },
+    next: () => round && save(withNext(round)),
+    retry: () => round && save(withRetry(round, questions)),
+  };
+}

@@ -1,0 +1,111 @@
+/** Parts that the RAID and ZFS explorables share. */
+import type { ComponentChildren } from 'preact';
+import de from '../../../../content/i18n/block-parts.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/block-parts.en.json' with { type: 'json' };
+import '../../workbench/picture/picture.css';
+import { Examples } from '../explorable/Examples.tsx';
+import '../controls/fields.css';
+import { LinkedFrame } from '../frame/LinkedFrame.tsx';
+import { type Lang, textsFor } from '../frame/texts.ts';
+import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
+import { ACTIONS_MAX } from './action-log.ts';
+import './parts.css';
+
+export type Tone = 'healthy' | 'degraded' | 'failed' | 'unknown';
+
+interface FrameProps<Settings, Name extends string> {
+  readonly lang: Lang;
+  readonly linked: LinkedSettings<Settings>;
+  readonly title: string;
+  readonly question: string;
+  readonly presets: Readonly<Record<Name, Settings>>;
+  readonly presetLabel: (name: Name) => string;
+  readonly sentence: string;
+  /** The action log refused the last action. */
+  readonly isFull?: boolean;
+  readonly children: ComponentChildren;
+}
+
+export function BlockFrame<Settings, Name extends string>(props: FrameProps<Settings, Name>) {
+  const { lang, linked, presets, title, question } = props;
+  const text = textsFor(lang, { de, en });
+  const frameTexts = { title, question, noScript: text('noScript') };
+  const current = JSON.stringify(linked.settings);
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={(key) => frameTexts[key]}
+      stageClass="blk"
+      stage={
+        <>
+          <Examples
+            lang={lang}
+            names={Object.keys(presets) as Name[]}
+            label={props.presetLabel}
+            isCurrent={(name) => JSON.stringify(presets[name]) === current}
+            load={(name) => linked.change(presets[name])}
+          />
+          {props.children}
+        </>
+      }
+      happened={props.isFull ? text('tooManyActions', { max: ACTIONS_MAX }) : props.sentence}
+    />
+  );
+}
+
+/** A state as colour, sign and words. Use it inside `.pic`. */
+export function Status({ tone, children }: { readonly tone: Tone; readonly children: ComponentChildren }) {
+  return (
+    <span class="blk-status" data-tone={tone}>
+      <i class="pic-sign" />
+      {children}
+    </span>
+  );
+}
+
+/** One side of a comparison. */
+export function Lane({ name, children }: { readonly name: string; readonly children: ComponentChildren }) {
+  return (
+    <fieldset class="blk-lane">
+      <legend>{name}</legend>
+      {children}
+    </fieldset>
+  );
+}
+
+interface ResultProps {
+  readonly tone: Tone;
+  readonly label: string;
+  readonly value: ComponentChildren;
+  readonly verdict: string;
+}
+
+/** What the application gets, shown large. */
+export function Result({ tone, label, value, verdict }: ResultProps) {
+  return (
+    <p class="blk-result" data-tone={tone}>
+      <span>{label}</span> <b>{value}</b> <Status tone={tone}>{verdict}</Status>
+    </p>
+  );
+}
+
+interface ToggleProps {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => void;
+}
+
+export function Toggle({ label, isOn, onChange }: ToggleProps) {
+  return (
+    <label class="choice-option">
+      <input
+        type="checkbox"
+        autocomplete="off"
+        checked={isOn}
+        onChange={(event) => onChange(event.currentTarget.checked)}
+      />
+      {label}
+    </label>
+  );
+}

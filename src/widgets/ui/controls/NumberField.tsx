@@ -1,0 +1,30 @@
+/** A number with its limits, and its unit beside it. */
+
+import type { ComponentChildren } from 'preact';
+import type { Range } from '../../../availability/issue.ts';
+import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
+import { readQuantity } from '../../../availability/notation/quantity.ts';
+import type { Unit } from '../../../availability/notation/units.ts';
+import { NotationField, type NumberFieldProps } from './NotationField.tsx';
+import { fieldNote } from './reading-note.ts';
+
+interface Props extends NumberFieldProps {
+  /** A value typed in a related unit is converted to this one. */
+  readonly unit?: Unit;
+  readonly range: Range;
+  readonly children?: ComponentChildren;
+}
+
+export function NumberField({ range, unit = '', ...field }: Props) {
+  const format = (number: number) => formatNumber(number, field.lang, exact);
+  return (
+    <NotationField
+      {...field}
+      format={format}
+      read={(text) => readQuantity(text, field.lang, unit, range)}
+      explain={(text) => fieldNote(text, field.lang, unit, range)}
+      notation={{ limit: format, example: format(2.5) }}
+      inputMode="decimal"
+    />
+  );
+}

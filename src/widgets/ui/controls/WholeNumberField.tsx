@@ -1,0 +1,36 @@
+/** A whole number with its limits, as a number input with steps. */
+
+import { accepted, type Checked, rangeIssue, refused } from '../../../availability/issue.ts';
+import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
+import { readQuantity } from '../../../availability/notation/quantity.ts';
+import type { Unit } from '../../../availability/notation/units.ts';
+import { NotationField, type NumberFieldProps } from './NotationField.tsx';
+import { fieldNote } from './reading-note.ts';
+
+interface Props extends NumberFieldProps {
+  /** A value typed in a related unit is converted to this one. */
+  readonly unit?: Unit;
+  readonly minimum: number;
+  readonly maximum: number;
+}
+
+export function WholeNumberField({ minimum, maximum, unit = '', ...field }: Props) {
+  const format = (number: number) => formatNumber(number, field.lang, exact);
+  const read = (text: string): Checked<number> => {
+    const number = readQuantity(text, field.lang, unit);
+    if (!number.ok) return number;
+    if (!Number.isInteger(number.value)) return refused({ code: 'not-whole', value: number.value });
+    const issue = rangeIssue(number.value, { minimum, maximum });
+    return issue ? refused(issue) : accepted(number.value);
+  };
+  return (
+    <NotationField
+      {...field}
+      format={format}
+      read={read}
+      explain={(text) => fieldNote(text, field.lang, unit, {})}
+      notation={{ limit: format, example: format(minimum) }}
+      inputMode="numeric"
+    />
+  );
+}

@@ -1,0 +1,63 @@
+/** Tells the reader how an ambiguous or converted value was read. */
+import de from '../../../../content/i18n/reading.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/reading.en.json' with { type: 'json' };
+import { type Range, rangeIssue } from '../../../availability/issue.ts';
+import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
+import { narrowNoBreakSpace, noBreakSpace, separators } from '../../../availability/notation/language.ts';
+import { quantityReadings } from '../../../availability/notation/quantity.ts';
+import {
+  convert,
+  decimalTwin,
+  isTimeUnit,
+  type Quantity,
+  type Unit,
+} from '../../../availability/notation/units.ts';
+import { type Lang, textsFor } from '../frame/texts.ts';
+
+/** Groups digits with spaces, because the separator is what was ambiguous. */
+function format({ value, unit }: Quantity, lang: Lang): string {
+  const number = formatNumber(value, lang, significant(6)).replaceAll(
+    separators[lang].group,
+    narrowNoBreakSpace,
+  );
+  return `${number}${noBreakSpace}${unit === 'a' && lang === 'en' ? 'yr' : unit}`.trim();
+}
+
+function note(
+  kind: 'field' | 'answer',
+  typed: string,
+  lang: Lang,
+  unit: Unit,
+  range: Range,
+): string | undefined {
+  const readings = quantityReadings(typed, lang, unit);
+  if (!readings.ok) return undefined;
+  const text = textsFor(lang, { de, en });
+  const isTime = isTimeUnit(unit);
+  const [first, second] = readings.value.filter(
+    (reading) => !rangeIssue(convert(reading, isTime ? 'h' : unit), range),
+  );
+  if (!first) return undefined;
+  if (second) return text(`ambiguous.${kind}`, { value: format(first, lang), other: format(second, lang) });
+  // A duration field switches to the typed unit; everything else converts.
+  const shown = isTime && kind === 'field' ? first : { value: convert(first, unit), unit };
+  const isObvious = shown.unit === first.unit && (first === readings.value[0] || unit === '%');
+  return isObvious ? undefined : text('readAs', { value: format(shown, lang) });
+}
+
+/** For a field. `range` is in `unit`, or in hours for a duration. */
+export function fieldNote(typed: string, lang: Lang, unit: Unit, range: Range): string | undefined {
+  return note('field', typed, lang, unit, range);
+}
+
+/** For an answer, which counts if any of its readings is right. */
+export function answerNote(typed: string, lang: Lang, unit: Unit): string | undefined {
+  return note('answer', typed, lang, unit, unit === '%' ? { maximum: 100 } : {});
+}
+
+/** The question about an ambiguous unit: `KB` where `KiB` is asked for, or `M` in a duration. */
+export function unitQuestion(lang: Lang, unit: Unit): string {
+  const text = textsFor(lang, { de, en });
+  const twin = decimalTwin(unit);
+  return twin ? text('whichSize', { unit, twin }) : text('whichM');
+}

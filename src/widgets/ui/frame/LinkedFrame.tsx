@@ -1,0 +1,49 @@
+/** The frame of a widget whose settings live in the link: notice, reset, link and the settled sentence are the same in all. */
+import { useSettled } from '../controls/useSettled.ts';
+import type { Texts } from './texts.ts';
+import type { LinkedSettings } from './useLinkedSettings.ts';
+import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
+
+interface Props<Settings>
+  extends Pick<
+    WidgetFrameProps,
+    'lang' | 'stage' | 'controls' | 'happened' | 'terminal' | 'isCompact' | 'presets' | 'headline' | 'details'
+  > {
+  readonly linked: LinkedSettings<Settings>;
+  /** The widget's texts. `noScript` is said below the stage where no script runs. */
+  readonly text: Texts<'title' | 'question' | 'noScript'>;
+  /** Instead of its usual question. */
+  readonly question?: string;
+  /** Class of the stage's content. */
+  readonly stageClass?: string;
+  /** What else goes back to its first state. */
+  readonly onReset?: () => void;
+}
+
+export function LinkedFrame<Settings>(props: Props<Settings>) {
+  const { linked, text, stageClass, onReset, question = text('question'), ...frame } = props;
+  const happened = useSettled(frame.happened);
+  return (
+    <WidgetFrame
+      {...frame}
+      id={linked.id}
+      title={text('title')}
+      question={question}
+      isDamaged={linked.isDamaged}
+      stage={
+        <div class={stageClass}>
+          {frame.stage}
+          <noscript>
+            <p>{text('noScript')}</p>
+          </noscript>
+        </div>
+      }
+      happened={happened}
+      onReset={() => {
+        onReset?.();
+        linked.reset();
+      }}
+      link={linked.link}
+    />
+  );
+}

@@ -1,0 +1,120 @@
+/**
+ * The anatomy every widget shares, so that it is learnt once:
+ * question → stage → controls → what just happened → reset · copy link · open in the sandbox.
+ */
+import type { ComponentChildren } from 'preact';
+import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
+import { CopyEmbed } from './CopyEmbed.tsx';
+import { CopyLink } from './CopyLink.tsx';
+import { ErrorBoundary } from './ErrorBoundary.tsx';
+import './frame.css';
+import './compact.css';
+import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
+import type { Lang } from './texts.ts';
+import { textsFor } from './texts.ts';
+
+export interface WidgetFrameProps {
+  readonly lang: Lang;
+  /** Unique on the page; anchor of the frame and, usually, the widget's key in the fragment. */
+  readonly id: string;
+  readonly title: string;
+  /** What to try or look for. */
+  readonly question?: ComponentChildren;
+  readonly stage: ComponentChildren;
+  readonly controls?: ComponentChildren;
+  /** Saves height. The stage must show the outcome itself, because `happened` is only announced. */
+  readonly isCompact?: boolean;
+  readonly presets?: ComponentChildren;
+  /** The main result. With it, result and stage are pinned beside the controls. */
+  readonly headline?: ComponentChildren;
+  /** A `Fold` below stage and controls. */
+  readonly details?: ComponentChildren;
+  /** Further buttons for the footer. */
+  readonly actions?: ComponentChildren;
+  /** One sentence on what just happened; announced to screen readers when it changes. */
+  readonly happened: string;
+  readonly onReset?: () => void;
+  /** The address that brings the present settings back; called when the reader wants it. */
+  readonly link?: () => string;
+  /** Where the same thing can be explored freely. Without it there is no such link. */
+  readonly terminal?: TerminalLink | undefined;
+  /** The link's settings could not be read. */
+  readonly isDamaged?: boolean;
+}
+
+export function WidgetFrame(props: WidgetFrameProps) {
+  const text = textsFor(props.lang, { de, en });
+  const heading = `${props.id}-title`;
+  return (
+    <section
+      class={`widget not-content${props.isCompact ? ' widget-compact' : ''}`}
+      id={props.id}
+      aria-labelledby={heading}
+      data-embed={props.link ? props.id : undefined}
+      data-pagefind-ignore
+    >
+      <header class="widget-head">
+        <p class="widget-title" id={heading}>
+          {props.title}
+        </p>
+        {props.question ? <div class="widget-question">{props.question}</div> : null}
+      </header>
+      {props.isDamaged ? (
+        <p class="widget-notice" role="status">
+          {text('damagedLink')}
+        </p>
+      ) : null}
+      <ErrorBoundary lang={props.lang}>
+        {props.presets ? <div class="widget-presets">{props.presets}</div> : null}
+        <Body {...props} />
+        {props.details}
+      </ErrorBoundary>
+      <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
+        <span class="widget-happened-label">{text('happened')}</span>
+        <span aria-live="polite" aria-atomic="true">
+          {props.happened}
+        </span>
+      </p>
+      <footer class="widget-foot">
+        {props.actions}
+        {props.onReset ? (
+          <button type="button" class="button" onClick={props.onReset}>
+            {text('reset')}
+          </button>
+        ) : null}
+        {props.link ? <CopyLink lang={props.lang} link={props.link} /> : null}
+        {props.link ? (
+          <CopyEmbed lang={props.lang} id={props.id} title={props.title} link={props.link} />
+        ) : null}
+        {props.terminal ? <TryInTerminal lang={props.lang} {...props.terminal} /> : null}
+      </footer>
+    </section>
+  );
+}
+
+function Body(props: WidgetFrameProps) {
+  const stage = <div class="widget-stage">{props.stage}</div>;
+  const controls = props.controls ? (
+    <fieldset class="widget-controls">
+      <legend class="sr-only">{textsFor(props.lang, { de, en })('controls')}</legend>
+      {props.controls}
+    </fieldset>
+  ) : null;
+  if (!props.headline)
+    return (
+      <>
+        {stage}
+        {controls}
+      </>
+    );
+  return (
+    <div class="widget-split">
+      {controls}
+      <div class="widget-result">
+        <div class="widget-headline">{props.headline}</div>
+        {stage}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+/** The message about failed downloads. Plain DOM, because Preact may be among the files that failed. */
+import de from '../../../../content/i18n/download.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/download.en.json' with { type: 'json' };
+
+/** Dispatched on `window` before the downloads are repeated. */
+export const RETRY_EVENT = 'quorate:retry-downloads';
+
+/** Dispatched on `window` before the message reloads the page. */
+export const RELOAD_EVENT = 'quorate:reload';
+
+let retried: Promise<void> | undefined;
+
+function createButton(textContent: string, onclick: () => void): HTMLButtonElement {
+  return Object.assign(document.createElement('button'), { className: 'button', textContent, onclick });
+}
+
+function reload(): void {
+  dispatchEvent(new Event(RELOAD_EVENT));
+  location.reload();
+}
+
+function showNotice(isRepeat: boolean, onRetry: () => void): void {
+  const text = document.documentElement.lang.startsWith('en') ? en : de;
+  const notice = Object.assign(document.createElement('div'), {
+    className: 'download-notice',
+    role: 'alert',
+  });
+  const focused = document.activeElement;
+  const retry = () => {
+    removeEventListener('online', retry);
+    if (notice.contains(document.activeElement) && focused instanceof HTMLElement)
+      focused.focus({ preventScroll: true });
+    notice.remove();
+    onRetry();
+  };
+  addEventListener('online', retry);
+  const message = document.createElement('p');
+  message.textContent = isRepeat ? text.failedAgain : text.failed;
+  const retryButton = createButton(text.retry, retry);
+  notice.append(message, retryButton);
+  // Older browsers cache a failed import until the page is reloaded, and a site update removes the old files.
+  if (isRepeat) notice.append(createButton(text.reload, reload));
+  // Everything outside a modal dialog is inert.
+  const dialog = document.querySelector('dialog:modal');
+  (dialog ?? document.body).prepend(notice);
+  dialog?.addEventListener('close', () => notice.isConnected && document.body.prepend(notice), {
+    once: true,
+  });
+  // The top layer is visible in full screen too.
+  notice.popover = 'manual';
+  notice.showPopover?.();
+  const isTyping = focused?.matches('input, textarea');
+  if (isRepeat || !isTyping) retryButton.focus({ preventScroll: true });
+}
+
+/** Shows the message, and resolves when the reader asks for a retry or the browser comes back online. */
+export function waitForRetry(isRepeat: boolean): Promise<void> {
+  retried ??= new Promise((resolve) => {
+    showNotice(isRepeat, () => {
+      retried = undefined;
+      dispatchEvent(new Event(RETRY_EVENT));
+      resolve();
+    });
+  });
+  return retried;
+}

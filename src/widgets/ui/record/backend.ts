@@ -1,0 +1,58 @@
+/** Where the learner record is kept. */
+import { isReleasedKey } from '../../../course/record/migrate.ts';
+import { forget, onRememberedElsewhere, remember, remembered } from '../frame/browser-memory.ts';
+
+export interface RecordBackend {
+  /** The text of `formatRecord`; null when nothing is stored, undefined when storage cannot be read. */
+  load(): string | null | undefined;
+  /** False when the text could not be stored. */
+  save(text: string): boolean;
+  /** Calls back when someone else has changed the text. Returns a function that stops it. */
+  subscribe(listener: () => void): () => void;
+  /** What the first release stored, by key. */
+  loadReleased?(): Readonly<Record<string, string>>;
+  /** Sets unreadable text aside before it is replaced. */
+  backUp?(text: string): void;
+  /** Removes what the two functions above refer to. */
+  clearOld?(): void;
+}
+
+function releasedKeys(): readonly string[] {
+  try {
+    return Object.keys(localStorage).filter(isReleasedKey);
+  } catch {
+    return [];
+  }
+}
+
+/** `localStorage`, with one key per installation and learner. A named learner does not inherit the first release's data. */
+export function localBackend(learner?: string): RecordBackend {
+  const base = import.meta.env.BASE_URL.replace(/\/?$/, '/');
+  const key = `quorate.record ${base}${learner === undefined ? '' : ` ${learner}`}`;
+  const backupKey = `quorate.unreadable ${key}`;
+  const oldKeys = () => (learner === undefined ? releasedKeys() : []);
+  return {
+    load: () => {
+      try {
+        return localStorage.getItem(key);
+      } catch {
+        return undefined;
+      }
+    },
+    save: (text) => remember(key, text),
+    subscribe: (listener) => {
+      // A page in the back/forward cache gets no storage events.
+      addEventListener('pageshow', listener);
+      const stop = onRememberedElsewhere(key, listener);
+      return () => {
+        removeEventListener('pageshow', listener);
+        stop();
+      };
+    },
+    loadReleased: () => Object.fromEntries(oldKeys().map((name) => [name, remembered(name) ?? ''])),
+    backUp: (text) => void remember(backupKey, text),
+    clearOld: () => {
+      for (const name of [...oldKeys(), backupKey]) forget(name);
+    },
+  };
+}

@@ -1,0 +1,178 @@
+/** The only writer of learner data. It reads before each write, so that tabs merge. */
+import { formatRecord, parseRecord } from '../../../course/record/format.ts';
+import { migrate } from '../../../course/record/migrate.ts';
+import {
+  cleared,
+  EMPTY_RECORD,
+  isAhead,
+  type LearnerRecord,
+  mergeRecords,
+  readEntry,
+  sectionsWithNewWork,
+  withEntry,
+} from '../../../course/record/record.ts';
+import type { Section, Values } from '../../../course/record/sections.ts';
+import { localBackend, type RecordBackend } from './backend.ts';
+
+/**
+ * `unsaved`: storage is full or denied. `newer`: a later version wrote the record, and it is left alone.
+ * In both cases changes last as long as the page. `damaged`: unreadable entries were left out.
+ */
+export type RecordProblem = 'unsaved' | 'newer' | 'damaged';
+
+export class RecordStore {
+  #createBackend: () => RecordBackend;
+  #backend: RecordBackend | undefined;
+  #stop: (() => void) | undefined;
+  #record = EMPTY_RECORD;
+  /** What outlasts the page, in storage or in an exported file. */
+  #kept = EMPTY_RECORD;
+  /** The stored text when it was last read or written. */
+  #text: string | null = null;
+  #isNewer = false;
+  #isUnsaved = false;
+  #isDamaged = false;
+  readonly #listeners = new Set<() => void>();
+
+  constructor(createBackend: () => RecordBackend) {
+    this.#createBackend = createBackend;
+  }
+
+  get record(): LearnerRecord {
+    this.#open();
+    return this.#record;
+  }
+
+  get problem(): RecordProblem | undefined {
+    this.#open();
+    if (this.#isNewer) return 'newer';
+    if (this.#isUnsaved) return 'unsaved';
+    return this.#isDamaged ? 'damaged' : undefined;
+  }
+
+  /** Would closing the page lose something that the learner did? */
+  get hasUnsavedWork(): boolean {
+    return (this.#isNewer || this.#isUnsaved) && sectionsWithNewWork(this.#record, this.#kept).length > 0;
+  }
+
+  /** The record, for a file. What it holds no longer counts as unsaved work. */
+  export(): LearnerRecord {
+    this.#kept = this.record;
+    return this.#kept;
+  }
+
+  get<S extends Section>(section: S, id: string): Values[S] | undefined {
+    return readEntry(this.record, section, id);
+  }
+
+  /** Undefined removes the entry. Returns false if the change lasts only as long as the page. */
+  set<S extends Section, Value extends Values[S]>(section: S, id: string, value: Value | undefined): boolean {
+    return this.update((record) => withEntry(record, section, id, value, Date.now()));
+  }
+
+  /** `change` gets the latest record, including what other tabs have written. */
+  update(change: (record: LearnerRecord) => LearnerRecord): boolean {
+    const backend = this.#open();
+    const before = this.#record;
+    const isBehind = this.#read(backend);
+    const latest = this.#record;
+    this.#record = change(latest);
+    const mustSave = this.#record !== latest || isBehind || this.#isUnsaved;
+    if (mustSave) this.#save(backend);
+    if (mustSave || this.#record !== before) this.#notify();
+    return !this.#isNewer && !this.#isUnsaved;
+  }
+
+  /** Deletes everything, even a newer record. */
+  clear(): boolean {
+    const backend = this.#open();
+    this.#read(backend);
+    backend.clearOld?.();
+    this.#isNewer = false;
+    this.#isDamaged = false;
+    return this.update((record) => cleared(record, Date.now()));
+  }
+
+  /** Calls back after each change, in this tab or another. Returns a function that stops it. */
+  subscribe(listener: () => void): () => void {
+    this.#open();
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Switches to another backend. Nothing is carried over. */
+  setBackend(backend: RecordBackend): void {
+    this.#stop?.();
+    this.#createBackend = () => backend;
+    this.#backend = undefined;
+    this.#record = EMPTY_RECORD;
+    this.#kept = EMPTY_RECORD;
+    this.#text = null;
+    this.#isNewer = false;
+    this.#isUnsaved = false;
+    this.#isDamaged = false;
+    this.#notify();
+  }
+
+  #open(): RecordBackend {
+    if (this.#backend) return this.#backend;
+    const backend = this.#createBackend();
+    this.#backend = backend;
+    const isBehind = this.#read(backend);
+    // The old keys stay, because an offline copy of the first release may still use them.
+    const released = migrate(backend.loadReleased?.() ?? {});
+    const isOldDamage = this.#text === null && released.damagedEntries > 0;
+    const hasMore = isAhead(released.record, this.#record);
+    this.#isDamaged ||= isOldDamage;
+    if (hasMore) this.#record = mergeRecords(this.#record, released.record);
+    this.#kept = this.#record;
+    if (isBehind || hasMore || isOldDamage) this.#save(backend);
+    this.#stop = backend.subscribe(() => {
+      if (this.#read(backend)) this.#save(backend);
+      this.#notify();
+    });
+    return backend;
+  }
+
+  /** Merges what is stored. Returns true if the stored text needs to be written again. */
+  #read(backend: RecordBackend): boolean {
+    const text = backend.load();
+    if (text === undefined || text === this.#text) return false;
+    const hasUnsavedWork = this.hasUnsavedWork;
+    this.#text = text;
+    const parsed = text === null ? undefined : parseRecord(text);
+    this.#isNewer = parsed?.kind === 'newer';
+    if (text === null) {
+      // The browser's data was deleted, perhaps to make room for the work on this page.
+      this.#kept = EMPTY_RECORD;
+      if (!hasUnsavedWork) this.#record = EMPTY_RECORD;
+      return hasUnsavedWork;
+    }
+    if (this.#isNewer) return false;
+    const stored = parsed?.kind === 'found' ? parsed : { record: EMPTY_RECORD, damagedEntries: 1 };
+    if (stored.damagedEntries > 0) {
+      this.#isDamaged = true;
+      backend.backUp?.(text);
+    }
+    const isBehind = stored.damagedEntries > 0 || isAhead(this.#record, stored.record);
+    this.#record = mergeRecords(this.#record, stored.record);
+    this.#kept = mergeRecords(this.#kept, stored.record);
+    return isBehind;
+  }
+
+  #save(backend: RecordBackend): void {
+    if (this.#isNewer) return;
+    const text = formatRecord(this.#record);
+    this.#isUnsaved = !backend.save(text);
+    if (this.#isUnsaved) return;
+    this.#text = text;
+    this.#kept = this.#record;
+  }
+
+  #notify(): void {
+    for (const listener of [...this.#listeners]) listener();
+  }
+}
+
+/** The page's store. It reads storage on first use, so use it only in the browser. */
+export const recordStore = new RecordStore(localBackend);

@@ -1,0 +1,166 @@
+/** Puts together the cluster that a scene begins with. */
+import { useEffect, useId, useState } from 'preact/hooks';
+import { bondsOf, canHaveCeph, NODES_MAX } from '../../../simulator/scenarios/own-cluster-name.ts';
+import { RELEASES, releaseLabel } from '../../../simulator/scenarios/releases.ts';
+import '../../ui/controls/fields.css';
+import { Select } from '../../ui/controls/Select.tsx';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import '../../ui/frame/frame.css';
+import type { Start } from '../../../course/start/start.ts';
+import { firstPart } from '../../ui/frame/kept-part.ts';
+import type { Lang, Texts } from '../../ui/frame/texts.ts';
+import { openScene } from '../scene/page-scenes.ts';
+import { followRelease } from '../scene/release.ts';
+import './begin.css';
+import { type Choices, canHaveGuests, choicesOf, fitting, startOf } from './start.ts';
+import { type BeginText, beginTexts } from './texts.ts';
+
+interface BeginProps {
+  readonly lang: Lang;
+  /** The scene of the terminal it belongs to. */
+  readonly scene: string;
+  readonly scenario: string;
+}
+
+interface FieldProps {
+  readonly lang: Lang;
+  readonly text: Texts<BeginText>;
+  readonly start: Choices;
+  readonly change: (part: Partial<Choices>) => void;
+}
+
+const NODES = Array.from({ length: NODES_MAX }, (_, at) => String(at + 1));
+
+function ClusterFields({ lang, text, start, change }: FieldProps) {
+  const id = useId();
+  const { nodes, bond, release, ceph } = start;
+  const bonds = bondsOf(nodes);
+  const releases = ceph === 'none' ? RELEASES : RELEASES.slice(0, 1);
+  return (
+    <>
+      <Select
+        id={`${id}-nodes`}
+        label={text('nodes')}
+        options={NODES.map((value) => ({ value, label: value }))}
+        value={String(nodes)}
+        onChange={(value) => change({ nodes: Number(value) })}
+      />
+      <Select
+        id={`${id}-bond`}
+        label={text('bond')}
+        options={bonds.map((value) => ({ value, label: text(`bond.${value}`) }))}
+        value={bond}
+        onChange={(value) => change({ bond: value })}
+        hint={bonds.includes('qdevice') ? undefined : text('bondHint')}
+      />
+      <Select
+        id={`${id}-release`}
+        label={text('release')}
+        options={releases.map((value) => ({ value, label: releaseLabel(value, lang) }))}
+        value={release}
+        onChange={(value) => change({ release: value })}
+      />
+    </>
+  );
+}
+
+const POOLS = ['none', 'mirror', 'mirrors', 'raidz1', 'raidz2'] as const;
+
+function StorageFields({ text, start, change }: FieldProps) {
+  const id = useId();
+  const { pool, ceph, hasGuests, bond, nodes } = start;
+  const cephs = canHaveCeph(start) ? (['none', 'installed', 'running'] as const) : (['none'] as const);
+  const guests = canHaveGuests(start, pool) ? (['none', 'some'] as const) : (['none'] as const);
+  const running = text(bond === 'apart' || nodes === 1 ? 'guests.apart' : 'guests.some');
+  return (
+    <>
+      <Select
+        id={`${id}-pool`}
+        label={text('pool')}
+        options={POOLS.map((value) => ({ value, label: text(`pool.${value}`) }))}
+        value={pool}
+        onChange={(value) => change({ pool: value })}
+      />
+      <Select
+        id={`${id}-ceph`}
+        label={text('ceph')}
+        options={cephs.map((value) => ({ value, label: text(`ceph.${value}`) }))}
+        value={ceph}
+        onChange={(value) => change({ ceph: value })}
+        hint={cephs.length > 1 ? undefined : text('cephHint')}
+      />
+      <Select
+        id={`${id}-guests`}
+        label={text('guests')}
+        options={guests.map((value) => ({ value, label: value === 'none' ? text('guests.none') : running }))}
+        value={hasGuests ? 'some' : 'none'}
+        onChange={(value) => change({ hasGuests: value === 'some' })}
+        hint={guests.length > 1 ? undefined : text('guestsHint')}
+      />
+    </>
+  );
+}
+
+function Begin({ lang, scene: name, scenario }: BeginProps) {
+  const text = beginTexts(lang);
+  const scene = openScene(name, { scenario, lang, programs: 'on-demand' });
+  /** Choices that are not built yet; they stay when another run begins. */
+  const [chosen, setChosen] = useState<Choices | undefined>();
+  /** What is chosen before the page listens would be lost. */
+  const [isAwake, setIsAwake] = useState(false);
+  const [said, setSaid] = useState<'building' | 'built' | undefined>();
+  const run = scene.runs.value;
+  const start = chosen ?? choicesOf(isAwake ? scene.start : scene.pageStart);
+  useEffect(() => {
+    // A cluster that was built since then has the release that was chosen for it.
+    if (scene.runs.peek() === 1 && firstPart(name).kind === 'absent') void followRelease(scene);
+  }, [run]);
+  useEffect(() => setIsAwake(true), []);
+
+  const build = (origin: Start) => {
+    setSaid('building');
+    // It takes a moment: the page shows first that the button was heard.
+    setTimeout(async () => {
+      await scene.wake();
+      await scene.begin(origin);
+      setChosen((now) => (now === chosen ? undefined : now));
+      setSaid('built');
+    });
+  };
+  const change = (part: Partial<Choices>) => setChosen(fitting({ ...start, ...part }));
+  const fields = { lang, text, start, change };
+  return (
+    <details class="widget begin not-content" data-pagefind-ignore>
+      <summary>
+        <span class="widget-title">{text('title')}</span>
+      </summary>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          build(startOf(start));
+        }}
+      >
+        <fieldset class="begin-fields" disabled={!isAwake}>
+          <ClusterFields {...fields} />
+          <StorageFields {...fields} />
+        </fieldset>
+        <div class="button-row">
+          <button type="submit" class="button">
+            {text('begin')}
+          </button>
+          <button type="button" class="button" onClick={() => build({ cluster: 'talk-screenshot' })}>
+            {text('talk')}
+          </button>
+          <button type="button" class="button" onClick={() => build({ cluster: 'pair-zfs-root' })}>
+            {text('zfsRoot')}
+          </button>
+        </div>
+        <p class="field-hint">
+          {text('note')} <span role="status">{said ? text(said) : null}</span>
+        </p>
+      </form>
+    </details>
+  );
+}
+
+export default guarded(Begin);

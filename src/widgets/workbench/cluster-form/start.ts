@@ -1,0 +1,75 @@
+/** What a reader begins with, and what of it goes together. */
+import { GUESTS, HA_GUESTS } from '../../../course/start/presets.ts';
+import type { Start } from '../../../course/start/start.ts';
+import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
+import {
+  bondsOf,
+  canHaveCeph,
+  type OwnCluster,
+  ownClusterName,
+  readOwnCluster,
+} from '../../../simulator/scenarios/own-cluster-name.ts';
+
+/** Vdevs of the pool `tank` that every node gets, on its SATA disks. */
+const LAYOUTS = [
+  { pool: 'mirror', vdevs: 'mirror sda sdb' },
+  { pool: 'mirrors', vdevs: 'mirror sda sdb mirror sdc sdd mirror sde sdf' },
+  { pool: 'raidz1', vdevs: 'raidz1 sda sdb sdc sdd sde sdf' },
+  { pool: 'raidz2', vdevs: 'raidz2 sda sdb sdc sdd sde sdf' },
+] as const;
+
+/** A running Ceph cluster already has a VM. */
+const CEPH_VM_UNDER_HA = ['PMX1# ha-manager add vm:100 --state started', '@ advance 1m'];
+
+/** The fields of the form. */
+export interface Choices extends OwnCluster {
+  readonly pool: (typeof LAYOUTS)[number]['pool'] | 'none';
+  readonly hasGuests: boolean;
+  readonly release: PveRelease;
+}
+
+/** Shown for `pair-qdevice`, and for clusters that the form cannot describe. */
+const PAIR: OwnCluster = {
+  nodes: 2,
+  bond: 'qdevice',
+  ceph: 'none',
+};
+
+/** Guests need a storage for their disks. */
+export function canHaveGuests({ ceph }: Pick<OwnCluster, 'ceph'>, pool: Choices['pool']): boolean {
+  return ceph === 'running' || pool !== 'none';
+}
+
+/** The start without what the rest of it does not allow. Ceph is there for the newest release alone. */
+export function fitting(start: Choices): Choices {
+  const bond = bondsOf(start.nodes).includes(start.bond) ? start.bond : 'cluster';
+  const ceph = canHaveCeph({ ...start, bond }) ? start.ceph : 'none';
+  const release = ceph === 'none' ? start.release : '9.1';
+  return { ...start, bond, ceph, release, hasGuests: start.hasGuests && canHaveGuests({ ceph }, start.pool) };
+}
+
+export function startOf(choices: Choices): Start {
+  const { nodes, bond, ceph, pool, hasGuests, release } = choices;
+  const vdevs = LAYOUTS.find((layout) => layout.pool === pool)?.vdevs;
+  const isOnCeph = ceph === 'running';
+  const guests = nodes > 1 && bond !== 'apart' ? HA_GUESTS : GUESTS;
+  return {
+    cluster: ownClusterName(choices),
+    release,
+    workload: vdevs && {
+      pools: [{ name: 'tank', vdevs, storage: 'vmdata' }],
+      guests: hasGuests && !isOnCeph ? guests : [],
+    },
+    setup: hasGuests && isOnCeph ? CEPH_VM_UNDER_HA : [],
+  };
+}
+
+/** What the form shows for a running Start. */
+export function choicesOf({ cluster, release = '9.1', workload, setup }: Start): Choices {
+  if (cluster === 'talk-screenshot')
+    return fitting({ nodes: 3, bond: 'cluster', ceph: 'running', pool: 'none', hasGuests: true, release });
+  const own = typeof cluster === 'string' ? readOwnCluster(cluster) : undefined;
+  const pool = LAYOUTS.find(({ vdevs }) => vdevs === workload?.pools?.[0]?.vdevs)?.pool ?? 'none';
+  const hasGuests = Boolean(workload?.guests?.length) || setup?.[0] === CEPH_VM_UNDER_HA[0];
+  return fitting({ ...(own ?? PAIR), pool, hasGuests, release });
+}

@@ -1,0 +1,10 @@
+/** The texts of the form that builds a cluster. */
+import de from '../../../../content/i18n/begin.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/begin.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+
+export type BeginText = keyof typeof de;
+
+export function beginTexts(lang: Lang): Texts<BeginText> {
+  return textsFor(lang, { de, en });
+}

@@ -1,0 +1,67 @@
+/** The box around a picture: loading and error states, and the fault menu. */
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { FaultMenu, type OpenMenu } from './FaultMenu.tsx';
+import type { Controls } from './Part.tsx';
+import './picture.css';
+import { pictureTexts } from './texts.ts';
+import type { Picture, PictureScene } from './usePicture.ts';
+import type { Conceal } from './view.ts';
+
+export interface PictureProps {
+  readonly lang: Lang;
+  readonly scene: PictureScene;
+  /** Default: true. */
+  readonly canFault?: boolean | undefined;
+  readonly conceal?: Conceal | undefined;
+}
+
+interface Props<View> {
+  readonly lang: Lang;
+  readonly kind: 'cluster' | 'pool';
+  readonly canFault: boolean;
+  readonly picture: Picture<View>;
+  readonly children: (view: View, controls: Controls) => ComponentChildren;
+}
+
+export function PictureFrame<View>({ lang, kind, canFault, picture, children }: Props<View>) {
+  const text = pictureTexts(lang);
+  const [menu, setMenu] = useState<OpenMenu>();
+  const { view, error } = picture;
+  const controls: Controls = {
+    text,
+    canFault,
+    openKey: menu?.item.key,
+    async toggleMenu(item, anchor) {
+      setMenu(
+        menu?.anchor === anchor ? undefined : { item, anchor, actions: await picture.actions(item.key) },
+      );
+    },
+    async togglePower({ key, isOn }) {
+      const [action] = await picture.actions(key);
+      // A second click while the simulator loads must not undo the first.
+      if (action && action.isRepair !== isOn) picture.apply(action);
+    },
+  };
+  return (
+    <div class="pic not-content" data-picture={kind}>
+      {view !== undefined && children(view, controls)}
+      {view === undefined && error === undefined && <p class="pic-empty">{text('loading')}</p>}
+      {error !== undefined && (
+        <p class="pic-error" role="alert">
+          {text('error', { error })}
+        </p>
+      )}
+      {menu && canFault && (
+        <FaultMenu
+          key={menu.item.key}
+          {...menu}
+          emptyText={text('noActions')}
+          onChoose={picture.apply}
+          onClose={() => setMenu(undefined)}
+        />
+      )}
+    </div>
+  );
+}

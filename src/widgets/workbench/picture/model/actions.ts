@@ -1,0 +1,85 @@
+/** The faults and repairs that the menu of a part offers. */
+import type { World } from '../../../../simulator/cluster.ts';
+import type { Fault } from '../../../../simulator/hardware/types.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { corruptInputs, toggleInputs } from '../../rack/inputs.ts';
+import { findPart, type Harm, type HostUnit, isHostUnit, type Part, type Rack } from '../../rack/parts.ts';
+import { rackOf } from '../../rack/rack.ts';
+import type { FaultAction } from '../view.ts';
+import { type Context, createContext, isPowered } from './context.ts';
+
+function toggle({ world, text }: Context, part: Part, harm: Harm): FaultAction {
+  return {
+    label: text(`${harm.isDone ? 'repair' : 'fail'}.${harm.kind}`, { name: harm.name }),
+    isRepair: harm.isDone,
+    inputs: toggleInputs(world, part, harm),
+  };
+}
+
+function repair(label: string, faults: readonly Fault[]): FaultAction {
+  return { label, isRepair: true, inputs: faults.map((fault) => ({ kind: 'hardware.fault', fault })) };
+}
+
+/** Services and guests are restarted by a command, which needs a shell and a running host. */
+function isOffered(context: Context, part: Part, { kind }: Harm): boolean {
+  if (kind !== 'service' && kind !== 'guest') return true;
+  return 'shell' in context.world && isPowered(context, part.host ?? part.name);
+}
+
+function ownActions(context: Context, part: Part): readonly FaultAction[] {
+  return part.harms
+    .filter((harm) => isOffered(context, part, harm))
+    .map((harm) => toggle(context, part, harm));
+}
+
+function cableActions({ world, text }: Context, { ports }: HostUnit): readonly FaultAction[] {
+  return [false, true].map((isRepair) => ({
+    label: text(isRepair ? 'repair.cables' : 'fail.cables'),
+    isRepair,
+    inputs: ports.flatMap((port) =>
+      port.harms
+        .filter(({ kind, isDone }) => kind === 'cable' && isDone === isRepair)
+        .flatMap((harm) => toggleInputs(world, port, harm)),
+    ),
+  }));
+}
+
+/** Undoes dropped paths of any origin, such as a partition made by a lab. */
+function pathRepair({ world, text }: Context, host: string | undefined): FaultAction {
+  const cuts = world.hardware.pathCuts.filter(({ from, to }) => from === host || to === host);
+  return repair(
+    text('repair.paths'),
+    cuts.map((cut) => ({ kind: 'restore-path', ...cut })),
+  );
+}
+
+function diskActions({ world, text }: Context, part: Part): readonly FaultAction[] {
+  const { host = '', name } = part;
+  const disk = world.hardware.hosts[host]?.disks.find(({ device }) => device === name);
+  return [
+    { label: text('fail.corrupt'), isRepair: false, inputs: corruptInputs(world, part) },
+    repair(text('repair.slow'), disk?.slowMs ? [{ kind: 'disk-slow', host, disk: name, ms: 0 }] : []),
+  ];
+}
+
+function allActions(context: Context, rack: Rack, part: Part): readonly FaultAction[] {
+  const own = ownActions(context, part);
+  if (part.kind === 'disk') return [...own, ...diskActions(context, part)];
+  if (part.kind === 'port') return [...own, pathRepair(context, part.host)];
+  const unit = rack.find((candidate) => candidate.part === part);
+  const feed = rack.find((candidate) => candidate.kind === 'feed' && candidate.part.name === unit?.feed);
+  return [
+    ...own.slice(0, 1),
+    ...(feed ? ownActions(context, feed.part) : []),
+    ...(unit && isHostUnit(unit) ? [...cableActions(context, unit), pathRepair(context, part.name)] : []),
+    ...own.slice(1),
+  ];
+}
+
+/** What can be done to a part now. A host's first action switches its power, or restores its UPS if that has failed. */
+export function faultActions(world: World, key: string, lang: Lang): readonly FaultAction[] {
+  const rack = rackOf(world);
+  const part = findPart(rack, key);
+  if (!part) return [];
+  return allActions(createContext(world, lang, false), rack, part).filter(({ inputs }) => inputs.length > 0);
+}

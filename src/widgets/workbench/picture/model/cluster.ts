@@ -1,0 +1,150 @@
+/** The cluster picture of a World. */
+import type { World } from '../../../../simulator/cluster.ts';
+import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
+import { readManagerStatus } from '../../../../simulator/ha/live/files.ts';
+import { canReach } from '../../../../simulator/hardware/reachability.ts';
+import { corosyncConfig, quorumView } from '../../../../simulator/quorum/views.ts';
+import { lastOutage } from '../../../../simulator/story/outages.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { type Fact, factsOf } from '../../rack/facts.ts';
+import { type HostUnit, isHostUnit } from '../../rack/parts.ts';
+import { rackOf, viewerOf } from '../../rack/rack.ts';
+import type { ClusterView, Conceal, NodeItem, Tone, WitnessItem } from '../view.ts';
+import { type Context, countdown, createContext, isPowered, itemOf } from './context.ts';
+import { counters } from './counters.ts';
+import { diskGroups } from './disks.ts';
+import { type GuestContext, guestItems } from './guests.ts';
+import { networkItem } from './networks.ts';
+import { sentence } from './sentence.ts';
+
+const HOST_STATES = [
+  ['off', 'failed'],
+  ['starting', 'degraded'],
+  ['ending', 'degraded'],
+  ['noCorosync', 'blocked'],
+  ['blocked', 'blocked'],
+  ['quorate', 'healthy'],
+  ['alone', 'healthy'],
+] as const;
+
+function hostState(
+  { world, text, conceal }: Context,
+  facts: readonly Fact[],
+  host: string,
+): readonly [Tone, string] | undefined {
+  if (world.hardware.hosts[host]?.power === 'on' && world.os[host]?.bootProblem)
+    return ['failed', text('host.bootFailed')];
+  if (conceal && world.os[host]?.boot === 'up') return ['unknown', text('host.on')];
+  const own = facts.filter((fact) => 'host' in fact && fact.host === host);
+  const state = HOST_STATES.find(([code]) => own.some((fact) => fact.code === code));
+  return state && [state[1], text(`host.${state[0]}`)];
+}
+
+function nodeItem(context: GuestContext, facts: readonly Fact[], unit: HostUnit): NodeItem {
+  const { world, text, conceal, ha } = context;
+  const { part, picture, reset } = unit;
+  const [tone, status] = hostState(context, facts, part.name) ?? ['unknown', ''];
+  const isFencing = !conceal && ha?.node_status[part.name] === 'fence';
+  const failed = part.harms.filter(
+    ({ kind, name }) => kind === 'service' && world.os[part.name]?.units[name]?.active === 'failed',
+  );
+  return {
+    ...itemOf(context, part, isFencing ? 'fenced' : tone, isFencing ? `${status} · Fencing` : status),
+    isOn: isPowered(context, part.name),
+    ...(picture?.count && !conceal ? { votes: text('host.votes', { ...picture.count }) } : {}),
+    warnings: [
+      ...(reset && !conceal ? [text('host.reset', { span: countdown(context, reset.inMs) })] : []),
+      ...(conceal ? [] : failed).map(({ name }) => text('host.serviceFailed', { name })),
+    ],
+    guests: guestItems(context, unit),
+    storage: diskGroups(context, unit),
+  };
+}
+
+function witnessState(
+  { text }: Context,
+  { part, ports, vote }: HostUnit,
+  isConfigured: boolean,
+): readonly [Tone, string] {
+  if (ports.every(({ carries }) => carries === 'nothing')) return ['failed', text('guest.unreachable')];
+  if (part.harms.some(({ name, isDone }) => name === 'corosync-qnetd' && isDone))
+    return ['failed', text('guest.stopped')];
+  if (vote === 'counted') return ['healthy', text('witness.votes')];
+  return [isConfigured ? 'degraded' : 'unknown', text('witness.noVote')];
+}
+
+function witnessItem(
+  context: Context,
+  facts: readonly Fact[],
+  unit: HostUnit,
+  nodes: readonly HostUnit[],
+): WitnessItem {
+  const { world } = context;
+  const { part } = unit;
+  // The host name ties the QDevice to its terminal tab. The landing page has no terminal.
+  const name = 'shell' in world ? `QDevice ${part.name}` : 'QDevice';
+  const isDevice = unit.vote !== undefined;
+  const isConfigured =
+    isDevice && nodes.some((node) => quorumView(world, node.part.name)?.device !== undefined);
+  const isLinked = (node: HostUnit) =>
+    (context.conceal || node.picture?.hasDeviceVote === true) &&
+    Object.keys(world.hardware.networks).some((network) =>
+      canReach(world, node.part.name, part.name, network),
+    );
+  const configs = nodes.flatMap((node) => corosyncConfig(world, node.part.name) ?? []);
+  const isUnused = !isDevice || (configs.length > 0 && configs.every(({ device }) => !device));
+  const state: readonly [Tone, string] =
+    isUnused && world.os[part.name]?.boot === 'up'
+      ? ['unknown', context.text('witness.notSetUp')]
+      : (hostState(context, facts, part.name) ?? witnessState(context, unit, isConfigured));
+  return {
+    ...itemOf(context, part, ...state),
+    ...(isDevice ? { label: name, name } : {}),
+    isOn: isPowered(context, part.name),
+    links: isConfigured ? nodes.map(isLinked) : [],
+  };
+}
+
+function replicationArrow(context: Context, nodes: readonly HostUnit[]): Pick<ClusterView, 'replication'> {
+  const copies = nodes.flatMap((node) => node.copies);
+  if (nodes.length !== 2 || copies.length === 0) return {};
+  const [toFirst = false, toSecond = false] = nodes.map((node) => node.copies.length > 0);
+  const isWorking = copies.every(({ state, to }) => state === 'fresh' && isPowered(context, to));
+  const label = context.text(isWorking ? 'replication.working' : 'replication.stalled');
+  return { replication: { toFirst, toSecond, label, tone: isWorking ? 'healthy' : 'degraded' } };
+}
+
+/** Undefined while `/etc/pve` is not mounted or the manager's status file is damaged. */
+function haStatus(world: World): GuestContext['ha'] {
+  const viewer = viewerOf(world);
+  try {
+    return viewer === undefined ? undefined : readManagerStatus(world, viewer);
+  } catch (error) {
+    if (error instanceof ClusterFileError) return undefined;
+    throw error;
+  }
+}
+
+/** `conceal` leaves out what would answer a lab's question: counters, sentence, quorum, HA states, disk health and ages. */
+export function clusterView(world: World, lang: Lang, conceal: Conceal = false): ClusterView {
+  const rack = rackOf(world);
+  const facts = factsOf(world, rack);
+  const hosts = rack.filter(isHostUnit);
+  const units = hosts.filter(({ kind }) => kind === 'host');
+  const outages = units.flatMap(({ guests }) => guests).flatMap(({ name }) => lastOutage(world, name) ?? []);
+  const context = { ...createContext(world, lang, Boolean(conceal)), ha: haStatus(world), outages };
+  const nodes = units.map((unit) => nodeItem(context, facts, unit));
+  const witnesses = hosts
+    .filter(({ kind }) => kind === 'witness')
+    .map((unit) => witnessItem(context, facts, unit, units));
+  const networks = rack
+    .filter(({ kind }) => kind === 'switch')
+    .map(({ part }) => networkItem(context, part, units));
+  const view = { nodes, witnesses, networks, ...replicationArrow(context, units) };
+  if (conceal === 'guests')
+    return { ...view, nodes: nodes.map((node) => ({ ...node, guests: [], hidesGuests: true })) };
+  if (conceal) return view;
+  const disks = nodes.flatMap(({ storage }) => storage).flatMap((group) => group.disks);
+  const parts = [...networks, ...networks.flatMap(({ cables }) => cables), ...witnesses, ...disks];
+  return { ...view, summary: { ...sentence(context, facts, parts), counters: counters(context, units) } };
+}

@@ -1,0 +1,32 @@
+/** What every part of the picture model works from. */
+import type { World } from '../../../../simulator/cluster.ts';
+import { spanText } from '../../../../simulator/story/span-text.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { factTexts, partName } from '../../rack/fact-texts.ts';
+import { keyOf, type Part } from '../../rack/parts.ts';
+import { type PictureTexts, pictureTexts } from '../texts.ts';
+import type { Item, Tone } from '../view.ts';
+
+export interface Context {
+  readonly world: World;
+  readonly lang: Lang;
+  readonly text: PictureTexts;
+  readonly conceal: boolean;
+}
+
+export function createContext(world: World, lang: Lang, conceal: boolean): Context {
+  return { world, lang, conceal, text: pictureTexts(lang) };
+}
+
+export function itemOf({ lang }: Context, part: Part, tone: Tone, status: string): Item {
+  return { key: keyOf(part), label: part.label, name: partName(factTexts(lang), part), tone, status };
+}
+
+export function isPowered({ world }: Context, host = ''): boolean {
+  return world.hardware.hosts[host]?.power === 'on';
+}
+
+/** Time left, rounded up to whole seconds. */
+export function countdown({ lang }: Context, ms: number): string {
+  return spanText(Math.max(0, Math.ceil(ms / 1000)) * 1000, lang);
+}

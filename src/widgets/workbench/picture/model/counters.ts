@@ -1,0 +1,110 @@
+/** Downtime and data at risk, for the guest that was affected most recently. */
+import type { World } from '../../../../simulator/cluster.ts';
+import { answeredSpans } from '../../../../simulator/guests/client-reach.ts';
+import { findGuest, guestConfig } from '../../../../simulator/guests/config.ts';
+import { systemVolume } from '../../../../simulator/guests/disks.ts';
+import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
+import { missingWrites } from '../../../../simulator/guests/written-data.ts';
+import { lastWriteMs } from '../../../../simulator/storage/guest-writes.ts';
+import type { Outage } from '../../../../simulator/story/outages.ts';
+import type { DrawnCopy, DrawnGuest, HostUnit } from '../../rack/parts.ts';
+import type { Counter } from '../view.ts';
+import type { GuestContext } from './guests.ts';
+
+/** After this time, and once replication works again, the counter returns to the data at risk. */
+const LOSS_SHOWN_MS = 600_000;
+const OUTAGE_MIN_MS = 1000;
+
+/** The most recent outage. Guests that failed together keep their order, so the counter does not switch between them. */
+export function mainOutage(outages: readonly Outage[]): Outage | undefined {
+  const open = outages.filter(
+    ({ obstacle }) => obstacle && obstacle.kind !== 'not-started' && obstacle.kind !== 'stopped-on-request',
+  );
+  const sinceMs = Math.max(...(open.length > 0 ? open : outages).map((outage) => outage.sinceMs));
+  return outages
+    .filter((outage) => outage.sinceMs === sinceMs)
+    .sort((a, b) => Number(a.vmid) - Number(b.vmid))[0];
+}
+
+/** The time of the newest data on a host's copy of the guest's disk. */
+function newestDataMs(world: World, host: string, vmid: string): number | undefined {
+  const file = findGuest(world, host, vmid);
+  const config = file && guestConfig(world, host, file.type, vmid, file.node);
+  const volume = config && systemVolume(world, host, config);
+  return volume && lastWriteMs(world, host, volume.id);
+}
+
+/** How much of what the guest has written is in no replica. It stops growing when the guest stops writing. */
+function unreplicatedMs(
+  world: World,
+  { name: vmid, host = '' }: DrawnGuest,
+  copies: readonly DrawnCopy[],
+): number | undefined {
+  const { nowMs } = world.kernel;
+  const last = world.guests.answering[vmid]?.at(-1);
+  if (!last || copies.length === 0) return undefined;
+  // During recovery the guest is already on the node whose replica it will start from.
+  const times =
+    last.host === host
+      ? copies.map(
+          ({ to, ageMs }) =>
+            newestDataMs(world, to, vmid) ?? (ageMs === undefined ? undefined : nowMs - ageMs),
+        )
+      : [newestDataMs(world, host, vmid)];
+  const known = times.filter((time) => time !== undefined);
+  if (known.length === 0) return undefined;
+  const missing = missingWrites(world, vmid, Math.max(...known));
+  return missing ? missing.untilMs - missing.fromMs : 0;
+}
+
+function dataCounter(
+  { world, text }: GuestContext,
+  guest: DrawnGuest,
+  nodes: readonly HostUnit[],
+  outage: Outage | undefined,
+): readonly Counter[] {
+  const copies = nodes.flatMap((node) => node.copies).filter((copy) => copy.guest === guest.label);
+  const isOnTime = copies.some(({ state }) => state === 'fresh');
+  const { lost, untilAtMs = world.kernel.nowMs } = outage ?? {};
+  if (lost && (!isOnTime || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
+    return [{ id: 'lost', label: text('counter.lost'), ms: lost.untilMs - lost.fromMs, tone: 'failed' }];
+  const ms = unreplicatedMs(world, guest, copies);
+  if (ms === undefined) return [];
+  return [
+    {
+      id: 'unreplicated',
+      label: text('counter.unreplicated'),
+      ms,
+      ...(isOnTime ? {} : { tone: 'degraded' }),
+    },
+  ];
+}
+
+/** The pause of a live migration, such as a failback, does not replace the outage before it. */
+function downtimeMs(world: World, { vmid, sinceMs, untilAtMs, obstacle }: Outage): number {
+  const { nowMs } = world.kernel;
+  if (untilAtMs === undefined && obstacle?.kind !== 'paused') return nowMs - sinceMs;
+  const lengths = downtimes(answeredSpans(world, vmid)).map((gap) => (gap.untilAtMs ?? nowMs) - gap.sinceMs);
+  return lengths.findLast((ms) => ms >= OUTAGE_MIN_MS) ?? 0;
+}
+
+export function counters(context: GuestContext, nodes: readonly HostUnit[]): readonly Counter[] {
+  const { world, text, outages } = context;
+  const outage = mainOutage(outages);
+  const guest = nodes
+    .flatMap((node) => node.guests)
+    .sort((a, b) => Number(a.name) - Number(b.name))
+    .find(({ name, state }) => (outage ? name === outage.vmid : state !== 'stopped'));
+  if (!guest) return [];
+  const downtime: Counter = {
+    id: 'downtime',
+    label: text('counter.downtime', { guest: guest.label }),
+    ms: outage ? downtimeMs(world, outage) : 0,
+    ...(outage?.obstacle ? { tone: 'failed' } : {}),
+  };
+  // Whole seconds: the view then changes, and is rendered, only once per second.
+  return [downtime, ...dataCounter(context, guest, nodes, outage)].map((counter) => ({
+    ...counter,
+    ms: Math.round(counter.ms / 1000) * 1000,
+  }));
+}

@@ -1,0 +1,82 @@
+/** The guests and replicas drawn inside a node. */
+import type { ManagerStatus } from '../../../../simulator/ha/types.ts';
+import type { Outage } from '../../../../simulator/story/outages.ts';
+import type { DrawnCopy, DrawnGuest, HostUnit } from '../../rack/parts.ts';
+import type { GuestItem, Tone } from '../view.ts';
+import { type Context, isPowered, itemOf } from './context.ts';
+
+export interface GuestContext extends Context {
+  readonly ha: ManagerStatus | undefined;
+  /** The latest outage of each guest that has had one. */
+  readonly outages: readonly Outage[];
+}
+
+function haState({ ha }: GuestContext, vmid: string): string | undefined {
+  return (ha?.service_status[`vm:${vmid}`] ?? ha?.service_status[`ct:${vmid}`])?.state;
+}
+
+function guestState(context: GuestContext, { host = '', name: vmid }: DrawnGuest): readonly [Tone, string] {
+  const { world, text, outages } = context;
+  const process = world.guests.running[host]?.[vmid];
+  const obstacle = outages.find((outage) => outage.vmid === vmid)?.obstacle?.kind;
+  const migration = world.migrations[host]?.[vmid];
+  if (migration && migration.result === undefined && isPowered(context, host))
+    return ['degraded', text('guest.migrating', { target: migration.target })];
+  if (!process) {
+    const isStopped =
+      obstacle === undefined || obstacle === 'not-started' || obstacle === 'stopped-on-request';
+    return isStopped ? ['unknown', text('guest.stopped')] : ['failed', text('guest.down')];
+  }
+  if (process.isPaused) return ['blocked', text('guest.paused')];
+  if (process.isHanging) return ['blocked', text('guest.hanging')];
+  if (process.phase === 'shutting-down') return ['degraded', text('guest.stopping')];
+  if (process.phase !== 'up') return ['degraded', text('guest.booting')];
+  return obstacle === 'unreached'
+    ? ['failed', text('guest.unreachable')]
+    : ['healthy', text('guest.running')];
+}
+
+function guestItem(context: GuestContext, guest: DrawnGuest): GuestItem {
+  const state = haState(context, guest.name);
+  return {
+    ...itemOf(context, guest, ...guestState(context, guest)),
+    vmid: guest.name,
+    isReplica: false,
+    ...(state === undefined ? {} : { ha: state === 'started' || context.conceal ? 'HA' : `HA ${state}` }),
+  };
+}
+
+/** A single unit keeps the pill short. */
+function ageText(ms: number): string {
+  const minutes = Math.floor(ms / 60_000);
+  if (minutes < 2) return `${Math.floor(ms / 1000)}\u00a0s`;
+  return minutes < 120 ? `${minutes}\u00a0min` : `${Math.floor(minutes / 60)}\u00a0h`;
+}
+
+function replicaStatus({ text, conceal }: Context, { state, ageMs }: DrawnCopy): string {
+  if (state === 'left') return text('replica.stale');
+  if (ageMs === undefined) return text('replica.none');
+  if (conceal) return text('replica.plain');
+  return text('replica.age', { age: ageText(ageMs) });
+}
+
+function replicaItem(context: Context, copy: DrawnCopy): GuestItem {
+  return {
+    key: `replica ${copy.to} ${copy.guest}`,
+    vmid: copy.guest.replace(/\D/g, ''),
+    label: copy.guest,
+    name: `${copy.to}, ${copy.guest}`,
+    status: replicaStatus(context, copy),
+    tone: copy.state === 'late' || copy.state === 'failed' ? 'degraded' : 'unknown',
+    isReplica: true,
+  };
+}
+
+/** Sorted by VMID, so that a guest and its replica are on the same row. */
+export function guestItems(context: GuestContext, { guests, copies }: HostUnit): readonly GuestItem[] {
+  const replicas = copies.filter((copy) => !guests.some(({ label }) => label === copy.guest));
+  return [
+    ...guests.map((guest) => guestItem(context, guest)),
+    ...replicas.map((copy) => replicaItem(context, copy)),
+  ].sort((a, b) => Number(a.vmid) - Number(b.vmid));
+}

@@ -1,0 +1,35 @@
+/** The networks with each node's cable. */
+import { hasCarrier } from '../../../../simulator/hardware/reachability.ts';
+import type { DrawnPort, HostUnit, Part } from '../../rack/parts.ts';
+import { hasOwnCuts } from '../../rack/ports.ts';
+import type { NetworkItem, Tone } from '../view.ts';
+import { type Context, isPowered, itemOf } from './context.ts';
+
+function cableState(context: Context, { host = '', name, carries }: DrawnPort): readonly [Tone, string] {
+  const { world, text } = context;
+  const nic = world.hardware.hosts[host]?.nics.find((candidate) => candidate.name === name);
+  if (nic?.cable !== 'plugged') return ['failed', text('cable.unplugged')];
+  if (!isPowered(context, host)) return ['unknown', text('cable.noLink')];
+  if (nic.isDown) return ['failed', text('cable.down')];
+  if (!hasCarrier(world, nic)) return ['unknown', text('cable.noLink')];
+  if (carries === 'nothing') return ['failed', text('cable.dropsAll')];
+  const hasCuts = hasOwnCuts(world, host, nic.network);
+  return hasCuts ? ['degraded', text('cable.dropsSome')] : ['healthy', text('cable.connected')];
+}
+
+function switchState({ text }: Context, { harms }: Part): readonly [Tone, string] {
+  const harm = harms.find(({ isDone }) => isDone);
+  if (!harm) return ['healthy', text('switch.on')];
+  return harm.kind === 'switch' ? ['failed', text('switch.off')] : ['degraded', text('switch.slow')];
+}
+
+export function networkItem(context: Context, part: Part, nodes: readonly HostUnit[]): NetworkItem {
+  return {
+    ...itemOf(context, part, ...switchState(context, part)),
+    cables: nodes.flatMap(({ ports }, column) =>
+      ports
+        .filter((port) => port.switch === part.name)
+        .map((port) => ({ ...itemOf(context, port, ...cableState(context, port)), column })),
+    ),
+  };
+}

@@ -1,0 +1,123 @@
+/** The one sentence that says what matters most right now. */
+import { guestLabel, type Outage } from '../../../../simulator/story/outages.ts';
+import type { Fact } from '../../rack/facts.ts';
+import { truthsOf } from '../../rack/truths.ts';
+import type { Item, Summary } from '../view.ts';
+import { type Context, countdown } from './context.ts';
+import { mainOutage } from './counters.ts';
+import type { GuestContext } from './guests.ts';
+
+type Sentence = Pick<Summary, 'key' | 'text'>;
+
+/** Most important first. */
+const URGENT: readonly Fact['code'][] = ['misses', 'reset', 'resetUnless', 'cephBlocked', 'cephPauses'];
+const PROBLEMS: readonly Fact['code'][] = [
+  'blocked',
+  'full',
+  'pool',
+  'ending',
+  'starting',
+  'noCorosync',
+  'linkDown',
+  'slow',
+];
+const MINOR: readonly Fact['code'][] = [
+  'cephDegraded',
+  'copyBlocked',
+  'copyFailed',
+  'copyLate',
+  'copyFrozen',
+  'copyLeft',
+  'copyDisabled',
+];
+
+function firstFact(
+  { world, lang }: Context,
+  facts: readonly Fact[],
+  codes: readonly Fact['code'][],
+): Sentence | undefined {
+  const code = codes.find((candidate) => facts.some((fact) => fact.code === candidate));
+  const [truth] = truthsOf(
+    world,
+    facts.filter((fact) => fact.code === code),
+    lang,
+  );
+  return truth && { key: truth.key, text: truth.text };
+}
+
+function waiting(context: Context, outage: Outage | undefined): Sentence | undefined {
+  if (!outage?.obstacle) return undefined;
+  const { world, text } = context;
+  const { obstacle, vmid } = outage;
+  const values = { guest: guestLabel(world, vmid), node: 'node' in obstacle ? obstacle.node : '' };
+  if ('hasExpired' in obstacle) return { key: `expired ${vmid}`, text: text('wait.expired') };
+  const leftMs = 'untilAtMs' in obstacle ? obstacle.untilAtMs - world.kernel.nowMs : 0;
+  const left = leftMs > 0 ? text('wait.left', { span: countdown(context, leftMs) }) : '';
+  return { key: `${obstacle.kind} ${vmid}`, text: text(`wait.${obstacle.kind}`, { ...values, left }) };
+}
+
+/** A guest has come back on another node, and the node it came from is still off. */
+function failedOver({ world, text, outages }: GuestContext): Sentence | undefined {
+  const outage = mainOutage(outages);
+  if (!outage || outage.obstacle) return undefined;
+  const [before, now] = world.guests.answering[outage.vmid]?.slice(-2) ?? [];
+  if (!before || !now || world.hardware.hosts[before.host]?.power === 'on') return undefined;
+  const values = { guest: guestLabel(world, outage.vmid), node: now.host, from: before.host };
+  return { key: `moved ${outage.vmid}`, text: text(outage.lost ? 'say.movedWithLoss' : 'say.moved', values) };
+}
+
+function migrating({ world, text }: Context): Sentence | undefined {
+  const migration = Object.values(world.migrations)
+    .flatMap((byGuest) => Object.values(byGuest))
+    .find(({ result, host }) => result === undefined && world.os[host]?.boot === 'up');
+  if (!migration) return undefined;
+  const { vmid, host: from, target: node } = migration;
+  return {
+    key: `migrating ${vmid}`,
+    text: text('say.migrating', { guest: guestLabel(world, vmid), from, node }),
+  };
+}
+
+function bootFailure({ world, text }: Context): Sentence | undefined {
+  const host = Object.values(world.hardware.hosts).find(
+    ({ name, power }) => power === 'on' && world.os[name]?.bootProblem,
+  );
+  return host && { key: `boot ${host.name}`, text: text('say.bootFailed', { node: host.name }) };
+}
+
+function poweredOff(context: Context, facts: readonly Fact[]): Sentence | undefined {
+  const off = firstFact(context, facts, ['off']);
+  const quorate = firstFact(context, facts, ['quorate']);
+  return off && quorate ? { key: off.key + quorate.key, text: `${off.text} ${quorate.text}` } : off;
+}
+
+function healthy(context: Context, facts: readonly Fact[]): Sentence {
+  const counts = facts.flatMap((fact) => (fact.code === 'quorate' ? [fact.count] : []));
+  const [count] = counts;
+  if (!count || counts.some(({ total, expected }) => total !== expected || total < counts.length))
+    return firstFact(context, facts, ['quorate']) ?? { key: '', text: '' };
+  const text = context.text('say.healthy', { ...count });
+  return { key: text, text };
+}
+
+/** `parts`: a broken one is named when nothing has followed from it yet. */
+export function sentence(context: GuestContext, facts: readonly Fact[], parts: readonly Item[]): Sentence {
+  const open = context.outages.filter(({ obstacle }) => obstacle !== undefined);
+  const isStopped = ({ obstacle }: Outage) =>
+    obstacle?.kind === 'not-started' || obstacle?.kind === 'stopped-on-request';
+  const broken = parts.find(({ tone }) => tone === 'failed' || tone === 'degraded');
+  return (
+    firstFact(context, facts, URGENT) ??
+    migrating(context) ??
+    waiting(context, mainOutage(open.filter((outage) => !isStopped(outage)))) ??
+    bootFailure(context) ??
+    firstFact(context, facts, PROBLEMS) ??
+    failedOver(context) ??
+    poweredOff(context, facts) ??
+    firstFact(context, facts, MINOR) ??
+    (broken && { key: broken.key + broken.status, text: `${broken.name}: ${broken.status}.` }) ??
+    waiting(context, mainOutage(open)) ??
+    firstFact(context, facts, ['alone']) ??
+    healthy(context, facts)
+  );
+}

@@ -1,0 +1,106 @@
+/** Connects a picture to its scene: loads the model, keeps the view current, and applies faults. */
+import type { ReadonlySignal } from '@preact/signals';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { World } from '../../../simulator/cluster.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
+import { download } from '../../ui/frame/download.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { FaultAction } from './view.ts';
+
+type Model = typeof import('./model/index.ts');
+
+/** The part of a scene that a picture uses. */
+export interface PictureScene {
+  readonly world: World | undefined;
+  readonly version: ReadonlySignal<number>;
+  readonly generation: ReadonlySignal<number>;
+  readonly nowMs: ReadonlySignal<number>;
+  wake(): Promise<void>;
+  apply(...inputs: readonly Input[]): void;
+}
+
+export interface Picture<View> {
+  readonly view: View | undefined;
+  readonly error: string | undefined;
+  actions(key: string): Promise<readonly FaultAction[]>;
+  apply(action: FaultAction): void;
+}
+
+const MIN_INTERVAL_MS = 150;
+const MAX_INTERVAL_MS = 1000;
+/** On a slow device, updates take about a tenth of the time; the rest is left for input. */
+const INTERVAL_PER_COST = 10;
+
+let model: Model | undefined;
+
+export async function loadModel(): Promise<Model> {
+  model ??= await download(() => import('./model/index.ts'));
+  return model;
+}
+
+export function usePicture<View>(
+  scene: PictureScene,
+  lang: Lang,
+  build: (model: Model, world: World) => View,
+  dependencies: readonly unknown[],
+): Picture<View> {
+  const [view, setView] = useState<View>();
+  const [error, setError] = useState<string>();
+  const refresh = useRef<() => void>();
+  const report = (cause: unknown) => setError(cause instanceof Error ? cause.message : String(cause));
+
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let isActive = true;
+    let nextAtMs = 0;
+    let shown = '';
+    const update = async () => {
+      timer = undefined;
+      const loaded = scene.world && (await loadModel());
+      if (!isActive || !loaded || !scene.world) return;
+      const startMs = performance.now();
+      const next = build(loaded, scene.world);
+      const json = JSON.stringify(next);
+      if (json !== shown) setView(next);
+      shown = json;
+      setError(undefined);
+      const intervalMs = (performance.now() - startMs) * INTERVAL_PER_COST;
+      nextAtMs = startMs + Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, intervalMs));
+    };
+    const fail = (cause: unknown) => {
+      nextAtMs = performance.now() + MAX_INTERVAL_MS;
+      report(cause);
+    };
+    const schedule = () => {
+      timer ??= setTimeout(() => update().catch(fail), nextAtMs - performance.now());
+    };
+    refresh.current = () => {
+      clearTimeout(timer);
+      timer = setTimeout(() => update().catch(fail));
+    };
+    const stops = [scene.version, scene.generation, scene.nowMs].map((signal) => signal.subscribe(schedule));
+    return () => {
+      isActive = false;
+      clearTimeout(timer);
+      for (const stop of stops) stop();
+    };
+  }, [scene, lang, ...dependencies]);
+
+  return {
+    view,
+    error,
+    async actions(key) {
+      try {
+        const [{ faultActions }] = await Promise.all([loadModel(), scene.world ? undefined : scene.wake()]);
+        return scene.world ? faultActions(scene.world, key, lang) : [];
+      } catch (cause) {
+        report(cause);
+        return [];
+      }
+    },
+    apply({ inputs }) {
+      scene.apply(...inputs);
+      refresh.current?.();
+    },
+  };
+}

@@ -1,0 +1,115 @@
+/** What the pictures show, as plain data in the reader's language. Built in `model/`, rendered by the components. */
+import type { Input } from '../../../simulator/kernel/types.ts';
+import type { Mood } from '../rack/truths.ts';
+
+/** One of the state colours. Each has its own sign. */
+export type Tone = Mood;
+
+/** Hides what would give away an open question. `'guests'` also hides which guest is on which node. */
+export type Conceal = boolean | 'guests';
+
+export interface Item {
+  /** Identifies the part in the fault model (`keyOf`). */
+  readonly key: string;
+  readonly label: string;
+  /** Unambiguous name for screen readers and menus: `PMX1, disk sda`. */
+  readonly name: string;
+  readonly status: string;
+  readonly tone: Tone;
+}
+
+export interface GuestItem extends Item {
+  readonly vmid: string;
+  readonly isReplica: boolean;
+  /** `HA`, or `HA fence` in any state other than `started`. */
+  readonly ha?: string;
+}
+
+export interface HostItem extends Item {
+  readonly isOn: boolean;
+}
+
+export interface DiskGroup {
+  /** A pool's own item; absent for Ceph and unused disks. */
+  readonly pool?: Item;
+  readonly label: string;
+  readonly disks: readonly Item[];
+}
+
+export interface NodeItem extends HostItem {
+  readonly votes?: string;
+  readonly warnings: readonly string[];
+  readonly guests: readonly GuestItem[];
+  /** `guests` is empty because they are concealed. */
+  readonly hidesGuests?: true;
+  readonly storage: readonly DiskGroup[];
+}
+
+export interface WitnessItem extends HostItem {
+  /** Per node: does it reach the QDevice and count its vote? Empty while no QDevice is configured. */
+  readonly links: readonly boolean[];
+}
+
+export interface NetworkItem extends Item {
+  /** `column`: index of the node. */
+  readonly cables: readonly (Item & { readonly column: number })[];
+}
+
+export interface Counter {
+  readonly id: 'downtime' | 'unreplicated' | 'lost';
+  readonly label: string;
+  readonly ms: number;
+  readonly tone?: Tone;
+}
+
+export interface Summary {
+  /** Stays the same while only the numbers in the text change. */
+  readonly key: string;
+  readonly text: string;
+  readonly counters: readonly Counter[];
+}
+
+export interface ClusterView {
+  readonly nodes: readonly NodeItem[];
+  readonly witnesses: readonly WitnessItem[];
+  readonly networks: readonly NetworkItem[];
+  /** The arrow between exactly two nodes. */
+  readonly replication?: {
+    readonly toFirst: boolean;
+    readonly toSecond: boolean;
+    readonly tone: Tone;
+    readonly label: string;
+  };
+  /** Absent while concealed. */
+  readonly summary?: Summary;
+}
+
+export interface PoolDisk extends Item {
+  /** False for a file or a device that is no data disk of the host. */
+  readonly canFail: boolean;
+  readonly notes: readonly string[];
+}
+
+export interface VdevItem {
+  readonly label: string;
+  /** Absent for groups without a state of their own: single disks, caches, spares. */
+  readonly health?: Pick<Item, 'status' | 'tone'>;
+  readonly disks: readonly PoolDisk[];
+}
+
+export interface PoolItem extends Item {
+  readonly bars: readonly { readonly label: string; readonly percent: number; readonly tone: Tone }[];
+  readonly notes: readonly string[];
+  readonly vdevs: readonly VdevItem[];
+}
+
+export interface PoolView {
+  readonly pools: readonly PoolItem[];
+  readonly otherDisks: readonly VdevItem[];
+}
+
+export interface FaultAction {
+  readonly label: string;
+  readonly isRepair: boolean;
+  readonly inputs: readonly Input[];
+}

@@ -1,0 +1,67 @@
+/** Copies of guests' disks on other nodes, and how old they are. Comes to the page with the simulator. */
+
+import type { World } from '../../../simulator/cluster.ts';
+import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
+import { localJobs } from '../../../simulator/replication/due.ts';
+import { jobsOf } from '../../../simulator/replication/jobs.ts';
+import { stateOf } from '../../../simulator/replication/state.ts';
+import type { JobState, ReplicationJob } from '../../../simulator/replication/types.ts';
+import { replicatedVolumes, snapshotName, staleSnapshots } from '../../../simulator/replication/volumes.ts';
+import { guestLabel } from '../../../simulator/story/outages.ts';
+import type { DrawnCopy } from './parts.ts';
+
+/** The scheduler looks once a minute, and a run takes a while. */
+const PATIENCE_S = 90;
+
+/**
+ * Has another node replicated this guest before? Its disks are then on both, although where the guest is now nobody
+ * remembers a run: snapshots of earlier runs tell it.
+ */
+function hasEarlierRuns(
+  world: World,
+  guest: GuestFile,
+  job: ReplicationJob,
+  { last_try: lastTryS }: JobState,
+): boolean {
+  const present = snapshotName(job, lastTryS);
+  return [guest.node, job.target].some((host) => {
+    const volumes = replicatedVolumes(world, host, guest);
+    if ('problem' in volumes) return false;
+    return volumes.some((volume) => staleSnapshots(world, host, volume, job, present).length > 0);
+  });
+}
+
+function copyState(world: World, from: string, job: ReplicationJob, nowS: number): DrawnCopy['state'] {
+  if (job.isDisabled) return 'disabled';
+  const dueS = localJobs(world, from).find((local) => local.job.id === job.id)?.nextSyncS;
+  if (dueS === undefined) return world.os[from]?.boot === 'up' ? 'blocked' : 'frozen';
+  if (stateOf(world, from, job).fail_count > 0) return 'failed';
+  return dueS > 0 && nowS > dueS + PATIENCE_S ? 'late' : 'fresh';
+}
+
+/** Every replication job as this node's `/etc/pve` knows it. `guests`: where the guests belong. */
+export function copiesOf(world: World, viewer: string, guests: readonly GuestFile[]): readonly DrawnCopy[] {
+  const nowS = secondsAt(world, world.kernel.nowMs);
+  return jobsOf(world, viewer).flatMap((job): DrawnCopy[] => {
+    const guest = guests.find(({ vmid }) => vmid === job.guest);
+    if (!guest) return [];
+    const from = guest.node;
+    // After a failover the job keeps its old direction until the scheduler's next round.
+    if (from === job.target)
+      return job.source && job.source !== from
+        ? [{ guest: guestLabel(world, job.guest), from, to: job.source, state: 'left' }]
+        : [];
+    const state = stateOf(world, from, job);
+    const { last_sync: lastSyncS } = state;
+    const between = { guest: guestLabel(world, job.guest), from, to: job.target };
+    if (lastSyncS === 0 && hasEarlierRuns(world, guest, job, state)) return [{ ...between, state: 'left' }];
+    return [
+      {
+        ...between,
+        ...(lastSyncS > 0 ? { ageMs: (nowS - lastSyncS) * 1000 } : {}),
+        state: copyState(world, from, job, nowS),
+      },
+    ];
+  });
+}

@@ -1,0 +1,170 @@
+/** What is true of a cluster now, as data. Comes to the page with the simulator. */
+import type { Forecast } from '../../../shell/forecast.ts';
+import { copiesText } from '../../../simulator/ceph/group-health.ts';
+import { ioState } from '../../../simulator/ceph/groups.ts';
+import type { World } from '../../../simulator/cluster.ts';
+import { CONFIG_PATH } from '../../../simulator/quorum/config-check.ts';
+import { linkViews } from '../../../simulator/quorum/views.ts';
+import { lastOutage, type Obstacle, type Outage } from '../../../simulator/story/outages.ts';
+import type { Count, HostPicture } from './membership.ts';
+import { type DrawnCopy, type HostUnit, isHostUnit, isWhole, type Rack } from './parts.ts';
+
+export type Fact =
+  | { readonly code: 'off' | 'starting' | 'ending' | 'alone' | 'noCorosync'; readonly host: string }
+  | { readonly code: 'quorate' | 'blocked'; readonly host: string; readonly count: Count }
+  /** It still counts these although they are dead or cut off. */
+  | { readonly code: 'misses'; readonly host: string; readonly names: readonly string[] }
+  /** It reaches no living node over this network, but others over another one. */
+  | { readonly code: 'linkDown'; readonly host: string; readonly network: string }
+  | { readonly code: 'slow'; readonly network: string; readonly byMs: number }
+  /** `resetUnless`: quorum would still save it. */
+  | { readonly code: 'reset' | 'resetUnless'; readonly host: string; readonly inMs: number }
+  /** A pool that is not whole; its state as `zpool` names it. */
+  | { readonly code: 'pool'; readonly host: string; readonly pool: string; readonly state: string }
+  | { readonly code: 'full'; readonly host: string; readonly pool: string }
+  | { readonly code: 'voteCounts' | 'voteMissing'; readonly host: string }
+  /** `back`: its outage was over a short while ago. */
+  | { readonly code: 'away' | 'back'; readonly guest: string; readonly outage: Outage }
+  /** What guests that are away wait for. */
+  | { readonly code: 'obstacle'; readonly obstacle: Obstacle }
+  /** What comes of that if nobody steps in. */
+  | { readonly code: 'returns'; readonly guest: string; readonly host: string; readonly inMs: number }
+  | { readonly code: 'stays'; readonly guest: string }
+  | {
+      readonly code: (typeof COPY_FACTS)[keyof typeof COPY_FACTS] | 'copyLeft' | 'copyMissing';
+      readonly copy: DrawnCopy;
+    }
+  | { readonly code: 'cephBlocked' | 'cephPauses' }
+  /** `1021/3063 objects degraded (33.333%)` */
+  | { readonly code: 'cephDegraded'; readonly copies: string };
+
+function membership(world: World, { name: host, state, count }: HostPicture): Fact {
+  if (state === 'off') return { code: 'off', host };
+  if (world.os[host]?.boot === 'shutting-down') return { code: 'ending', host };
+  if (state === 'starting') return { code: 'starting', host };
+  if (count && state !== 'alone') return { code: state, host, count };
+  return { code: world.os[host]?.files[CONFIG_PATH] ? 'noCorosync' : 'alone', host };
+}
+
+function outlook(host: string, { reset }: HostUnit, misses: readonly string[]): readonly Fact[] {
+  if (reset) return [{ code: reset.isCertain ? 'reset' : 'resetUnless', host, inMs: reset.inMs }];
+  return misses.length > 0 ? [{ code: 'misses', host, names: misses }] : [];
+}
+
+/** Networks over which a node has lost everybody whom it still reaches in another way. */
+function linkFacts(world: World, host: string): readonly Fact[] {
+  const links = linkViews(world, host);
+  const reached = new Set(links.filter(({ isConnected }) => isConnected).map(({ peerNodeId }) => peerNodeId));
+  const known = links.filter(({ peerNodeId }) => reached.has(peerNodeId));
+  const { hosts, networks } = world.hardware;
+  return (hosts[host]?.nics ?? []).flatMap(({ address, network }): Fact[] => {
+    const own = known.filter(({ localAddress }) => localAddress === address);
+    if (own.length === 0 || own.some(({ isConnected }) => isConnected)) return [];
+    return [{ code: 'linkDown', host, network: networks[network]?.label ?? network }];
+  });
+}
+
+function slowFacts({ hardware: { latencyMs, networks } }: World): readonly Fact[] {
+  return Object.entries(latencyMs)
+    .filter(([, byMs]) => byMs > 0)
+    .map(([name, byMs]) => ({ code: 'slow', network: networks[name]?.label ?? name, byMs }));
+}
+
+function poolFacts(host: string, { pools }: HostUnit): readonly Fact[] {
+  return pools.flatMap((pool): Fact[] => {
+    const { name, state } = pool;
+    if (state === undefined) return [];
+    return [
+      ...(state === 'ONLINE' ? [] : [{ code: 'pool', host, pool: name, state } as const]),
+      ...(isWhole(pool) ? [] : [{ code: 'full', host, pool: name } as const]),
+    ];
+  });
+}
+
+function witnessFact(world: World, { part: { name: host }, vote }: HostUnit): Fact {
+  if (world.hardware.hosts[host]?.power !== 'on') return { code: 'off', host };
+  const boot = world.os[host]?.boot;
+  if (boot === 'shutting-down') return { code: 'ending', host };
+  if (boot !== 'up') return { code: 'starting', host };
+  return { code: vote === 'counted' ? 'voteCounts' : 'voteMissing', host };
+}
+
+function prospect(world: World, vmid: string, guest: string, foreseen: Forecast): Fact {
+  const back = foreseen.get(vmid);
+  if (!back) return { code: 'stays', guest };
+  return { code: 'returns', guest, host: back.host, inMs: back.atMs - world.kernel.nowMs };
+}
+
+/** So long it is told that a guest has come back. */
+const BACK_MS = 600_000;
+/** Shorter gaps are those of a live migration. */
+const GAP_MS = 1000;
+
+const isFresh = (world: World, sinceMs: number, untilAtMs: number) =>
+  untilAtMs - sinceMs >= GAP_MS && world.kernel.nowMs - untilAtMs < BACK_MS;
+
+function guestFacts(
+  world: World,
+  units: readonly HostUnit[],
+  foreseen: Forecast | undefined,
+): readonly Fact[] {
+  const guests = new Map(units.flatMap((unit) => unit.guests).map(({ name, label }) => [name, label]));
+  const obstacles = new Map<string, Obstacle>();
+  const facts = [...guests].flatMap(([vmid, guest]): Fact[] => {
+    const outage = lastOutage(world, vmid);
+    if (!outage) return [];
+    if (outage.untilAtMs !== undefined)
+      return isFresh(world, outage.sinceMs, outage.untilAtMs) ? [{ code: 'back', guest, outage }] : [];
+    if (outage.obstacle) obstacles.set(JSON.stringify(outage.obstacle), outage.obstacle);
+    return [{ code: 'away', guest, outage }, ...(foreseen ? [prospect(world, vmid, guest, foreseen)] : [])];
+  });
+  return [...facts, ...[...obstacles.values()].map((obstacle) => ({ code: 'obstacle', obstacle }) as const)];
+}
+
+const COPY_FACTS = {
+  late: 'copyLate',
+  failed: 'copyFailed',
+  blocked: 'copyBlocked',
+  frozen: 'copyFrozen',
+  disabled: 'copyDisabled',
+} as const;
+
+function copyFacts(units: readonly HostUnit[]): readonly Fact[] {
+  return units
+    .flatMap(({ copies }) => copies)
+    .flatMap((copy): Fact[] => {
+      if (copy.state === 'fresh') return [];
+      if (copy.state === 'left') return [{ code: 'copyLeft', copy }];
+      return [{ code: copy.ageMs === undefined ? 'copyMissing' : COPY_FACTS[copy.state], copy }];
+    });
+}
+
+function cephFacts(world: World): readonly Fact[] {
+  return Object.values(world.ceph).flatMap((cluster): Fact[] => {
+    const state = ioState(cluster);
+    if (state !== 'flows') return [{ code: state === 'blocked' ? 'cephBlocked' : 'cephPauses' }];
+    const copies = copiesText(world, cluster, 'degraded');
+    return copies === undefined ? [] : [{ code: 'cephDegraded', copies }];
+  });
+}
+
+/** Host by host from top to bottom, then networks, guests, copies and Ceph. */
+export function factsOf(world: World, rack: Rack, foreseen?: Forecast): readonly Fact[] {
+  const units = rack.filter(isHostUnit);
+  return [
+    ...units.flatMap((unit): readonly Fact[] => {
+      const { picture, part } = unit;
+      if (!picture) return [witnessFact(world, unit)];
+      return [
+        membership(world, picture),
+        ...outlook(part.name, unit, picture.misses),
+        ...linkFacts(world, part.name),
+        ...poolFacts(part.name, unit),
+      ];
+    }),
+    ...slowFacts(world),
+    ...guestFacts(world, units, foreseen),
+    ...copyFacts(units),
+    ...cephFacts(world),
+  ];
+}

@@ -1,0 +1,84 @@
+/** What has to be done to a cluster so that a part breaks, or is whole again. Comes to the page with the simulator. */
+import type { World } from '../../../simulator/cluster.ts';
+import { VM } from '../../../simulator/guests/kinds.ts';
+import type { Fault } from '../../../simulator/hardware/types.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
+import { faultRefusal } from '../../../simulator/os/faults.ts';
+import type { Harm, Part } from './parts.ts';
+import { othersIn } from './ports.ts';
+
+/** One-way delay of a slow network: more than the token of a small cluster bears. */
+const SLOW_MS = 2000;
+
+/** Where `corrupt` writes, in MiB: behind the labels of ZFS, where a pool keeps its first data. */
+const CORRUPTED = { fromMib: 20, mib: 400 } as const;
+
+/** Every way from a host into a network, or out of it to the host. */
+function waysOf(world: World, host: string, { kind, name: network, isDone }: Harm): readonly Fault[] {
+  return othersIn(world, host, network).map((other) => ({
+    kind: isDone ? 'restore-path' : 'cut-path',
+    ...(kind === 'sending' ? { from: host, to: other } : { from: other, to: host }),
+    network,
+  }));
+}
+
+function faultsFor(world: World, host: string, harm: Harm): readonly Fault[] {
+  const { kind, name, isDone } = harm;
+  switch (kind) {
+    case 'power':
+      return [{ kind: isDone ? 'power-on' : 'power-off', host }];
+    case 'cable':
+      return [{ kind: isDone ? 'plug' : 'unplug', host, nic: name }];
+    case 'sending':
+    case 'hearing':
+      return waysOf(world, host, harm);
+    case 'disk':
+      return [{ kind: isDone ? 'plug-disk' : 'pull-disk', host, disk: name }];
+    case 'errors': {
+      const percent = isDone ? 0 : 100;
+      return [{ kind: 'disk-errors', host, disk: name, readPercent: percent, writePercent: percent }];
+    }
+    case 'switch':
+      return [{ kind: isDone ? 'switch-on' : 'switch-off', switch: name }];
+    case 'delay':
+      return [{ kind: 'latency', network: name, ms: isDone ? 0 : SLOW_MS }];
+    case 'feed':
+      return [{ kind: isDone ? 'feed-on' : 'feed-off', feed: name }];
+    case 'service':
+      return [{ kind: 'kill-unit', host, unit: name }];
+    default:
+      return [];
+  }
+}
+
+/** Faults that can happen now, as inputs. */
+function possible(world: World, faults: readonly Fault[]): readonly Input[] {
+  return faults
+    .filter((fault) => faultRefusal(world, fault) === undefined)
+    .map((fault) => ({ kind: 'hardware.fault', fault }));
+}
+
+/** Somebody types a line in a session of their own: a program in the terminal's tab is not disturbed. */
+function typed(host: string, text: string): readonly Input[] {
+  const session = `${host}-repair`;
+  return [
+    { kind: 'shell.open', session, host },
+    { kind: 'shell.line', session, text },
+  ];
+}
+
+/** What has to be done so that a whole part breaks in this way, or a broken one is whole again. */
+export function toggleInputs(world: World, part: Part, harm: Harm): readonly Input[] {
+  const { host = part.name, label } = part;
+  const { kind, name, isDone } = harm;
+  if (kind === 'space') return [{ kind: 'zfs.fill', host, pool: name, isFull: !isDone }];
+  if (kind === 'service' && isDone) return typed(host, `systemctl start ${name}`);
+  if (kind !== 'guest') return possible(world, faultsFor(world, host, harm));
+  const tool = label.startsWith(VM.noun) ? 'qm' : 'pct';
+  return isDone ? typed(host, `${tool} start ${name}`) : [{ kind: 'guests.kill', host, vmid: name }];
+}
+
+/** Other data than was written, on a disk that does not know it. */
+export function corruptInputs(world: World, { host = '', name }: Part): readonly Input[] {
+  return possible(world, [{ kind: 'corrupt-disk', host, disk: name, ...CORRUPTED }]);
+}

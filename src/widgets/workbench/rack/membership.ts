@@ -1,0 +1,63 @@
+/** Each node's own view of its cluster: state, votes and members. */
+import type { World } from '../../../simulator/cluster.ts';
+import { canReach } from '../../../simulator/hardware/reachability.ts';
+import type { Host } from '../../../simulator/hardware/types.ts';
+import { quorumView } from '../../../simulator/quorum/views.ts';
+
+export type HostState = 'off' | 'starting' | 'alone' | 'quorate' | 'blocked';
+
+/** What a host itself counts: its own view, not the truth. */
+export interface Count {
+  readonly total: number;
+  readonly expected: number;
+  readonly quorum: number;
+}
+
+export interface HostPicture {
+  readonly name: string;
+  readonly state: HostState;
+  /** Absent while corosync does not run there. */
+  readonly count?: Count;
+  /** Nodes it believes to be in the cluster, itself included. */
+  readonly sees: readonly string[];
+  /** Does the third vote count for this host? */
+  readonly hasDeviceVote: boolean;
+  /** Nodes it still counts although they are dead or cut off. */
+  readonly misses: readonly string[];
+}
+
+const COROSYNC = 'corosync.service';
+
+function stateOf(world: World, host: Host, isQuorate: boolean | undefined): HostState {
+  if (host.power === 'off') return 'off';
+  if (isQuorate !== undefined) return isQuorate ? 'quorate' : 'blocked';
+  const os = world.os[host.name];
+  const corosync = os?.units.corosync ?? os?.units[COROSYNC];
+  const isComing = os?.boot !== 'up' || corosync?.active === 'activating' || corosync?.active === 'active';
+  return isComing ? 'starting' : 'alone';
+}
+
+/** Can the two hear each other on any network? */
+function hears(world: World, a: string, b: string): boolean {
+  return a === b || Object.keys(world.hardware.networks).some((network) => canReach(world, a, b, network));
+}
+
+function hostPicture(world: World, host: Host): HostPicture {
+  const { name } = host;
+  const view = quorumView(world, name);
+  const sees = view?.members.map((member) => member.name) ?? [];
+  return {
+    name,
+    state: stateOf(world, host, view?.isQuorate),
+    ...(view ? { count: { total: view.totalVotes, expected: view.expectedVotes, quorum: view.quorum } } : {}),
+    sees,
+    hasDeviceVote: (view?.device?.votes ?? 0) > 0,
+    misses: sees.filter((other) => !hears(world, name, other)),
+  };
+}
+
+export function hostPictures(world: World): readonly HostPicture[] {
+  return Object.values(world.hardware.hosts)
+    .filter(({ role }) => role === 'pve')
+    .map((host) => hostPicture(world, host));
+}

@@ -1,0 +1,138 @@
+/** Facts as sentences. Comes to the page with the simulator. */
+import type { World } from '../../../simulator/cluster.ts';
+import type { Obstacle } from '../../../simulator/story/outages.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import type { Lang, TextValues } from '../../ui/frame/texts.ts';
+import { factTexts } from './fact-texts.ts';
+import type { Fact } from './facts.ts';
+
+export type Mood = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';
+
+export interface Truth {
+  /** Stays the same while only its numbers change with time. */
+  readonly key: string;
+  readonly mood: Mood;
+  readonly text: string;
+}
+
+const MOODS = {
+  off: 'unknown',
+  starting: 'degraded',
+  ending: 'degraded',
+  alone: 'unknown',
+  noCorosync: 'blocked',
+  quorate: 'healthy',
+  blocked: 'blocked',
+  misses: 'degraded',
+  linkDown: 'degraded',
+  slow: 'degraded',
+  reset: 'fenced',
+  resetUnless: 'fenced',
+  pool: 'degraded',
+  full: 'failed',
+  voteCounts: 'healthy',
+  voteMissing: 'degraded',
+  away: 'failed',
+  back: 'healthy',
+  obstacle: 'degraded',
+  returns: 'degraded',
+  stays: 'failed',
+  copyLate: 'degraded',
+  copyFailed: 'degraded',
+  copyBlocked: 'degraded',
+  copyFrozen: 'degraded',
+  copyDisabled: 'degraded',
+  copyLeft: 'degraded',
+  copyMissing: 'degraded',
+  cephBlocked: 'blocked',
+  cephPauses: 'degraded',
+  cephDegraded: 'degraded',
+} as const satisfies Record<Fact['code'], Mood>;
+
+const LISTS = { de: new Intl.ListFormat('de'), en: new Intl.ListFormat('en-GB') };
+
+/** A span that runs down, in whole seconds. */
+function countdown(ms: number, lang: Lang): string {
+  return spanText(Math.ceil(ms / 1000) * 1000, lang);
+}
+
+function copyValues(fact: Extract<Fact, { copy: unknown }>, lang: Lang): TextValues {
+  const { guest, from, to, ageMs = 0 } = fact.copy;
+  return { guest, from, host: to, age: spanText(Math.floor(ageMs / 1000) * 1000, lang) };
+}
+
+function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {
+  if ('copy' in fact) return copyValues(fact, lang);
+  if ('outage' in fact) {
+    const { sinceMs, untilAtMs = nowMs } = fact.outage;
+    const seconds = Math.floor((untilAtMs - sinceMs) / 1000);
+    return { guest: fact.guest, span: spanText(seconds * 1000, lang) };
+  }
+  return {
+    ...('host' in fact ? { host: fact.host } : {}),
+    ...('guest' in fact ? { guest: fact.guest } : {}),
+    ...('count' in fact ? fact.count : {}),
+    ...('names' in fact ? { names: LISTS[lang].format(fact.names) } : {}),
+    ...('inMs' in fact ? { span: countdown(fact.inMs, lang) } : {}),
+    ...('network' in fact ? { network: fact.network } : {}),
+    ...('byMs' in fact ? { span: spanText(fact.byMs, lang) } : {}),
+    ...('pool' in fact ? { pool: fact.pool } : {}),
+    ...('state' in fact ? { state: fact.state } : {}),
+    ...('copies' in fact ? { copies: fact.copies } : {}),
+  };
+}
+
+/** Everything of a fact that does not change by itself. */
+function keyOfFact(fact: Fact): string {
+  if ('copy' in fact) return `${fact.code} ${fact.copy.guest} ${fact.copy.to}`;
+  if ('guest' in fact) return `${fact.code} ${fact.guest}`;
+  if (fact.code === 'cephDegraded') return fact.code;
+  return 'inMs' in fact ? `${fact.code} ${fact.host}` : JSON.stringify(fact);
+}
+
+/** Sentences that can be said of several hosts at once. */
+const SHARED = [
+  'off',
+  'starting',
+  'alone',
+  'noCorosync',
+  'quorate',
+  'blocked',
+  'misses',
+  'linkDown',
+] as const;
+
+/** Facts that say the same of several hosts, as one. */
+function together(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
+  const groups = new Map<string, [Fact, ...Fact[]]>();
+  for (const fact of facts) {
+    const isShared = SHARED.some((code) => code === fact.code);
+    const key = isShared ? JSON.stringify({ ...fact, host: '' }) : keyOfFact(fact);
+    const group = groups.get(key);
+    if (group) group.push(fact);
+    else groups.set(key, [fact]);
+  }
+  return [...groups.values()];
+}
+
+/** The facts in the reader's words, in their order. The caller words obstacles, so the timeline's texts load only where needed. */
+export function truthsOf(
+  world: World,
+  facts: readonly Fact[],
+  lang: Lang,
+  describeObstacle: (obstacle: Obstacle) => string = ({ kind }) => kind,
+): readonly Truth[] {
+  const text = factTexts(lang);
+  return together(facts).map((group) => {
+    const [fact] = group;
+    const values = valuesOf(fact, world.kernel.nowMs, lang);
+    const shared = SHARED.find((code) => code === fact.code);
+    const hosts = group.flatMap((one) => ('host' in one ? [one.host] : []));
+    const sentence = () => {
+      if (fact.code === 'obstacle') return describeObstacle(fact.obstacle);
+      if (!shared || hosts.length === 1) return text(`fact.${fact.code}`, values);
+      return text(`fact.${shared}.many`, { ...values, host: LISTS[lang].format(hosts) });
+    };
+    return { key: group.map(keyOfFact).join(), mood: MOODS[fact.code], text: sentence() };
+  });
+}

@@ -1,0 +1,35 @@
+/** Which Proxmox VE runs on the nodes. */
+import { useId } from 'preact/hooks';
+import { RELEASES, releaseLabel, splitRelease } from '../../../simulator/scenarios/releases.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from './page-scenes.ts';
+import { chooseRelease } from './release.ts';
+import { sceneTexts } from './texts.ts';
+
+export function ReleaseChoice({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+  const text = sceneTexts(lang);
+  const id = useId();
+  // Drawn anew with each run: the scene's scenario is no signal of its own.
+  void scene.runs.value;
+  const chosen = splitRelease(scene.scenario).release;
+  return (
+    <span class="scene-release">
+      <label for={id}>{text('release')}</label>{' '}
+      <select
+        class="input"
+        id={id}
+        value={chosen}
+        onChange={({ currentTarget: { value } }) => {
+          const release = RELEASES.find((one) => one === value);
+          if (release) chooseRelease(scene, release);
+        }}
+      >
+        {RELEASES.map((release) => (
+          <option key={release} value={release}>
+            {text('releaseName', { release: releaseLabel(release, lang) })}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}

@@ -1,0 +1,54 @@
+/** The scene's status line: progress of a setup or replay, and errors with a way to retry. */
+import { useEffect, useState } from 'preact/hooks';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { Notice } from './notice.ts';
+import { noticeText } from './notice-text.ts';
+import type { ClusterScene } from './page-scenes.ts';
+import './scene-notice.css';
+import { sceneTexts } from './texts.ts';
+
+/** Shorter work shows no progress bar, which would only flicker. */
+const PROGRESS_DELAY_MS = 500;
+
+function canRetry(notice: Notice): boolean {
+  if (notice.code === 'partial') return notice.reason === 'cancelled';
+  return notice.code === 'not-loaded' || notice.code === 'cancelled';
+}
+
+function useIsSlow(isBusy: boolean): boolean {
+  const [isSlow, setIsSlow] = useState(false);
+  useEffect(() => {
+    setIsSlow(false);
+    const timer = isBusy ? setTimeout(() => setIsSlow(true), PROGRESS_DELAY_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [isBusy]);
+  return isBusy && isSlow;
+}
+
+export function SceneNotice({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+  const text = sceneTexts(lang);
+  const notice = scene.notice.value;
+  const progress = scene.progress.value;
+  const isSlow = useIsSlow(progress !== undefined);
+  const activity = text(scene.isReplaying ? 'replaying' : 'preparing');
+  const dismiss = () => {
+    scene.notice.value = undefined;
+  };
+  return (
+    <div class="scene-notice" role="status" data-kind={isSlow ? 'progress' : notice?.code}>
+      {isSlow || notice ? <p>{isSlow ? activity : noticeText(text, notice)}</p> : null}
+      {isSlow ? <progress value={progress} aria-label={activity} aria-live="off" /> : null}
+      {/* One button for both actions keeps the keyboard focus after a cancel. */}
+      {isSlow || (notice && canRetry(notice)) ? (
+        <button type="button" class="button" onClick={() => (isSlow ? scene.cancel() : scene.retry())}>
+          {text(isSlow ? 'cancel' : 'retry')}
+        </button>
+      ) : null}
+      {notice && scene.status.value === 'ready' ? (
+        <button type="button" class="button" onClick={dismiss}>
+          {text('dismiss')}
+        </button>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+/** The runtime of a scene with a cluster and terminals. Pages import it lazily. */
+
+import { outcomeOf } from '../../../course/outcome.ts';
+import { encodeRun, readRun } from '../../../course/saved-run.ts';
+import { buildStart } from '../../../course/start/build.ts';
+import type { Start, StepsReference } from '../../../course/start/start.ts';
+import { type Task, withDownloads } from '../../../course/task.ts';
+import { shellDefinition } from '../../../shell/on-demand.ts';
+import { prefetchPrograms, registry, wordsIn } from '../../../shell/programs/registry.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import { isMilestone } from '../../../simulator/story/milestones.ts';
+import { download } from '../../ui/frame/download.ts';
+import type { SceneRuntime } from './runtime.ts';
+
+/** Logs in on every host the journal has no login for. This also gives the setup's sessions the page's language. */
+export function openSessions(simulation: Simulation<ShellWorld>, lang: 'de' | 'en'): void {
+  for (const host of Object.keys(simulation.world.hardware.hosts)) {
+    const isOpen = simulation.journal.entries.some(
+      ({ input }) => input.kind === 'shell.open' && input.session === host,
+    );
+    if (!isOpen) simulation.apply({ kind: 'shell.open', session: host, host, lang });
+  }
+}
+
+async function loadSteps(reference: StepsReference) {
+  const steps = await download(() => import('../../../../labs/setup-steps.ts'));
+  return steps.loadSteps(reference, download);
+}
+
+/** What the setup is likely to run. Loading it first avoids restarting the setup for each family. */
+function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
+  const own = setup.flatMap((entry) => {
+    if (typeof entry === 'string') return wordsIn(entry);
+    return 'line' in entry ? wordsIn(entry.line) : registry.names;
+  });
+  return workload ? ['zpool', 'qm', ...own] : own;
+}
+
+export function buildCluster(start: Start): Task<Simulation<ShellWorld>> {
+  return withDownloads(() => {
+    registry.getAll(setupPrograms(start));
+    return buildStart(start, { define: shellDefinition, loadSteps });
+  }, download);
+}
+
+export function clusterRuntime(lang: 'de' | 'en'): SceneRuntime<ShellWorld> {
+  return {
+    build: buildCluster,
+    prefetch: (inputs) =>
+      prefetchPrograms(inputs.map((input) => (input.kind === 'shell.line' ? input.text : '')).join(' ')),
+    prepare: (simulation) => openSessions(simulation, lang),
+    isHousekeeping: ({ kind }) => kind === 'shell.open' || kind === 'shell.resize',
+    isNoteworthy: (event, world) => event.type === 'shell.command-ended' || isMilestone(event, world),
+    outputCount: (world) => world.output.length,
+    outcomeOf,
+    encodeRun,
+    readRun,
+  };
+}

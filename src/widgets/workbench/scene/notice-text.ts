@@ -1,0 +1,61 @@
+/** A scene's notice as a sentence in the reader's language. */
+import { RUN_LIMITS, type RunLimit } from '../../../course/run-limits.ts';
+import type { Texts } from '../../ui/frame/texts.ts';
+import { clockText } from './clock-text.ts';
+import type { DamagedLink, Notice } from './notice.ts';
+import type { SceneText } from './texts.ts';
+
+/** The sentence of a notice; '' for none. */
+export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): string {
+  switch (notice?.code) {
+    case undefined:
+      return '';
+    case 'damaged':
+      if (isLimit(notice.problem))
+        return `${limitText(text, notice.problem, notice.detail)} ${text('startsAfresh')}`;
+      return text(damagedKey(notice.problem), { detail: notice.detail ?? '' });
+    case 'partial':
+      return text(`partial.${notice.reason}`, {
+        time: clockText(notice.playedMs),
+        limit: grouped(RUN_LIMITS.field),
+        detail: notice.reason === 'error' ? notice.detail : '',
+      });
+    case 'setup-failed':
+      return text('setupFailed', { detail: notice.detail });
+    case 'cancelled':
+      return text('cancelled');
+    case 'changed':
+      return text('changed');
+    case 'stumbled':
+      return text('stumbled', { detail: notice.detail });
+    case 'not-loaded':
+      return text('notLoaded', { detail: notice.detail });
+    case 'nothing-happened':
+      return text('nothingHappened', { hours: notice.hours });
+  }
+}
+
+export const isLimit = (problem: DamagedLink): problem is `limit-${RunLimit}` => problem.startsWith('limit-');
+
+/** Narrow spaces between the thousands suit both languages. */
+const grouped = (limit: number | string) => String(limit).replace(/\B(?=(\d{3})+$)/g, '\u202f');
+
+export function limitText(text: Texts<SceneText>, problem: `limit-${RunLimit}`, limit = ''): string {
+  return text(problem, { limit: grouped(limit) });
+}
+
+function damagedKey(problem: DamagedLink): SceneText {
+  switch (problem) {
+    case 'newer-format':
+      return 'damagedNewer';
+    case 'other-scene':
+      return 'damagedOther';
+    case 'bad-start':
+    case 'bench-version':
+    case 'bench-disks':
+    case 'bench-lines':
+      return `damaged.${problem}`;
+    default:
+      return 'damaged';
+  }
+}

@@ -1,0 +1,66 @@
+/** The scenes of this page by name: widgets that name the same scene get the same one. */
+import { effect } from '@preact/signals';
+import { type Start, toStart } from '../../../course/start/start.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { announced } from '../../ui/frame/announced.ts';
+import { download } from '../../ui/frame/download.ts';
+import type { Pace } from './pace.ts';
+import { runPageClock } from './page-clock.ts';
+import { Scene } from './scene.ts';
+
+export type ClusterScene = Scene<ShellWorld>;
+
+export interface SceneOptions {
+  /** Where the page begins: a Start, or the name of a cluster without setup. */
+  readonly scenario: string | Start;
+  readonly seed?: number;
+  /** Language of the page. */
+  readonly lang: 'de' | 'en';
+  readonly pace?: Exclude<Pace, 'event'>;
+  /** With `on-demand`, an input that needs a missing program takes effect after its download, not within `apply`. */
+  readonly programs?: 'all' | 'on-demand';
+}
+
+const scenes = new Map<string, ClusterScene>();
+
+export const onDemandScenes = new WeakSet<ClusterScene>();
+
+/** Each scene of this page with its name. */
+export const pageScenes = announced<{ readonly name: string; readonly scene: ClusterScene }>();
+
+/** The page's scene of that name; asleep until a widget wakes it. The first caller decides where it starts. */
+export function openScene(name: string, options: SceneOptions): ClusterScene {
+  const existing = scenes.get(name);
+  if (existing) return existing;
+  const scene = makeScene(options);
+  if (options.programs === 'on-demand') onDemandScenes.add(scene);
+  if (typeof document !== 'undefined') {
+    scenes.set(name, scene);
+    pageScenes.add({ name, scene });
+    keepTime(scene);
+  }
+  return scene;
+}
+
+function makeScene({ scenario, lang, seed, pace = '1', programs = 'all' }: SceneOptions): ClusterScene {
+  return new Scene<ShellWorld>({
+    start: toStart(scenario, seed),
+    pace,
+    async load() {
+      const [{ clusterRuntime }] = await Promise.all([
+        download(() => import('./cluster-scene.ts')),
+        programs === 'all' && download(() => import('../../../shell/programs/index.ts')),
+      ]);
+      return clusterRuntime(lang);
+    },
+  });
+}
+
+/** Runs the page clock exactly while the scene's time runs. */
+function keepTime(scene: ClusterScene): void {
+  effect(() => {
+    const isResting = scene.pace.value === 'paused' || scene.isLed.value;
+    if (scene.status.value !== 'ready' || isResting) return undefined;
+    return runPageClock((realMs, hasTime) => scene.tick(realMs, hasTime));
+  });
+}

@@ -1,0 +1,227 @@
+/** The current run of a scene: its state as signals, its inputs, and its clock. `Scene` adds loading and saving. */
+
+import { batch, type Signal, signal } from '@preact/signals';
+import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
+import { ChangeQueue } from './change-queue.ts';
+import { messageOf, type Notice } from './notice.ts';
+import { type Pace, passTime, searchHappening, virtualMs } from './pace.ts';
+import type { HasTime } from './page-clock.ts';
+import type { LoadedRun } from './run-loader.ts';
+import type { SceneRuntime } from './runtime.ts';
+
+const HOUR_MS = 3_600_000;
+/** "Skip to next event" gives up after this much virtual time. */
+const SEARCH_HOURS_MAX = 24;
+
+/** A moment of a run: inputs seen and virtual time. */
+export interface SceneMark {
+  readonly position: number;
+  readonly atMs: number;
+}
+
+export type SceneStatus = 'asleep' | 'loading' | 'ready' | 'failed';
+
+export class Playback<W extends KernelWorld> {
+  readonly status: Signal<SceneStatus> = signal('asleep');
+  /** Rises when the World may look different. */
+  readonly version = signal(0);
+  /** Rises when the past changed (rewind, undo, reset): what was drawn before must be drawn anew. */
+  readonly generation = signal(0);
+  /** Rises with each fresh run: start, reset, another saved run. */
+  readonly runs = signal(0);
+  /** Virtual time at which the setup ended and the run began. */
+  readonly startMs = signal(0);
+  readonly nowMs = signal(0);
+  readonly endMs = signal(0);
+  readonly isInPast = signal(false);
+  readonly canUndo = signal(false);
+  /** Another window lets the time of this cluster pass. */
+  readonly isLed = signal(false);
+  readonly pace: Signal<Pace> = signal('paused');
+  readonly notice: Signal<Notice | undefined> = signal(undefined);
+
+  readonly #queue = new ChangeQueue((error) => this.#crash(error));
+  /** Inputs that wait for the download of a program; undefined while there is none. Time stands still meanwhile. */
+  readonly pending = this.#queue.pending;
+
+  protected current: LoadedRun<W> | undefined;
+  readonly #defaultPace: Pace;
+  #paceBeforeRewind: Pace | undefined;
+  #searchedMs = 0;
+  /** Virtual time that should have passed already, had there been time to compute it. */
+  #owedMs = 0;
+  #seen = 0;
+
+  constructor(defaultPace: Pace) {
+    this.#defaultPace = defaultPace;
+  }
+
+  /** The World now; undefined until the simulator is there. */
+  get world(): Readonly<W> | undefined {
+    return this.current?.simulation.world;
+  }
+
+  /** Does something to the cluster now. In the past this cuts off what came later. */
+  apply(...inputs: readonly Input[]): void {
+    const left = [...inputs];
+    this.current?.runtime.prefetch?.(inputs);
+    this.change((simulation) => {
+      if (simulation.isInPast) this.generation.value++;
+      for (const input of [...left]) {
+        simulation.apply(input);
+        left.shift();
+      }
+      if (this.#paceBeforeRewind) this.setPace(this.#paceBeforeRewind);
+    }, left);
+  }
+
+  /** Lets a number of virtual milliseconds pass, whatever the pace is. */
+  advance(ms: number): void {
+    let targetMs: number | undefined;
+    this.change((simulation) => {
+      targetMs ??= simulation.nowMs + ms;
+      simulation.apply({ kind: 'advance', ms: targetMs - simulation.nowMs });
+    });
+  }
+
+  setPace(pace: Pace): void {
+    this.#paceBeforeRewind = undefined;
+    this.#searchedMs = 0;
+    this.#owedMs = 0;
+    this.pace.value = pace;
+  }
+
+  /** Shows the cluster as it was at a virtual millisecond, and holds the clock there. */
+  rewindTo(atMs: number): void {
+    const pace = this.#paceBeforeRewind ?? this.pace.peek();
+    this.change((simulation) => {
+      simulation.rewindToTime(atMs);
+      this.generation.value++;
+    });
+    this.setPace('paused');
+    this.#paceBeforeRewind = pace === 'event' ? this.#defaultPace : pace;
+  }
+
+  /** Shows the latest moment again, and lets time run on as before the rewind. */
+  returnToPresent(): void {
+    const pace = this.#paceBeforeRewind;
+    this.rewindTo(this.endMs.peek());
+    this.setPace(pace ?? this.#defaultPace);
+  }
+
+  /** Takes back the last thing a person did. */
+  undo(): void {
+    this.change((simulation, { isHousekeeping, prepare }) => {
+      const done = simulation.journal.entries.slice(0, simulation.position);
+      const position = done.findLastIndex(({ input }) => !isHousekeeping(input));
+      const entry = done[position];
+      if (!entry) return;
+      simulation.truncate(position, entry.atMs);
+      prepare(simulation);
+      this.generation.value++;
+    });
+  }
+
+  /** The present moment, to come back to. */
+  mark(): SceneMark {
+    return { position: this.current?.simulation.position ?? 0, atMs: this.nowMs.peek() };
+  }
+
+  /** Makes the run what it was at `mark`; what came later is gone. */
+  returnTo({ position, atMs }: SceneMark): void {
+    this.change((simulation) => {
+      simulation.truncate(position, atMs);
+      this.generation.value++;
+    });
+  }
+
+  /**
+   * Called by the page clock: `realMs` milliseconds of the page's time have passed. True when the time did not suffice
+   * to compute what they bring: the next call goes on with it.
+   */
+  tick(realMs: number, hasTime: HasTime = () => true): boolean {
+    if (this.pending.peek()) return false;
+    const pace = this.pace.peek();
+    this.change((simulation, runtime) => {
+      if (pace === 'event') this.#search(simulation, runtime, hasTime);
+      else {
+        const dueMs = Math.min(
+          this.#owedMs + virtualMs(pace, realMs),
+          virtualMs(pace, Number.POSITIVE_INFINITY),
+        );
+        this.#owedMs = passTime(simulation, dueMs, hasTime);
+      }
+    });
+    return this.#owedMs > 0 || this.pace.peek() === 'event';
+  }
+
+  #search(simulation: Simulation<W>, runtime: SceneRuntime<W>, hasTime: HasTime): void {
+    const from = simulation.nowMs;
+    const result = searchHappening(simulation, runtime, HOUR_MS, hasTime);
+    this.#searchedMs += simulation.nowMs - from;
+    if (result === 'found') this.setPace('paused');
+    else if (this.#searchedMs >= SEARCH_HOURS_MAX * HOUR_MS) {
+      // A search without a result must not add a day to the run and to every downtime.
+      const lastInputMs = simulation.journal.entries.at(-1)?.atMs ?? 0;
+      this.returnTo({
+        position: simulation.position,
+        atMs: Math.max(lastInputMs, simulation.nowMs - this.#searchedMs),
+      });
+      this.setPace('paused');
+      this.notice.value = { code: 'nothing-happened', hours: SEARCH_HOURS_MAX };
+    }
+  }
+
+  /** Replaces the current run. */
+  protected adopt(run: LoadedRun<W>): void {
+    // A speed can be chosen while the first run loads.
+    const chosen = this.current ? 'paused' : this.pace.peek();
+    const pace = chosen === 'paused' ? this.#defaultPace : chosen;
+    this.#queue.clear();
+    this.current = run;
+    batch(() => {
+      this.notice.value = run.notice;
+      this.status.value = 'ready';
+      this.startMs.value = run.simulation.startMs;
+      this.runs.value++;
+      this.generation.value++;
+      this.version.value++;
+      this.setPace(run.notice?.code === 'partial' ? 'paused' : pace);
+      this.#publish(run);
+    });
+  }
+
+  /** Every change to the current run goes through here. */
+  protected change(
+    act: (simulation: Simulation<W>, runtime: SceneRuntime<W>) => void,
+    inputs: readonly Input[] = [],
+  ): void {
+    const run = this.current;
+    if (!run || this.status.peek() !== 'ready') return;
+    const apply = () => {
+      if (this.status.peek() === 'failed') return;
+      act(run.simulation, run.runtime);
+      this.#publish(run);
+    };
+    this.#queue.add({ run: () => batch(apply), inputs });
+  }
+
+  #crash(error: unknown): void {
+    this.setPace('paused');
+    this.notice.value = { code: 'stumbled', detail: messageOf(error) };
+    this.status.value = 'failed';
+  }
+
+  #publish({ simulation, runtime }: LoadedRun<W>): void {
+    const { world, journal, position } = simulation;
+    const seen = world.events.length + runtime.outputCount(world) + position;
+    if (seen !== this.#seen) this.version.value++;
+    this.#seen = seen;
+    this.nowMs.value = simulation.nowMs;
+    this.endMs.value = simulation.endMs;
+    this.isInPast.value = simulation.isInPast;
+    const first = journal.entries.findIndex(({ input }) => !runtime.isHousekeeping(input));
+    this.canUndo.value = first >= 0 && first < position;
+  }
+}

@@ -1,0 +1,28 @@
+/** The release of Proxmox VE that the reader has chosen for the whole course. */
+import { isSameStart } from '../../../course/start/start.ts';
+import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
+import { RELEASES } from '../../../simulator/scenarios/releases.ts';
+import { remembered } from '../../ui/frame/browser-memory.ts';
+import { storeOrReport } from '../../ui/frame/unsaved.ts';
+import type { ClusterScene } from './page-scenes.ts';
+
+const STORAGE_KEY = 'quorate-release';
+
+function chosenRelease(): PveRelease {
+  const stored = remembered(STORAGE_KEY);
+  return RELEASES.find((release) => release === stored) ?? '9.1';
+}
+
+/** Begins anew with this release, here and from now on wherever a cluster may have it. */
+export function chooseRelease(scene: ClusterScene, release: PveRelease): Promise<void> {
+  storeOrReport(STORAGE_KEY, release);
+  return scene.begin({ ...scene.origin, release });
+}
+
+/** A run in which nobody has done anything yet begins with the release chosen for the course. */
+export async function followRelease(scene: ClusterScene): Promise<void> {
+  const start = { ...scene.pageStart, release: chosenRelease() };
+  const isUntouched =
+    !scene.canUndo.peek() && scene.source === undefined && isSameStart(scene.start, scene.pageStart);
+  if (isUntouched && !isSameStart(scene.start, start)) await scene.begin(start);
+}

@@ -1,0 +1,112 @@
+/** Prepares the next run of a scene: a fresh one, a given one, or the one in a link. Does not touch the current run. */
+
+import { checkEntries, type ReplayStop, replayRun } from '../../../course/replay.ts';
+import type { SavedRun } from '../../../course/saved-run.ts';
+import { hasSetup, type Start, scenarioName, toStart } from '../../../course/start/start.ts';
+import type { Task } from '../../../course/task.ts';
+import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import type { KernelWorld } from '../../../simulator/kernel/types.ts';
+import { splitName } from '../../../simulator/scenarios/bench-name.ts';
+import { splitRelease } from '../../../simulator/scenarios/releases.ts';
+import { download } from '../../ui/frame/download.ts';
+import { type DamagedLink, messageOf, type Notice } from './notice.ts';
+import type { SceneRuntime } from './runtime.ts';
+
+export interface LoadedRun<W extends KernelWorld> {
+  readonly runtime: SceneRuntime<W>;
+  readonly simulation: Simulation<W>;
+  readonly start: Start;
+  /** Where `reset` leads. */
+  readonly origin: Start;
+  /** The saved text it was opened from. */
+  readonly source?: string;
+  readonly notice?: Notice;
+}
+
+/** The cluster's name without release and bench. */
+function baseName(start: Start): string {
+  return splitRelease(splitName(scenarioName(start)).lab).lab;
+}
+
+/** Up to this time, about 12 days, V8 stores `atMs` as a small integer. */
+const SMALL_INTEGER_MAX = 2 ** 30;
+const EVENTS_PER_STEP = 5000;
+
+/** After that time V8 converts each older event when it is next read. In one task, that takes a second. */
+function* readAllEvents({ events, kernel }: KernelWorld): Task<void> {
+  if (kernel.nowMs < SMALL_INTEGER_MAX) return;
+  for (let from = 0; from < events.length; from += EVENTS_PER_STEP) {
+    const times = events.slice(from, from + EVENTS_PER_STEP).map(({ atMs }) => atMs);
+    yield Math.max(0, ...times) / kernel.nowMs;
+  }
+}
+
+export class RunLoader<W extends KernelWorld> {
+  readonly #runtime: SceneRuntime<W>;
+  readonly #pageStart: Start;
+  #isReplaying = false;
+  #isCancelled = false;
+
+  constructor(runtime: SceneRuntime<W>, pageStart: Start) {
+    this.#runtime = runtime;
+    this.#pageStart = pageStart;
+  }
+
+  /** False during the setup, when there is no run to show yet. */
+  get isReplaying(): boolean {
+    return this.#isReplaying;
+  }
+
+  /** Ends the replay where it is. */
+  stopReplay(): void {
+    this.#isCancelled = true;
+  }
+
+  *fresh(start: Start): Task<LoadedRun<W>> {
+    return { runtime: this.#runtime, simulation: yield* this.#runtime.build(start), start, origin: start };
+  }
+
+  /** The page's own Start, and why the link was not used. */
+  *refuse(problem: DamagedLink, detail?: string): Task<LoadedRun<W>> {
+    return { ...(yield* this.fresh(this.#pageStart)), notice: { code: 'damaged', problem, detail } };
+  }
+
+  *replay(run: SavedRun, origin: Start): Task<LoadedRun<W>> {
+    const loaded = yield* this.fresh(toStart(run.scenario, run.seed));
+    return { ...loaded, origin, notice: yield* this.#replay(loaded.simulation, run) };
+  }
+
+  *open(source: string, isFree: boolean): Task<LoadedRun<W>> {
+    const read = yield* this.#runtime.readRun(source);
+    if (!read.ok) {
+      const hasDetail = read.problem === 'bad-start' || read.problem.startsWith('limit-');
+      return yield* this.refuse(read.problem, hasDetail ? read.detail : undefined);
+    }
+    const { run } = read;
+    const start = toStart(run.scenario, run.seed);
+    if (!isFree && baseName(start) !== baseName(this.#pageStart)) return yield* this.refuse('other-scene');
+    let loaded: LoadedRun<W>;
+    try {
+      loaded = yield* this.fresh(start);
+    } catch (error) {
+      return yield* this.refuse('bad-start', messageOf(error));
+    }
+    const { stop, ...journal } = checkEntries(loaded.simulation, run);
+    const knownStop = stop ?? (read.isCut && ({ reason: 'long-input' } as const));
+    const notice = yield* this.#replay(loaded.simulation, { ...run, ...journal }, knownStop);
+    // Format 1 has the setup in its journal, so its Start alone is not where a lab or the demo begins.
+    const isFixed = !isFree && hasSetup(this.#pageStart);
+    const origin = isFixed ? toStart({ ...this.#pageStart, release: start.release }) : start;
+    return { ...loaded, origin, source, notice };
+  }
+
+  *#replay(simulation: Simulation<W>, run: SavedRun, knownStop?: ReplayStop): Task<Notice | undefined> {
+    this.#isReplaying = true;
+    this.#runtime.prefetch?.(run.entries.map(({ input }) => input));
+    const stop = (yield* replayRun(simulation, run, () => this.#isCancelled, download)) ?? knownStop;
+    yield* readAllEvents(simulation.world);
+    if (stop) return { code: 'partial', playedMs: simulation.nowMs - simulation.startMs, ...stop };
+    const hasChanged = run.outcome !== undefined && run.outcome !== this.#runtime.outcomeOf(simulation.world);
+    return hasChanged ? { code: 'changed' } : undefined;
+  }
+}

@@ -1,0 +1,21 @@
+/** What a scene downloads when it wakes: the simulator and the link codec. Types only. */
+import type { encodeRun, readRun } from '../../../course/saved-run.ts';
+import type { Start } from '../../../course/start/start.ts';
+import type { Task } from '../../../course/task.ts';
+import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
+import type { Happenings } from './pace.ts';
+
+export interface SceneRuntime<W extends KernelWorld> extends Happenings<W> {
+  /** A fresh run, with its setup done. */
+  readonly build: (start: Start) => Task<Simulation<W>>;
+  /** Starts all downloads that these inputs are likely to need, so that they run in parallel. */
+  readonly prefetch?: (inputs: readonly Input[]) => void;
+  /** Applies what every run needs first (logins). */
+  readonly prepare: (simulation: Simulation<W>) => void;
+  /** Inputs that widgets send by themselves: `undo` does not count them. */
+  readonly isHousekeeping: (input: Input) => boolean;
+  readonly outcomeOf: (world: Readonly<W>) => string;
+  readonly encodeRun: typeof encodeRun;
+  readonly readRun: typeof readRun;
+}

@@ -1,0 +1,20 @@
+/** The scene of a page as the stage of a play or a lab. */
+import type { Stage } from '../../../course/demo/stage.ts';
+import type { ClusterScene } from './page-scenes.ts';
+
+export function stageOf(scene: ClusterScene): Stage {
+  return {
+    get world() {
+      if (!scene.world) throw new Error('The play began before its cluster was there.');
+      return scene.world;
+    },
+    apply: (input) => scene.apply(input),
+    mark: () => scene.mark(),
+    returnTo: (mark) => scene.returnTo(mark),
+  };
+}
+
+/** Lets the page draw before the next long piece of work. */
+export function nextTurn(): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve));
+}

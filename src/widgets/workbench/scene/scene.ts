@@ -1,0 +1,245 @@
+/** One running cluster of a page, shared by every widget that names it: starts, opens and saves its runs. */
+import { batch, type ReadonlySignal } from '@preact/signals';
+import { fingerprintOf } from '../../../course/fingerprint.ts';
+import type { SavedRun } from '../../../course/saved-run.ts';
+import { DEFAULT_SEED, isSameStart, type Start, scenarioName, toStart } from '../../../course/start/start.ts';
+import { type Task, waitFor } from '../../../course/task.ts';
+import type { KernelWorld } from '../../../simulator/kernel/types.ts';
+import { followRun, type ShownRun } from './follow-run.ts';
+import { type DamagedLink, messageOf, type Notice } from './notice.ts';
+import type { Pace } from './pace.ts';
+import { Playback } from './playback.ts';
+import { type LoadedRun, RunLoader } from './run-loader.ts';
+import type { SceneRuntime } from './runtime.ts';
+import { TaskRunner } from './task-runner.ts';
+
+export interface SceneConfig<W extends KernelWorld> {
+  /** Where the page begins without a link. */
+  readonly start: Start;
+  /** The pace a fresh run starts with. */
+  readonly pace: Exclude<Pace, 'event'>;
+  /** Called when the first run is needed. */
+  readonly load: () => Promise<SceneRuntime<W>>;
+  /** Real milliseconds of setup or replay between two pauses. */
+  readonly sliceMs?: number;
+}
+
+/** The World's fingerprint is only for diagnosis, and that of a long run would block the page. */
+const FINGERPRINT_EVENTS_MAX = 20_000;
+
+type Request<W extends KernelWorld> = (loader: RunLoader<W>) => Task<LoadedRun<W>>;
+
+/**
+ * Methods that replace the run resolve once the scene has a run again and nothing is loading; the latest call wins.
+ * If loading fails or is cancelled, the previous run stays. Without one, they resolve after a successful `retry`.
+ */
+export class Scene<W extends KernelWorld> extends Playback<W> {
+  readonly pageStart: Start;
+  /** From 0 to 1 while a setup or replay is running. */
+  readonly progress: ReadonlySignal<number | undefined>;
+
+  readonly #load: SceneConfig<W>['load'];
+  readonly #runner: TaskRunner;
+  readonly #waiting: (() => void)[] = [];
+  #runtime: SceneRuntime<W> | undefined;
+  #request: Request<W> | undefined;
+  #loader: RunLoader<W> | undefined;
+  #hasCrashed = false;
+  /** Journal position of the current run when it was loaded. */
+  #loadedPosition = 0;
+  /** The latest state of the leading window, while this one is still building its Start. */
+  #followed: ShownRun | undefined;
+
+  constructor({ start, pace, load, sliceMs }: SceneConfig<W>) {
+    super(pace);
+    this.pageStart = toStart(start);
+    this.#load = load;
+    this.#runner = new TaskRunner(sliceMs);
+    this.progress = this.#runner.progress;
+  }
+
+  /** The Start of the current run. */
+  get start(): Start {
+    return this.current?.start ?? this.pageStart;
+  }
+
+  /** Where `reset` leads. */
+  get origin(): Start {
+    return this.current?.origin ?? this.pageStart;
+  }
+
+  /** The name of the current cluster, including its release. */
+  get scenario(): string {
+    return scenarioName(this.start);
+  }
+
+  /** The saved text that the current run was opened from, if any. */
+  get source(): string | undefined {
+    return this.current?.source;
+  }
+
+  /** Does `progress` refer to a replay, rather than to a setup? */
+  get isReplaying(): boolean {
+    return this.#runner.isRunning && this.#loader?.isReplaying === true;
+  }
+
+  /** True while a saved run is not open in full and nothing was entered since: saving over it would lose work. */
+  get isIncomplete(): boolean {
+    const code = this.current?.notice?.code;
+    return (code === 'partial' || code === 'damaged') && this.mark().position === this.#loadedPosition;
+  }
+
+  /** The whole run, also what lies after the moment that is shown; undefined while there is none. */
+  get run(): SavedRun | undefined {
+    if (!this.current) return undefined;
+    const { start, simulation } = this.current;
+    const { journal, startMs, endMs } = simulation;
+    return {
+      scenario: start,
+      seed: start.seed ?? DEFAULT_SEED,
+      startMs,
+      entries: [...journal.entries],
+      endMs,
+    };
+  }
+
+  /** The run and the moment that is shown; undefined while there is none. */
+  get shown(): ShownRun | undefined {
+    const { run } = this;
+    return this.#followed ?? (run && { ...run, nowMs: this.nowMs.peek() });
+  }
+
+  /** Loads the simulator and the first run: the one that `begin` asks for, or the page's. Later calls only wait. */
+  wake(begin?: () => unknown): Promise<void> {
+    if (!this.#request) begin?.();
+    return this.#request ? this.#settled() : this.begin(this.pageStart);
+  }
+
+  /** Begins a fresh run; `reset` comes back to this Start. */
+  begin(start: Start): Promise<void> {
+    return this.#replace((loader) => loader.fresh(toStart(start)));
+  }
+
+  /** Begins again, also after an error. Synchronous if the Start is still cached. */
+  async reset(): Promise<void> {
+    if (this.#request) await this.begin(this.origin);
+  }
+
+  /** Begins at the page's Start and says why the link was not used. */
+  refuse(problem: DamagedLink): Promise<void> {
+    return this.#replace((loader) => loader.refuse(problem));
+  }
+
+  /**
+   * Replays a saved run as far as possible. False, with a notice, when none of it could be used.
+   * `isFree`: it may have any cluster, not only the page's own.
+   */
+  async open(saved: string, isFree = false): Promise<boolean> {
+    await this.#replace((loader) => loader.open(saved, isFree));
+    return this.source === saved;
+  }
+
+  /** Continues with another run instead of the current one. */
+  play(run: SavedRun): Promise<void> {
+    const start = toStart(run.scenario, run.seed);
+    const origin = isSameStart(start, this.start) ? this.origin : start;
+    return this.#replace((loader) => loader.replay(run, origin));
+  }
+
+  /** Shows what the same scene in another window shows. */
+  follow(shown: ShownRun): void {
+    const isBuilding = this.#followed && isSameStart(this.#followed.scenario, shown.scenario);
+    if (!isBuilding && (this.#runner.isRunning || !isSameStart(shown.scenario, this.start))) {
+      void this.play({ seed: DEFAULT_SEED, ...shown });
+    }
+    if (this.#runner.isRunning) this.#followed = shown;
+    else this.#catchUp(shown);
+  }
+
+  /** The run up to now as a text for a link; undefined while there is none. */
+  save(): string | undefined {
+    const { run, current } = this;
+    if (!run || !current) return undefined;
+    const { simulation, runtime } = current;
+    const entries = run.entries.slice(0, simulation.position);
+    const world =
+      simulation.world.events.length > FINGERPRINT_EVENTS_MAX ? undefined : fingerprintOf(simulation.world);
+    const outcome = runtime.outcomeOf(simulation.world);
+    return runtime.encodeRun({ ...run, entries, endMs: simulation.nowMs, outcome, world });
+  }
+
+  /** Stops a replay where it is, or abandons a setup. */
+  cancel(): void {
+    if (this.isReplaying) this.#loader?.stopReplay();
+    else if (this.#runner.isRunning) {
+      this.#runner.abort();
+      this.#fail({ code: 'cancelled' });
+    }
+  }
+
+  /** Repeats the last request for a run, with the same Start or link. */
+  retry(): Promise<void> {
+    return this.#request ? this.#replace(this.#request) : this.wake();
+  }
+
+  #catchUp(shown: ShownRun): void {
+    this.change((simulation) => {
+      if (followRun(simulation, shown)) this.generation.value++;
+    });
+  }
+
+  #replace(request: Request<W>): Promise<void> {
+    if (!this.#runner.isRunning) this.#hasCrashed = this.status.peek() === 'failed';
+    this.#request = request;
+    this.#loader = undefined;
+    this.#followed = undefined;
+    void this.#runner.run(this.#prepare(request), (result) =>
+      'code' in result ? this.#fail(result) : this.#finish(result),
+    );
+    if (this.#runner.isRunning) {
+      this.notice.value = undefined;
+      this.status.value = 'loading';
+    }
+    return this.#settled();
+  }
+
+  *#prepare(request: Request<W>): Task<LoadedRun<W> | Notice> {
+    try {
+      this.#runtime ??= yield* waitFor(this.#load());
+      this.#loader = new RunLoader(this.#runtime, this.pageStart);
+      const run = yield* request(this.#loader);
+      run.runtime.prepare(run.simulation);
+      return run;
+    } catch (error) {
+      return { code: this.#runtime ? 'setup-failed' : 'not-loaded', detail: messageOf(error) };
+    }
+  }
+
+  #finish(run: LoadedRun<W>): void {
+    const followed = this.#followed;
+    this.#followed = undefined;
+    batch(() => {
+      this.adopt(run);
+      this.#loadedPosition = run.simulation.position;
+      if (followed && !run.notice) this.#catchUp(followed);
+    });
+    this.#notifyWaiting();
+  }
+
+  #fail(notice: Notice): void {
+    this.#followed = undefined;
+    this.notice.value = notice;
+    this.status.value = this.current && !this.#hasCrashed ? 'ready' : 'failed';
+    this.#notifyWaiting();
+  }
+
+  #notifyWaiting(): void {
+    for (const resolve of this.#waiting.splice(0)) resolve();
+  }
+
+  async #settled(): Promise<void> {
+    while (!this.current || this.#runner.isRunning) {
+      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    }
+  }
+}

@@ -1,0 +1,146 @@
+/** The file that nano has open, as an ordinary text field: for screen readers, phones, and whoever likes it better. */
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { EditorView } from '../../../shell/programs/nano/editor-view.ts';
+import type { Texts } from '../../ui/frame/texts.ts';
+import type { TerminalText } from './texts.ts';
+
+interface Props {
+  readonly text: Texts<TerminalText>;
+  readonly editor: EditorView;
+  /** Gives nano the bytes of keys. */
+  readonly type: (data: string) => void;
+}
+
+/** nano's own keys, so that the run is the same as if they had been pressed. */
+const ALL_ANEW = '\u001b\\\u001bt';
+const WRITE_OUT = '\u000f';
+const EXIT = '\u0018';
+const CANCEL = '\u0003';
+const ENTER = '\r';
+const EMPTY_ANSWER = '\u0001\u000b';
+
+function TypedAnswer({ text, editor: { question }, type }: Props) {
+  const id = useId();
+  const [answer, setAnswer] = useState(question?.typed ?? '');
+  const field = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => field.current?.focus(), []);
+  return (
+    <form
+      class="term-entry"
+      onSubmit={(event) => {
+        event.preventDefault();
+        type(EMPTY_ANSWER + answer + ENTER);
+      }}
+    >
+      <label class="term-prompt" for={id} lang="en" translate={false}>
+        {question?.text}
+      </label>
+      <input
+        id={id}
+        ref={field}
+        value={answer}
+        autocapitalize="off"
+        spellcheck={false}
+        onInput={(event) => setAnswer(event.currentTarget.value)}
+      />
+      <button type="submit" class="button">
+        {text('confirm')}
+      </button>
+      <button type="button" class="button" onClick={() => type(CANCEL)}>
+        {text('cancel')}
+      </button>
+    </form>
+  );
+}
+
+function Choice({ text, editor: { question }, type }: Props) {
+  const first = useRef<HTMLButtonElement>(null);
+  useLayoutEffect(() => first.current?.focus(), []);
+  return (
+    <fieldset class="term-entry term-choice">
+      <legend class="term-prompt" lang="en" translate={false}>
+        {question?.text}
+      </legend>
+      <button type="button" class="button" ref={first} onClick={() => type('y')}>
+        {text('yes')}
+      </button>
+      <button type="button" class="button" onClick={() => type('n')}>
+        {text('no')}
+      </button>
+      <button type="button" class="button" onClick={() => type(CANCEL)}>
+        {text('cancel')}
+      </button>
+    </fieldset>
+  );
+}
+
+function TextField({ text, editor, type }: Props) {
+  const id = useId();
+  const field = useRef<HTMLTextAreaElement>(null);
+  /** What nano has. The field may hold more: each letter would be an input of its own. */
+  const known = useRef('');
+  useLayoutEffect(() => {
+    known.current = editor.text;
+    if (field.current && field.current.value !== editor.text) field.current.value = editor.text;
+  }, [editor.text]);
+  useLayoutEffect(() => {
+    field.current?.setSelectionRange(0, 0);
+    field.current?.focus();
+  }, []);
+  const handOver = () => {
+    const typed = field.current?.value ?? known.current;
+    if (typed === known.current) return;
+    // Clearing an empty file would make nano report "Nothing was cut".
+    const clear = known.current === '' ? '' : ALL_ANEW;
+    known.current = typed;
+    type(clear + typed.replace(/\n/g, ENTER));
+  };
+  const save = () => {
+    handOver();
+    type(editor.fileName === '' ? WRITE_OUT : WRITE_OUT + ENTER);
+  };
+  return (
+    <div class="term-editor">
+      <label for={id}>
+        {text('editorText', { file: editor.fileName || text('newFile'), host: editor.host })}
+      </label>
+      <textarea
+        id={id}
+        ref={field}
+        autocapitalize="off"
+        autocomplete="off"
+        spellcheck={false}
+        translate={false}
+        onBlur={handOver}
+        onKeyDown={(event) => {
+          if (!event.ctrlKey || event.altKey || event.key.toLowerCase() !== 'o') return;
+          event.preventDefault();
+          save();
+        }}
+      />
+      <button type="button" class="button" onClick={save}>
+        {text('save')}
+      </button>
+      <button
+        type="button"
+        class="button"
+        onClick={() => {
+          handOver();
+          type(EXIT);
+        }}
+      >
+        {text('close')}
+      </button>
+    </div>
+  );
+}
+
+export function PlainEditor(props: Props) {
+  const { question } = props.editor;
+  if (question === undefined) return <TextField {...props} />;
+  return question.typed === undefined ? (
+    <Choice key={question.text} {...props} />
+  ) : (
+    <TypedAnswer key={question.text} {...props} />
+  );
+}

@@ -1,0 +1,104 @@
+/** The full terminal in its place on the page, with a log region that speaks for it. */
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Texts } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import type { Desk } from './desk.ts';
+import type { OutputOptions, ScreenSize } from './line-style.ts';
+import { newLines } from './new-lines.ts';
+import { saidLine } from './said-line.ts';
+import type { SessionView } from './session-view.ts';
+import type { TerminalText } from './texts.ts';
+import type { ScreenChoice } from './useScreenChoice.ts';
+
+interface Props extends OutputOptions {
+  readonly onResize: (size: ScreenSize) => void;
+  readonly text: Texts<TerminalText>;
+  readonly scene: ClusterScene;
+  readonly desk: Desk;
+  readonly view: SessionView;
+  readonly mount: ScreenChoice['mount'];
+  /** Was somebody typing into the plain field, which this takes the place of? They go on typing here. */
+  readonly takesFocus: boolean;
+}
+
+/** Has the plain field the focus? To be asked before it is taken away. */
+export function isPlainFocused(): boolean {
+  return document.activeElement?.matches('.term-entry input') ?? false;
+}
+
+/** What was printed since the last time, for screen readers, in portions that can be listened to. */
+function Speaker({ text, view }: Pick<Props, 'text' | 'view'>) {
+  const before = useRef(view.lines);
+  // Each turn has paragraphs of its own: what is said stays as it is until there is more, and is not said again.
+  const [{ turn, spoken }, speak] = useState<{ readonly turn: number; readonly spoken: readonly string[] }>({
+    turn: 0,
+    spoken: [],
+  });
+  useEffect(() => {
+    const { lines, left } = newLines(before.current, view.lines);
+    before.current = view.lines;
+    if (lines.length === 0) return;
+    const more = left > 0 ? [text('moreLines', { count: left })] : [];
+    speak((last) => ({ turn: last.turn + 1, spoken: [...lines, ...more] }));
+  }, [view.lines]);
+  return (
+    <div class="sr-only" role="log" aria-live="polite" aria-label={text('log', { host: view.host })}>
+      {spoken.map((line, at) => (
+        <p key={`${turn}-${at}`}>{line}</p>
+      ))}
+    </div>
+  );
+}
+
+/** The line being typed, for screen readers: whoever recalls or completes a command hears which one it is. */
+function LineSpeaker({ desk, host }: { readonly desk: Desk; readonly host: string }) {
+  const { text } = desk.shownLine(host);
+  const before = useRef(text);
+  const [said, setSaid] = useState('');
+  useEffect(() => {
+    const next = saidLine(before.current, text);
+    before.current = text;
+    if (next !== undefined) setSaid(next);
+  }, [text]);
+  return (
+    <p class="sr-only" aria-live="polite">
+      {said || null}
+    </p>
+  );
+}
+
+export function RichScreen({
+  text,
+  scene,
+  desk,
+  view,
+  mount,
+  onResize,
+  highlight,
+  outputFrom,
+  ...props
+}: Props) {
+  const place = useRef<HTMLDivElement>(null);
+  const { host } = view;
+  const [takesFocus] = useState(props.takesFocus);
+  const screen = useRef<ReturnType<NonNullable<typeof mount>>>();
+  useLayoutEffect(() => {
+    if (!place.current || !mount) return undefined;
+    const mounted = mount(place.current, { scene, desk, onResize });
+    screen.current = mounted;
+    if (takesFocus) mounted.focus();
+    return () => mounted.dispose();
+  }, [mount, scene, desk]);
+  // To make a new screen for each machine would take longer than a click may.
+  useLayoutEffect(
+    () => screen.current?.show(host, text('input', { host }), { highlight, outputFrom }),
+    [mount, scene, desk, host, String(highlight), outputFrom],
+  );
+  return (
+    <>
+      <div class="term-rich" ref={place} />
+      <LineSpeaker key={`line-${host}`} desk={desk} host={host} />
+      <Speaker key={host} text={text} view={view} />
+    </>
+  );
+}

@@ -1,0 +1,111 @@
+/** The terminal pane: a tab per host, the session of the one in front, and a status line. */
+
+import { useCallback, useState } from 'preact/hooks';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import type { Desk } from './desk.ts';
+import { KeyRow } from './KeyRow.tsx';
+import { LogLine } from './LogLine.tsx';
+import { type OutputOptions, type ScreenSize, scrolledOffHighlight } from './line-style.ts';
+import { PlainScreen } from './PlainScreen.tsx';
+import { pendingLine } from './pending-line.ts';
+import { isPlainFocused, RichScreen } from './RichScreen.tsx';
+import { statusOf } from './status.ts';
+import { Tabs, tabId } from './Tabs.tsx';
+import './terminal.css';
+import { terminalTexts } from './texts.ts';
+import type { ScreenChoice } from './useScreenChoice.ts';
+import { useSessionView } from './useSessionView.ts';
+
+interface Props extends OutputOptions {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly desk: Desk;
+  readonly hosts: readonly string[];
+  /** The machine in front. */
+  readonly host: string;
+  readonly screen: ScreenChoice;
+  readonly panelId: string;
+  /** Leaves the state of the hosts out of their tabs. */
+  readonly hideStates?: boolean;
+}
+
+export function SessionWindow({
+  lang,
+  scene,
+  desk,
+  hosts,
+  host,
+  screen,
+  panelId,
+  highlight,
+  outputFrom,
+  hideStates,
+}: Props) {
+  const text = terminalTexts(lang);
+  const view = useSessionView(scene, host, outputFrom);
+  const [size, setSize] = useState<ScreenSize>();
+  const onResize = useCallback(
+    (next: ScreenSize) => {
+      desk.resize(next.columns, next.rows);
+      setSize(next);
+    },
+    [desk],
+  );
+  const pinned = size && highlight?.length ? scrolledOffHighlight(view.lines, highlight, size) : [];
+  const hint = desk.hint.value;
+  const status = statusOf(text, {
+    view,
+    hint,
+    status: scene.status.value,
+    pending: pendingLine(scene, host),
+    isPaused: scene.pace.value === 'paused',
+  });
+  const shared = { text, desk, view, highlight, onResize };
+  return (
+    <>
+      <div class="term-head">
+        <Tabs
+          hideStates={hideStates}
+          text={text}
+          scene={scene}
+          hosts={hosts}
+          active={host}
+          panelId={panelId}
+          onChoose={(next) => desk.choose(next)}
+        />
+        <p class="term-help">{text(desk.isLeaving.value ? 'leaving' : 'tabHint')}</p>
+      </div>
+      <div class="term-panel" role="tabpanel" id={panelId} aria-labelledby={tabId(panelId, host)}>
+        {pinned.length > 0 ? (
+          <div class="term-pinned" translate={false}>
+            {pinned.map((line) => (
+              <LogLine key={line} line={line} highlight={highlight} />
+            ))}
+          </div>
+        ) : null}
+        {screen.kind === 'rich' ? (
+          <RichScreen
+            {...shared}
+            scene={scene}
+            outputFrom={outputFrom}
+            mount={screen.mount}
+            takesFocus={isPlainFocused()}
+          />
+        ) : (
+          <PlainScreen {...shared} />
+        )}
+        {view.editor && screen.kind !== 'rich' ? null : (
+          <KeyRow
+            text={text}
+            press={(key) => desk.press(host, key)}
+            insert={(typed) => desk.insert(host, typed)}
+          />
+        )}
+      </div>
+      <p class={hint ? 'term-status is-hint' : 'term-status'} aria-live="polite" aria-atomic="true">
+        {status}
+      </p>
+    </>
+  );
+}

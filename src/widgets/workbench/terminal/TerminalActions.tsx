@@ -1,0 +1,45 @@
+/** The terminal's entries in the workbench menu. */
+import { CopyButton } from '../../ui/frame/CopyButton.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import { ReportDifference } from './ReportDifference.tsx';
+import { terminalTexts } from './texts.ts';
+import type { ScreenChoice } from './useScreenChoice.ts';
+import { useSessionView } from './useSessionView.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly host: string;
+  readonly screen: ScreenChoice;
+  /** Returns an address that restores the current run. */
+  readonly link: () => string;
+  readonly onScreenChange: () => void;
+}
+
+export function TerminalActions({ lang, scene, host, screen, link, onScreenChange }: Props) {
+  const text = terminalTexts(lang);
+  const view = useSessionView(scene, host);
+  const other = screen.kind === 'plain' ? 'rich' : 'plain';
+  return (
+    <>
+      <CopyButton
+        label={text('copy')}
+        copied={text('copied')}
+        refused={text('copyRefused')}
+        content={async () => [...view.lines, view.prompt].join('\n').trimEnd()}
+      />
+      <button
+        type="button"
+        class="button"
+        onClick={() => {
+          screen.choose(other);
+          onScreenChange();
+        }}
+      >
+        {text(other)}
+      </button>
+      <ReportDifference text={text} scene={scene} view={view} link={link} />
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+/** Which keys of the browser go to the shell, by name. */
+import type { Key } from '../../../shell/lineeditor/key.ts';
+
+/** The key of a DOM event. */
+export function keyOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey'>): Key {
+  const isShortcut = event.ctrlKey || event.altKey;
+  const name = isShortcut && event.key.length === 1 ? event.key.toLowerCase() : event.key;
+  return { name, ctrl: event.ctrlKey, alt: event.altKey };
+}
+
+const NAMED_FOR_DESK = new Set(['Enter', 'ArrowUp', 'ArrowDown', 'Escape']);
+/** Ctrl combinations that a plain field gives to the shell; the others stay the browser's (select all, paste). */
+const CTRL_FOR_DESK = new Set(['c', 'd', 'k', 'l', 'r', 'u', 'z']);
+
+export interface FieldState {
+  /** Text is selected: Ctrl-C copies it. */
+  readonly hasSelection: boolean;
+  /** After Escape: Tab leaves. */
+  readonly isLeaving: boolean;
+  /** While the history is searched, letters belong to the search. */
+  readonly isSearching: boolean;
+}
+
+/** Does a key pressed in the plain field go to the shell's line editor, and not to the browser? */
+export function isKeyForDesk(
+  event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey' | 'metaKey' | 'shiftKey' | 'isComposing'>,
+  { hasSelection, isLeaving, isSearching }: FieldState,
+): boolean {
+  if (event.isComposing || event.metaKey) return false;
+  if (event.key === 'Tab') return !event.shiftKey && !isLeaving;
+  if (NAMED_FOR_DESK.has(event.key)) return true;
+  if (event.ctrlKey && !event.altKey) {
+    const name = event.key.toLowerCase();
+    return CTRL_FOR_DESK.has(name) && !(name === 'c' && hasSelection);
+  }
+  return isSearching && (event.key.length === 1 || event.key === 'Backspace');
+}

@@ -1,0 +1,62 @@
+/** Tells prompt, command and highlighted output apart, for the plain log and for the full terminal. */
+import type { OutputChunk } from '../../../shell/types.ts';
+
+/** Which part of the output a terminal shows, and which lines it marks. */
+export interface OutputOptions {
+  readonly highlight?: readonly RegExp[];
+  /** Index into `world.output`. */
+  readonly outputFrom?: number;
+}
+
+const PROMPT = /^[\w-]+@[\w.-]+:[~/][^#$]*[#$] /;
+const SGR = { prompt: '\u001b[32m', command: '\u001b[1;97m', mark: '\u001b[7;33m', reset: '\u001b[0m' };
+
+/** Undefined for a line that does not start with a shell prompt. */
+export function splitPrompt(line: string): { readonly prompt: string; readonly command: string } | undefined {
+  const prompt = PROMPT.exec(line)?.[0];
+  return prompt === undefined ? undefined : { prompt, command: line.slice(prompt.length) };
+}
+
+export function isHighlighted(line: string, highlight: readonly RegExp[] = []): boolean {
+  return highlight.some((pattern) => line.search(pattern) >= 0) && !PROMPT.test(line);
+}
+
+/** A command line with ANSI colours. Other lines are returned unchanged. */
+export function colourCommandLine(line: string): string {
+  const parts = splitPrompt(line);
+  return parts ? SGR.prompt + parts.prompt + SGR.command + parts.command + SGR.reset : line;
+}
+
+export function colourChunk({ stream, text }: OutputChunk, highlight: readonly RegExp[] = []): string {
+  if (stream === 'prompt') return colourCommandLine(text);
+  if (stream === 'echo') return SGR.command + text + SGR.reset;
+  if (highlight.length === 0) return text;
+  return text.replace(/.+/g, (line) => (isHighlighted(line, highlight) ? SGR.mark + line + SGR.reset : line));
+}
+
+/** Where a session's output starts once the screen is cleared at `from`: a prompt that was waiting there is kept. */
+export function firstChunk(output: readonly OutputChunk[], session: string, from = 0): number {
+  const last = output.slice(0, from).findLastIndex((chunk) => chunk.session === session);
+  return output[last]?.stream === 'prompt' ? last : from;
+}
+
+export interface ScreenSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+/** The last highlighted line and its command, if that line has scrolled off a screen of this size. */
+export function scrolledOffHighlight(
+  lines: readonly string[],
+  highlight: readonly RegExp[],
+  { columns, rows }: ScreenSize,
+): readonly string[] {
+  const at = lines.findLastIndex((line) => isHighlighted(line, highlight));
+  if (at < 0) return [];
+  const height = lines
+    .slice(at)
+    .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / columns)), 0);
+  if (height < rows) return [];
+  const command = lines.slice(0, at).findLast((line) => PROMPT.test(line));
+  return [command, lines[at]].filter((line) => line !== undefined);
+}

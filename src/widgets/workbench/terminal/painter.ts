@@ -1,0 +1,91 @@
+/** Turns a session's output and the line being typed into what a terminal must be sent next. */
+import type { OutputChunk } from '../../../shell/types.ts';
+import { redraw, type ShownLine } from './edit-line.ts';
+import { colourChunk, colourCommandLine, firstChunk, type OutputOptions } from './line-style.ts';
+import { chunksToDraw, EMPTY_SCREEN, type Screen, write } from './screen.ts';
+
+/** Clears screen and scrollback, cursor home, colours off. */
+const CLEAR_ALL = '\u001b[0m\u001b[H\u001b[2J\u001b[3J';
+
+export interface Picture extends OutputOptions {
+  readonly output: readonly OutputChunk[];
+  readonly session: string;
+  /** Another number: the output before is not the same any more. */
+  readonly generation: number;
+  readonly columns: number;
+  /** What stands on the cursor's line behind the prompt; `replacesPrompt` while searching the history. */
+  readonly line: ShownLine & { readonly replacesPrompt?: boolean };
+}
+
+export class Painter {
+  readonly #send: (text: string) => void;
+  #screen: Screen = EMPTY_SCREEN;
+  /** How many chunks of the output are on the screen; undefined = nothing is, not even an empty screen. */
+  #seen: number | undefined;
+  #generation = -1;
+  #session = '';
+  #shown: ShownLine = { text: '', cursor: 0 };
+  #last: Picture | undefined;
+
+  constructor(send: (text: string) => void) {
+    this.#send = send;
+  }
+
+  /** Forgets what is on the screen: the next painting starts from an empty one. */
+  forget(): void {
+    this.#seen = undefined;
+  }
+
+  /** The same picture in another width. */
+  repaint(columns: number): void {
+    if (this.#last) this.paint({ ...this.#last, columns });
+  }
+
+  paint(picture: Picture): void {
+    const { outputFrom, highlight } = picture;
+    if (outputFrom !== this.#last?.outputFrom || String(highlight) !== String(this.#last?.highlight))
+      this.forget();
+    this.#last = picture;
+    const { output, session, generation, columns, line } = picture;
+    let text = '';
+    const isOther = generation !== this.#generation || session !== this.#session;
+    if (this.#seen === undefined || isOther || output.length < this.#seen) {
+      text += CLEAR_ALL;
+      this.#screen = EMPTY_SCREEN;
+      this.#shown = { text: '', cursor: 0 };
+      this.#seen = firstChunk(output, session, outputFrom);
+      this.#generation = generation;
+      this.#session = session;
+    }
+    const fresh = chunksToDraw(output, session, this.#seen)
+      .map((chunk) => colourChunk(chunk, highlight))
+      .join('');
+    this.#seen = output.length;
+    if (fresh !== '') {
+      text += this.#show(columns, this.#bare()) + fresh;
+      this.#screen = write(this.#screen, fresh);
+      this.#shown = this.#bare();
+    }
+    text += this.#show(columns, this.#withLine(line));
+    if (text !== '') this.#send(text);
+  }
+
+  /** The last line as the programs left it. */
+  #bare(): ShownLine {
+    return { text: this.#screen.last, cursor: this.#screen.column };
+  }
+
+  #withLine(line: Picture['line']): ShownLine {
+    if (line.replacesPrompt) return line;
+    if (line.text === '') return this.#bare();
+    const prompt = this.#screen.last;
+    return { text: prompt + line.text, cursor: prompt.length + line.cursor };
+  }
+
+  #show(columns: number, next: ShownLine): string {
+    const before = this.#shown;
+    if (before.text === next.text && before.cursor === next.cursor) return '';
+    this.#shown = next;
+    return redraw(0, columns, before, next, colourCommandLine(next.text));
+  }
+}

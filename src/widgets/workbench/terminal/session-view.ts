@@ -1,0 +1,87 @@
+/** What a tab shows of its session, from the World; sensible values before there is one. */
+import { type EditorView, editorView } from '../../../shell/programs/nano/editor-view.ts';
+import type { OutputChunk, SessionState, ShellWorld } from '../../../shell/types.ts';
+import { firstChunk } from './line-style.ts';
+import { chunksToDraw, EMPTY_SCREEN, type Screen, write } from './screen.ts';
+
+export interface SessionView {
+  /** Host of the tab, also the session's name. */
+  readonly host: string;
+  readonly mode: SessionState['mode'];
+  /** Finished lines. */
+  readonly lines: readonly string[];
+  /** The line the cursor stands on: prompt or question. */
+  readonly prompt: string;
+  /** Exit code of the last command; undefined before the first one. */
+  readonly lastExit: number | undefined;
+  /** The editor that has the keyboard. */
+  readonly editor: EditorView | undefined;
+}
+
+/** Follows one session's output without reading it all again each time. */
+export class SessionReader {
+  readonly #host: string;
+  readonly #outputFrom: number;
+  #screen: Screen = EMPTY_SCREEN;
+  #seen = 0;
+  #generation = -1;
+  #last: SessionView | undefined;
+
+  constructor(host: string, outputFrom = 0) {
+    this.#outputFrom = outputFrom;
+    this.#host = host;
+  }
+
+  /** The view now; the same object while nothing has changed. A new `generation` means that earlier output may have. */
+  view(world: Readonly<ShellWorld> | undefined, generation: number): SessionView {
+    const session = world?.shell.sessions[this.#host];
+    if (!world || !session) return firstView(this.#host);
+    if (generation !== this.#generation || world.output.length < this.#seen) {
+      this.#screen = EMPTY_SCREEN;
+      this.#seen = firstChunk(world.output, this.#host, this.#outputFrom);
+      this.#generation = generation;
+    }
+    const fresh = this.#fresh(world.output);
+    if (fresh !== '') this.#screen = write(this.#screen, fresh);
+    this.#seen = world.output.length;
+    const view = {
+      host: this.#host,
+      mode: session.mode,
+      lines: this.#screen.lines,
+      prompt: this.#screen.last,
+      lastExit: session.history.length > 0 ? session.lastExit : undefined,
+      editor: editorView(world, this.#host),
+    };
+    if (!this.#last || !isSame(this.#last, view)) this.#last = view;
+    return this.#last;
+  }
+
+  #fresh(output: readonly OutputChunk[]): string {
+    return chunksToDraw(output, this.#host, this.#seen)
+      .map((chunk) => chunk.text)
+      .join('');
+  }
+}
+
+function isSame(one: SessionView, other: SessionView): boolean {
+  return (
+    one.mode === other.mode &&
+    one.lines === other.lines &&
+    one.prompt === other.prompt &&
+    one.lastExit === other.lastExit &&
+    one.editor === undefined &&
+    other.editor === undefined
+  );
+}
+
+/** Before the simulator is there: the prompt that will come. */
+function firstView(host: string): SessionView {
+  return {
+    host,
+    mode: 'prompt',
+    lines: [],
+    prompt: `root@${host}:~# `,
+    lastExit: undefined,
+    editor: undefined,
+  };
+}

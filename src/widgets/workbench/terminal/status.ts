@@ -1,0 +1,46 @@
+/** The one sentence under a terminal: what it waits for, or how the last command ended. */
+import type { Texts } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import type { Hint } from './desk.ts';
+import type { SessionView } from './session-view.ts';
+import type { TerminalText } from './texts.ts';
+
+const CANDIDATES_MAX = 30;
+
+/** What the sentence depends on. */
+export interface Situation {
+  readonly view: SessionView;
+  readonly status: ClusterScene['status']['value'];
+  readonly isPaused: boolean;
+  /** A line that waits for the download of a program. */
+  readonly pending?: string;
+  readonly hint: Hint | undefined;
+}
+
+function hintText(text: Texts<TerminalText>, hint: Hint): string {
+  if (hint.kind === 'paste') return text(`paste.${hint.problem}`, { found: hint.found });
+  if (hint.kind === 'search') return text('search', { query: hint.query });
+  const list = hint.words.slice(0, CANDIDATES_MAX).join('  ');
+  return text('candidates', { list: hint.words.length > CANDIDATES_MAX ? `${list} …` : list });
+}
+
+/** What to tell; '' when there is nothing to tell. */
+export function statusOf(text: Texts<TerminalText>, situation: Situation): string {
+  const { view, status, isPaused, hint } = situation;
+  if (status === 'asleep' || status === 'loading') return text('loading');
+  if (situation.pending !== undefined) return text('loadingProgram', { line: situation.pending });
+  if (hint) return hintText(text, hint);
+  switch (view.mode) {
+    case 'busy':
+      return text(isPaused ? 'waitingClock' : 'busy');
+    case 'keys':
+      return view.editor?.message || text('editing');
+    case 'closed':
+      return text('off', { host: view.host });
+    case 'question':
+    case 'secret':
+      return text(view.mode === 'secret' ? 'secretAsked' : 'asked');
+    case 'prompt':
+      return view.lastExit === undefined ? text('ready') : text('ended', { code: view.lastExit });
+  }
+}

@@ -1,0 +1,62 @@
+/** Plain field or full terminal: the reader's choice, remembered; without one, the full terminal where a mouse is. */
+
+import { useComputed } from '@preact/signals';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { remembered } from '../../ui/frame/browser-memory.ts';
+import { download } from '../../ui/frame/download.ts';
+import { storeOrReport } from '../../ui/frame/unsaved.ts';
+import { type ClusterScene, onDemandScenes } from '../scene/page-scenes.ts';
+
+type Mount = typeof import('./xterm-screen.ts')['mountXterm'];
+
+export type ScreenChoice = {
+  readonly kind: 'plain' | 'loading' | 'rich';
+  readonly mount: Mount | undefined;
+  choose(kind: 'plain' | 'rich'): void;
+};
+
+const STORAGE_KEY = 'quorate-terminal';
+
+/** The screen to show, starting with the plain one, which needs nothing. */
+export function useScreenChoice(scene: ClusterScene): ScreenChoice {
+  const hasCommand = useComputed(
+    () =>
+      scene.version.value > 0 &&
+      Object.values(scene.world?.shell.sessions ?? {}).some(({ history }) => history.length > 0),
+  ).value;
+  const chosen = useRef<'plain' | 'rich'>();
+  const [wanted, setWanted] = useState<'plain' | 'rich'>('plain');
+  const [mount, setMount] = useState<{ readonly mount: Mount }>();
+
+  useEffect(() => {
+    // The full terminal is a fifth of the download. Unless it was chosen, it does not delay the first command.
+    const isDue = hasCommand || !onDemandScenes.has(scene);
+    const fits = matchMedia('(pointer: fine) and (min-width: 48rem)').matches;
+    const choice = chosen.current ?? remembered(STORAGE_KEY) ?? (fits && isDue ? 'rich' : 'plain');
+    if (choice === 'rich') setWanted('rich');
+  }, [hasCommand]);
+
+  useEffect(() => {
+    if (wanted !== 'rich' || mount) return undefined;
+    let isGone = false;
+    download(() => import('./xterm-screen.ts')).then(
+      ({ mountXterm }) => {
+        if (!isGone) setMount({ mount: mountXterm });
+      },
+      () => setWanted('plain'),
+    );
+    return () => {
+      isGone = true;
+    };
+  }, [wanted, mount]);
+
+  return {
+    kind: wanted === 'plain' ? 'plain' : mount ? 'rich' : 'loading',
+    mount: mount?.mount,
+    choose(kind) {
+      chosen.current = kind;
+      storeOrReport(STORAGE_KEY, kind);
+      setWanted(kind);
+    },
+  };
+}

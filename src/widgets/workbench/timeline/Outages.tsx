@@ -1,0 +1,32 @@
+/** What the clients of each guest saw of a fault. */
+import type { Lang, Texts } from '../../ui/frame/texts.ts';
+import type { ShownOutage, StoryView } from './story-view.ts';
+import type { TimelineText } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly text: Texts<TimelineText>;
+  readonly story: StoryView;
+}
+
+function outageText(text: Texts<TimelineText>, lang: Lang, outage: ShownOutage): string {
+  const { label, span, records, lost, untilAtMs } = outage;
+  const count = records.toLocaleString(lang);
+  const away = text(untilAtMs === undefined ? 'stillAway' : 'wasAway', {
+    guest: label,
+    span,
+    records: count,
+  });
+  return lost === undefined ? away : `${away} ${text('lost', { span: lost })}`;
+}
+
+export function Outages({ lang, text, story: { outages } }: Props) {
+  if (outages.length === 0) return <p>{text('noOutage')}</p>;
+  return (
+    <ul class="timeline-outages">
+      {outages.map((outage) => (
+        <li key={`${outage.vmid} ${outage.sinceMs}`}>{outageText(text, lang, outage)}</li>
+      ))}
+    </ul>
+  );
+}

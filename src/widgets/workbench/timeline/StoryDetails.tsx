@@ -1,0 +1,37 @@
+/** The last fault in detail: downtime, each event with its cause, and alternative outcomes. */
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import { useShownTime } from '../scene/shown-time.ts';
+import { Lanes } from './Lanes.tsx';
+import { stretchOf } from './lanes.ts';
+import { Outages } from './Outages.tsx';
+import { Steps } from './Steps.tsx';
+import type { StoryView } from './story-view.ts';
+import { timelineTexts } from './texts.ts';
+import './timeline.css';
+import { useTwin } from './useTwin.ts';
+import { WhatIf } from './WhatIf.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly story: StoryView;
+}
+
+export function StoryDetails({ lang, scene, story }: Props) {
+  const text = timelineTexts(lang);
+  const { nowMs } = useShownTime(scene);
+  const comparison = useTwin(scene, lang, story.startMs);
+  return (
+    <div class="timeline">
+      <Outages lang={lang} text={text} story={story} />
+      <Steps
+        steps={story.steps}
+        startMs={story.originMs}
+        rewind={{ label: (time) => text('rewind', { time }), to: (atMs) => scene.rewindTo(atMs) }}
+      />
+      <Lanes text={text} story={story} stretch={stretchOf(story)} shownMs={nowMs.value} />
+      <WhatIf lang={lang} text={text} story={story} comparison={comparison} />
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+/** The timeline of a scene as a widget of its own, with its event list open. */
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import '../../ui/frame/frame.css';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { openScene } from '../scene/page-scenes.ts';
+import { TimelinePane } from './TimelinePane.tsx';
+
+interface TimelineProps {
+  readonly lang: Lang;
+  /** The scene of the terminal it belongs to. */
+  readonly scene: string;
+  readonly scenario: string;
+}
+
+function Timeline({ lang, scene: name, scenario }: TimelineProps) {
+  return (
+    <div class="widget not-content" data-pagefind-ignore>
+      <TimelinePane lang={lang} scene={openScene(name, { scenario, lang, pace: '10' })} hasDetails />
+    </div>
+  );
+}
+
+export default guarded(Timeline);

@@ -1,0 +1,56 @@
+/** The workbench's timeline: the latest event, the phases of the run, and on request the event list. */
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import { PhaseStrip } from './PhaseStrip.tsx';
+import { timelineTexts } from './texts.ts';
+import './timeline-pane.css';
+import { useStory } from './useStory.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly conceal?: boolean;
+  readonly hasDetails: boolean;
+  /** Without it, the event list cannot be opened or closed. */
+  readonly onToggle?: () => void;
+}
+
+export function TimelinePane({ lang, scene, conceal, hasDetails, onToggle }: Props) {
+  const text = timelineTexts(lang);
+  const latest = useStory(scene, lang);
+  const story = conceal ? undefined : latest;
+  const Details = useModule(() => import('./StoryDetails.tsx'), hasDetails)?.StoryDetails;
+  const isInPast = scene.isInPast.value;
+  const lastEvent = story?.steps.at(-1)?.text ?? text(latest ? 'concealed' : 'nothing');
+  const sentence = isInPast ? text('inPast') : lastEvent;
+  return (
+    <div data-pane="timeline">
+      <div class="tl-head">
+        <strong>{text('title')}</strong>
+        <p title={sentence}>{sentence}</p>
+        {isInPast ? (
+          <button type="button" class="button-link tl-present" onClick={() => scene.returnToPresent()}>
+            {text('toPresent')}
+          </button>
+        ) : null}
+        {onToggle && (story || hasDetails) ? (
+          <button type="button" class="button-link tl-toggle" aria-expanded={hasDetails} onClick={onToggle}>
+            {text(hasDetails ? 'hideDetails' : 'showDetails')}
+          </button>
+        ) : null}
+      </div>
+      <PhaseStrip lang={lang} scene={scene} phases={story?.phases} />
+      {hasDetails || Details ? (
+        // Stays mounted once opened, so that a run kept for comparison is not lost.
+        <div class="tl-details" hidden={!hasDetails}>
+          {story ? (
+            Details && <Details lang={lang} scene={scene} story={story} />
+          ) : (
+            <p>{text('noDetails')}</p>
+          )}
+        </div>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+/** What would have been otherwise: another run under the present one, drawn to the same scale. */
+import { useEffect, useRef } from 'preact/hooks';
+import type { Change } from '../../../course/what-if.ts';
+import type { Lang, Texts } from '../../ui/frame/texts.ts';
+import { Lanes } from './Lanes.tsx';
+import { sameLength, stretchOf } from './lanes.ts';
+import { Outages } from './Outages.tsx';
+import { Steps } from './Steps.tsx';
+import type { StoryView } from './story-view.ts';
+import type { TimelineText } from './texts.ts';
+import type { Comparison, TwinView } from './useTwin.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly text: Texts<TimelineText>;
+  readonly story: StoryView;
+  readonly comparison: Comparison;
+}
+
+const QUESTIONS = {
+  'no-device': 'ifNoDevice',
+  'with-device': 'ifDevice',
+  'shut-down': 'ifShutDown',
+  later: 'ifLater',
+} as const satisfies Record<Change['kind'], TimelineText>;
+
+function questionOf(text: Texts<TimelineText>, change: Change): string {
+  return text(QUESTIONS[change.kind], 'host' in change ? { host: change.host } : {});
+}
+
+function OtherRun({ lang, text, story, comparison, other }: Props & { readonly other: TwinView }) {
+  const { difference } = other.twin;
+  const title = difference ? questionOf(text, difference) : text('asKept');
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => void root.current?.scrollIntoView({ block: 'nearest' }), [other.twin]);
+  return (
+    <div class="timeline-other" ref={root}>
+      <p role="status">
+        <strong>{title}</strong>
+      </p>
+      {other.story ? (
+        <>
+          <Lanes
+            text={text}
+            story={other.story}
+            stretch={sameLength(stretchOf(other.story), stretchOf(story))}
+          />
+          <Outages lang={lang} text={text} story={other.story} />
+          <details>
+            <summary>{text('otherSteps')}</summary>
+            <Steps steps={other.story.steps} startMs={other.story.originMs} />
+          </details>
+        </>
+      ) : (
+        <p>{text('otherQuiet')}</p>
+      )}
+      <div class="button-row">
+        <button type="button" class="button" onClick={comparison.swap}>
+          {text('swap')}
+        </button>
+        <button type="button" class="button" onClick={comparison.close}>
+          {text('close')}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+export function WhatIf(props: Props) {
+  const { text, comparison } = props;
+  const { changes, other, compare } = comparison;
+  return (
+    <>
+      <fieldset class="button-row">
+        <legend>{text('whatIf')}</legend>
+        {changes.map((change) => (
+          <button type="button" class="button" key={change.kind} onClick={() => compare(change)}>
+            {questionOf(text, change)}
+          </button>
+        ))}
+        <button type="button" class="button" onClick={() => compare()}>
+          {text('keep')}
+        </button>
+      </fieldset>
+      {other ? <OtherRun {...props} other={other} /> : null}
+    </>
+  );
+}

@@ -1,0 +1,106 @@
+/** The last fault of a run in the reader's words, ready to be drawn. Comes to the page late, with the simulator. */
+import { typedLine } from '../../../shell/typed-line.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
+import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
+import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import { type Story, storiesOf } from '../../../simulator/story/stories.ts';
+import type { Reader } from '../../../simulator/story/telling.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { clockText } from '../scene/clock-text.ts';
+import { type Phase, phasesOf } from './phases.ts';
+import { type ShownStep, shownStep } from './shown-step.ts';
+
+export interface ShownOutage {
+  readonly vmid: string;
+  readonly label: string;
+  readonly sinceMs: number;
+  /** Absent while it lasts. */
+  readonly untilAtMs?: number;
+  readonly span: string;
+  /** Records that its client could not write. */
+  readonly records: number;
+  /** How much of what was acknowledged before is missing since; absent when nothing is. */
+  readonly lost?: string;
+}
+
+export interface ShownNode {
+  readonly name: string;
+  readonly spans: readonly NodeSpan[];
+}
+
+export interface StoryView {
+  /** Virtual moment at which the workbench's clock shows zero. */
+  readonly originMs: number;
+  /** Of the whole run, not only of its last fault. */
+  readonly phases: readonly Phase[];
+  /** Virtual moment of the fault. */
+  readonly startMs: number;
+  readonly nowMs: number;
+  readonly steps: readonly ShownStep[];
+  readonly nodes: readonly ShownNode[];
+  readonly outages: readonly ShownOutage[];
+}
+
+function shownOutage(world: ShellWorld, { vmid, sinceMs, untilAtMs, lost }: Outage, lang: Lang): ShownOutage {
+  const { nowMs } = world.kernel;
+  return {
+    vmid,
+    label: guestLabel(world, vmid),
+    sinceMs,
+    ...(untilAtMs === undefined ? {} : { untilAtMs }),
+    span: spanText((untilAtMs ?? nowMs) - sinceMs, lang),
+    records: lostRecords({ sinceMs, ...(untilAtMs === undefined ? {} : { untilAtMs }) }, nowMs),
+    ...(lost ? { lost: spanText(lost.untilMs - lost.fromMs, lang) } : {}),
+  };
+}
+
+/** The last fault, joined with the ones before it whose downtime had not ended by then. */
+function lastIncident(world: Readonly<ShellWorld>, stories: readonly Story[]): Story | undefined {
+  const last = stories.at(-1);
+  const atMs = last?.faults[0]?.atMs ?? 0;
+  const from = stories.findIndex((story) =>
+    outagesOf(world, story).some(({ untilAtMs = atMs }) => untilAtMs >= atMs),
+  );
+  const first = stories[from];
+  if (!first) return last;
+  const later = stories.slice(from + 1).flatMap(({ faults, steps }) => [...faults, ...steps]);
+  return { ...first, steps: [...first.steps, ...later].sort((a, b) => a.seq - b.seq) };
+}
+
+/** The stories of the run, preceded by what became of a fault in the setup, such as its repair. The setup stays hidden. */
+function runStories(world: Readonly<ShellWorld>): readonly Story[] {
+  const { events, firstRunSeq = 0 } = world;
+  const own = storiesOf(world, typedLine);
+  const hasSetupFault = events.some(
+    ({ seq, atMs, type }) => seq < firstRunSeq && atMs >= 0 && type.startsWith('hardware.'),
+  );
+  if (!hasSetupFault) return own;
+  const untilSeq = own[0]?.faults[0]?.seq ?? Number.POSITIVE_INFINITY;
+  const [first, ...steps] = storiesOf({ events }, typedLine)
+    .flatMap((story) => story.steps)
+    .filter(({ seq }) => seq >= firstRunSeq && seq < untilSeq)
+    .sort((a, b) => a.seq - b.seq);
+  return first ? [{ faults: [first], before: [], steps }, ...own] : own;
+}
+
+/** Undefined while nothing has failed. */
+export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0): StoryView | undefined {
+  const stories = runStories(world);
+  const story = lastIncident(world, stories);
+  const first = story?.faults[0];
+  if (!story || !first) return undefined;
+  const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
+  const all = stories.flatMap(({ faults, steps }) => [...faults, ...steps]).sort((a, b) => a.seq - b.seq);
+  const reader: Reader = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
+  return {
+    originMs,
+    phases: phasesOf(all, originMs, reader.guest),
+    startMs: first.atMs,
+    nowMs: world.kernel.nowMs,
+    steps: [...story.faults, ...story.steps].map((step) => shownStep(step, reader)),
+    nodes: Object.keys(world.pmxcfs.hosts).map((name) => ({ name, spans: nodeSpans(world, name) })),
+    outages: outagesOf(world, story).map((outage) => shownOutage(world, outage, lang)),
+  };
+}

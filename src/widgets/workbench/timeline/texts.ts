@@ -1,0 +1,10 @@
+/** The texts of the timeline. */
+import de from '../../../../content/i18n/timeline.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/timeline.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+
+export type TimelineText = keyof typeof de;
+
+export function timelineTexts(lang: Lang): Texts<TimelineText> {
+  return textsFor(lang, { de, en });
+}

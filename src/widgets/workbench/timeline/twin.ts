@@ -1,0 +1,75 @@
+/** A second run beside the scene's, which follows its clock. Comes to the page late, with the simulator. */
+
+import { replayRun } from '../../../course/replay.ts';
+import type { SavedRun } from '../../../course/saved-run.ts';
+import { toStart } from '../../../course/start/start.ts';
+import type { Task } from '../../../course/task.ts';
+import { type Change, changeRun, hasPowerCut, LATER_MS } from '../../../course/what-if.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import { qnetdView } from '../../../simulator/quorum/views.ts';
+import { download } from '../../ui/frame/download.ts';
+import { buildCluster } from '../scene/cluster-scene.ts';
+import { TaskRunner } from '../scene/task-runner.ts';
+
+/** `undefined`: the run as it was, kept to be compared. */
+export type Difference = Change | undefined;
+
+export class Twin {
+  readonly difference: Difference;
+  readonly #run: SavedRun;
+  readonly #simulation: Simulation<ShellWorld>;
+  readonly #shiftMs: number;
+
+  constructor(run: SavedRun, simulation: Simulation<ShellWorld>, difference: Difference) {
+    this.difference = difference;
+    this.#run = run;
+    this.#shiftMs = difference?.kind === 'later' ? LATER_MS : 0;
+    this.#simulation = simulation;
+  }
+
+  /** The run, to go on with it. */
+  get run(): SavedRun {
+    const { entries, endMs } = this.#simulation.journal;
+    return { ...this.#run, startMs: this.#simulation.startMs, entries: [...entries], endMs };
+  }
+
+  /** Its World when the scene's clock shows this virtual millisecond. */
+  worldAt(sceneMs: number): Readonly<ShellWorld> {
+    const atMs = sceneMs + this.#shiftMs;
+    const { nowMs } = this.#simulation;
+    if (atMs < nowMs) this.#simulation.rewindToTime(atMs);
+    else this.#simulation.apply({ kind: 'advance', ms: atMs - nowMs });
+    return this.#simulation.world;
+  }
+}
+
+function* replayTwin(run: SavedRun, difference: Difference): Task<Twin> {
+  const simulation = yield* buildCluster(toStart(run.scenario, run.seed));
+  yield* replayRun(simulation, run);
+  return new Twin(run, simulation, difference);
+}
+
+/** Replays the run with the difference, in slices. */
+export async function createTwin(run: SavedRun, faultMs: number, difference: Difference): Promise<Twin> {
+  // A twin can take another path than the scene, and `worldAt` cannot wait for a download.
+  await download(() => import('../../../shell/programs/index.ts'));
+  const task = replayTwin(difference ? changeRun(run, faultMs, difference) : run, difference);
+  return new Promise((resolve, reject) => new TaskRunner().run(task, resolve).catch(reject));
+}
+
+/** What may have been different: only what would matter to this run. */
+export function changesFor(world: ShellWorld, run: SavedRun, faultMs: number): readonly Change[] {
+  const witness = Object.keys(world.hardware.hosts).find((host) => qnetdView(world, host)?.clusters.length);
+  const lost = Object.keys(world.pmxcfs.hosts).find((host) => hasPowerCut(run, faultMs, host));
+  // A setup written for two votes need not succeed with three.
+  const { cluster, setup } = toStart(run.scenario);
+  return [
+    ...(witness === undefined ? [] : [{ kind: 'no-device', host: witness } as const]),
+    ...(cluster === 'pair' && !setup && witness === undefined
+      ? [{ kind: 'with-device', scenario: 'pair-qdevice' } as const]
+      : []),
+    ...(lost === undefined ? [] : [{ kind: 'shut-down', host: lost } as const]),
+    { kind: 'later' },
+  ];
+}

@@ -1,0 +1,21 @@
+/** The story of a scene's last fault. */
+import { useRef } from 'preact/hooks';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import { useTelling } from '../scene/useTelling.ts';
+import type { StoryView } from './story-view.ts';
+
+/** While the scene shows a moment of its past, the story stays that of the whole run. */
+export function useStory(scene: ClusterScene, lang: Lang): StoryView | undefined {
+  const whole = useRef<{ readonly lang: Lang; readonly story: StoryView | undefined }>();
+  return useTelling(
+    scene,
+    () => import('./story-view.ts'),
+    ({ storyView }, world) => {
+      const isKept = scene.isInPast.peek() && whole.current?.lang === lang;
+      if (!isKept) whole.current = { lang, story: storyView(world, lang, scene.startMs.peek()) };
+      return whole.current?.story;
+    },
+    { about: [lang, scene.runs.value] },
+  );
+}

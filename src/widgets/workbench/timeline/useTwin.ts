@@ -1,0 +1,61 @@
+/** The other run beside a scene's: chosen, shown at the same time, and gone on with. */
+
+import { useState } from 'preact/hooks';
+import type { Change } from '../../../course/what-if.ts';
+import { download } from '../../ui/frame/download.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import { useTelling } from '../scene/useTelling.ts';
+import type { StoryView } from './story-view.ts';
+import type { Twin } from './twin.ts';
+
+export interface TwinView {
+  readonly twin: Twin;
+  /** Undefined when nothing has failed there. */
+  readonly story: StoryView | undefined;
+}
+
+export interface Comparison {
+  /** What may have been different. */
+  readonly changes: readonly Change[];
+  readonly other: TwinView | undefined;
+  /** Sets a run beside the present one: changed, or as it is now. */
+  readonly compare: (change?: Change) => void;
+  /** Changes the two: the scene goes on with the other run, and the present one stands beside it. */
+  readonly swap: () => void;
+  readonly close: () => void;
+}
+
+export function useTwin(scene: ClusterScene, lang: Lang, faultMs: number): Comparison {
+  const [twin, setTwin] = useState<Twin | undefined>(undefined);
+  const changes =
+    useTelling(
+      scene,
+      () => import('./twin.ts'),
+      ({ changesFor }, world) => (scene.run ? changesFor(world, scene.run, faultMs) : []),
+      { about: [faultMs] },
+    ) ?? [];
+  const other = useTelling(
+    scene,
+    () => import('./story-view.ts'),
+    ({ storyView }) =>
+      twin && { twin, story: storyView(twin.worldAt(scene.endMs.peek()), lang, scene.startMs.peek()) },
+    { about: [lang, twin], followsTime: twin !== undefined },
+  );
+  const keep = async (change?: Change) => {
+    const { run } = scene;
+    if (!run) return;
+    const { createTwin } = await download(() => import('./twin.ts'));
+    setTwin(await createTwin(run, faultMs, change));
+  };
+  return {
+    changes,
+    other: twin && other?.twin === twin ? other : undefined,
+    compare: (change) => void keep(change),
+    swap: () => {
+      const chosen = twin?.run;
+      void keep().then(() => chosen && scene.play(chosen));
+    },
+    close: () => setTwin(undefined),
+  };
+}

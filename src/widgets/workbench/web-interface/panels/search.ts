@@ -1,0 +1,47 @@
+/** Datacenter > Search: everything there is; below a folder, what stands in it. */
+import type { ResourceRow } from '../../../../shell/api/resources.ts';
+import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
+import type { Page, Table } from '../panel.ts';
+import { isGuest, markOf, nameOf } from '../tree/item.ts';
+import { NOTHING, shareCell, uptimeText } from '../values.ts';
+import type { Viewer } from '../viewer.ts';
+
+type Load = Partial<Record<'cpu' | 'mem' | 'maxmem' | 'disk' | 'maxdisk' | 'uptime', number>>;
+
+export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], title: string): Table {
+  return {
+    kind: 'table',
+    title,
+    head: [
+      text('type'),
+      text('description'),
+      text('diskUsagePercent'),
+      text('memoryUsagePercent'),
+      text('cpuUsage'),
+      text('uptime'),
+      'Tags',
+    ],
+    rows: rows.map((row) => {
+      const mark = markOf(row);
+      // A guest's disk has a size; how full it is nobody knows from outside.
+      const { cpu, mem, maxmem, disk, maxdisk, uptime = 0 }: Load = row.type === 'pool' ? {} : row;
+      return {
+        id: row.id,
+        cells: [
+          row.type,
+          { text: nameOf(row), ...(mark ? { mark } : {}) },
+          shareCell(disk, maxdisk),
+          shareCell(mem, maxmem),
+          shareCell(cpu, 1),
+          uptimeText({ uptime }, text),
+          isGuest(row) && row.tags ? readList(row.tags).join(' ') : NOTHING,
+        ],
+      };
+    }),
+  };
+}
+
+export function searchPage(viewer: Viewer, rows: readonly ResourceRow[]): Page {
+  const title = viewer.text('search');
+  return { id: 'search', title, parts: () => [objectsTable(viewer, rows, title)] };
+}

@@ -1,0 +1,93 @@
+/** An entry of the resource tree, whichever view it stands in. */
+import type { GuestResourceRow, ResourceRow, StorageResourceRow } from '../../../../shell/api/resources.ts';
+import type { Mark } from '../marks.ts';
+
+/** Id of the tree's root. */
+export const DATACENTER = 'datacenter';
+
+/** What an entry is: each has its icon. */
+export type ItemKind = 'datacenter' | 'node' | 'qemu' | 'lxc' | 'template' | 'storage' | 'pool' | 'tag';
+
+export interface TreeItem {
+  /** Of the API (`node/PMX1`, `qemu/100`), the root's, or a folder's (`type/qemu`). */
+  readonly id: string;
+  readonly parent?: string;
+  /** 1 for the root. */
+  readonly level: number;
+  readonly kind: ItemKind;
+  readonly label: string;
+  /** How it is; folders and the root have none. */
+  readonly mark?: Mark;
+  /** Used part of a storage, 0 to 1. */
+  readonly used?: number;
+  readonly hasChildren: boolean;
+}
+
+/** `100 (web1)`; a guest whose node is silent has only its number. */
+export function labelOf(row: GuestResourceRow | StorageResourceRow): string {
+  if (row.type === 'storage') return `${row.storage} (${row.node})`;
+  return row.name === undefined ? String(row.vmid) : `${row.vmid} (${row.name})`;
+}
+
+/** What a resource of any type is called. */
+export function nameOf(row: ResourceRow): string {
+  if (row.type === 'node') return row.node;
+  return row.type === 'pool' ? row.pool : labelOf(row);
+}
+
+export function isGuest(row: ResourceRow): row is GuestResourceRow {
+  return row.type !== 'node' && row.type !== 'storage' && row.type !== 'pool';
+}
+
+function guestMark({ status, lock, hastate }: GuestResourceRow): Mark {
+  if (status === 'unknown') return 'unknown';
+  if (hastate === 'error') return 'error';
+  return lock === undefined ? status : 'locked';
+}
+
+/** How a resource is: one sign for it, as in Proxmox VE. */
+export function markOf(row: ResourceRow): Mark | undefined {
+  switch (row.type) {
+    case 'pool':
+      return undefined;
+    case 'node':
+      return row.status === 'online' && row.hastate === 'maintenance' ? 'maintenance' : row.status;
+    case 'storage':
+      return row.status;
+    default:
+      return guestMark(row);
+  }
+}
+
+function kindOf(row: ResourceRow): ItemKind {
+  if (!isGuest(row)) return row.type;
+  if (row.template) return 'template';
+  return row.type === 'qemu' ? 'qemu' : 'lxc';
+}
+
+/** A resource as an entry without children; `id` only where it differs from the resource's. */
+export function itemOf(row: ResourceRow, parent: string, level: number, id: string = row.id): TreeItem {
+  const mark = markOf(row);
+  const used = row.type === 'storage' && row.maxdisk ? (row.disk ?? 0) / row.maxdisk : undefined;
+  return {
+    id,
+    parent,
+    level,
+    kind: kindOf(row),
+    label: nameOf(row),
+    ...(mark === undefined ? {} : { mark }),
+    ...(used === undefined ? {} : { used }),
+    hasChildren: false,
+  };
+}
+
+/** The resource that an entry stands for. */
+export function resourceOf(id: string): string {
+  return /^(?:qemu|lxc)\/\d+/.exec(id)?.[0] ?? id;
+}
+
+/** The entry that is selected: the same resource in another view, the root when the chosen one is gone. */
+export function selectedIn(items: readonly TreeItem[], chosen: string): string {
+  const same = items.find(({ id }) => id === chosen);
+  return (same ?? items.find(({ id }) => resourceOf(id) === resourceOf(chosen)))?.id ?? DATACENTER;
+}

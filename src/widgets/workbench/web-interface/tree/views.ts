@@ -1,0 +1,137 @@
+/** The views of the resource tree: what stands in each, and below what. */
+import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
+import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
+import type { ClusterViewTexts } from '../texts.ts';
+import { DATACENTER, type ItemKind, isGuest, itemOf, resourceOf, type TreeItem } from './item.ts';
+
+export type TreeView = 'server' | 'folder' | 'storage' | 'pool' | 'tag';
+
+/** The views of a release, in the order of the selector. Storage View went with 7.4, Tag View came with 8.3. */
+export function viewsOf(isAtLeast: (release: string) => boolean): TreeView[] {
+  return [
+    'server',
+    'folder',
+    ...(isAtLeast('7.4') ? [] : ['storage' as const]),
+    'pool',
+    ...(isAtLeast('8.3') ? ['tag' as const] : []),
+  ];
+}
+
+/** Something with entries below it. */
+interface Folder {
+  readonly head: TreeItem;
+  readonly members: readonly ResourceRow[];
+}
+
+const ORDER = ['lxc', 'openvz', 'qemu', 'node', 'storage', 'pool'];
+
+/** By type; templates follow the guests of theirs; then by number or id. */
+function compare(a: ResourceRow, b: ResourceRow): number {
+  const byType = ORDER.indexOf(a.type) - ORDER.indexOf(b.type);
+  if (byType !== 0) return byType;
+  if (isGuest(a) && isGuest(b)) return (a.template ?? 0) - (b.template ?? 0) || a.vmid - b.vmid;
+  return a.id < b.id ? -1 : 1;
+}
+
+function folder(id: string, kind: ItemKind, label: string, members: readonly ResourceRow[]): Folder {
+  return { head: { id, parent: DATACENTER, level: 2, kind, label, hasChildren: true }, members };
+}
+
+function belowNodes(rows: readonly ResourceRow[], isShown: (row: ResourceRow) => boolean): Folder[] {
+  const nodes = rows.filter((row) => row.type === 'node').toSorted(compare);
+  return nodes.map((node) => {
+    const members = rows.filter(
+      (row) => row.type !== 'node' && row.type !== 'pool' && row.node === node.node && isShown(row),
+    );
+    return { head: { ...itemOf(node, DATACENTER, 2), hasChildren: members.length > 0 }, members };
+  });
+}
+
+/** One folder for each type there is, by the type's id. */
+function byType(rows: readonly ResourceRow[], text: ClusterViewTexts): Folder[] {
+  const types = [
+    ['lxc', text('lxcContainer')],
+    ['node', text('nodes')],
+    ['pool', text('resourcePool')],
+    ['qemu', text('virtualMachine')],
+    ['storage', text('storage')],
+  ] as const;
+  return types.flatMap(([type, label]) => {
+    const members = rows.filter((row) => row.type === type);
+    return members.length > 0 ? [folder(`type/${type}`, type, label, members)] : [];
+  });
+}
+
+function byPool(rows: readonly ResourceRow[]): Folder[] {
+  return rows.flatMap((row) => {
+    if (row.type !== 'pool') return [];
+    const members = rows.filter((other) => isGuest(other) && other.pool === row.pool);
+    return [{ head: { ...itemOf(row, DATACENTER, 2), hasChildren: members.length > 0 }, members }];
+  });
+}
+
+function byTag(guests: readonly GuestResourceRow[]): Folder[] {
+  const tags = [...new Set(guests.flatMap(({ tags }) => readList(tags)))].sort();
+  return tags.map((tag) =>
+    folder(
+      `tag/${tag}`,
+      'tag',
+      tag,
+      guests.filter((guest) => readList(guest.tags).includes(tag)),
+    ),
+  );
+}
+
+function foldersOf(rows: readonly ResourceRow[], view: TreeView, text: ClusterViewTexts): Folder[] {
+  switch (view) {
+    case 'server':
+      return belowNodes(rows, () => true);
+    case 'storage':
+      return belowNodes(rows, ({ type }) => type === 'storage');
+    case 'folder':
+      return byType(rows, text);
+    case 'pool':
+      return byPool(rows);
+    case 'tag':
+      return byTag(rows.filter(isGuest));
+  }
+}
+
+/** Guests that no folder of the view has: they stand below the root themselves. */
+function looseGuests(rows: readonly ResourceRow[], view: TreeView): ResourceRow[] {
+  if (view !== 'pool' && view !== 'tag') return [];
+  return rows
+    .filter(isGuest)
+    .filter(({ pool, tags }) => (view === 'pool' ? pool === undefined : readList(tags).length === 0));
+}
+
+/** All entries in the order in which they are shown. A guest with several tags stands below each of them. */
+export function treeOf(
+  rows: readonly ResourceRow[],
+  view: TreeView,
+  rootLabel: string,
+  text: ClusterViewTexts,
+): TreeItem[] {
+  const below = foldersOf(rows, view, text).flatMap(({ head, members }) => [
+    head,
+    ...members.toSorted(compare).map((row) => {
+      const id = head.kind === 'tag' ? `${row.id}-${head.label}` : row.id;
+      return itemOf(row, head.id, 3, id);
+    }),
+  ]);
+  const loose = looseGuests(rows, view)
+    .toSorted(compare)
+    .map((row) => itemOf(row, DATACENTER, 2));
+  const hasChildren = below.length + loose.length > 0;
+  return [
+    { id: DATACENTER, level: 1, kind: 'datacenter', label: rootLabel, hasChildren },
+    ...below,
+    ...loose,
+  ];
+}
+
+/** The row of the API that an entry shows; undefined for the root and for folders. */
+export function rowOf(rows: readonly ResourceRow[], id: string): ResourceRow | undefined {
+  const resource = resourceOf(id);
+  return rows.find((row) => row.id === resource);
+}

@@ -1,0 +1,59 @@
+/** Values as the web interface writes them. */
+
+import { fractionText } from '../../../shell/pve-cli/renderers.ts';
+import { clockDuration } from '../../../simulator/migration/texts.ts';
+import { bytesText } from '../../../simulator/os/amounts.ts';
+import type { Cell, Value } from './panel.ts';
+import type { ClusterViewTexts } from './texts.ts';
+
+/** What the web interface writes where there is nothing to tell. */
+export const NOTHING = '-';
+
+interface Load {
+  readonly cpu?: number;
+  readonly maxcpu?: number;
+  readonly uptime?: number;
+}
+
+/** `1.27% of 4 CPU(s)`. */
+export function cpuText({ cpu, maxcpu }: Load, text: ClusterViewTexts): string {
+  if (cpu === undefined || maxcpu === undefined) return NOTHING;
+  return text('ofCpus', { share: fractionText(cpu), count: maxcpu });
+}
+
+/** `3.11 GiB of 15.62 GiB`. */
+export function ofText(used: number, total: number, text: ClusterViewTexts): string {
+  return text('of', { used: bytesText(used), total: bytesText(total) });
+}
+
+/** `19.91% (3.11 GiB of 15.62 GiB)`. */
+export function shareText(
+  used: number | undefined,
+  total: number | undefined,
+  text: ClusterViewTexts,
+): string {
+  if (used === undefined || !total) return NOTHING;
+  return `${fractionText(used / total)} (${ofText(used, total, text)})`;
+}
+
+/** `1.3%` with its bar. */
+export function shareCell(used: number | undefined, total: number | undefined): Cell {
+  if (used === undefined || !total) return NOTHING;
+  return { text: `${((100 * used) / total).toFixed(1)}%`, share: used / total };
+}
+
+const DAY_S = 86_400;
+
+/** `00:20:11`, `3 days 04:12:05`. */
+export function uptimeText({ uptime }: Load, text: ClusterViewTexts): string {
+  if (!uptime) return NOTHING;
+  const days = Math.floor(uptime / DAY_S);
+  const clock = clockDuration((uptime % DAY_S) * 1000);
+  if (days === 0) return clock;
+  return `${text(days === 1 ? 'day' : 'days', { count: days })} ${clock}`;
+}
+
+/** Yes or no, with its sign. */
+export function yesCell(isSo: boolean, text: ClusterViewTexts): Value {
+  return { text: text(isSo ? 'yes' : 'no'), mark: isSo ? 'available' : 'offline' };
+}

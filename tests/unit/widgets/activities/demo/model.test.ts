@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import {
+  ASLEEP,
+  noticeOf,
+  type Play,
+  typingDelayMs,
+} from '../../../../../src/widgets/activities/demo/model.ts';
+import { demoTexts } from '../../../../../src/widgets/activities/demo/texts.ts';
+
+const play = (change: Partial<Play>): Play => ({ ...ASLEEP, ...change });
+const both = (sentence: string) => ({ de: sentence, en: sentence });
+
+describe('the notice', () => {
+  it.each([
+    ['a check', { kind: 'check', reasons: [both('Two votes are missing.')] }, 'Two votes are missing.'],
+    ['a question', { kind: 'question', session: 'PMX2', question: 'Really? ' }, 'Really?'],
+    ['a command', { kind: 'timeout', session: 'PMX1', line: 'sleep 99' }, 'sleep 99'],
+    ['a host', { kind: 'no-terminal', session: 'zeuge' }, 'zeuge'],
+  ] as const)('names %s that failed, in both languages', (_, failure, part) => {
+    for (const lang of ['de', 'en'] as const) {
+      const said = noticeOf(demoTexts(lang), lang, play({ state: { kind: 'failed', failure } }));
+      expect(said).toContain(part);
+      expect(said).not.toMatch(/[{}]/);
+    }
+  });
+});
+
+it('types as unevenly as a hand, the same each time, never faster than it can be read', () => {
+  const delays = [...'pvecm status'].map((character, at) => typingDelayMs(at, character));
+  expect(new Set(delays).size).toBeGreaterThan(2);
+  expect(Math.min(...delays)).toBeGreaterThanOrEqual(40);
+  expect([...'pvecm status'].map((character, at) => typingDelayMs(at, character))).toEqual(delays);
+});

@@ -1,0 +1,206 @@
+import { describe, expect, it } from 'vitest';
+import { buildCluster } from '../../../../../labs/live-demo/build-cluster.ts';
+import { liveDemo } from '../../../../../labs/live-demo/screenplay.ts';
+import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
+import { shownIndex, showsResult } from '../../../../../src/widgets/activities/demo/model.ts';
+import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
+import { nextTurn } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { fieldsOf, samplesOf } from '../../../../released/samples.ts';
+import { openScene } from '../../workbench/scene/open-scene.ts';
+
+const TICK_MS = 50;
+/** Enough of the demo to see how it is shown. */
+const opening = { ...liveDemo, steps: buildCluster };
+const POWER_OFF = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } } as const;
+
+async function setUp(from = 0, run?: string, script = opening) {
+  const scene = openScene('demo', { scenario: liveDemo.scenario, lang: 'en', pace: 'paused' });
+  const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
+  await scene.wake();
+  if (run) await scene.open(run);
+  const performer = new Performer(script, scene, desk, { isCalm: false, from });
+  const status = () => {
+    const play = performer.play.value;
+    return `${script.steps[shownIndex(play)]?.id} ${play.phase} ${play.state.kind}`;
+  };
+  const output = () =>
+    (scene.world?.output ?? [])
+      .slice(performer.play.value.outputFrom)
+      .map(({ text }) => text)
+      .join('');
+  const until = (wanted: string) => {
+    for (let tick = 0; tick < 20_000 && status() !== wanted; tick++) performer.tick(TICK_MS);
+    expect(status()).toBe(wanted);
+  };
+  const fingerprint = () => scene.world && fingerprintOf(scene.world);
+  return { scene, desk, performer, status, output, until, fingerprint };
+}
+
+describe('playing', () => {
+  it('types character by character, and finishes the step on the second press', async () => {
+    const { performer, desk, status } = await setUp();
+    performer.next();
+    performer.tick(TICK_MS);
+    expect(desk.shown).toEqual({ session: 'PMX1', text: 'p' });
+    performer.tick(TICK_MS);
+    expect(desk.shown.text).toMatch(/^pv/);
+    performer.next();
+    expect(status()).toBe('look-around done paused');
+    expect([desk.active.value, desk.line('PMX1').text]).toEqual(['PMX2', '']);
+  });
+
+  it('keeps a result with its own output until the next step starts', async () => {
+    const { performer, scene, output, until, status } = await setUp();
+    await performer.jump(2);
+    performer.next();
+    expect([showsResult(performer.play.value), output()]).toEqual([false, '']);
+    until('alone done paused');
+    expect([showsResult(performer.play.value), scene.pace.value]).toEqual([true, 'paused']);
+    expect(output()).toMatch(/^pvecm status.*Quorum: +1/s);
+    await performer.back();
+    expect(status()).toBe('create done paused');
+    expect(output()).toMatch(/^pvecm create/);
+    expect(output()).not.toContain('pvecm status');
+  });
+
+  it('reaches the same cluster by playing as by jumping', async () => {
+    const [played, jumped] = [await setUp(), await setUp()];
+    played.performer.start();
+    played.until('two-of-two done finished');
+    await jumped.performer.jump(opening.steps.length);
+    expect(jumped.fingerprint()).toBe(played.fingerprint());
+  });
+
+  it('drops a jump when another one starts', async () => {
+    const { performer, status } = await setUp();
+    await Promise.all([performer.jump(4), performer.jump(1)]);
+    expect(status()).toBe('create ready paused');
+  });
+
+  it('returns to the first step of the page after a reset', async () => {
+    const { performer, scene, status } = await setUp(2);
+    await performer.jump(4);
+    await scene.reset();
+    await performer.begin();
+    expect(status()).toBe('alone ready paused');
+  });
+});
+
+describe('leaving the script', () => {
+  it('stops typing at a key press, and says what is missing to resume', async () => {
+    const { performer, desk, status } = await setUp();
+    await performer.jump(1);
+    performer.next();
+    desk.press('PMX1', { name: 'c', ctrl: true, alt: false });
+    performer.tick(TICK_MS);
+    expect(status()).toBe('create running taken-over');
+    performer.next();
+    expect(performer.play.value.astray?.reasons[0]?.en).toContain('pve-cluster');
+    await performer.returnToStep();
+    expect([status(), performer.play.value.astray]).toEqual(['create ready paused', undefined]);
+  });
+
+  it.each([4, 5])('runs the clock for a fault after step %i, and discards it', async (step) => {
+    const { performer, scene, status, fingerprint } = await setUp();
+    await performer.jump(step, true);
+    const before = [status(), fingerprint(), 'paused'];
+    scene.apply(POWER_OFF);
+    await nextTurn();
+    expect([showsResult(performer.play.value), scene.pace.value]).toEqual([false, '10']);
+    scene.advance(20_000);
+    await performer.returnToStep();
+    expect([status(), fingerprint(), scene.pace.value]).toEqual(before);
+  });
+
+  it.each([
+    [2, 'alone'],
+    [3, 'join'],
+  ])('keeps a harmless command after step %i and skips nothing', async (step, next) => {
+    const { performer, scene, desk, status, output } = await setUp();
+    await performer.jump(step, true);
+    desk.run('PMX1', 'touch note');
+    await nextTurn();
+    performer.next();
+    expect([status(), output()]).toEqual([`${next} ready paused`, '']);
+    expect(scene.world?.os.PMX1?.files).toHaveProperty(['/root/note']);
+  });
+
+  it('restores the steps that a rewind and a fault have cut off', async () => {
+    const { performer, scene, fingerprint } = await setUp();
+    await performer.jump(4);
+    const before = fingerprint();
+    scene.rewindTo(1000);
+    await nextTurn();
+    scene.apply(POWER_OFF);
+    await performer.returnToStep();
+    expect(fingerprint()).toBe(before);
+  });
+});
+
+describe('saved runs', () => {
+  it.each([false, true])('open at the same point and can go back (own command: %s)', async (hasTyped) => {
+    const saved = await setUp();
+    await saved.performer.jump(4, true);
+    if (hasTyped) saved.desk.run('PMX1', 'hostname');
+    await nextTurn();
+    const { performer, status, output, fingerprint } = await setUp(0, saved.scene.save());
+    await performer.begin(saved.performer.linkFields);
+    expect([status(), output(), fingerprint()]).toEqual([
+      saved.status(),
+      saved.output(),
+      saved.fingerprint(),
+    ]);
+    await performer.back();
+    expect(status()).toBe('alone done paused');
+    expect(output()).toMatch(/^pvecm status/);
+  });
+
+  it.each<Record<string, string>>([{}, { step: 'unknown', phase: 'done' }])(
+    'open unchanged without a position: %o',
+    async (fields) => {
+      const saved = await setUp();
+      await saved.performer.jump(2);
+      const { performer, status, fingerprint } = await setUp(0, saved.scene.save());
+      await performer.begin(fields);
+      expect([status(), fingerprint()]).toEqual(['create done taken-over', saved.fingerprint()]);
+      performer.next();
+      expect(status()).toBe('alone ready paused');
+      await performer.jump(1);
+      await saved.performer.jump(1);
+      expect(fingerprint()).toBe(saved.fingerprint());
+    },
+  );
+
+  it('continue after the failover from a released link, which has no position', {
+    timeout: 30_000,
+  }, async () => {
+    const indexOf = (step: string) => liveDemo.steps.findIndex(({ id }) => id === step);
+    const [link] = samplesOf('run')
+      .filter(({ name }) => name === 'live demo before the failure')
+      .map(fieldsOf);
+    const { performer, scene, status } = await setUp(indexOf('arm'), link?.run, liveDemo);
+    await performer.begin({});
+    performer.next();
+    for (const step of ['recovery', 'measure', 'power-on', 'rescue', 'tidy']) {
+      await performer.jump(indexOf(step));
+      await scene.open(scene.save() ?? '');
+      await performer.begin({});
+      performer.next();
+      expect(status()).toBe(`${step} ready paused`);
+    }
+  });
+
+  it('continue from a talk that was stored without phase and output marks', async () => {
+    const saved = await setUp();
+    await saved.performer.jump(3);
+    const { memory } = saved.performer.shown;
+    const marks = memory.marks.map((mark) => mark && { position: mark.position, atMs: mark.atMs });
+    const { performer, status, until } = await setUp(0, saved.scene.save());
+    performer.follow({ play: { state: { kind: 'paused' }, stepIndex: 3 }, memory: { ...memory, marks } });
+    await performer.takeUp();
+    expect(status()).toBe('join ready paused');
+    performer.next();
+    until('join done paused');
+  });
+});

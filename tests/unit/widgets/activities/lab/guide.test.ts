@@ -1,0 +1,163 @@
+import { describe, expect, it } from 'vitest';
+import { lab as askOtherNode } from '../../../../../labs/ask-other-node/lab.ts';
+import { lab as healBitRot } from '../../../../../labs/heal-bit-rot/lab.ts';
+import { lab as joinCluster } from '../../../../../labs/join-cluster/lab.ts';
+import { lab as loseQuorum } from '../../../../../labs/lose-quorum/lab.ts';
+import { memberCount } from '../../../../../src/course/demo/checks.ts';
+import { playAtOnce } from '../../../../../src/course/demo/step-run.ts';
+import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
+import { type Learner, openLab } from '../../../labs/learner.ts';
+
+const CREATE = 'pvecm create mein-cluster --link0 10.10.10.11 --link1 10.10.20.11';
+const WRITE = 'dd if=/dev/urandom of=/ztest/t bs=1M count=64';
+
+const missing = ({ view }: Learner) => view().checks.flatMap(({ isMet, id }) => (isMet ? [] : [id]));
+
+async function withCluster(): Promise<Learner> {
+  const learner = await openLab(joinCluster);
+  learner.type('PMX1', CREATE);
+  return learner;
+}
+
+describe('the guide of a lab', () => {
+  it('starts after a setup that neither history nor undo reaches', async () => {
+    const { scene, stage } = await openLab(loseQuorum);
+    scene.undo();
+    expect(memberCount(stage.world, 'PMX1')).toBe(2);
+    expect([scene.canUndo.value, stage.world.shell.sessions.PMX1?.history]).toEqual([false, []]);
+  });
+
+  it('starts in the terminal of a running node', async () => {
+    expect((await openLab(askOtherNode)).desk.active.value).toBe('PMX2');
+  });
+
+  it('explains a near miss and accepts any way to the goal', async () => {
+    const learner = await openLab(joinCluster);
+    learner.type('PMX1', 'pvecm create mein-cluster');
+    expect(learner.view().checks.flatMap(({ warning }) => warning?.en ?? [])).toEqual([
+      expect.stringContaining('two links'),
+    ]);
+    learner.guide.resetStep();
+    expect(missing(learner)).toEqual(['cluster']);
+    learner.type('PMX1', CREATE);
+    expect(learner.view().stepIndex).toBe(1);
+  });
+
+  it('shows a solution without counting it or losing the attempt', async () => {
+    const learner = await withCluster();
+    const { scene, guide, view, desk, link } = learner;
+    learner.type('PMX1', 'touch /root/mine');
+    const before = [JSON.stringify(scene.world), link()];
+    guide.solve();
+    expect([view().aside, view().stepIndex, missing(learner), desk.active.value]).toEqual([
+      'solution',
+      1,
+      [],
+      'PMX2',
+    ]);
+    expect(link()).toEqual(before[1]);
+    await guide.returnToMine();
+    expect([view().aside, view().stepIndex]).toEqual([undefined, 1]);
+    expect([JSON.stringify(scene.world), link()]).toEqual(before);
+  });
+
+  it('shows the common mistake and its fix, also after a reload', async () => {
+    expect((await openLab(joinCluster)).view().canGoWrong).toBe(false);
+    const { guide, view, stage } = await openLab(joinCluster, (await withCluster()).link());
+    expect(view().canGoWrong).toBe(true);
+    guide.showMistake();
+    expect(memberCount(stage.world, 'PMX1')).toBe(1);
+    guide.showWayBack();
+    expect(memberCount(stage.world, 'PMX1')).toBe(2);
+    await guide.returnToMine();
+    expect([view().stepIndex, view().hasFailed]).toEqual([1, undefined]);
+  });
+
+  it('reopens a step when its solution is undone', async () => {
+    const { scene, view, type } = await withCluster();
+    type('PMX1', 'hostname');
+    scene.undo();
+    expect(view().stepIndex).toBe(1);
+    scene.undo();
+    expect(view().stepIndex).toBe(0);
+  });
+
+  it('changes nothing for a look at the past, only for continuing from there', async () => {
+    const { scene, view, type, press, answer } = await openLab(loseQuorum);
+    press({ kind: 'power-off', host: 'PMX2' });
+    expect(view().stepIndex).toBe(0);
+    answer();
+    type('PMX1', 'pvecm expected 1');
+    type('PMX1', 'qm start 100');
+    scene.rewindTo(scene.startMs.value);
+    expect(view().stepIndex).toBe(3);
+    scene.returnToPresent();
+    expect(view().stepIndex).toBe(3);
+    scene.rewindTo(scene.startMs.value);
+    type('PMX1', 'hostname');
+    expect(view().stepIndex).toBe(0);
+  });
+
+  it('starts over with the scene', async () => {
+    const { scene, guide, view } = await openLab(joinCluster, (await withCluster()).link());
+    guide.showHint();
+    await scene.reset();
+    expect(view()).toMatchObject({ isReady: true, stepIndex: 0, hints: 0 });
+  });
+});
+
+describe('the clock of a lab', () => {
+  it('pauses soon after a command that reaches no goal', async () => {
+    const { scene, type } = await openLab(healBitRot);
+    type('PMX1', 'sleep 60');
+    expect((scene.nowMs.value - scene.startMs.value) / 1000).toBeCloseTo(75, -1);
+  });
+
+  it('keeps running for the learner until a goal is reached', async () => {
+    const { scene, desk, view, type } = await openLab(healBitRot);
+    scene.setPace('60');
+    desk.run('PMX1', 'ls');
+    scene.advance(100_000);
+    expect(scene.pace.value).toBe('60');
+    type('PMX1', WRITE);
+    expect(view().stepIndex).toBe(1);
+  });
+
+  it('runs for a command that is typed after a rewind', async () => {
+    const { scene, view, type } = await openLab(healBitRot);
+    type('PMX1', 'ls');
+    scene.rewindTo(scene.startMs.value + 1000);
+    type('PMX1', WRITE);
+    expect(view().stepIndex).toBe(1);
+  });
+});
+
+describe('a saved attempt', () => {
+  it('opens from its uncompressed form with the same cluster and step', async () => {
+    const { scene, guide } = await withCluster();
+    const reopened = await openLab(joinCluster, { run: quickSave(scene) ?? '', ...guide.fields });
+    expect([reopened.scene.save(), reopened.view().stepIndex]).toEqual([scene.save(), 1]);
+  });
+
+  it('keeps the answers and hints of an unfinished step', async () => {
+    const { guide, link } = await openLab(askOtherNode);
+    guide.settle('hit');
+    guide.showHint();
+    expect((await openLab(askOtherNode, link())).view()).toMatchObject({ settled: ['hit'], hints: 1 });
+  });
+
+  it.each(['2', '99'])('that claims step %s goes back to the step its replay reaches', async (step) => {
+    const { view } = await openLab(joinCluster, { ...(await withCluster()).link(), step, marks: 'x~-1' });
+    expect(view()).toMatchObject({ stepIndex: 1, isSetBack: true });
+  });
+
+  it('with the setup in its journal keeps the setup when the step is reset', async () => {
+    const old = await openLab({ ...healBitRot, before: [] });
+    for (const step of healBitRot.before) playAtOnce(step, old.stage);
+    old.type('PMX1', 'zpool destroy ztest');
+    const { guide, view, type } = await openLab(healBitRot, { run: old.scene.save() ?? '', step: '0' });
+    guide.resetStep();
+    type('PMX1', WRITE);
+    expect([view().stepIndex, guide.taken.inputs]).toEqual([1, 1]);
+  });
+});

@@ -1,0 +1,147 @@
+import { describe, expect, it } from 'vitest';
+import { FORMATS } from '../../../../../src/course/inspect/parse/paste.ts';
+import { risksOf } from '../../../../../src/course/inspect/report/risks.ts';
+import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
+import { simulationOf } from '../../../../../src/course/start/simulation.ts';
+import { assumedSentences } from '../../../../../src/widgets/activities/my-cluster/assumed-text.ts';
+import { EXAMPLE } from '../../../../../src/widgets/activities/my-cluster/example.ts';
+import { refusalText } from '../../../../../src/widgets/activities/my-cluster/input-text.ts';
+import { withGuestNames } from '../../../../../src/widgets/activities/my-cluster/named-guests.ts';
+import { builderFields, plannerFields } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
+import { rowText } from '../../../../../src/widgets/activities/my-cluster/row-text.ts';
+import { decodeCluster, encodeCluster } from '../../../../../src/widgets/activities/my-cluster/share-link.ts';
+import { myClusterTexts } from '../../../../../src/widgets/activities/my-cluster/texts.ts';
+import { puzzles } from '../../../../../src/widgets/explorables/zfs/pool-planner/journey.ts';
+import { journeyCodec } from '../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { presetDesign } from '../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
+import { builderCodec } from '../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
+import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
+import { clusterOf, rowsOf } from '../../../course/inspect/support.ts';
+
+const text = myClusterTexts('en');
+const cluster = clusterOf(EXAMPLE);
+
+describe('share links', () => {
+  it('replace every name and address, and keep the risks and outcomes', () => {
+    const shared = decodeCluster(encodeCluster(cluster, false));
+    if (!shared) throw new Error('The link does not open.');
+    expect(JSON.stringify(shared)).not.toMatch(
+      /atlas|boreas|office|tank|vmdata|nas|erp|wiki|mail|files|sd[abc]|192\.0/,
+    );
+    const summary = (each: typeof cluster) => [
+      risksOf(each).map(({ code }) => code),
+      rowsOf(each).map(({ result }) => [
+        result?.hasQuorum,
+        result?.guests.map(({ outcome }) => outcome.kind),
+      ]),
+    ];
+    expect(summary(shared)).toEqual(summary(cluster));
+  });
+
+  it('keep the names on request', () => {
+    expect(decodeCluster(encodeCluster(cluster, true))).toEqual(cluster);
+  });
+
+  it('are refused when damaged, newer, or with a name that is not plain', () => {
+    const { data = '' } = encodeCluster(cluster, true);
+    const unsafe = encodeCluster(
+      { ...cluster, inventory: { ...cluster.inventory, master: 'a; reboot' } },
+      true,
+    );
+    for (const fields of [{ v: '1', data: data.slice(0, 200) }, { v: '2', data }, {}, unsafe])
+      expect(decodeCluster(fields)).toBeUndefined();
+  });
+
+  it('are told from damaged ones when they are too large', () => {
+    const huge = { ...cluster, inventory: { ...cluster.inventory, name: 'a'.repeat(4_000_000) } };
+    expect(decodeCluster(encodeCluster(huge, true))).toBe('too-large');
+    expect(decodeCluster({ v: '1', data: 'a'.repeat(200_001) })).toBe('too-large');
+  });
+});
+
+it('opens a lone zpool status in the vdev tools', () => {
+  const status =
+    'data ONLINE 0 0 0\n raidz1-0 ONLINE 0 0 0\n  a ONLINE 0 0 0\n  b ONLINE 0 0 0\n  c ONLINE 0 0 0\n d ONLINE 0 0 0\ncache\n e ONLINE 0 0 0';
+  const [pool] = clusterOf(status).inventory.pools;
+  if (!pool) throw new Error('The pool was not read.');
+  expect(builderCodec('id', presetDesign('six-raidz2')).decode(builderFields(pool, 4000))).toMatchObject({
+    pool: 'data',
+    rack: Array(4).fill(4e12),
+    vdevs: [
+      { layout: { type: 'disk' }, disks: [3] },
+      { layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] },
+    ],
+  });
+  expect(journeyCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})?.start).toEqual([
+    { kind: 'raidz1', count: 3, disk: 'hdd4' },
+    { kind: 'stripe', count: 1, disk: 'hdd4' },
+  ]);
+});
+
+it('plans a mirror for each single disk', () => {
+  const [pool] = clusterOf('tank ONLINE 0 0 0\n sda ONLINE 0 0 0\n sdb ONLINE 0 0 0\n').inventory.pools;
+  if (!pool) throw new Error('The pool was not read.');
+  expect(journeyCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})).toMatchObject({
+    wanted: Array(2).fill({ kind: 'mirror', count: 2, disk: 'hdd4' }),
+    free: Array(2).fill({ count: 1, disk: 'hdd4' }),
+  });
+});
+
+it('words a row with the worst case of its guests', () => {
+  const [atlas, boreas] = rowsOf(cluster).map((row) => rowText(text, cluster.inventory, row));
+  expect(atlas).toMatchObject({ title: 'Node atlas', quorum: { text: 'holds' }, loss: 'up to 15\u00A0min' });
+  expect(boreas).toMatchObject({ detail: 'HA master', downtime: 'until repaired' });
+  expect(boreas?.effects[1]?.text).toMatch(/^Cannot tell: depends on nas \(nfs\)/);
+});
+
+it('marks the disks of a pool that was not pasted', () => {
+  const disks = rowsOf(cluster).filter(({ failure }) => failure.kind === 'disk');
+  const marks = disks.map((row) => [
+    row.failure.node,
+    rowText(text, cluster.inventory, row).detail.endsWith('(assumed)'),
+  ]);
+  expect(marks).toEqual([
+    ['atlas', false],
+    ['atlas', false],
+    ['boreas', true],
+    ['boreas', true],
+  ]);
+});
+
+it('cannot tell what a disk failure does to a pool without a layout', () => {
+  const listed = clusterOf('NAME SIZE USED AVAIL CAP HEALTH ALTROOT\nlake 2T 1T 1T 50% ONLINE -');
+  const [row] = rowsOf(listed).map((each) => rowText(text, listed.inventory, each));
+  expect(row).toMatchObject({ effects: [{ tone: 'unknown' }], loss: 'cannot tell' });
+});
+
+it('labels guests, replicas and counters in the picture with their names', () => {
+  const view = withGuestNames(clusterView(simulationOf(DUAL_NODE).world, 'en'), [
+    cluster.inventory.guests[0],
+  ]);
+  const labels = view.nodes.map(({ guests }) => guests.map(({ label }) => label.replace('\u00A0', ' ')));
+  expect(labels).toEqual([
+    ['erp (100)', 'CT 101'],
+    ['erp (100)', 'CT 101'],
+  ]);
+  expect(view.summary?.counters[0]?.label).toMatch(/^erp/);
+});
+
+it('shortens a long guest name in the label, but not in the accessible name', () => {
+  const guest = { ...cluster.inventory.guests[0], name: 'erp-production-01' };
+  const view = withGuestNames(clusterView(simulationOf(DUAL_NODE).world, 'en'), [guest]);
+  const { label, name } = view.nodes[0].guests[0];
+  expect(label).toBe('erp-pro…-01\u00A0(100)');
+  expect(name).toContain('erp-production-01');
+});
+
+it('says what it assumes', () => {
+  expect(assumedSentences(text, cluster)).toContain(
+    'For these pools, the layout is copied from another node: tank on boreas.',
+  );
+  expect(assumedSentences(text, cluster).join()).not.toMatch(/QDevice\.|corosync links/);
+  expect(assumedSentences(text, clusterOf('lrm a (idle)\nlrm b (idle)'))).toContain('There is no QDevice.');
+});
+
+it('lists every format when nothing is recognised', () => {
+  for (const format of [...FORMATS, 'pvereport']) expect(refusalText(text, 'unrecognised')).toContain(format);
+});

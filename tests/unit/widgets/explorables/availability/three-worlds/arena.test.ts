@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { presetNames } from '../../../../../../src/course/worlds/timeline.ts';
+import {
+  excerptOf,
+  marksOf,
+  wholeAxis,
+} from '../../../../../../src/widgets/explorables/availability/three-worlds/axis.ts';
+import { momentText } from '../../../../../../src/widgets/explorables/availability/three-worlds/moment-text.ts';
+import type { WorldResult } from '../../../../../../src/widgets/explorables/availability/three-worlds/result.ts';
+import {
+  arenaCodec,
+  presetOf,
+  presetSettings,
+  timelineOf,
+} from '../../../../../../src/widgets/explorables/availability/three-worlds/settings.ts';
+
+const codec = arenaCodec('arena', presetSettings('F3'));
+
+function withOutage(sinceS: number, untilS: number): WorldResult {
+  const outages = [{ sinceS, untilS }];
+  const spans = { downtimeS: untilS - sinceS, downtime: '', lostRecords: 0, lostTime: '', outages, lost: [] };
+  return { ...spans, isBack: true, steps: [] };
+}
+
+describe('the link of the arena', () => {
+  it.each(presetNames)('brings %s back', (preset) => {
+    const settings = codec.decode(codec.encode(presetSettings(preset)));
+    expect(settings && presetOf(settings)).toBe(preset);
+  });
+
+  it('carries faults in any order; they come in theirs', () => {
+    const settings = codec.decode({ faults: 'node~2h_witness~90s', master: 'with-guest' });
+    expect(settings && timelineOf(settings)).toEqual({
+      faults: [
+        { kind: 'witness', atS: 90 },
+        { kind: 'node', atS: 7200 },
+      ],
+      master: 'with-guest',
+    });
+  });
+
+  it.each(['nothing~4min', 'node~49h', 'node~4min~1h', Array(9).fill('node~1h').join('_')])(
+    'is damaged by %s',
+    (faults) => expect(codec.decode({ faults })).toBeNull(),
+  );
+});
+
+describe('the axis of the arena', () => {
+  const timeline = timelineOf(presetSettings('F8'));
+  const results = { 'single-node': withOutage(11_040, 39_917), 'dual-node': withOutage(11_040, 11_202) };
+
+  it('holds all that is drawn, with marks that have room', () => {
+    const whole = wholeAxis(timeline, results);
+    expect(whole.lengthS).toBeGreaterThan(39_917);
+    expect(marksOf(whole)).toEqual([0, 14_400, 28_800]);
+  });
+
+  it('has an excerpt around the first outage where the whole is long', () => {
+    const excerpt = excerptOf(wholeAxis(timeline, results), results);
+    expect(excerpt).toEqual({ fromS: 10_500, lengthS: 900 });
+    expect(excerpt && marksOf(excerpt)).toEqual([10_500, 10_800, 11_100]);
+    const short = { 'dual-node': withOutage(240, 402) };
+    expect(excerptOf(wholeAxis(timelineOf(presetSettings('F1')), short), short)).toBeUndefined();
+    expect(excerptOf(wholeAxis(timeline, {}), {})).toBeUndefined();
+  });
+});
+
+it('counts moments from the beginning, also those before it', () => {
+  expect([240_000, -2000, 29_040_000].map(momentText)).toEqual(['+04:00', '−00:02', '+8:04:00']);
+});

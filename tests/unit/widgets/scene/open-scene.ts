@@ -1,5 +1,0 @@
-// Loaded up front, so that compiling the simulator does not count against the first test's timeout.
-import '../../../../src/shell/simulation.ts';
-import '../../../../src/widgets/scene/cluster-scene.ts';
-
-export { type ClusterScene, openScene } from '../../../../src/widgets/scene/page-scenes.ts';

@@ -1,0 +1,36 @@
+import { describe, expect, it } from 'vitest';
+import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
+import { type Choices, choicesOf, fitting } from '../../../../../src/widgets/workbench/cluster-form/start.ts';
+
+const FIRST = choicesOf({ cluster: 'pair-qdevice' });
+
+describe('what a reader begins with', () => {
+  const ceph: Choices = { ...FIRST, nodes: 3, bond: 'cluster', ceph: 'running', hasGuests: true };
+
+  it('stays as it is while it goes together', () => {
+    expect(fitting(FIRST)).toEqual(FIRST);
+    expect(fitting(ceph)).toEqual(ceph);
+  });
+
+  it.each([
+    ['a QDevice with three nodes', { ...FIRST, nodes: 3 }, { bond: 'cluster' }],
+    ['Ceph on two nodes, and its guests with it', { ...ceph, nodes: 2 }, { ceph: 'none', hasGuests: false }],
+    ['Ceph on nodes that are apart', { ...ceph, bond: 'apart' }, { ceph: 'none' }],
+    ['an older release with Ceph', { ...ceph, release: '7.3' }, { release: '9.1', ceph: 'running' }],
+    ['guests without a storage', { ...FIRST, hasGuests: true }, { hasGuests: false }],
+  ] satisfies [string, Choices, Partial<Choices>][])('loses %s', (_, start, rest) => {
+    expect(fitting(start)).toMatchObject(rest);
+  });
+
+  it('follows the cluster that runs', () => {
+    const found = choicesOf({ cluster: '5-nodes', release: '8.4' });
+    expect(found).toMatchObject({ nodes: 5, bond: 'cluster', release: '8.4' });
+    expect(choicesOf(DUAL_NODE)).toMatchObject({
+      nodes: 2,
+      bond: 'qdevice',
+      pool: 'mirror',
+      hasGuests: true,
+    });
+    expect(choicesOf({ cluster: 'talk-screenshot' })).toMatchObject({ nodes: 3, ceph: 'running' });
+  });
+});

@@ -1,0 +1,240 @@
+import { describe, expect, it } from 'vitest';
+import {
+  findPart,
+  type Harm,
+  type HarmKind,
+  keyOf,
+  type Part,
+  partsOf,
+} from '../../../../../src/widgets/workbench/rack/parts.ts';
+import {
+  corruptInputs,
+  rackView,
+  toggleInputs,
+} from '../../../../../src/widgets/workbench/rack/rack-view.ts';
+import { Console } from '../../../shell/programs/system/console.ts';
+
+/** Keys of parts as the picture has them. */
+const host = (name: string) => `host  ${name}`;
+const port = (name: string, nic: string) => `port ${name} ${nic}`;
+const disk = (name: string, device: string) => `disk ${name} ${device}`;
+
+function rackOf(scenario: string) {
+  const terminal = new Console(scenario);
+  const { world, simulation } = terminal;
+  const view = () => rackView(world, 'en');
+  const part = (key: string): Part => {
+    const found = findPart(view().rack, key);
+    if (!found) throw new Error(`There is no part '${key}'.`);
+    return found;
+  };
+  const harm = (key: string, kind: HarmKind, name?: string): Harm => {
+    const found = part(key).harms.find(
+      (one) => one.kind === kind && (name === undefined || one.name === name),
+    );
+    if (!found) throw new Error(`'${key}' cannot fail by '${kind}'.`);
+    return found;
+  };
+  return {
+    world,
+    terminal,
+    view,
+    part,
+    harm,
+    wait: (ms: number) => terminal.pass(ms),
+    type: (node: string, line: string) => terminal.run(node, line).text,
+    toggle(key: string, kind: HarmKind, name?: string) {
+      const inputs = toggleInputs(world, part(key), harm(key, kind, name));
+      for (const input of inputs) simulation.apply(input);
+      return inputs.length;
+    },
+    corrupt(key: string) {
+      for (const input of corruptInputs(world, part(key))) simulation.apply(input);
+    },
+    said: () => view().truths.map(({ text }) => text),
+  };
+}
+
+describe('the rack', () => {
+  it('lets every part fail in every way, and mends it again', () => {
+    const { view, harm, toggle, wait, type } = rackOf('pair-qdevice');
+    type('PMX1', 'zpool create tank mirror sda sdb');
+    type('PMX1', 'qm create 100 --name web');
+    type('PMX1', 'qm start 100');
+    wait(60_000);
+    const ways = view()
+      .rack.flatMap(partsOf)
+      .flatMap((part) =>
+        part.harms.map(({ kind, name, isDone }) => ({ key: keyOf(part), kind, name, isDone })),
+      );
+    expect(ways.filter(({ isDone }) => isDone)).toEqual([]);
+    expect(new Set(ways.map(({ kind }) => kind)).size).toBe(12);
+    // A guest starts only where there is quorum, so what costs that comes after it, and a host's power last.
+    const LATE: readonly HarmKind[] = ['service', 'power', 'feed'];
+    const turn = ({ kind }: { readonly kind: HarmKind }) => LATE.indexOf(kind);
+    for (const { key, kind, name } of ways.toSorted((a, b) => turn(a) - turn(b))) {
+      toggle(key, kind, name);
+      expect(harm(key, kind, name).isDone, `${key} fails by ${kind} ${name}`).toBe(true);
+      toggle(key, kind, name);
+      wait(5_000);
+      expect(harm(key, kind, name).isDone, `${key} is mended of ${kind} ${name}`).toBe(false);
+    }
+  });
+
+  it.each([
+    ['1-nodes-apart', ['PMX1 is not in a cluster.']],
+    ['pair-7.3', ['PMX1 and PMX2 have quorum: 2 of 2 votes, 2 needed.']],
+    ['trio-ceph', ['PMX1, PMX2 and PMX3 have quorum: 3 of 3 votes, 2 needed.']],
+    ['5-nodes', ['PMX1, PMX2, PMX3, PMX4 and PMX5 have quorum: 5 of 5 votes, 3 needed.']],
+  ] as const)('says how %s begins', (scenario, said) => {
+    expect(rackOf(scenario).said()).toEqual(expect.arrayContaining([...said]));
+  });
+
+  it('does nothing when a service has ended since it was drawn', () => {
+    const { part, harm, world, toggle } = rackOf('pair');
+    const [drawn, whole] = [part(host('PMX1')), harm(host('PMX1'), 'service', 'corosync')];
+    toggle(host('PMX1'), 'service', 'corosync');
+    expect(toggleInputs(world, drawn, whole)).toEqual([]);
+  });
+
+  it('tells a dead direction from a pulled cable', () => {
+    const { toggle, view } = rackOf('trio');
+    const carries = () => {
+      const unit = view().rack.find(({ part }) => part.name === 'PMX2');
+      return unit && 'ports' in unit ? unit.ports.map((one) => one.carries) : [];
+    };
+    toggle(port('PMX2', 'eno1'), 'sending');
+    toggle(port('PMX2', 'eno2'), 'hearing');
+    toggle(port('PMX2', 'eno3'), 'cable');
+    expect(carries()).toEqual(['heard', 'sent', 'nothing']);
+  });
+
+  it('takes everything on it down with the UPS, and names what is gone', () => {
+    const { toggle, said } = rackOf('pair-qdevice');
+    toggle('feed  ups', 'feed');
+    expect(said()).toEqual(['zeuge is up, but no node receives its vote.', 'PMX1 and PMX2 have no power.']);
+  });
+});
+
+describe('what is true now', () => {
+  it('says who has quorum, and who does not know yet', () => {
+    const { toggle, wait, said } = rackOf('pair-qdevice');
+    toggle(host('PMX2'), 'power');
+    expect(said()).toEqual([
+      'zeuge provides a vote to the cluster.',
+      'PMX1 has quorum: 3 of 3 votes, 2 needed.',
+      'PMX1 still counts PMX2, although the connection is gone.',
+      'PMX2 has no power.',
+    ]);
+    wait(30_000);
+    expect(said()).toContain('PMX1 has quorum: 2 of 3 votes, 2 needed.');
+    toggle(host('zeuge'), 'power');
+    wait(60_000);
+    expect(said()).toContain('PMX1 has no quorum: 1 of 3 votes, 2 needed.');
+  });
+
+  it('names whom one dead link cuts off from the others, and a slow network', () => {
+    const { toggle, wait, said } = rackOf('trio');
+    toggle(port('PMX2', 'eno3'), 'cable');
+    wait(10_000);
+    const left = 'PMX2 has lost the connection over Corosync 2. Corosync uses the other link.';
+    expect(said()).toEqual(['PMX1, PMX2 and PMX3 have quorum: 3 of 3 votes, 2 needed.', left]);
+    toggle(port('PMX2', 'eno3'), 'cable');
+    toggle('switch  lan', 'delay');
+    wait(10_000);
+    expect(said()).toContain('Latency on LAN has increased by 2\u00a0s.');
+    expect(said()).not.toContain(left);
+  });
+
+  it('tells to the second when the watchdog resets a node', () => {
+    const { toggle, wait, said, type, world } = rackOf('trio');
+    type('PMX1', 'qm create 100 --name web');
+    type('PMX1', 'ha-manager add vm:100');
+    wait(60_000);
+    const node = Object.keys(world.guests.running).find((name) => world.guests.running[name]?.['100']) ?? '';
+    for (const nic of ['eno1', 'eno2', 'eno3']) toggle(port(node, nic), 'cable');
+    wait(20_000);
+    const warning = new RegExp(`Without quorum, the watchdog resets ${node} in (\\d+)\u00a0s`);
+    const seconds = Number(warning.exec(said().join(' '))?.[1]);
+    const boots = world.os[node]?.bootCount ?? 0;
+    wait((seconds - 1) * 1000);
+    expect(said()).toContain(`The watchdog resets ${node} in 1\u00a0s.`);
+    expect(world.os[node]?.bootCount).toBe(boots);
+    wait(1000);
+    expect(world.os[node]?.bootCount).toBe(boots + 1);
+  });
+
+  it('says which guest is away, what it waits for, and when it is back', () => {
+    const { toggle, wait, type, world, view } = rackOf('trio');
+    type('PMX1', 'qm create 100 --name web');
+    type('PMX1', 'ha-manager add vm:100');
+    wait(120_000);
+    toggle(host('PMX1'), 'power');
+    wait(20_000);
+    expect(view().away).toEqual(['100']);
+    const back = { atMs: world.kernel.nowMs + 90_000, host: 'PMX3' };
+    const said = rackView(world, 'en', new Map([['100', back]])).truths.map(({ text }) => text);
+    expect(said).toContain('VM 100 has been unreachable for 20\u00a0s.');
+    expect(said).toContainEqual(expect.stringMatching(/^The CRM master|^No node is the CRM master yet/));
+    expect(said).toContain('Without intervention, VM 100 will be reachable on PMX3 in 90\u00a0s.');
+    expect(rackView(world, 'en', new Map()).truths.map(({ text }) => text)).toContain(
+      'Without intervention, VM 100 stays down for at least 15\u00a0minutes.',
+    );
+    wait(280_000);
+    expect(view().away).toEqual([]);
+    expect(view().truths.map(({ text }) => text)).toContainEqual(
+      expect.stringMatching(/^VM 100 is reachable again after \d\smin\s\d+\ss of downtime\.$/),
+    );
+  });
+
+  it('names a pool that has lost a disk, and lets a scrub find what is corrupt', () => {
+    const { toggle, corrupt, wait, said, type } = rackOf('pair');
+    type('PMX1', 'zpool create tank mirror sda sdb');
+    type('PMX1', 'dd if=/dev/urandom of=/tank/data bs=1M count=900');
+    corrupt(disk('PMX1', 'sda'));
+    expect(said().join()).not.toContain('tank');
+    type('PMX1', 'zpool scrub tank');
+    wait(60_000);
+    expect(type('PMX1', 'zpool status tank')).toMatch(/sda +\w+ +0 +0 +[1-9]/);
+    toggle(disk('PMX1', 'sdb'), 'disk');
+    wait(10_000);
+    type('PMX1', 'touch /tank/more; sync');
+    wait(10_000);
+    expect(said()).toContain('Pool tank on PMX1 is DEGRADED.');
+  });
+
+  it('says that Ceph holds its requests without a majority', () => {
+    const { toggle, wait, said } = rackOf('trio-ceph');
+    toggle(host('PMX2'), 'power');
+    wait(60_000);
+    expect(said().join()).toMatch(/Ceph is running with too few copies: \d+\/\d+ objects degraded/);
+    toggle(host('PMX3'), 'power');
+    wait(60_000);
+    expect(said().join()).toContain('Ceph is blocking all I/O');
+  });
+
+  it('says of the old node after a takeover that it still has the disk, not that there is no copy yet', () => {
+    const { toggle, wait, said, type } = rackOf('pair-qdevice');
+    for (const node of ['PMX1', 'PMX2']) type(node, 'zpool create tank mirror sda sdb');
+    type('PMX1', 'pvesm add zfspool vmdata --pool tank --content images,rootdir --sparse 1');
+    type('PMX1', 'qm create 100 --name web --scsi0 vmdata:8');
+    type('PMX1', 'qm start 100');
+    type('PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/5'");
+    expect(said()).toContain('There is no replica of VM 100 on PMX2 yet.');
+    type('PMX1', 'pvesr schedule-now 100-0');
+    type('PMX1', 'ha-manager add vm:100');
+    wait(180_000);
+    expect(said().join()).not.toMatch(/replica|disk/);
+    toggle(host('PMX1'), 'power');
+    wait(280_000);
+    const left = 'PMX1 still has the old disk of VM 100. The next replication from PMX2 overwrites it.';
+    expect(said()).toContain(left);
+    wait(600_000);
+    expect(said()).toContain(left);
+    toggle(host('PMX1'), 'power');
+    wait(60_000);
+    expect(said()).toContain(left);
+    wait(1_800_000);
+    expect(said().join()).not.toMatch(/replica|disk/);
+  });
+});

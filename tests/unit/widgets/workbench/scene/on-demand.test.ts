@@ -1,0 +1,95 @@
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
+import type { Start } from '../../../../../src/course/start/start.ts';
+import { catalog } from '../../../../../src/shell/programs/catalog.ts';
+import { programs } from '../../../../../src/shell/programs/index.ts';
+import { ProgramTable } from '../../../../../src/shell/programs/program-table.ts';
+import { type ClusterScene, openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
+
+/** Each line needs another family, mostly after a side effect and under a name that no prefetch can see. */
+const LINES = [
+  'echo $RANDOM >> f; c""at f',
+  's""sh PMX2 z""pool list',
+  'echo once >> f; sleep 40; q""m list',
+  '[[ ab =~ (a)b ]] && echo match',
+  'cat f | g""rep -c once',
+  `echo 'ls""blk' > s; chmod +x s; (sleep 3; ./s) &`,
+  'pve""sh get /cluster/status',
+  'm""an corosync-cfgtool | head -3',
+  'help | wc -l',
+  'echo again >> f; head -1 /proc/meminfo',
+];
+
+/** A scene as on a freshly loaded page. */
+async function lazyPage(scenario: string | Start) {
+  vi.resetModules();
+  const fresh = await import('../../../../../src/widgets/workbench/scene/page-scenes.ts');
+  const { registry } = await import('../../../../../src/shell/programs/registry.ts');
+  const scene = fresh.openScene('lazy', { scenario, lang: 'en', programs: 'on-demand' });
+  await scene.wake();
+  return { scene, registry };
+}
+
+function typeLines(scene: ClusterScene): void {
+  for (const text of LINES) {
+    scene.apply({ kind: 'shell.line', session: 'PMX1', text });
+    scene.advance(50_000);
+  }
+}
+
+async function eagerRun(scenario: string | Start): Promise<ClusterScene> {
+  const scene = openScene('eager', { scenario, lang: 'en' });
+  await scene.wake();
+  typeLines(scene);
+  return scene;
+}
+
+const PATIENT = { timeout: 60_000 };
+
+afterAll(() => void vi.resetModules());
+
+describe('programs on demand', PATIENT, () => {
+  it('are all listed in the catalog, under their own family', async () => {
+    for (const family of Object.values(catalog)) {
+      expect(new ProgramTable().add(await family.load()).names).toEqual(new ProgramTable([family]).names);
+    }
+    expect(programs.map(({ name }) => name)).toEqual(new ProgramTable(Object.values(catalog)).names);
+  });
+
+  it('give the same World and journal as programs that were loaded first', async () => {
+    const eager = await eagerRun('pair');
+    const { scene } = await lazyPage('pair');
+    const before = JSON.stringify(scene.world);
+    typeLines(scene);
+    expect(scene.pending.value).toHaveLength(LINES.length);
+    expect(JSON.stringify(scene.world)).toBe(before);
+    await vi.waitUntil(() => !scene.pending.value, PATIENT);
+    expect(scene.world).toEqual(eager.world);
+    expect(scene.save()).toBe(eager.save());
+  });
+
+  it('give the same World after a setup and the replay of a link', async () => {
+    const start = { ...DUAL_NODE, setup: ['PMX1# t""ouch made'] };
+    const eager = await eagerRun(start);
+    const { scene, registry } = await lazyPage(start);
+    expect(() => registry.get('ssh')).toThrow('Not loaded yet');
+    await scene.open(eager.save() ?? '');
+    expect(scene.notice.value).toBeUndefined();
+    expect(scene.world).toEqual(eager.world);
+  });
+
+  it('complete a line after their download, and never run a line from before a reset', async () => {
+    const { scene, registry } = await lazyPage('pair');
+    const { deskOf } = await import('../../../../../src/widgets/workbench/terminal/desk.ts');
+    const desk = deskOf(scene, ['PMX1']);
+    desk.insert('PMX1', 'zpool scr');
+    desk.press('PMX1', { name: 'Tab', ctrl: false, alt: false });
+    await expect.poll(() => desk.line('PMX1').text, PATIENT).toBe('zpool scrub ');
+    desk.run('PMX1', 'ls');
+    await scene.reset();
+    desk.run('PMX1', 'cat /etc/hostname');
+    await registry.load(['ls']);
+    await vi.waitUntil(() => !scene.pending.value, PATIENT);
+    expect(scene.world?.shell.sessions.PMX1?.history).toEqual(['cat /etc/hostname']);
+  });
+});

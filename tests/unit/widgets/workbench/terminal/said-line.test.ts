@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { saidLine } from '../../../../../src/widgets/workbench/terminal/said-line.ts';
+
+it.each([
+  ['', 'l', undefined],
+  ['pvecm statu', 'pvecm status', undefined],
+  ['pvecm statuss', 'pvecm status', undefined],
+  ['pvem', 'pvecm', undefined],
+  ['ls', 'ls', undefined],
+  ['', 'pvecm status', 'pvecm status'],
+  ['pvecm st', 'pvecm status ', 'pvecm status '],
+  ['ls', 'df', 'df'],
+  ['pvecm status', '', ''],
+])('of "%s", then "%s", it says %j', (before, now, said) => {
+  expect(saidLine(before, now)).toBe(said);
+});
