@@ -1,7 +1,7 @@
 /** How long a failover took, asked in the same words in each lab. */
 
-import { outageMs } from '../src/course/demo/outage-checks.ts';
 import type { BothLanguages } from '../src/course/demo/screenplay.ts';
+import { outageMs } from '../src/course/exercise/facts/outages.ts';
 import type { AnswerKey, LabQuestion } from '../src/course/lab/question.ts';
 import type { ShellWorld } from '../src/shell/types.ts';
 

@@ -1,4 +1,6 @@
 /** LAB-08: a third vote from outside the cluster, and what happens without it. */
+
+import type { TypedCommand } from '../../src/course/demo/screenplay.ts';
 import {
   hasDeviceVote,
   hasPackage,
@@ -6,8 +8,7 @@ import {
   isRunning,
   isUp,
   votes,
-} from '../../src/course/demo/checks.ts';
-import type { TypedCommand } from '../../src/course/demo/screenplay.ts';
+} from '../../src/course/exercise/facts/cluster.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { goal, STEP } from '../lab-steps.ts';
 import { buildCluster } from '../live-demo/build-cluster.ts';

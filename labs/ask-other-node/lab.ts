@@ -1,5 +1,5 @@
 /** L1.4: one node does not answer; the other one knows who is hit, and reaches over when it is back. */
-import { guestNode, isQuorate, isUp, memberCount, runsOn } from '../../src/course/demo/checks.ts';
+import { guestNode, isQuorate, isUp, memberCount, runsOn } from '../../src/course/exercise/facts/cluster.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, STEP } from '../lab-steps.ts';
 import { option, same } from '../options.ts';

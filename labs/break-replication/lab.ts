@@ -4,8 +4,8 @@ import {
   isReplicated,
   replicationIntervalS,
   secondsSinceSync,
-} from '../../src/course/demo/checks.ts';
-import { availableBytes } from '../../src/course/demo/zfs-checks.ts';
+} from '../../src/course/exercise/facts/cluster.ts';
+import { availableBytes } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { goal, MIB, STEP } from '../lab-steps.ts';
 import { addGuests } from '../live-demo/add-guests.ts';

@@ -4,7 +4,7 @@ import {
   copiesOfWrites,
   hostsWithDisks,
   neededCopies,
-} from '../../src/course/demo/ceph-checks.ts';
+} from '../../src/course/exercise/facts/ceph.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { goal, STEP } from '../lab-steps.ts';
 import { same } from '../options.ts';

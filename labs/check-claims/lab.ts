@@ -1,6 +1,6 @@
 /** L9.1: three claims, each settled by a manual page of the node itself. */
-import { isQuorate, memberCount } from '../../src/course/demo/checks.ts';
-import { canWidenRaidz } from '../../src/course/demo/zfs-checks.ts';
+import { isQuorate, memberCount } from '../../src/course/exercise/facts/cluster.ts';
+import { canWidenRaidz } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { ACTIVE_ROUND_MS } from '../../src/simulator/ha/live/rounds.ts';
 import { found, goal, STEP } from '../lab-steps.ts';

@@ -1,7 +1,7 @@
-import { hasFile, hasPool } from '../../src/course/demo/zfs-checks.ts';
 import type { Finding, Ticket } from '../../src/course/drill/drill.ts';
 import { guestsRun, hasSpace } from '../../src/course/drill/goals.ts';
 import { HARMS } from '../../src/course/drill/harms.ts';
+import { hasFile, hasPool } from '../../src/course/exercise/facts/pools.ts';
 
 const ARCHIVE = `{a}# zfs create {pool}/archive
   {a}# dd if=/dev/urandom of=/{pool}/archive/records.tar bs=1G count=25`;

@@ -4,7 +4,7 @@ import {
   isInPresentWidth,
   referencedBytes,
   survivesAnyDisk,
-} from '../../src/course/demo/zfs-checks.ts';
+} from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, MIB, STEP } from '../lab-steps.ts';
 

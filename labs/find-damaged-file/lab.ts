@@ -1,8 +1,8 @@
 /** L5.1: a pool without redundancy finds its damaged file, and the backup mends it. */
 
-import { damagedNames, fileSize } from '../../src/course/demo/dataset-checks.ts';
-import { fileBytes } from '../../src/course/demo/host-checks.ts';
-import { lostFiles, membersWithErrors } from '../../src/course/demo/zfs-checks.ts';
+import { damagedNames, fileSize } from '../../src/course/exercise/facts/datasets.ts';
+import { fileBytes } from '../../src/course/exercise/facts/hosts.ts';
+import { lostFiles, membersWithErrors } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, MIB, STEP } from '../lab-steps.ts';
 import { option, same } from '../options.ts';

@@ -1,5 +1,10 @@
 /** L6.2: where the space of a pool has gone, when deleting does not bring it back. */
-import { availableBytes, hasFile, referencedBytes, reservedShare } from '../../src/course/demo/zfs-checks.ts';
+import {
+  availableBytes,
+  hasFile,
+  referencedBytes,
+  reservedShare,
+} from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { found, goal, MIB, STEP } from '../lab-steps.ts';

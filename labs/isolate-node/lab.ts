@@ -9,7 +9,7 @@ import {
   prefersNode,
   runsOn,
   votes,
-} from '../../src/course/demo/checks.ts';
+} from '../../src/course/exercise/facts/cluster.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { found, goal, STEP } from '../lab-steps.ts';

@@ -5,7 +5,7 @@ import {
   hasPveFile,
   linkAddresses,
   memberCount,
-} from '../../src/course/demo/checks.ts';
+} from '../../src/course/exercise/facts/cluster.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { goal, STEP } from '../lab-steps.ts';
 import { ROOT_PASSWORD } from '../live-demo/lab-sheet.ts';

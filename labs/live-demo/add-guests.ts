@@ -1,6 +1,7 @@
 /** Fourth part of the demo: a VM and a container that note the time every second, and copies of both. */
-import { answersOn, haveSameSnapshot, isReplicated } from '../../src/course/demo/checks.ts';
+
 import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
+import { answersOn, haveSameSnapshot, isReplicated } from '../../src/course/exercise/facts/cluster.ts';
 import { CONTAINER_TEMPLATE, SHOW_JOBS } from './lab-sheet.ts';
 
 export const addGuests: readonly ScriptStep[] = [

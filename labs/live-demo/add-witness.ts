@@ -1,6 +1,13 @@
 /** Second part of the demo: a third vote from outside the cluster. */
-import { hasDeviceVote, hasPackage, isQuorate, isRunning, votes } from '../../src/course/demo/checks.ts';
+
 import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
+import {
+  hasDeviceVote,
+  hasPackage,
+  isQuorate,
+  isRunning,
+  votes,
+} from '../../src/course/exercise/facts/cluster.ts';
 import { ROOT_PASSWORD, SHOW_VOTES } from './lab-sheet.ts';
 
 export const addWitness: readonly ScriptStep[] = [

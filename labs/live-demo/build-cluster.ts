@@ -1,4 +1,6 @@
 /** First part of the demo: two fresh nodes become one cluster. */
+
+import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
 import {
   connectedLinks,
   haveSameVersion,
@@ -9,8 +11,7 @@ import {
   memberCount,
   roundTripMs,
   votes,
-} from '../../src/course/demo/checks.ts';
-import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
+} from '../../src/course/exercise/facts/cluster.ts';
 import { CLUSTER, ROOT_PASSWORD, SHOW_VOTES } from './lab-sheet.ts';
 
 /** What Corosync asks of its network (Proxmox VE Administration Guide, cluster network requirements). */

@@ -1,4 +1,6 @@
 /** Last part of the demo: what only PMX1 still has is saved, then everything goes home. */
+
+import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
 import {
   areJobsOff,
   isPoolHealthy,
@@ -7,8 +9,7 @@ import {
   isUp,
   staysAway,
   votes,
-} from '../../src/course/demo/checks.ts';
-import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
+} from '../../src/course/exercise/facts/cluster.ts';
 import { areHome, isBack } from './homecoming.ts';
 import { SHOW_JOBS, SHOW_VOTES } from './lab-sheet.ts';
 

@@ -1,6 +1,7 @@
 /** What must be true when PMX1 and the guests are where they belong: asked for by several parts of the demo and by its lab. */
-import { answersOn, isUp, votes } from '../../src/course/demo/checks.ts';
+
 import type { DemoStep } from '../../src/course/demo/screenplay.ts';
+import { answersOn, isUp, votes } from '../../src/course/exercise/facts/cluster.ts';
 
 type Check = DemoStep['checks'][number];
 

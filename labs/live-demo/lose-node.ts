@@ -1,6 +1,7 @@
 /** Sixth part of the demo: HA is armed, PMX1 loses its power, and the guests come up on PMX2. */
-import { answersOn, isQuorate, isStartedByHa, isUp, votes } from '../../src/course/demo/checks.ts';
+
 import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
+import { answersOn, isQuorate, isStartedByHa, isUp, votes } from '../../src/course/exercise/facts/cluster.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { SHOW_VOTES } from './lab-sheet.ts';
 

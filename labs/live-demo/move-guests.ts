@@ -1,6 +1,7 @@
 /** Fifth part of the demo: guests change their node, and replication turns round with them. */
-import { answersOn, replicationTarget } from '../../src/course/demo/checks.ts';
+
 import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
+import { answersOn, replicationTarget } from '../../src/course/exercise/facts/cluster.ts';
 import { areHome } from './homecoming.ts';
 import { SHOW_JOBS } from './lab-sheet.ts';
 

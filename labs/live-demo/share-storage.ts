@@ -1,6 +1,7 @@
 /** Third part of the demo: the same pool on both nodes, and one storage for the cluster. */
-import { isPoolHealthy, isStorageActive } from '../../src/course/demo/checks.ts';
+
 import type { ScriptStep } from '../../src/course/demo/screenplay.ts';
+import { isPoolHealthy, isStorageActive } from '../../src/course/exercise/facts/cluster.ts';
 
 const NODES = ['PMX1', 'PMX2'] as const;
 /** A mirror of both NVMe disks: what each node of the lab gets. */

@@ -1,7 +1,7 @@
 /** L0.1: a server that somebody else set up: which version, which pools, and is everything well? */
-import { isPoolHealthy } from '../../src/course/demo/checks.ts';
-import { versionsOf } from '../../src/course/demo/host-checks.ts';
-import { missingMembers, poolStateOf } from '../../src/course/demo/zfs-checks.ts';
+import { isPoolHealthy } from '../../src/course/exercise/facts/cluster.ts';
+import { versionsOf } from '../../src/course/exercise/facts/hosts.ts';
+import { missingMembers, poolStateOf } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, STEP } from '../lab-steps.ts';
 import { option, same } from '../options.ts';

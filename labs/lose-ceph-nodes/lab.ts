@@ -5,8 +5,8 @@ import {
   copiesOfWrites,
   isCephHealthy,
   runningOsds,
-} from '../../src/course/demo/ceph-checks.ts';
-import { answersOn, isLrmActive, isOff, isQuorate } from '../../src/course/demo/checks.ts';
+} from '../../src/course/exercise/facts/ceph.ts';
+import { answersOn, isLrmActive, isOff, isQuorate } from '../../src/course/exercise/facts/cluster.ts';
 import type { Lab, LabFault } from '../../src/course/lab/lab.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { found, goal, STEP } from '../lab-steps.ts';

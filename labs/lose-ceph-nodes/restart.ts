@@ -1,6 +1,6 @@
 /** The VM of the lost node starts elsewhere: as late as with ZFS, but with everything it had written. */
-import { answersOn } from '../../src/course/demo/checks.ts';
-import { lostDataMs } from '../../src/course/demo/outage-checks.ts';
+import { answersOn } from '../../src/course/exercise/facts/cluster.ts';
+import { lostDataMs } from '../../src/course/exercise/facts/outages.ts';
 import type { LabStep } from '../../src/course/lab/lab.ts';
 import type { LabQuestion } from '../../src/course/lab/question.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';

@@ -1,5 +1,12 @@
 /** LAB-02: a node without the majority, and what gives it back. */
-import { answersOn, isOff, isQuorate, memberCount, runsOn, votes } from '../../src/course/demo/checks.ts';
+import {
+  answersOn,
+  isOff,
+  isQuorate,
+  memberCount,
+  runsOn,
+  votes,
+} from '../../src/course/exercise/facts/cluster.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { goal, STEP } from '../lab-steps.ts';
 import { buildCluster } from '../live-demo/build-cluster.ts';

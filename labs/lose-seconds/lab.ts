@@ -1,6 +1,6 @@
 /** L5.2: what a power cut takes from asynchronous writes, and what it does not take from synchronous ones. */
-import { isUp } from '../../src/course/demo/checks.ts';
-import { isSynchronous, lineCount } from '../../src/course/demo/dataset-checks.ts';
+import { isUp } from '../../src/course/exercise/facts/cluster.ts';
+import { isSynchronous, lineCount } from '../../src/course/exercise/facts/datasets.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { found, goal, STEP } from '../lab-steps.ts';

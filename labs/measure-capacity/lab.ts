@@ -6,7 +6,7 @@ import {
   reservedBytes,
   reservedShare,
   volumeBlockBytes,
-} from '../../src/course/demo/zfs-checks.ts';
+} from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, MIB, STEP } from '../lab-steps.ts';
 import { reading } from '../observations.ts';

@@ -1,7 +1,7 @@
 /** L2.4: two failovers, one without and one with the CRM master, and what their mean allows. */
 import { requiredMtbf } from '../../src/availability/required.ts';
-import { answersOn, isUp, votes } from '../../src/course/demo/checks.ts';
-import { meanOutageMs, outageCount } from '../../src/course/demo/outage-checks.ts';
+import { answersOn, isUp, votes } from '../../src/course/exercise/facts/cluster.ts';
+import { meanOutageMs, outageCount } from '../../src/course/exercise/facts/outages.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import type { LabQuestion } from '../../src/course/lab/question.ts';
 import { downtimeQuestion } from '../downtime-question.ts';

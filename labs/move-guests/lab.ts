@@ -1,6 +1,6 @@
 /** L1.2: both guests leave PMX1 before its maintenance, one of them without its clients noticing. */
-import { answersOn, runsOn } from '../../src/course/demo/checks.ts';
-import { outageMs } from '../../src/course/demo/outage-checks.ts';
+import { answersOn, runsOn } from '../../src/course/exercise/facts/cluster.ts';
+import { outageMs } from '../../src/course/exercise/facts/outages.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { goal, STEP } from '../lab-steps.ts';
 import { addGuests } from '../live-demo/add-guests.ts';

@@ -1,6 +1,6 @@
 /** L7.1: one storage entry for two pools, which is what lets a guest live on either node. */
-import { hasPveFile, isPoolHealthy, isStorageActive } from '../../src/course/demo/checks.ts';
-import { survivesAnyDisk } from '../../src/course/demo/zfs-checks.ts';
+import { hasPveFile, isPoolHealthy, isStorageActive } from '../../src/course/exercise/facts/cluster.ts';
+import { survivesAnyDisk } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, STEP } from '../lab-steps.ts';
 import { CREATE_POOL } from '../live-demo/share-storage.ts';

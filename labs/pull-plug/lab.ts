@@ -1,4 +1,6 @@
 /** LAB-11: a node loses its power; what it alone has is saved before anything overwrites it. */
+
+import type { DemoStep } from '../../src/course/demo/screenplay.ts';
 import {
   answersOn,
   areJobsOff,
@@ -7,9 +9,8 @@ import {
   isReplicated,
   isStartedByHa,
   staysAway,
-} from '../../src/course/demo/checks.ts';
-import type { DemoStep } from '../../src/course/demo/screenplay.ts';
-import { commonSnapshots } from '../../src/course/demo/zfs-checks.ts';
+} from '../../src/course/exercise/facts/cluster.ts';
+import { commonSnapshots } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { goal, STEP } from '../lab-steps.ts';

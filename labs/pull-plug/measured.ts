@@ -1,5 +1,5 @@
 /** What is measured after a failover: how long the service was down, and what it lacked when it was back. */
-import { lostDataMs, outageMs } from '../../src/course/demo/outage-checks.ts';
+import { lostDataMs, outageMs } from '../../src/course/exercise/facts/outages.ts';
 import type { LabQuestion } from '../../src/course/lab/question.ts';
 import { downtimeQuestion } from '../downtime-question.ts';
 

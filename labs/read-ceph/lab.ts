@@ -5,7 +5,7 @@ import {
   isCephHealthy,
   neededCopies,
   wantedCopies,
-} from '../../src/course/demo/ceph-checks.ts';
+} from '../../src/course/exercise/facts/ceph.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, STEP } from '../lab-steps.ts';
 

@@ -1,5 +1,10 @@
 /** LAB-04: a copy of a data set, and the delta that keeps it up to date. */
-import { commonSnapshots, hasFile, isReadOnly, snapshotBytes } from '../../src/course/demo/zfs-checks.ts';
+import {
+  commonSnapshots,
+  hasFile,
+  isReadOnly,
+  snapshotBytes,
+} from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { found, goal, MIB, STEP } from '../lab-steps.ts';

@@ -1,6 +1,6 @@
 /** L5.4: one dataset eats the pool; compression gives the room back, and a limit keeps it. */
-import { compressRatio, fileSize, hasRoomKept, usedBytes } from '../../src/course/demo/dataset-checks.ts';
-import { arcLimitBytes } from '../../src/course/demo/zfs-checks.ts';
+import { compressRatio, fileSize, hasRoomKept, usedBytes } from '../../src/course/exercise/facts/datasets.ts';
+import { arcLimitBytes } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, MIB, STEP } from '../lab-steps.ts';
 import { same } from '../options.ts';

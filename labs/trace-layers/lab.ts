@@ -1,7 +1,7 @@
 /** L4.4: from a directory down to the disk, which says how it is, and the data to a safe place. */
-import { isPoolHealthy } from '../../src/course/demo/checks.ts';
-import { diskBehind, readErrorsOf } from '../../src/course/demo/host-checks.ts';
-import { hasFile } from '../../src/course/demo/zfs-checks.ts';
+import { isPoolHealthy } from '../../src/course/exercise/facts/cluster.ts';
+import { diskBehind, readErrorsOf } from '../../src/course/exercise/facts/hosts.ts';
+import { hasFile } from '../../src/course/exercise/facts/pools.ts';
 import type { Lab } from '../../src/course/lab/lab.ts';
 import { found, goal, STEP } from '../lab-steps.ts';
 import { option, same } from '../options.ts';

@@ -2,7 +2,7 @@
 import { liveDemo } from '../../labs/live-demo/screenplay.ts';
 import { DemoPlayer } from '../course/demo/player.ts';
 import { type BothLanguages, type ScriptStep, typedCommands } from '../course/demo/screenplay.ts';
-import { simulationStage } from '../course/demo/stage.ts';
+import { simulationStage } from '../course/script/stage.ts';
 import { startSimulation } from '../shell/simulation.ts';
 import type { OutputChunk } from '../shell/types.ts';
 import { screenOf } from '../widgets/workbench/terminal/screen.ts';

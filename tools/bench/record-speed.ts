@@ -1,7 +1,6 @@
 /** How long saving blocks the page when the record holds a completed course, and how large that record is. */
 import { labIds, loadLab } from '../../labs/index.ts';
 import { withGrade } from '../../src/course/cards/schedule.ts';
-import { simulationStage } from '../../src/course/demo/stage.ts';
 import { playAtOnce } from '../../src/course/demo/step-run.ts';
 import { startAttempt, submitWritten, withAttempt } from '../../src/course/exam/attempt.ts';
 import { drawExam } from '../../src/course/exam/draw.ts';
@@ -12,6 +11,7 @@ import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import type { Section, Values } from '../../src/course/record/sections.ts';
 import { encodePlainRun } from '../../src/course/saved-run.ts';
+import { simulationStage } from '../../src/course/script/stage.ts';
 import { simulationOf } from '../../src/course/start/simulation.ts';
 import { COURSE, LESSONS } from '../../src/site/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';

@@ -4,10 +4,10 @@ import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { isOf } from '../../simulator/story/readings.ts';
 import { fingerprintOf } from '../fingerprint.ts';
 import { hostStates } from '../outcome.ts';
+import { simulationStage } from '../script/stage.ts';
 import type { Task } from '../task.ts';
 import { DemoPlayer } from './player.ts';
 import { commandOf, type RecordedStep, scriptOf } from './recording.ts';
-import { simulationStage } from './stage.ts';
 
 export type StepOutcome = Pick<RecordedStep, 'state' | 'exitCode'>;
 

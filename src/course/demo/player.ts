@@ -1,10 +1,11 @@
 /** Plays a screenplay on a run: play, pause, next, jump, take over, hand back. Knows no clock and no page. */
+
+import type { Stage, StageMark } from '../script/stage.ts';
+import { tidySession } from '../script/tidy.ts';
 import type { Failure, Instruction } from './instruction.ts';
 import { ReplayRun } from './replay-run.ts';
 import type { DemoStep, Script, ScriptStep } from './screenplay.ts';
-import type { Stage, StageMark } from './stage.ts';
 import { StepRun } from './step-run.ts';
-import { tidySession } from './tidy.ts';
 
 /** Virtual milliseconds that pass between two looks when a step is played at once. */
 export const LOOK_MS = 100;

@@ -1,8 +1,8 @@
 /** Plays one recorded step: the same inputs with the same delays, with lines typed character by character. */
 import type { Input } from '../../simulator/kernel/types.ts';
+import type { Stage } from '../script/stage.ts';
 import type { Instruction } from './instruction.ts';
 import type { Replay, ScriptStep } from './screenplay.ts';
-import type { Stage } from './stage.ts';
 
 export class ReplayRun {
   readonly #step: ScriptStep;

@@ -1,8 +1,9 @@
 /** One step being played: types its commands, answers questions, waits, looks at the checks. */
+
+import type { Stage } from '../script/stage.ts';
+import { tidySession } from '../script/tidy.ts';
 import type { Failure, Instruction } from './instruction.ts';
 import type { DemoStep, PreparedAnswer, TypedCommand } from './screenplay.ts';
-import type { Stage } from './stage.ts';
-import { tidySession } from './tidy.ts';
 
 interface Typing {
   readonly line: string;

@@ -19,8 +19,8 @@ import {
   memberCount,
   runsOn,
   votes,
-} from '../demo/checks.ts';
-import { availableBytes, hasPool, survivesAnyDisk } from '../demo/zfs-checks.ts';
+} from '../exercise/facts/cluster.ts';
+import { availableBytes, hasPool, survivesAnyDisk } from '../exercise/facts/pools.ts';
 import type { Evidence, Finding } from './drill.ts';
 
 const GIB = 2 ** 30;

@@ -10,8 +10,8 @@ import { isOf } from '../../simulator/story/readings.ts';
 import { importedPools, poolByName } from '../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../simulator/zfs/types.ts';
 import { leavesOf, liveTopLevels } from '../../simulator/zfs/vdev-tree.ts';
-import { hasDeviceVote, isQuorate } from '../demo/checks.ts';
-import { survivesAnyDisk } from '../demo/zfs-checks.ts';
+import { hasDeviceVote, isQuorate } from '../exercise/facts/cluster.ts';
+import { survivesAnyDisk } from '../exercise/facts/pools.ts';
 import type { Evidence, Finding } from './drill.ts';
 import { disksOf } from './goals.ts';
 

@@ -18,8 +18,8 @@ import {
   isStartedByHa,
   memberCount,
   replicationIntervalS,
-} from '../demo/checks.ts';
-import { dataVdevs, survivesAnyDisk } from '../demo/zfs-checks.ts';
+} from '../exercise/facts/cluster.ts';
+import { dataVdevs, survivesAnyDisk } from '../exercise/facts/pools.ts';
 import { type Failover, failoversOf } from './failovers.ts';
 import { isNear, likelyMistake } from './mistakes.ts';
 import { type Assignment, type PracticalResult, REPORTS, type Reports, TASKS, type TaskId } from './tasks.ts';

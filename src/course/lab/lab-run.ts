@@ -1,8 +1,8 @@
 /** A learner's way through a lab: what is reached, where each step began, and the ways that are shown. */
 import type { Failure } from '../demo/instruction.ts';
 import type { BothLanguages } from '../demo/screenplay.ts';
-import type { Stage, StageMark } from '../demo/stage.ts';
 import { playAtOnce } from '../demo/step-run.ts';
+import type { Stage, StageMark } from '../script/stage.ts';
 import type { Lab, LabStep } from './lab.ts';
 import type { AskedQuestion } from './question.ts';
 

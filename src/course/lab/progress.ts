@@ -1,5 +1,5 @@
 /** A learner's progress as the fields of a link. Released links have only `step`. */
-import type { StageMark } from '../demo/stage.ts';
+import type { StageMark } from '../script/stage.ts';
 
 type Fields = Readonly<Record<string, string>>;
 

@@ -1,8 +1,8 @@
 /** Checks saved progress against a replay of its run: a step only counts if its goals are reached there. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { type StageMark, simulationStage } from '../demo/stage.ts';
 import type { SavedRun } from '../saved-run.ts';
+import { type StageMark, simulationStage } from '../script/stage.ts';
 import { hasSetup, toStart } from '../start/start.ts';
 import type { Task } from '../task.ts';
 import type { Lab } from './lab.ts';

@@ -3,10 +3,10 @@ import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { Failure } from '../demo/instruction.ts';
 import type { DemoStep } from '../demo/screenplay.ts';
-import { simulationStage } from '../demo/stage.ts';
 import { StepRun } from '../demo/step-run.ts';
 import { carryOut, ensureSession } from '../script/directives.ts';
 import { PATIENCE_MS, parseScriptLine } from '../script/play.ts';
+import { simulationStage } from '../script/stage.ts';
 import type { SetupLine } from './start.ts';
 import type { Condition } from './workload.ts';
 

@@ -1,6 +1,6 @@
 /** Turns pools and guests into the commands that create them, for any host names. */
 import type { ShellWorld } from '../../shell/types.ts';
-import { answersOn, isReplicated, isStartedByHa, memberCount } from '../demo/checks.ts';
+import { answersOn, isReplicated, isStartedByHa, memberCount } from '../exercise/facts/cluster.ts';
 import type { GuestSpec, PoolSpec, Workload } from './start.ts';
 
 type World = Readonly<ShellWorld>;

@@ -1,5 +1,5 @@
 /** An exported record with a passed written part and a practical part in which one replication job is still disabled. */
-import { simulationStage } from '../../../src/course/demo/stage.ts';
+
 import { playAtOnce } from '../../../src/course/demo/step-run.ts';
 import {
   startAttempt,
@@ -15,6 +15,7 @@ import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 import { formatRecord } from '../../../src/course/record/format.ts';
 import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
 import { encodeRun } from '../../../src/course/saved-run.ts';
+import { simulationStage } from '../../../src/course/script/stage.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { localBank } from '../../../src/site/quizzes/bank.ts';
 import { buildCommands } from '../../unit/course/exam/solution.ts';

@@ -1,8 +1,8 @@
 /** Every lab can be finished with its buttons and the commands of each step's last hint, without touching the clock. */
 import { describe, expect, it } from 'vitest';
 import { labIds, loadLab } from '../../../labs/index.ts';
-import { isLrmActive } from '../../../src/course/demo/checks.ts';
 import type { TypedCommand } from '../../../src/course/demo/screenplay.ts';
+import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
 import type { LabStep } from '../../../src/course/lab/lab.ts';
 import { type Learner, openLab } from './learner.ts';
 import { expectSoundQuestion } from './sound-question.ts';

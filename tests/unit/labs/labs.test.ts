@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { labIds, loadLab } from '../../../labs/index.ts';
 import type { BothLanguages } from '../../../src/course/demo/screenplay.ts';
-import { simulationStage } from '../../../src/course/demo/stage.ts';
 import { playAtOnce } from '../../../src/course/demo/step-run.ts';
 import type { Lab, WrongTurn } from '../../../src/course/lab/lab.ts';
 import { LabRun } from '../../../src/course/lab/lab-run.ts';
+import { simulationStage } from '../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { typographySlips } from '../../../tools/content/typography.ts';
 import { expectSoundQuestion } from './sound-question.ts';

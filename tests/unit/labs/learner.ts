@@ -1,10 +1,10 @@
 /** A lab as its page runs it. Time passes only while the guide's clock runs. */
 
 import type { TypedCommand } from '../../../src/course/demo/screenplay.ts';
-import { tidySession } from '../../../src/course/demo/tidy.ts';
 import type { LabEvent } from '../../../src/course/lab/credit.ts';
 import type { Lab } from '../../../src/course/lab/lab.ts';
 import { labStart } from '../../../src/course/lab/lab-start.ts';
+import { tidySession } from '../../../src/course/script/tidy.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { Guide } from '../../../src/widgets/activities/lab/guide.ts';
 import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';

@@ -6,7 +6,7 @@ import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import type { Engine } from '../../../simulator/kernel/engine.ts';
 import { cloneWorld } from '../../../simulator/kernel/simulation.ts';
 import { isQuorate } from '../../../simulator/quorum/views.ts';
-import { poolStateOf } from '../../demo/zfs-checks.ts';
+import { poolStateOf } from '../../exercise/facts/pools.ts';
 import { buildStart } from '../../start/build.ts';
 import { enliven } from '../../worlds/start.ts';
 import type { Cluster, Guest } from '../inventory.ts';

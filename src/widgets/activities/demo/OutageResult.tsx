@@ -1,6 +1,6 @@
 /** Downtime and data loss of this run's power cut, beside the bet on the dual node. */
 import { formatDuration } from '../../../availability/notation/duration.ts';
-import type { PowerCut } from '../../../course/demo/power-cut.ts';
+import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { guessKinds } from '../../study/bet/model.ts';
 import { usePlacedWager } from '../../study/bet/usePlacedWager.ts';

@@ -1,7 +1,7 @@
 /** What the demo shows for a state of its player. */
 import type { Failure } from '../../../course/demo/instruction.ts';
 import type { HandBack, PlayerState } from '../../../course/demo/player.ts';
-import type { PowerCut } from '../../../course/demo/power-cut.ts';
+import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { Lang, Texts } from '../../ui/frame/texts.ts';
 import type { DemoText } from './texts.ts';
 

@@ -4,9 +4,9 @@
  */
 import { batch, effect, type Signal, signal } from '@preact/signals';
 import { DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
-import { measurePowerCut } from '../../../course/demo/power-cut.ts';
 import { type Script, typedCommands } from '../../../course/demo/screenplay.ts';
-import type { StageMark } from '../../../course/demo/stage.ts';
+import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
+import type { StageMark } from '../../../course/script/stage.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

@@ -1,5 +1,5 @@
 /** Saves a lab while the learner works, so that a crashed browser loses no more than the last moments. */
-import { measurePowerCut } from '../../../course/demo/power-cut.ts';
+import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { type LabEvent, withLabEvent } from '../../../course/lab/credit.ts';
 import type { Lab } from '../../../course/lab/lab.ts';
 import { keepPart } from '../../ui/frame/kept-part.ts';

@@ -1,8 +1,8 @@
 /** Leads through a lab on the page's cluster: tracks the goals, and shows solutions without losing the learner's attempt. */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
-import { isOff } from '../../../course/demo/checks.ts';
 import type { Failure } from '../../../course/demo/instruction.ts';
 import type { DemoStep } from '../../../course/demo/screenplay.ts';
+import { isOff } from '../../../course/exercise/facts/cluster.ts';
 import type { LabEvent } from '../../../course/lab/credit.ts';
 import type { Lab, LabStep } from '../../../course/lab/lab.ts';
 import { type CheckView, type LabHistory, LabRun } from '../../../course/lab/lab-run.ts';

@@ -1,5 +1,5 @@
 /** The scene of a page as the stage of a play or a lab. */
-import type { Stage } from '../../../course/demo/stage.ts';
+import type { Stage } from '../../../course/script/stage.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 export function stageOf(scene: ClusterScene): Stage {

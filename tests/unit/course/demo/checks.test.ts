@@ -1,6 +1,6 @@
 /** What labs take for a fact, where a near miss must not count. */
 import { describe, expect, it } from 'vitest';
-import { prefersNode } from '../../../../src/course/demo/checks.ts';
+import { prefersNode } from '../../../../src/course/exercise/facts/cluster.ts';
 import { Console } from '../../shell/programs/system/console.ts';
 
 describe('prefersNode', () => {

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { addWitness } from '../../../../labs/live-demo/add-witness.ts';
 import { buildCluster } from '../../../../labs/live-demo/build-cluster.ts';
 import { liveDemo } from '../../../../labs/live-demo/screenplay.ts';
-import { hasDeviceVote, memberCount } from '../../../../src/course/demo/checks.ts';
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import type { Screenplay } from '../../../../src/course/demo/screenplay.ts';
-import { simulationStage } from '../../../../src/course/demo/stage.ts';
+import { hasDeviceVote, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
+import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 
 /** How the player works is tried on the first part: from two empty nodes to three votes. */

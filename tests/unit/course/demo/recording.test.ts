@@ -3,7 +3,7 @@ import { checkRecording } from '../../../../src/course/demo/check-recording.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
 import { commandOf, scriptOf } from '../../../../src/course/demo/recording.ts';
-import { simulationStage } from '../../../../src/course/demo/stage.ts';
+import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { runSync } from '../../../../src/course/task.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simulationStage } from '../../../../src/course/demo/stage.ts';
-import { tidySession } from '../../../../src/course/demo/tidy.ts';
+import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { tidySession } from '../../../../src/course/script/tidy.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 
 describe('a terminal that somebody left in the middle of something', () => {

@@ -2,11 +2,11 @@
 import { expect } from 'vitest';
 import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
 import type { TypedCommand } from '../../../../src/course/demo/screenplay.ts';
-import { simulationStage } from '../../../../src/course/demo/stage.ts';
 import { playAtOnce } from '../../../../src/course/demo/step-run.ts';
 import { failoversOf } from '../../../../src/course/exam/failovers.ts';
 import { checkTasks, gradePractical } from '../../../../src/course/exam/practical.ts';
 import { assignmentOf, isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
+import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { CLIENT_LOG } from '../../../../src/shell/client-log-place.ts';
 import { buildCommands } from './solution.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { poolStateOf } from '../../../../src/course/demo/zfs-checks.ts';
+import { poolStateOf } from '../../../../src/course/exercise/facts/pools.ts';
 import { COLLECT_COMMAND } from '../../../../src/course/inspect/collect-command.ts';
 import type { Failure } from '../../../../src/course/inspect/report/failures.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadSteps } from '../../../../labs/setup-steps.ts';
-import { answersOn, isQuorate, memberCount } from '../../../../src/course/demo/checks.ts';
+import { answersOn, isQuorate, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
 import { parseStart } from '../../../../src/course/start/schema.ts';
 import { loadSimulation, simulationOf } from '../../../../src/course/start/simulation.ts';
 import type { SetupEntry } from '../../../../src/course/start/start.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { lab as loseSeconds } from '../../../../labs/lose-seconds/lab.ts';
 import { lab as moveGuests } from '../../../../labs/move-guests/lab.ts';
-import { simulationStage } from '../../../../src/course/demo/stage.ts';
 import { playAtOnce } from '../../../../src/course/demo/step-run.ts';
+import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { shellDefinition, startSimulation } from '../../../../src/shell/simulation.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 

@@ -3,8 +3,8 @@ import { lab as askOtherNode } from '../../../../../labs/ask-other-node/lab.ts';
 import { lab as healBitRot } from '../../../../../labs/heal-bit-rot/lab.ts';
 import { lab as joinCluster } from '../../../../../labs/join-cluster/lab.ts';
 import { lab as loseQuorum } from '../../../../../labs/lose-quorum/lab.ts';
-import { memberCount } from '../../../../../src/course/demo/checks.ts';
 import { playAtOnce } from '../../../../../src/course/demo/step-run.ts';
+import { memberCount } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 

@@ -4,7 +4,7 @@ import {
   isPoolHealthy,
   isReplicated,
   isStartedByHa,
-} from '../../../../../src/course/demo/checks.ts';
+} from '../../../../../src/course/exercise/facts/cluster.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
 import { readOwnCluster } from '../../../../../src/simulator/scenarios/own-cluster-name.ts';
 import { type Choices, choicesOf, startOf } from '../../../../../src/widgets/workbench/cluster-form/start.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answersOn } from '../../../../../src/course/demo/checks.ts';
+import { answersOn } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { outcomeOf } from '../../../../../src/course/outcome.ts';
 import { decodeRun, encodeRun } from '../../../../../src/course/saved-run.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isPoolHealthy } from '../../../../../src/course/demo/checks.ts';
+import { isPoolHealthy } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { OPENZFS_VERSIONS } from '../../../../../src/simulator/zfs/features.ts';
 import { writeCommand } from '../../../../../src/widgets/explorables/zfs/vdev-builder/command-line.ts';
 import {

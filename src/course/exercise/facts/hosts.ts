@@ -1,11 +1,11 @@
 /** Facts of a single host that labs ask for: its version, its disks, its own files. */
-import { versionInfo } from '../../shell/api/version.ts';
-import type { ShellWorld } from '../../shell/types.ts';
-import { findDisk } from '../../simulator/hardware/disks.ts';
-import { blockDevice } from '../../simulator/os/block-devices.ts';
-import { byteLength } from '../../simulator/os/content.ts';
-import { diskMounts } from '../../simulator/os/disk-file-systems.ts';
-import { release } from '../../simulator/os/release.ts';
+import { versionInfo } from '../../../shell/api/version.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { findDisk } from '../../../simulator/hardware/disks.ts';
+import { blockDevice } from '../../../simulator/os/block-devices.ts';
+import { byteLength } from '../../../simulator/os/content.ts';
+import { diskMounts } from '../../../simulator/os/disk-file-systems.ts';
+import { release } from '../../../simulator/os/release.ts';
 
 type World = Readonly<ShellWorld>;
 

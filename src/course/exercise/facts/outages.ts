@@ -1,7 +1,7 @@
 /** What an outage has cost, as the clients of a guest saw it. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { answeredSpans } from '../../simulator/guests/client-reach.ts';
-import { downtimes } from '../../simulator/guests/heartbeat.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
+import { downtimes } from '../../../simulator/guests/heartbeat.ts';
 
 type World = Readonly<ShellWorld>;
 

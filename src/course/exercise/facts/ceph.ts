@@ -1,8 +1,8 @@
 /** Facts of Ceph that labs ask for. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { cephClusterOf } from '../../simulator/ceph/config.ts';
-import { groupStates, ioState } from '../../simulator/ceph/groups.ts';
-import { healthChecks } from '../../simulator/ceph/health.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { cephClusterOf } from '../../../simulator/ceph/config.ts';
+import { groupStates, ioState } from '../../../simulator/ceph/groups.ts';
+import { healthChecks } from '../../../simulator/ceph/health.ts';
 
 type World = Readonly<ShellWorld>;
 

@@ -1,7 +1,7 @@
 /** What the demo's power cut cost the VM that the bet is about. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { answeredSpans } from '../../simulator/guests/client-reach.ts';
-import { downtimes } from '../../simulator/guests/heartbeat.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
+import { downtimes } from '../../../simulator/guests/heartbeat.ts';
 
 const HOST = 'PMX1';
 const VMID = '100';
