@@ -1,5 +1,17 @@
-/** How the two languages of the course write numbers. */
-export type Lang = 'de' | 'en';
+/** The languages of the course, and how they write numbers. The first is served at the site's root. */
+export const LANGUAGES = ['de', 'en'] as const;
+export type Lang = (typeof LANGUAGES)[number];
+
+export const FALLBACK_LANGUAGE: Lang = 'en';
+
+/** The version in that language. If there is none, the one in the fallback language, or else the first. */
+export function inLanguage<T>(versions: Readonly<Partial<Record<string, T>>>, lang: Lang): T | undefined {
+  return (
+    versions[lang] ??
+    versions[FALLBACK_LANGUAGE] ??
+    Object.values(versions).find((version) => version !== undefined)
+  );
+}
 
 /** Between a number and its unit. */
 export const noBreakSpace = '\u00a0';
