@@ -1,4 +1,4 @@
-/** Limits that keep any command line from freezing the page. See docs/limits.md. */
+/** Limits that keep any command line from freezing the page. See docs/simulator/limits.md. */
 
 /** Stops the whole command line, so that no later stage prints a result computed from partial data. */
 export class LimitExceeded extends Error {}

@@ -4,7 +4,7 @@ import { weightOf } from '../../tools/bench/page-weights.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/network.ts';
 
-/** Gzipped kilobytes: the sizes in docs/performance.md, plus a few percent. */
+/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus a few percent. */
 const BUDGET_KB = { landing: 250, firstCommand: 395, withFullTerminal: 482, lesson: 35 };
 
 const field = (page: Page) => page.locator('.term-entry input');

@@ -1,4 +1,4 @@
-/** `npm run bench -- [part …] [--dist DIR] [--beside DIR] [--only TEXT]` prints measurements as JSON. See docs/performance.md. */
+/** `npm run bench -- [part …] [--dist DIR] [--beside DIR] [--only TEXT]` prints measurements as JSON. See docs/code/performance.md. */
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { measureColdLoad } from './cold-load.ts';

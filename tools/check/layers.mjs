@@ -1,6 +1,6 @@
 /**
  * The house: which part may import which others. A part is a folder or a file pattern below the project's root.
- * Arrows point down only; docs/architecture.md describes the same layers.
+ * Arrows point down only; docs/code/architecture.md describes the same layers.
  */
 
 const kernel = '^src/simulator/kernel/';

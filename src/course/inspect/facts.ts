@@ -1,4 +1,4 @@
-/** The JSON of `inspect --facts`: only what the text shows, with no defaults. See docs/my-cluster.md. */
+/** The JSON of `inspect --facts`: only what the text shows, with no defaults. See docs/using/my-cluster.md. */
 import type { Paste, PastedPool } from './parse/paste.ts';
 
 function nonEmpty<T>(list: readonly T[]): readonly T[] | undefined {

@@ -78,7 +78,7 @@ export const test = base.extend<
       // Started as root, nginx reads files as another user.
       chmodSync(folder, 0o755);
       cpSync('build/release/kurs', join(folder, 'kurs'), { recursive: true });
-      const example = readFileSync('docs/examples/nginx.conf', 'utf8')
+      const example = readFileSync('docs/using/examples/nginx.conf', 'utf8')
         .replace('listen 80;', `listen 127.0.0.1:${portOf(0)};`)
         .replace('root /var/www;', `root ${folder};`);
       const types = ['/etc', join(dirname(findNginx()), '../etc')]

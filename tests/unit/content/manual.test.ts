@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 
 const read = (file) => readFileSync(file, 'utf8').replace(/\r\n/g, '\n');
 const matches = (text, pattern) => [...text.matchAll(pattern)].map((match) => match[1]);
-const pages = globSync('docs/*.md').map((file) => file.replaceAll('\\', '/'));
+const pages = globSync('docs/**/*.md').map((file) => file.replaceAll('\\', '/'));
 
 function anchorsOf(file) {
   return matches(read(file), /^#+ (.+)$/gm).map((heading) =>
@@ -49,7 +49,7 @@ it('the README quotes the current conformance figures', () => {
 it('the HA specification has every section that the code cites', () => {
   const code = globSync(['src/simulator/ha/**/*.ts', 'tools/conformance/ha/*.ts']).map(read).join('\n');
   const cited = matches(code, /specification,? (\d+(?:\.\d+)?)/gi);
-  const sections = matches(read('docs/ha-manager.md'), /^#+ (\d+(?:\.\d+)?)/gm);
+  const sections = matches(read('docs/simulator/ha-manager.md'), /^#+ (\d+(?:\.\d+)?)/gm);
   expect(cited.length).toBeGreaterThan(0);
   expect(cited.filter((section) => !sections.includes(section))).toEqual([]);
 });

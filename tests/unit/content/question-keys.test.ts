@@ -9,7 +9,7 @@ function meaning(question) {
   return (question.items ?? question.options).map(({ text, right }) => [text, right]);
 }
 
-// A changed line means that stored answers may change their meaning: see "Keys and revisions" in docs/questions.md.
+// A changed line means that stored answers may change their meaning: see "Keys and revisions" in docs/authoring/questions.md.
 test('every key keeps its options and its answer', async () => {
   const lines = [...retiredBank('en'), ...localBank('en')].map(
     ({ variants }) => `${variants[0].id} ${fingerprintOf(variants.map(meaning))}\n`,
