@@ -1,13 +1,13 @@
 /** How fast pools are shown, planned and computed in Node. */
 import fc from 'fast-check';
+import { puzzleNames, puzzles } from '../../src/course/models/pool-planner/journey.ts';
+import { taskOf } from '../../src/course/models/pool-planner/model.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { LAB, labNode } from '../../src/simulator/scenarios/lab-world.ts';
 import type { Layout } from '../../src/simulator/zfs/layout.ts';
 import { planPool } from '../../src/simulator/zfs/planner/plan.ts';
 import type { PlanDisk, PlanTask, WantedVdev } from '../../src/simulator/zfs/planner/task.ts';
 import { poolSpace } from '../../src/simulator/zfs/pool-space.ts';
-import { puzzleNames, puzzles } from '../../src/widgets/explorables/zfs/pool-planner/journey.ts';
-import { taskOf } from '../../src/widgets/explorables/zfs/pool-planner/model.ts';
 import { quantile, timed } from './measure.ts';
 
 const HOST = 'PMX1';

@@ -11,7 +11,7 @@ import {
 import { parsePaste } from '../../src/course/inspect/parse/parse.ts';
 import { LIMITS } from '../../src/course/inspect/parse/paste.ts';
 import { importCluster } from '../../src/course/inspect/resolve/resolve.ts';
-import { refusalText } from '../../src/widgets/activities/my-cluster/input-text.ts';
+import { refusalText } from '../../src/course/inspect/sentences/input-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../src/widgets/activities/my-cluster/texts.ts';
 import { INSPECT_USAGE } from './usage.ts';
 

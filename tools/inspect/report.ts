@@ -3,15 +3,10 @@ import type { Cluster } from '../../src/course/inspect/inventory.ts';
 import type { Paste } from '../../src/course/inspect/parse/paste.ts';
 import { RISK_LESSONS, risksOf } from '../../src/course/inspect/report/risks.ts';
 import { simulateFailures } from '../../src/course/inspect/report/simulate.ts';
+import { assumedSentences } from '../../src/course/inspect/sentences/assumed-text.ts';
+import { poolText, rangeText, riskSummary, riskText } from '../../src/course/inspect/sentences/input-text.ts';
+import { type RowText, rowText } from '../../src/course/inspect/sentences/row-text.ts';
 import { withAssumedStorage } from '../../src/course/inspect/twin/guests.ts';
-import { assumedSentences } from '../../src/widgets/activities/my-cluster/assumed-text.ts';
-import {
-  poolText,
-  rangeText,
-  riskSummary,
-  riskText,
-} from '../../src/widgets/activities/my-cluster/input-text.ts';
-import { type RowText, rowText } from '../../src/widgets/activities/my-cluster/row-text.ts';
 import {
   type ClusterTexts,
   guestLabel,

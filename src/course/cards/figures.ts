@@ -3,7 +3,7 @@ import { downtimeIn } from '../../availability/downtime.ts';
 import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../../simulator/ha/live/watchdog.ts';
 import { LOCK_LIFETIME_S } from '../../simulator/ha/types.ts';
 import { majorityOf } from '../../simulator/quorum/votequorum.ts';
-import { FAILOVER_SECONDS } from '../failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../models/cluster/failover-seconds.ts';
 
 const yearly = (unavailability: number, perHour: number) =>
   Number((downtimeIn('year', unavailability).downtimeHours * perHour).toPrecision(3));

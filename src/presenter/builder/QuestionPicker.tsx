@@ -2,8 +2,8 @@
 import { useEffect, useId, useState } from 'preact/hooks';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { loadBank } from '../../widgets/study/quiz/load-bank.ts';
-import { Words } from '../../widgets/study/quiz/Words.tsx';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
+import { Words } from '../../widgets/ui/text/Words.tsx';
 import { withRetry } from '../own/useQuestion.ts';
 import type { Props } from './context.ts';
 import { newSlideId, withoutSlide, withSlide } from './edit.ts';

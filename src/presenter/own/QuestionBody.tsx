@@ -2,8 +2,8 @@
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
 import { valueText } from '../../widgets/study/quiz/model.ts';
-import { Words } from '../../widgets/study/quiz/Words.tsx';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { Words } from '../../widgets/ui/text/Words.tsx';
 import { deckTexts } from './texts.ts';
 
 const letter = (index: number) => String.fromCharCode(65 + index);

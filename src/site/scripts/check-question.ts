@@ -5,7 +5,7 @@ import { isTooHigh } from '../../course/quiz/grade-number.ts';
 import { idOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { isObject } from '../../course/record/sections.ts';
-import { addMissedCard } from '../../widgets/study/cards/missed.ts';
+import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 import { toLang } from '../page-lang.ts';

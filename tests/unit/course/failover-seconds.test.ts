@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FAILOVER_SECONDS } from '../../../src/course/failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../../../src/course/models/cluster/failover-seconds.ts';
 import { failoverRuns, medianS } from '../../../src/site/figures/failover-runs.ts';
 import { startSeconds } from '../../../src/site/figures/worked/failover-plan.ts';
 

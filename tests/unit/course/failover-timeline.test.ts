@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failoverTimes } from '../../../src/course/failover-timeline.ts';
+import { failoverTimes } from '../../../src/course/models/cluster/failover-timeline.ts';
 import { clusterRooms } from '../../../src/simulator/cluster.ts';
 import { masterOf } from '../../../src/simulator/experiments/failover.ts';
 import { createEngine } from '../../../src/simulator/kernel/engine.ts';

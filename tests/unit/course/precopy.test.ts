@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ALLOWED_PAUSE_S, copyLimitS, gibPerSecond, preCopy } from '../../../src/course/precopy.ts';
+import {
+  ALLOWED_PAUSE_S,
+  copyLimitS,
+  gibPerSecond,
+  preCopy,
+} from '../../../src/course/models/cluster/precopy.ts';
 
 /** A guest that changes less than the network carries. */
 const converging = fc

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { lossAt, replicaAge, replicationRuns } from '../../../src/course/replication-timeline.ts';
+import {
+  lossAt,
+  replicaAge,
+  replicationRuns,
+} from '../../../src/course/models/cluster/replication-timeline.ts';
 import { localJobs } from '../../../src/simulator/replication/due.ts';
 import { startPair, type, wait } from '../simulator/guests-on-zfs.ts';
 

@@ -1,4 +1,9 @@
 import { expect, test } from 'vitest';
+import { presetDesign } from '../../../src/course/models/pool-design/presets.ts';
+import { puzzles } from '../../../src/course/models/pool-planner/journey.ts';
+import { presets } from '../../../src/course/models/remove-check/case.ts';
+import { presetDiagram } from '../../../src/widgets/explorables/availability/block-builder/presets.ts';
+import { builderCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-builder/settings.ts';
 import {
   calculatorCodec,
   calculatorPresets,
@@ -13,14 +18,9 @@ import {
   timelineCodec,
   timelinePresets,
 } from '../../../src/widgets/explorables/availability/timeline-scale/settings.ts';
-import { presetDiagram } from '../../../src/widgets/explorables/zfs/block-builder/presets.ts';
-import { builderCodec as blockCodec } from '../../../src/widgets/explorables/zfs/block-builder/settings.ts';
 import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { puzzles } from '../../../src/widgets/explorables/zfs/pool-planner/journey.ts';
 import { journeyCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
-import { presets } from '../../../src/widgets/explorables/zfs/remove-check/case.ts';
 import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
-import { presetDesign } from '../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
 import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';

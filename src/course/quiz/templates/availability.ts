@@ -8,7 +8,7 @@ import {
 import { downtimeIn, unavailabilityFromDowntime, yearHours } from '../../../availability/downtime.ts';
 import { availabilityFromRepair } from '../../../availability/repair.ts';
 import { requiredMtbf, requiredMttr } from '../../../availability/required.ts';
-import { FAILOVER_SECONDS } from '../../failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../../models/cluster/failover-seconds.ts';
 import { template } from '../template.ts';
 import { round } from './numbers.ts';
 

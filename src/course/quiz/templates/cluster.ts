@@ -1,8 +1,8 @@
 /** Templates on votes, migration, replication and cluster sizing. */
 import { LOCK_LIFETIME_S } from '../../../simulator/ha/types.ts';
 import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
-import { FAILOVER_SECONDS } from '../../failover-seconds.ts';
-import { copyLimitS } from '../../precopy.ts';
+import { FAILOVER_SECONDS } from '../../models/cluster/failover-seconds.ts';
+import { copyLimitS } from '../../models/cluster/precopy.ts';
 import { template } from '../template.ts';
 import { clockTime, round } from './numbers.ts';
 

@@ -2,7 +2,7 @@
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
 import { slopBytes } from '../../../simulator/zfs/pool-space.ts';
 import { raidzAllocation } from '../../../simulator/zfs/raidz.ts';
-import { xor } from '../../storage/stripe.ts';
+import { xor } from '../../models/storage/stripe.ts';
 import { type Pick, template } from '../template.ts';
 import { round } from './numbers.ts';
 

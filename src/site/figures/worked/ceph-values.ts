@@ -1,5 +1,5 @@
 /** Module 10: the same disks with ZFS and with Ceph. */
-import { SERVER_BYTES, usableBytes } from '../../../course/architecture/choose.ts';
+import { SERVER_BYTES, usableBytes } from '../../../course/models/architecture/choose.ts';
 import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
 import { percent, plain, terabytes, type WorkedValue } from './worked-value.ts';
 

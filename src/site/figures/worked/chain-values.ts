@@ -8,7 +8,7 @@ import {
 } from '../../../availability/combine.ts';
 import { downtimeIn, yearHours } from '../../../availability/downtime.ts';
 import { availabilityFromRepair } from '../../../availability/repair.ts';
-import { FAILOVER_SECONDS } from '../../../course/failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import { hours, minutes, percent, seconds, type WorkedValue } from './worked-value.ts';
 
 const MTTF_HOURS = 3 * yearHours.common;

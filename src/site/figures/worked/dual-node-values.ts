@@ -1,5 +1,5 @@
 /** Module 7: first copy, data at risk, and the clock of a recovery. */
-import { RETRY_MINUTES } from '../../../course/replication-timeline.ts';
+import { RETRY_MINUTES } from '../../../course/models/cluster/replication-timeline.ts';
 import { LOCK_SECONDS, ROUND_SECONDS, startSeconds, WATCHDOG_SECONDS } from './failover-plan.ts';
 import { minutes, seconds, type WorkedValue } from './worked-value.ts';
 

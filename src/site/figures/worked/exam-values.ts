@@ -1,7 +1,7 @@
 /** Module 11: the figures of the summary. */
 import { withInterruptions } from '../../../availability/budget.ts';
 import { downtimeIn } from '../../../availability/downtime.ts';
-import { FAILOVER_SECONDS } from '../../../course/failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import { hours, minutes, plain } from './worked-value.ts';
 
 const OBSERVED_YEARS = 5;

@@ -1,5 +1,10 @@
 /** Lesson 1.2: how long a live migration takes, and how long the guest stands still. */
-import { copyLimitS, gibPerSecond, type PreCopySpec, preCopy } from '../../../course/precopy.ts';
+import {
+  copyLimitS,
+  gibPerSecond,
+  type PreCopySpec,
+  preCopy,
+} from '../../../course/models/cluster/precopy.ts';
 import { plain, type WorkedValue } from './worked-value.ts';
 
 const RAM_GIB = 16;

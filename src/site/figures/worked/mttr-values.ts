@@ -4,7 +4,7 @@ import { mttfConfidence } from '../../../availability/confidence.ts';
 import { downtimeIn, yearHours } from '../../../availability/downtime.ts';
 import { requiredMtbf } from '../../../availability/required.ts';
 import { fromAvailability } from '../../../availability/step.ts';
-import { FAILOVER_SECONDS } from '../../../course/failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import { BOOT_SECONDS } from './failover-plan.ts';
 import { hours, percent, plain, seconds, type WorkedValue } from './worked-value.ts';
 

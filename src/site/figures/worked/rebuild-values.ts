@@ -2,7 +2,7 @@
 import { failureWithin } from '../../../availability/budget.ts';
 import { yearHours } from '../../../availability/downtime.ts';
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
-import { DISK_BYTES_PER_SECOND, ERRORS_PER_CLUSTER } from '../../../course/storage/rebuild.ts';
+import { DISK_BYTES_PER_SECOND, ERRORS_PER_CLUSTER } from '../../../course/models/storage/rebuild.ts';
 import { hours, percent, plain, terabytes, type WorkedValue } from './worked-value.ts';
 
 const DISK_BYTES = 8 * TERABYTE;

@@ -1,7 +1,7 @@
 /** Module 3: what remains of a dual node behind one switch, maintenance, what a fault costs, and what a stage needs. */
 import { redundantUnavailability, seriesUnavailability } from '../../../availability/combine.ts';
 import { downtimeIn, yearHours } from '../../../availability/downtime.ts';
-import { FAILOVER_SECONDS } from '../../../course/failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import { chain } from './chain-values.ts';
 import { BOOT_SECONDS } from './failover-plan.ts';
 import { hours, minutes, percent, seconds } from './worked-value.ts';

@@ -7,7 +7,7 @@ import {
   stripeTornOtherWay,
   stripeUpdated,
   xor,
-} from '../../../course/storage/stripe.ts';
+} from '../../../course/models/storage/stripe.ts';
 import { bits, hexByte, plain, prefixedHex, type WorkedValue } from './worked-value.ts';
 
 const [d1, d2, d3] = stripeBefore.data;

@@ -2,8 +2,8 @@
 import { REPORTS, type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
 import { gradeNumber } from '../../../course/quiz/grade-number.ts';
 import { CLIENT_LOG } from '../../../shell/client-log-place.ts';
-import { Words } from '../../study/quiz/Words.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
 const STEPS = ['cut', 'log', 'downtimeS', 'lostS'] as const;

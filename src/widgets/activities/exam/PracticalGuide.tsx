@@ -7,8 +7,8 @@ import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam
 import { assignmentOf, REPORTS, TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import '../lab/lab.css';
-import { Words } from '../../study/quiz/Words.tsx';
 import { recordStore } from '../../ui/record/store.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
 import { changeAttempt } from './actions.ts';

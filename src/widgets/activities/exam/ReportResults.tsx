@@ -6,8 +6,8 @@ import {
   REPORTS,
   type Reports,
 } from '../../../course/exam/tasks.ts';
-import { Words } from '../../study/quiz/Words.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {

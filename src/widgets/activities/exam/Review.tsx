@@ -5,8 +5,8 @@ import type { Attempt } from '../../../course/exam/attempt.ts';
 import { isSkipped } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { QuestionReview } from '../../study/quiz/QuestionReview.tsx';
-import { Words } from '../../study/quiz/Words.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 import { WithQuestions } from './WithQuestions.tsx';
 

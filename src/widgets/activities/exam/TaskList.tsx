@@ -1,8 +1,8 @@
 /** The ten tasks of the practical part, and which of them are done. */
 import { Square, SquareCheck } from 'lucide-preact';
 import { type Assignment, TASKS } from '../../../course/exam/tasks.ts';
-import { Words } from '../../study/quiz/Words.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {

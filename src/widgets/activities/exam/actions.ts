@@ -11,8 +11,8 @@ import {
 import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
 import { drawExam } from '../../../course/exam/draw.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
-import { addMissedCard } from '../../study/cards/missed.ts';
 import { loadBank } from '../../study/quiz/load-bank.ts';
+import { addMissedCard } from '../../study/quiz/missed.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { recordStore } from '../../ui/record/store.ts';
 

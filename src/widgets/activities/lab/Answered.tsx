@@ -2,8 +2,8 @@
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { type AskedQuestion, askedIn } from '../../../course/lab/question.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import { Words } from '../../study/quiz/Words.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 
 function answerParts(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
   switch (question.type) {

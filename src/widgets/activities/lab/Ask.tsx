@@ -7,7 +7,7 @@ import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
-import { Words } from '../../study/quiz/Words.tsx';
+import { Words } from '../../ui/text/Words.tsx';
 import { remarkOn } from './remark.ts';
 import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';

@@ -1,8 +1,8 @@
 /** The checklist of the current step, and advice after a near miss. */
 import { Square, SquareCheck } from 'lucide-preact';
 import type { LabStep } from '../../../course/lab/lab.ts';
-import { Words } from '../../study/quiz/Words.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import type { LabView } from './guide.ts';
 import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** The hints of a step, revealed one at a time. */
 import type { BothLanguages } from '../../../course/demo/screenplay.ts';
-import { Words } from '../../study/quiz/Words.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';
 

@@ -1,9 +1,9 @@
 /** A lab on its own page: the workbench with the lab's guide. */
 import type { LabId } from '../../../../labs/index.ts';
 import type { Start } from '../../../course/start/start.ts';
-import { Words } from '../../study/quiz/Words.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import type { WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';

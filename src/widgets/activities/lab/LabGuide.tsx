@@ -1,5 +1,5 @@
 /** The guide pane of a cluster lab. */
-import { Words } from '../../study/quiz/Words.tsx';
+import { Words } from '../../ui/text/Words.tsx';
 import { clockText } from '../../workbench/scene/clock-text.ts';
 import { Actions } from './Actions.tsx';
 import { Goals } from './Goals.tsx';

@@ -1,6 +1,6 @@
 /** The mistake that people usually make in a lab, to be looked at without making it. */
 import type { WrongTurn } from '../../../course/lab/lab.ts';
-import { Words } from '../../study/quiz/Words.tsx';
+import { Words } from '../../ui/text/Words.tsx';
 import type { GuideProps } from './guide-props.ts';
 import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';

@@ -7,10 +7,10 @@ import {
 } from '../../../course/inspect/inventory.ts';
 import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
 import '../../ui/controls/fields.css';
+import { lacksDiskSize } from '../../../course/inspect/sentences/assumed-text.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../ui/controls/WholeNumberField.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { lacksDiskSize } from './assumed-text.ts';
 import { myClusterTexts } from './texts.ts';
 
 interface Props {

@@ -2,11 +2,11 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Cluster } from '../../../course/inspect/inventory.ts';
 import type { ReportPart, Row } from '../../../course/inspect/report/simulate.ts';
+import { rowText } from '../../../course/inspect/sentences/row-text.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { type Job, useJob } from '../../ui/job/useJob.ts';
-import { rowText } from './row-text.ts';
 import { Statements } from './Statements.tsx';
 import { type ClusterTexts, myClusterTexts } from './texts.ts';
 

@@ -1,9 +1,9 @@
 /** The nodes with their guests and pools, and the links that open a pool in the vdev tools. */
 import type { Cluster, Guest, Pool } from '../../../course/inspect/inventory.ts';
+import { poolText } from '../../../course/inspect/sentences/input-text.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { poolText } from './input-text.ts';
 import { builderFields, plannerFields } from './pool-links.ts';
 import { guestLabel, guestMarks, myClusterTexts } from './texts.ts';
 

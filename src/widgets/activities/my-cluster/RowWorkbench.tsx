@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Cluster } from '../../../course/inspect/inventory.ts';
 import type { Row } from '../../../course/inspect/report/simulate.ts';
+import { rowText } from '../../../course/inspect/sentences/row-text.ts';
 import { failureRun } from '../../../course/inspect/twin/start.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
@@ -9,7 +10,6 @@ import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { withGuestNames } from './named-guests.ts';
-import { rowText } from './row-text.ts';
 import { Statements } from './Statements.tsx';
 import { myClusterTexts } from './texts.ts';
 import { useCloseOnBack } from './useCloseOnBack.ts';

@@ -1,9 +1,9 @@
 /** The link fields that open a pool in the vdev builder and in the expansion planner. Both know only data vdevs. */
 import type { Pool, Vdev } from '../../../course/inspect/inventory.ts';
+import { catalogue, catalogueDisks, diskRange } from '../../../course/models/pool-design/design.ts';
+import { writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
+import { limits } from '../../../course/models/pool-planner/journey.ts';
 import type { Layout } from '../../../simulator/zfs/layout.ts';
-import { limits } from '../../explorables/zfs/pool-planner/journey.ts';
-import { catalogue, catalogueDisks, diskRange } from '../../explorables/zfs/vdev-builder/design.ts';
-import { writeRack, writeVdevs } from '../../explorables/zfs/vdev-builder/notation.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 
 function layoutOf({ type, disks, draid }: Vdev): Layout {

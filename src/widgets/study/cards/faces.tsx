@@ -2,11 +2,11 @@
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import { valueText } from '../quiz/model.ts';
 import { QuestionLinks } from '../quiz/QuestionLinks.tsx';
 import { TerminalText } from '../quiz/TerminalText.tsx';
 import { quizTexts } from '../quiz/texts.ts';
-import { Words } from '../quiz/Words.tsx';
 import type { CardFace, Side } from './model.ts';
 
 export function faceOf(card: CardFace, side: Side) {

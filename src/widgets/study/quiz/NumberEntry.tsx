@@ -1,9 +1,9 @@
 /** A field for a number; afterwards the right value, how it comes about, and which slip gives the typed one. */
 import { answerNote } from '../../ui/controls/reading-note.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';
 import { valueText } from './model.ts';
 import { quizTexts } from './texts.ts';
-import { Words } from './Words.tsx';
 
 export function NumberEntry({
   lang,

@@ -1,10 +1,10 @@
 /** Options to choose from, numbered for the keyboard; afterwards each with its explanation. */
 import type { LocalOption } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import type { ChoiceType, EntryProps } from './entry.ts';
 import { withOption } from './model.ts';
 import { quizTexts } from './texts.ts';
-import { Words } from './Words.tsx';
 
 export function Options(props: EntryProps<ChoiceType, 'choice'>) {
   const { lang, question, seed, id, graded, onChange } = props;

@@ -5,9 +5,9 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { Entry } from './Entry.tsx';
 import { blankAnswer } from './model.ts';
 import './quiz.css';
+import { Words } from '../../ui/text/Words.tsx';
 import { TerminalText } from './TerminalText.tsx';
 import { quizTexts } from './texts.ts';
-import { Words } from './Words.tsx';
 
 interface Props {
   readonly lang: Lang;

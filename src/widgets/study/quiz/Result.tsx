@@ -3,9 +3,9 @@ import { type Questions, type Round, wrongIds } from '../../../course/quiz/round
 import type { Score } from '../../../course/record/sections.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
-import { Words } from './Words.tsx';
 
 interface Props {
   readonly lang: Lang;

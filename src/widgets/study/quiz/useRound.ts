@@ -18,8 +18,8 @@ import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { addMissedCard } from '../cards/missed.ts';
 import { loadBank, loadQuestions } from './load-bank.ts';
+import { addMissedCard } from './missed.ts';
 
 export interface QuizSpec {
   readonly lang: Lang;

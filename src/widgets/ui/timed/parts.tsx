@@ -1,7 +1,7 @@
 /** The parts of a picture with two nodes and a time axis. */
 import type { ComponentChildren } from 'preact';
 import '../../workbench/picture/picture.css';
-import type { Axis, Plot } from '../explorable/Chart.tsx';
+import type { Axis, Plot } from '../chart/Chart.tsx';
 import './timed.css';
 
 export type Tone = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';

@@ -5,7 +5,7 @@ import {
   GRACE_SECONDS,
   groupOfObject,
   OUT_SECONDS,
-} from '../../../../src/course/architecture/ceph-model.ts';
+} from '../../../../src/course/models/architecture/ceph-model.ts';
 import { groupStates, ioState } from '../../../../src/simulator/ceph/groups.ts';
 import type { CephCluster } from '../../../../src/simulator/ceph/types.ts';
 import { clusterRooms } from '../../../../src/simulator/cluster.ts';

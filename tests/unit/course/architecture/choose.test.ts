@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assess, intervalFor, recommend } from '../../../../src/course/architecture/choose.ts';
+import { assess, intervalFor, recommend } from '../../../../src/course/models/architecture/choose.ts';
 import { architectures } from '../../../../src/course/worlds/architectures.ts';
 import { stagesValues } from '../../../../src/site/figures/worked/stages-values.ts';
 import { CASES } from '../../../../src/widgets/explorables/availability/architecture-chooser/settings.ts';

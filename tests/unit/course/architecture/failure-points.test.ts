@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { outcomeOf, singlePointsOf } from '../../../../src/course/architecture/failure-points.ts';
-import { STACKS, traceFault } from '../../../../src/course/architecture/storage-layers.ts';
+import { outcomeOf, singlePointsOf } from '../../../../src/course/models/architecture/failure-points.ts';
+import { STACKS, traceFault } from '../../../../src/course/models/architecture/storage-layers.ts';
 import { runTimeline } from '../../../../src/course/worlds/run.ts';
 import { faultPresets } from '../../../../src/course/worlds/timeline.ts';
 import {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { applyMove } from '../../../../src/course/expansion/apply.ts';
-import { type Game, positionOf } from '../../../../src/course/expansion/game.ts';
-import { initialPool, LEVEL_IDS, LEVELS } from '../../../../src/course/expansion/levels.ts';
-import { formatMove } from '../../../../src/course/expansion/move.ts';
+import { applyMove } from '../../../../src/course/models/expansion/apply.ts';
+import { type Game, positionOf } from '../../../../src/course/models/expansion/game.ts';
+import { initialPool, LEVEL_IDS, LEVELS } from '../../../../src/course/models/expansion/levels.ts';
+import { formatMove } from '../../../../src/course/models/expansion/move.ts';
 import { stateKey } from '../../../../src/simulator/zfs/planner/state.ts';
 import { gameCodec } from '../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { possibleMoves } from './moves.ts';

@@ -1,4 +1,4 @@
-import { type Move, VDEV_TYPES } from '../../../../src/course/expansion/move.ts';
+import { type Move, VDEV_TYPES } from '../../../../src/course/models/expansion/move.ts';
 import { onePerSize, type PlanState } from '../../../../src/simulator/zfs/planner/state.ts';
 import { vdevName } from '../../../../src/simulator/zfs/planner/words.ts';
 

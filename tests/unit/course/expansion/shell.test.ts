@@ -1,9 +1,9 @@
 /** The game must behave like the simulated zpool command. */
 import { expect, it } from 'vitest';
-import { applyMove } from '../../../../src/course/expansion/apply.ts';
-import { GAME_VERSIONS, type Game } from '../../../../src/course/expansion/game.ts';
-import { initialPool, LEVEL_IDS, LEVELS } from '../../../../src/course/expansion/levels.ts';
-import { formatMove } from '../../../../src/course/expansion/move.ts';
+import { applyMove } from '../../../../src/course/models/expansion/apply.ts';
+import { GAME_VERSIONS, type Game } from '../../../../src/course/models/expansion/game.ts';
+import { initialPool, LEVEL_IDS, LEVELS } from '../../../../src/course/models/expansion/levels.ts';
+import { formatMove } from '../../../../src/course/models/expansion/move.ts';
 import { benchName } from '../../../../src/simulator/scenarios/bench-name.ts';
 import type { PlanState } from '../../../../src/simulator/zfs/planner/state.ts';
 import { vdevName as plannedName } from '../../../../src/simulator/zfs/planner/words.ts';

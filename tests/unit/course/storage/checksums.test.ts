@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { blockChecksum, fletcher4, flipBit } from '../../../../src/course/storage/block-checksum.ts';
-import type { TreeAction } from '../../../../src/course/storage/checksum-tree.ts';
-import { applyToTree, DAMAGES, INTACT_TREE } from '../../../../src/course/storage/checksum-tree.ts';
-import type { MirrorAction } from '../../../../src/course/storage/mirrors.ts';
-import { applyToMirrors, INTACT_MIRRORS, WRITTEN } from '../../../../src/course/storage/mirrors.ts';
+import { blockChecksum, fletcher4, flipBit } from '../../../../src/course/models/storage/block-checksum.ts';
+import type { TreeAction } from '../../../../src/course/models/storage/checksum-tree.ts';
+import { applyToTree, DAMAGES, INTACT_TREE } from '../../../../src/course/models/storage/checksum-tree.ts';
+import type { MirrorAction } from '../../../../src/course/models/storage/mirrors.ts';
+import { applyToMirrors, INTACT_MIRRORS, WRITTEN } from '../../../../src/course/models/storage/mirrors.ts';
 import { MIRROR_PRESETS, TREE_PRESETS } from '../../../../src/widgets/explorables/zfs/bit-flip/settings.ts';
 
 const mirrors = (...actions: MirrorAction[]) => actions.reduce(applyToMirrors, INTACT_MIRRORS);

@@ -5,7 +5,7 @@ import {
   STRIPE_STEPS,
   TXG_STEPS,
   txgAfter,
-} from '../../../../src/course/storage/interrupted-write.ts';
+} from '../../../../src/course/models/storage/interrupted-write.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { STRIPE_PRESETS } from '../../../../src/widgets/explorables/zfs/power-cut/settings.ts';
 import { playScript } from '../../../../tools/shell/script.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { errorChance, rebuildOf } from '../../../../src/course/storage/rebuild.ts';
+import { errorChance, rebuildOf } from '../../../../src/course/models/storage/rebuild.ts';
 import { PRESETS } from '../../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 
 it.each([

@@ -6,8 +6,8 @@ import {
   NEW_POOL,
   POOL_BLOCKS,
   spaceOf,
-} from '../../../../src/course/storage/shared-blocks.ts';
-import { inPool, onPartitions } from '../../../../src/course/storage/shared-space.ts';
+} from '../../../../src/course/models/storage/shared-blocks.ts';
+import { inPool, onPartitions } from '../../../../src/course/models/storage/shared-space.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import {
   POOL_PRESETS,

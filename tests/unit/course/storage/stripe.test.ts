@@ -10,7 +10,7 @@ import {
   stripeTornOtherWay,
   stripeUpdated,
   xor,
-} from '../../../../src/course/storage/stripe.ts';
+} from '../../../../src/course/models/storage/stripe.ts';
 
 const byte = fc.integer({ min: 0, max: 255 });
 const data = fc.tuple(byte, byte, byte);

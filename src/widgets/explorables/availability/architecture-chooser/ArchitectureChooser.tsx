@@ -1,5 +1,5 @@
 /** Set recovery targets, hardware and skills to see which architecture fits, and why the others do not. */
-import { assess, type Needs, recommend, SKILLS } from '../../../../course/architecture/choose.ts';
+import { assess, type Needs, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
 import '../../../workbench/picture/picture.css';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { Slider } from '../../../ui/explorable/Slider.tsx';

@@ -1,5 +1,5 @@
 /** One architecture: its picture, its downtime and data loss against the targets, and what speaks against it. */
-import { type Assessment, MINIMUMS, type Needs } from '../../../../course/architecture/choose.ts';
+import { type Assessment, MINIMUMS, type Needs } from '../../../../course/models/architecture/choose.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { chooserTexts, minutesText, missingText, quantityText } from './texts.ts';
 

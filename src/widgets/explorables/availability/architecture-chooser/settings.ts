@@ -1,5 +1,5 @@
 /** The stops of the sliders, the example cases, and the link format. */
-import type { Needs } from '../../../../course/architecture/choose.ts';
+import type { Needs } from '../../../../course/models/architecture/choose.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';

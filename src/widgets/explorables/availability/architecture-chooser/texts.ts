@@ -8,7 +8,7 @@ import {
   MINIMUMS,
   type Needs,
   recommend,
-} from '../../../../course/architecture/choose.ts';
+} from '../../../../course/models/architecture/choose.ts';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 
 export const chooserTexts = (lang: Lang) => textsFor(lang, { de, en });

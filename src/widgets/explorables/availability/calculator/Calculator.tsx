@@ -1,6 +1,6 @@
 /** Rechner: availability from MTBF and MTTR, or the time that a goal needs. */
 import { useMemo } from 'preact/hooks';
-import { FAILOVER_SECONDS } from '../../../../course/failover-seconds.ts';
+import { FAILOVER_SECONDS } from '../../../../course/models/cluster/failover-seconds.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
@@ -9,8 +9,8 @@ import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Controls } from './Controls.tsx';
 import './calculator.css';
+import { calculate } from '../../../../course/models/calculator.ts';
 import { happened } from './happened.ts';
-import { calculate } from './model.ts';
 import { Calculation, Headline, Results } from './Results.tsx';
 import { type CalculatorPreset, calculatorCodec, calculatorPresets, presetNames } from './settings.ts';
 import { calculatorTexts } from './texts.ts';

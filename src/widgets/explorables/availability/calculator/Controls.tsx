@@ -1,11 +1,6 @@
 /** The calculator's form. */
 import type { FieldIssue } from '../../../../availability/issue.ts';
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { DurationField } from '../../../ui/controls/DurationField.tsx';
-import { PercentField } from '../../../ui/controls/PercentField.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import {
   type CalculatorSettings,
   conventions,
@@ -14,7 +9,12 @@ import {
   soughtKinds,
   timeRange,
   yearLengths,
-} from './model.ts';
+} from '../../../../course/models/calculator.ts';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { DurationField } from '../../../ui/controls/DurationField.tsx';
+import { PercentField } from '../../../ui/controls/PercentField.tsx';
+import { Fold } from '../../../ui/frame/Fold.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
 import { calculatorTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['s', 'min', 'h', 'd', 'a'];

@@ -2,10 +2,10 @@
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import type { CalculatorResult, CalculatorSettings } from '../../../../course/models/calculator.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { CalculatorResult, CalculatorSettings } from './model.ts';
 import { calculatorTexts } from './texts.ts';
 
 interface Props {

@@ -1,8 +1,8 @@
 /** One sentence on the present state of the calculator. */
 import { formatDuration, formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import type { CalculatorSettings, CalculatorView } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { CalculatorSettings, CalculatorView } from './model.ts';
 import { calculatorTexts } from './texts.ts';
 
 export function happened(lang: Lang, settings: CalculatorSettings, view: CalculatorView): string {

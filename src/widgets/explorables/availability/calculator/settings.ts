@@ -1,7 +1,5 @@
 /** First values of the calculator, its presets, and its part of the link. */
-import { FAILOVER_SECONDS } from '../../../../course/failover-seconds.ts';
-import { durationIn, durationToken, shareIn, wordIn } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+
 import {
   type CalculatorSettings,
   conventions,
@@ -9,7 +7,10 @@ import {
   soughtKinds,
   timeRange,
   yearLengths,
-} from './model.ts';
+} from '../../../../course/models/calculator.ts';
+import { FAILOVER_SECONDS } from '../../../../course/models/cluster/failover-seconds.ts';
+import { durationIn, durationToken, shareIn, wordIn } from '../../../ui/controls/link-fields.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 
 /**
  * `server`: a server that fails every 3 years and is repaired in 8 hours. `failover`: which MTTF five nines need if

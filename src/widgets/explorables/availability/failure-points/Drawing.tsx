@@ -1,7 +1,12 @@
 /** Clients, switches, nodes and power. Every part is a button that fails or repairs it. */
 import { BatteryCharging, Network, Power, Users } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import { disksOf, linksOf, type Outcome, type Part } from '../../../../course/architecture/failure-points.ts';
+import {
+  disksOf,
+  linksOf,
+  type Outcome,
+  type Part,
+} from '../../../../course/models/architecture/failure-points.ts';
 import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
 import type { Settings } from './settings.ts';
 import type { FailureTexts } from './texts.ts';

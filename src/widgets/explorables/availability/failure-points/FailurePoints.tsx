@@ -1,5 +1,9 @@
 /** Fail components to find the single points of failure, then add redundancy to remove them. */
-import { outcomeOf, QDEVICE_PLACES, singlePointsOf } from '../../../../course/architecture/failure-points.ts';
+import {
+  outcomeOf,
+  QDEVICE_PLACES,
+  singlePointsOf,
+} from '../../../../course/models/architecture/failure-points.ts';
 import '../../../workbench/picture/picture.css';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';

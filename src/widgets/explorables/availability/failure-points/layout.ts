@@ -7,7 +7,7 @@ import {
   partsOf,
   switchesOf,
   upsOf,
-} from '../../../../course/architecture/failure-points.ts';
+} from '../../../../course/models/architecture/failure-points.ts';
 import type { Settings } from './settings.ts';
 
 export const HEIGHT = 21;

@@ -4,7 +4,7 @@ import {
   partsOf,
   QDEVICE_PLACES,
   type Setup,
-} from '../../../../course/architecture/failure-points.ts';
+} from '../../../../course/models/architecture/failure-points.ts';
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';

@@ -1,7 +1,7 @@
 /** Labels, and the live sentence that describes an outcome. */
 import de from '../../../../../content/i18n/failure-points.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/failure-points.en.json' with { type: 'json' };
-import type { Outcome } from '../../../../course/architecture/failure-points.ts';
+import type { Outcome } from '../../../../course/models/architecture/failure-points.ts';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import type { Settings } from './settings.ts';
 

@@ -1,9 +1,19 @@
 /** The outages as fields: everything that can be drawn can be typed. */
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
+import {
+  addInLongestUptime,
+  changeOutage,
+  removeOutage,
+  splitLongest,
+} from '../../../../course/models/outage-record/edit.ts';
+import {
+  lengthRange,
+  maximumOutages,
+  startRange,
+  type TimelineSettings,
+} from '../../../../course/models/outage-record/model.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { addInLongestUptime, changeOutage, removeOutage, splitLongest } from './edit.ts';
-import { lengthRange, maximumOutages, startRange, type TimelineSettings } from './model.ts';
 import { timelineTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['min', 'h', 'd'];

@@ -1,10 +1,15 @@
 /** The time line to draw on, and the same time sorted: all of the uptime, then all of the downtime. */
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { hoursOf } from '../../../../availability/notation/time-unit.ts';
+import { addOutage, changeOutage } from '../../../../course/models/outage-record/edit.ts';
+import {
+  asField,
+  snapHours,
+  type TimelineSettings,
+  type TimelineView,
+} from '../../../../course/models/outage-record/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { addOutage, changeOutage } from './edit.ts';
 import { hoursText } from './happened.ts';
-import { asField, snapHours, type TimelineSettings, type TimelineView } from './model.ts';
 import { Strip } from './Strip.tsx';
 import { timelineTexts } from './texts.ts';
 import { useDrawing } from './useDrawing.ts';

@@ -1,6 +1,7 @@
 /** Zeitstrahl-Waage: draw outages on a time line and see A, MTTF, MTTR and both readings of MTBF. */
 import { useMemo } from 'preact/hooks';
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
+import { recordRange, weigh } from '../../../../course/models/outage-record/model.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
@@ -9,7 +10,6 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { happened } from './happened.ts';
-import { recordRange, weigh } from './model.ts';
 import { OutageList } from './OutageList.tsx';
 import { Strips } from './Strips.tsx';
 import { type TimelinePreset, timelineCodec, timelinePresets } from './settings.ts';

@@ -3,10 +3,10 @@ import { yearHours } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import type { Readings, TimelineView } from '../../../../course/models/outage-record/model.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { hoursText } from './happened.ts';
-import type { Readings, TimelineView } from './model.ts';
 import { timelineTexts } from './texts.ts';
 
 export function Facts({ lang, view }: { readonly lang: Lang; readonly view: TimelineView }) {

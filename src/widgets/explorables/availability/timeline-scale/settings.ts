@@ -1,7 +1,5 @@
 /** First values of the time line and its part of the link. */
 import { readDuration } from '../../../../availability/notation/duration.ts';
-import { durationIn, durationToken, wordIn } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import {
   type DrawnOutage,
   lengthRange,
@@ -9,7 +7,9 @@ import {
   recordRange,
   startRange,
   type TimelineSettings,
-} from './model.ts';
+} from '../../../../course/models/outage-record/model.ts';
+import { durationIn, durationToken, wordIn } from '../../../ui/controls/link-fields.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 
 /** `tight`: 10 h of repair after 100 h, where the reading of MTBF matters. `server`: 8 h after 3 years, where not. */
 export type TimelinePreset = 'tight' | 'server';

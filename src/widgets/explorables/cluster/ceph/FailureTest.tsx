@@ -5,7 +5,7 @@ import {
   majorityOf,
   OUT_SECONDS,
   POOL_SIZE,
-} from '../../../../course/architecture/ceph-model.ts';
+} from '../../../../course/models/architecture/ceph-model.ts';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';

@@ -6,7 +6,7 @@ import {
   type CephState,
   hostsOf,
   POOL_SIZE,
-} from '../../../../course/architecture/ceph-model.ts';
+} from '../../../../course/models/architecture/ceph-model.ts';
 import type { GroupState } from '../../../../simulator/ceph/groups.ts';
 import type { Osd } from '../../../../simulator/ceph/types.ts';
 import type { CephTexts } from './texts.ts';

@@ -1,5 +1,5 @@
 /** Follows one write from the VM to three OSDs and back. */
-import { groupOfObject } from '../../../../course/architecture/ceph-model.ts';
+import { groupOfObject } from '../../../../course/models/architecture/ceph-model.ts';
 import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { Stepper } from '../../../ui/explorable/Stepper.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';

@@ -1,5 +1,5 @@
 /** What the learner can change, the examples, and the link format. */
-import { type CephEvent, cephAfter, hostsOf } from '../../../../course/architecture/ceph-model.ts';
+import { type CephEvent, cephAfter, hostsOf } from '../../../../course/models/architecture/ceph-model.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';

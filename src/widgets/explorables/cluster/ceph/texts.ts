@@ -1,7 +1,7 @@
 /** Labels, and the live sentence that describes the state of the cluster. */
 import de from '../../../../../content/i18n/ceph-explorer.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/ceph-explorer.en.json' with { type: 'json' };
-import { type CephState, majorityOf, POOL_SIZE } from '../../../../course/architecture/ceph-model.ts';
+import { type CephState, majorityOf, POOL_SIZE } from '../../../../course/models/architecture/ceph-model.ts';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import type { Settings } from './settings.ts';
 

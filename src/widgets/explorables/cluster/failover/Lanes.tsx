@@ -1,6 +1,6 @@
 /** The timeline: one lane for each node, and between them the timers that start with the last LRM round. */
 import { useRef } from 'preact/hooks';
-import { Chart, type Plot } from '../../../ui/explorable/Chart.tsx';
+import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/timed/parts.tsx';
 import { secondsText } from '../../../ui/timed/units.ts';
 import type { Phase, Story } from './model.ts';

@@ -1,5 +1,5 @@
 /** The phases that both nodes go through, in seconds after the failure. */
-import { type FailoverTimes, failoverTimes } from '../../../../course/failover-timeline.ts';
+import { type FailoverTimes, failoverTimes } from '../../../../course/models/cluster/failover-timeline.ts';
 import type { Tone } from '../../../ui/timed/parts.tsx';
 import type { Settings, Setup } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** What the learner can change, the presets, and the link format. All times are seconds. */
-import type { HaTimeouts } from '../../../../course/failover-timeline.ts';
+import type { HaTimeouts } from '../../../../course/models/cluster/failover-timeline.ts';
 import { numberCodec, type Range, SWITCH } from '../../../ui/timed/settings.ts';
 
 /** `fencing`: PMX1 is isolated and the timeouts can be changed. `mttr`: PMX1 loses power and the boot time counts. */

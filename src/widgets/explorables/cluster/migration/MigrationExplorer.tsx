@@ -1,8 +1,8 @@
 /** Pre-copy, page by page: see how memory, bandwidth and dirty rate decide whether a live migration ends. */
 import { formatNumber } from '../../../../availability/notation/format-number.ts';
-import type { MigrationPlan } from '../../../../course/migration-plan.ts';
-import { gibPerSecond } from '../../../../course/precopy.ts';
-import { Chart, type Plot } from '../../../ui/explorable/Chart.tsx';
+import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';
+import { gibPerSecond } from '../../../../course/models/cluster/precopy.ts';
+import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';

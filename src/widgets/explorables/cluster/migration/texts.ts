@@ -1,7 +1,7 @@
 /** The explorer's texts, and the live sentence that describes a migration. */
 import de from '../../../../../content/i18n/migration.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/migration.en.json' with { type: 'json' };
-import type { MigrationPlan } from '../../../../course/migration-plan.ts';
+import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { durationText } from '../../../ui/timed/units.ts';
 

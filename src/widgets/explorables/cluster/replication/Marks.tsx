@@ -1,6 +1,6 @@
 /** The drawing: what each node has, the runs between them, and the age of the replica below. */
-import type { Run } from '../../../../course/replication-timeline.ts';
-import type { Plot } from '../../../ui/explorable/Chart.tsx';
+import type { Run } from '../../../../course/models/cluster/replication-timeline.ts';
+import type { Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, Lane } from '../../../ui/timed/parts.tsx';
 import { durationText } from '../../../ui/timed/units.ts';
 import type { Hour } from './model.ts';

@@ -1,5 +1,5 @@
 /** Drag the crash along an hour of replication runs and see what is lost. */
-import { Chart } from '../../../ui/explorable/Chart.tsx';
+import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';

@@ -1,5 +1,9 @@
 /** One hour of a replication job, and what the crash loses. */
-import { lossAt, replicaAge, replicationRuns } from '../../../../course/replication-timeline.ts';
+import {
+  lossAt,
+  replicaAge,
+  replicationRuns,
+} from '../../../../course/models/cluster/replication-timeline.ts';
 import { HOUR_S, type Settings } from './settings.ts';
 
 const FIRST_HOUR = 8;

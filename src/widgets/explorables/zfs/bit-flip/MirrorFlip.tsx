@@ -1,13 +1,13 @@
 /** Flip a bit on a RAID-1 and on a ZFS mirror, then read the block. */
 import type { ComponentChildren } from 'preact';
-import { shortChecksum } from '../../../../course/storage/block-checksum.ts';
+import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';
 import {
   applyToMirrors,
   INTACT_MIRRORS,
   type MirrorAction,
   type Mirrors,
   WRITTEN,
-} from '../../../../course/storage/mirrors.ts';
+} from '../../../../course/models/storage/mirrors.ts';
 import { useActionLog } from '../../../ui/block-parts/action-log.ts';
 import { BlockFrame, Lane, Result, Status } from '../../../ui/block-parts/parts.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';

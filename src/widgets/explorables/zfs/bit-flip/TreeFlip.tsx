@@ -1,5 +1,5 @@
 /** Damage copies in a checksum tree and follow a read from the uberblock down. */
-import { shortChecksum } from '../../../../course/storage/block-checksum.ts';
+import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';
 import {
   applyToTree,
   CHECKSUM_PLACES,
@@ -14,7 +14,7 @@ import {
   POOL_LAYOUTS,
   type TreeAction,
   type TreeBlock,
-} from '../../../../course/storage/checksum-tree.ts';
+} from '../../../../course/models/storage/checksum-tree.ts';
 import { useActionLog } from '../../../ui/block-parts/action-log.ts';
 import { BlockFrame, Status } from '../../../ui/block-parts/parts.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';

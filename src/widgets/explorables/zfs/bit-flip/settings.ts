@@ -7,8 +7,8 @@ import {
   POOL_LAYOUTS,
   TREE_BLOCKS,
   type TreeAction,
-} from '../../../../course/storage/checksum-tree.ts';
-import { type MirrorAction, WRITTEN } from '../../../../course/storage/mirrors.ts';
+} from '../../../../course/models/storage/checksum-tree.ts';
+import { type MirrorAction, WRITTEN } from '../../../../course/models/storage/mirrors.ts';
 import { actionCodec } from '../../../ui/block-parts/action-log.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
 

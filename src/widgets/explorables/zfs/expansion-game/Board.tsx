@@ -1,7 +1,7 @@
 /** The pool, the spare disks and the goal. Disks and vdevs are buttons that fill in the command. */
 import { Check, HardDrive } from 'lucide-preact';
-import { usableBytes } from '../../../../course/expansion/capacity.ts';
-import { type Level, POOL } from '../../../../course/expansion/levels.ts';
+import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
+import { type Level, POOL } from '../../../../course/models/expansion/levels.ts';
 import type { PlanState } from '../../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import { layoutWord, vdevName } from '../../../../simulator/zfs/planner/words.ts';

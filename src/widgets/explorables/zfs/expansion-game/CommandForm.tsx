@@ -1,5 +1,5 @@
 /** Selects a zpool command, previews it and runs it. */
-import { formatMove, VDEV_TYPES, VERBS } from '../../../../course/expansion/move.ts';
+import { formatMove, VDEV_TYPES, VERBS } from '../../../../course/models/expansion/move.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';

@@ -1,6 +1,6 @@
 /** The commands that have run, followed by the last one if zpool refused it. */
-import type { Position } from '../../../../course/expansion/game.ts';
-import { formatMove } from '../../../../course/expansion/move.ts';
+import type { Position } from '../../../../course/models/expansion/game.ts';
+import { formatMove } from '../../../../course/models/expansion/move.ts';
 
 export function CommandLog({ accepted, last }: Pick<Position, 'accepted' | 'last'>) {
   if (!last) return null;

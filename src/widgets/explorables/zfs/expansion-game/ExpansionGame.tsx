@@ -1,7 +1,7 @@
 /** The vdev expansion game: reach a pool layout with add, attach, replace, detach and remove. */
 import { useMemo, useState } from 'preact/hooks';
-import { GAME_VERSIONS, positionOf, replayGame } from '../../../../course/expansion/game.ts';
-import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../course/expansion/levels.ts';
+import { GAME_VERSIONS, positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
+import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../course/models/expansion/levels.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -1,5 +1,5 @@
 /** The command that the player is putting together. */
-import type { Move, VdevType, Verb } from '../../../../course/expansion/move.ts';
+import type { Move, VdevType, Verb } from '../../../../course/models/expansion/move.ts';
 
 export interface Draft {
   readonly verb: Verb;

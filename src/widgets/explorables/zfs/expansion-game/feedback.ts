@@ -1,6 +1,6 @@
 /** Explains the last move and the state of the game. */
-import type { Position } from '../../../../course/expansion/game.ts';
-import { formatMove } from '../../../../course/expansion/move.ts';
+import type { Position } from '../../../../course/models/expansion/game.ts';
+import { formatMove } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { gameTexts } from './texts.ts';
 

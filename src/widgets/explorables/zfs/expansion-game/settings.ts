@@ -1,7 +1,7 @@
 /** The game's part of the link: `level:larger,zfs:2.4,moves:replace.tank.sda.sdc~detach.tank.sdb`. */
-import { GAME_VERSIONS, type Game, replayGame } from '../../../../course/expansion/game.ts';
-import { LEVEL_IDS, type LevelId } from '../../../../course/expansion/levels.ts';
-import { formatMove, parseMove } from '../../../../course/expansion/move.ts';
+import { GAME_VERSIONS, type Game, replayGame } from '../../../../course/models/expansion/game.ts';
+import { LEVEL_IDS, type LevelId } from '../../../../course/models/expansion/levels.ts';
+import { formatMove, parseMove } from '../../../../course/models/expansion/move.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 

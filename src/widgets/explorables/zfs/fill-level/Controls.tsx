@@ -1,12 +1,13 @@
 /** Fill, delete, hold, and how to search. */
+
+import { searches } from '../../../../course/models/fill-level/metaslab-store.ts';
+import type { FillSettings } from '../../../../course/models/fill-level/model.ts';
+import { fileKindNames } from '../../../../course/models/fill-level/workload.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { searches } from './metaslab-store.ts';
-import type { FillSettings } from './model.ts';
 import { mostDeleted, nextSeed } from './settings.ts';
 import { fillTexts } from './texts.ts';
-import { fileKindNames } from './workload.ts';
 
 interface Props {
   readonly lang: Lang;

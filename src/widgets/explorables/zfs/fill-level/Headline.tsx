@@ -1,7 +1,7 @@
 /** How many metaslabs use best fit, or that the pool is full. */
 import { formatPercent } from '../../../../availability/notation/percent.ts';
+import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { FillView } from './model.ts';
 import { fillTexts } from './texts.ts';
 
 export function Headline({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {

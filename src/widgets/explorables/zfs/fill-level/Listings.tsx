@@ -1,7 +1,8 @@
 /** The pool as the two commands tell it. The headings are theirs. */
+
+import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import { nicebytes } from '../../../../simulator/zfs/texts/nicenum.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { FillView } from './model.ts';
 import { fillTexts } from './texts.ts';
 
 export function Listings({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {

@@ -1,10 +1,11 @@
 /** First values, and the part of the link. */
+
+import { searches } from '../../../../course/models/fill-level/metaslab-store.ts';
+import type { FillSettings } from '../../../../course/models/fill-level/model.ts';
+import { fileKindNames } from '../../../../course/models/fill-level/workload.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { searches } from './metaslab-store.ts';
-import type { FillSettings } from './model.ts';
-import { fileKindNames } from './workload.ts';
 
 const initial: FillSettings = {
   level: 60,

@@ -1,5 +1,6 @@
 /** Von A nach B: the shortest list of commands from one pool to another, or why there is none. */
 import { useMemo } from 'preact/hooks';
+import { versions } from '../../../../course/models/pool-design/design.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
@@ -9,12 +10,17 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/terminal/bench-link.ts';
-import { versions } from '../vdev-builder/design.ts';
 import { Answer } from './Answer.tsx';
 import { happened } from './answer-text.ts';
 import { journeyStart } from './terminal-start.ts';
 import './from-a-to-b.css';
-import { type Journey, limits, type PuzzleName, puzzleNames, puzzles } from './journey.ts';
+import {
+  type Journey,
+  limits,
+  type PuzzleName,
+  puzzleNames,
+  puzzles,
+} from '../../../../course/models/pool-planner/journey.ts';
 import { Pools } from './Pools.tsx';
 import { DiskRows, VdevRows } from './RowsEditor.tsx';
 import { journeyCodec } from './settings.ts';

@@ -1,9 +1,10 @@
 /** The current pool, the free disks and the target. */
+
+import type { DiskRow, Journey, VdevRow } from '../../../../course/models/pool-planner/journey.ts';
+import type { RowProblem } from '../../../../course/models/pool-planner/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { diskSize, rowText } from './answer-text.ts';
-import type { DiskRow, Journey, VdevRow } from './journey.ts';
-import type { RowProblem } from './model.ts';
 import { journeyTexts } from './texts.ts';
 
 interface Props {

@@ -1,10 +1,11 @@
 /** The vdevs of a pool, or the free disks, as rows of selects. */
+
+import { catalogueDisks } from '../../../../course/models/pool-design/design.ts';
+import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
+import { type DiskRow, limits, type VdevRow } from '../../../../course/models/pool-planner/journey.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { catalogueDisks } from '../vdev-builder/design.ts';
-import { vdevKinds } from '../vdev-builder/edit.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
-import { type DiskRow, limits, type VdevRow } from './journey.ts';
 import { type JourneyText, journeyTexts } from './texts.ts';
 
 const counts = Array.from({ length: limits.disksPerRow }, (_, at) => String(at + 1));

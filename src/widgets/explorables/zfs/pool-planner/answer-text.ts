@@ -1,11 +1,17 @@
 /** Steps, obstacles and pools in the reader's language. */
+
+import {
+  bytesOf,
+  type DiskRow,
+  type Journey,
+  type VdevRow,
+} from '../../../../course/models/pool-planner/journey.ts';
+import type { JourneyView } from '../../../../course/models/pool-planner/model.ts';
 import type { Obstacle } from '../../../../simulator/zfs/planner/task.ts';
 import { decimalText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
-import { bytesOf, type DiskRow, type Journey, type VdevRow } from './journey.ts';
-import type { JourneyView } from './model.ts';
 import { journeyTexts } from './texts.ts';
 
 /** A disk of 4.001 TB was sold as 4 TB. */

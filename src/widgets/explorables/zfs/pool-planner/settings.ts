@@ -1,10 +1,16 @@
 /** The widget's part of the link: rows as `mirror.2.hdd4~stripe.1.hdd4`. */
+
+import { catalogueDisks, versions } from '../../../../course/models/pool-design/design.ts';
+import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
+import {
+  type DiskRow,
+  type Journey,
+  limits,
+  type VdevRow,
+} from '../../../../course/models/pool-planner/journey.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { catalogueDisks, versions } from '../vdev-builder/design.ts';
-import { vdevKinds } from '../vdev-builder/edit.ts';
-import { type DiskRow, type Journey, limits, type VdevRow } from './journey.ts';
 
 const writeDisks = (rows: readonly DiskRow[]) => rows.map(({ count, disk }) => `${count}.${disk}`).join('~');
 const writeVdevs = (rows: readonly VdevRow[]) =>

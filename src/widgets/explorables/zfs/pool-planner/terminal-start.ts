@@ -1,8 +1,9 @@
 /** The terminal that begins with pool A and the free disks: the way to B is the reader's. */
+
+import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
+import { taskOf } from '../../../../course/models/pool-planner/model.ts';
 import type { BenchStart } from '../../../workbench/terminal/bench-link.ts';
 import { poolLines } from '../../../workbench/terminal/pool-lines.ts';
-import type { Journey } from './journey.ts';
-import { taskOf } from './model.ts';
 
 export function journeyStart(journey: Journey): BenchStart {
   const { pool, version, start, free } = taskOf(journey);

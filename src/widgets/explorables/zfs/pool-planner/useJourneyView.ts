@@ -1,8 +1,8 @@
 /** Answers small tasks while rendering, also on the server, and large ones in slices. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
+import { type JourneyView, journeyView } from '../../../../course/models/pool-planner/model.ts';
 import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
-import type { Journey } from './journey.ts';
-import { type JourneyView, journeyView } from './model.ts';
 
 /** Enough for the presets. */
 const STEPS_AT_ONCE = 500;

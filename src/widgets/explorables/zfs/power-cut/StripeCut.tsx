@@ -10,8 +10,8 @@ import {
   STRIPE_STEPS,
   type StripeFailure,
   type StripeRead,
-} from '../../../../course/storage/interrupted-write.ts';
-import { xor } from '../../../../course/storage/stripe.ts';
+} from '../../../../course/models/storage/interrupted-write.ts';
+import { xor } from '../../../../course/models/storage/stripe.ts';
 import { BlockFrame, Lane, Result, Toggle } from '../../../ui/block-parts/parts.tsx';
 import { Stepper } from '../../../ui/explorable/Stepper.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';

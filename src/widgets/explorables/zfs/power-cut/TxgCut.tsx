@@ -1,6 +1,6 @@
 /** Cut the power while ZFS writes a transaction group, and see what the import finds. */
 import { Zap } from 'lucide-preact';
-import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/storage/interrupted-write.ts';
+import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
 import { BlockFrame, Lane, Result, Status } from '../../../ui/block-parts/parts.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/explorable/Stepper.tsx';

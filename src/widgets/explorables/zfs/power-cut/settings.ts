@@ -6,7 +6,7 @@ import {
   TXG_STEPS,
   WRITE_MODES,
   type WriteMode,
-} from '../../../../course/storage/interrupted-write.ts';
+} from '../../../../course/models/storage/interrupted-write.ts';
 import { flagIn, flagToken, indices, numberIn } from '../../../ui/block-parts/link-numbers.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';

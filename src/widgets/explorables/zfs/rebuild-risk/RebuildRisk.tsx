@@ -14,11 +14,11 @@ import {
   errorChance,
   type RebuildSetup,
   rebuildOf,
-} from '../../../../course/storage/rebuild.ts';
+} from '../../../../course/models/storage/rebuild.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { BlockFrame, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
-import { Chart } from '../../../ui/explorable/Chart.tsx';
 import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

@@ -1,5 +1,5 @@
 /** Presets, slider stops and link format of the rebuild explorable. */
-import { ARRAY_LAYOUTS, type RebuildSetup } from '../../../../course/storage/rebuild.ts';
+import { ARRAY_LAYOUTS, type RebuildSetup } from '../../../../course/models/storage/rebuild.ts';
 import { flagIn, flagToken, numberIn } from '../../../ui/block-parts/link-numbers.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';

@@ -1,8 +1,9 @@
 /** The vdevs of the pool as rows of selects. */
+
+import { type CaseRow, limits, purposes, rowKinds } from '../../../../course/models/remove-check/case.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
-import { type CaseRow, limits, purposes, rowKinds } from './case.ts';
 import { removeTexts } from './texts.ts';
 
 const counts = Array.from({ length: limits.count }, (_, at) => String(at + 1));

@@ -1,6 +1,7 @@
 /** The pool as `zpool status` indents it: everything in it is a button that asks whether it may go. */
+
+import type { ShownDevice, ShownVdev } from '../../../../course/models/remove-check/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { ShownDevice, ShownVdev } from './model.ts';
 import { removeTexts } from './texts.ts';
 
 interface Props {

@@ -1,5 +1,15 @@
 /** Entfernen-Prüfer: click something in a pool and see whether it may go, and by which rule not. */
 import { useMemo } from 'preact/hooks';
+import { versions } from '../../../../course/models/pool-design/design.ts';
+import {
+  limits,
+  presetNames,
+  presets,
+  type RemoveCase,
+  type RemovePreset,
+  troubles,
+} from '../../../../course/models/remove-check/case.ts';
+import { removeView } from '../../../../course/models/remove-check/model.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
@@ -9,11 +19,8 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/terminal/bench-link.ts';
-import { versions } from '../vdev-builder/design.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { CaseRows } from './CaseRows.tsx';
-import { limits, presetNames, presets, type RemoveCase, type RemovePreset, troubles } from './case.ts';
-import { removeView } from './model.ts';
 import { PoolTree } from './PoolTree.tsx';
 import { removeStart } from './terminal-start.ts';
 import './remove-check.css';

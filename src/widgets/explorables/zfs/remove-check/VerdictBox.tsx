@@ -1,8 +1,9 @@
 /** The answer: the command, yes or no, what the program says, and what that means. */
+
+import type { Verdict } from '../../../../course/models/remove-check/model.ts';
+import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import { reasonText } from '../../../../shell/programs/zpool/refusal-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { Verdict } from './model.ts';
-import { poolName } from './sample-pool.ts';
 import { removeTexts } from './texts.ts';
 import { verdictSentence } from './verdict-text.ts';
 

@@ -1,9 +1,17 @@
 /** The widget's part of the link: rows as `data.mirror.2.12~log.stripe.1.12`. */
+
+import { versions } from '../../../../course/models/pool-design/design.ts';
+import {
+  type CaseRow,
+  limits,
+  purposes,
+  type RemoveCase,
+  rowKinds,
+  troubles,
+} from '../../../../course/models/remove-check/case.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { versions } from '../vdev-builder/design.ts';
-import { type CaseRow, limits, purposes, type RemoveCase, rowKinds, troubles } from './case.ts';
 
 function writeRows(rows: readonly CaseRow[]): string {
   return rows.map(({ purpose, kind, count, ashift }) => [purpose, kind, count, ashift].join('.')).join('~');

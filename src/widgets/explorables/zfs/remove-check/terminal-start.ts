@@ -1,11 +1,12 @@
 /** The terminal that begins with the pool of the case. */
+
+import { catalogue } from '../../../../course/models/pool-design/design.ts';
+import { layoutOfKind } from '../../../../course/models/pool-design/edit.ts';
+import type { RemoveCase } from '../../../../course/models/remove-check/case.ts';
+import { groupsOf, isAuxiliary, poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
 import type { BenchStart } from '../../../workbench/terminal/bench-link.ts';
 import { type LineVdev, poolLines } from '../../../workbench/terminal/pool-lines.ts';
-import { catalogue } from '../vdev-builder/design.ts';
-import { layoutOfKind } from '../vdev-builder/edit.ts';
-import type { RemoveCase } from './case.ts';
-import { groupsOf, isAuxiliary, poolName } from './sample-pool.ts';
 
 type Disks = LineVdev['disks'];
 

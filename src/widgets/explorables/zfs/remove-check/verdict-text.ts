@@ -1,8 +1,9 @@
 /** Yes or no, and the rule behind it, in the reader's language. */
+
+import type { RemoveView, Verdict } from '../../../../course/models/remove-check/model.ts';
 import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
 import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { RemoveView, Verdict } from './model.ts';
 import { removeTexts } from './texts.ts';
 
 function reasonSentence(lang: Lang, verdict: Extract<Verdict, { isAllowed: false }>): string {

@@ -7,7 +7,7 @@ import {
   countBlocks,
   POSITIONS,
   spaceOf,
-} from '../../../../course/storage/shared-blocks.ts';
+} from '../../../../course/models/storage/shared-blocks.ts';
 import type { SharedBlockTexts } from './texts.ts';
 
 interface Props {

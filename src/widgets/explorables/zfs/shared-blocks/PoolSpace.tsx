@@ -9,7 +9,7 @@ import {
   type Stored,
   TOTAL_BLOCKS,
   VAR_QUOTA,
-} from '../../../../course/storage/shared-space.ts';
+} from '../../../../course/models/storage/shared-space.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { BlockFrame, Lane, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
 import { Slider } from '../../../ui/explorable/Slider.tsx';

@@ -6,7 +6,7 @@ import {
   NEW_POOL,
   POOL_BLOCKS,
   spaceOf,
-} from '../../../../course/storage/shared-blocks.ts';
+} from '../../../../course/models/storage/shared-blocks.ts';
 import { useActionLog } from '../../../ui/block-parts/action-log.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { BlockFrame } from '../../../ui/block-parts/parts.tsx';

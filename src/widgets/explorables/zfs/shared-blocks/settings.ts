@@ -1,6 +1,10 @@
 /** Presets and link formats of the snapshot and pool explorables. */
-import { type BlockAction, POSITIONS, SNAPSHOTS_MAX } from '../../../../course/storage/shared-blocks.ts';
-import { type SpaceDemand, TOTAL_BLOCKS } from '../../../../course/storage/shared-space.ts';
+import {
+  type BlockAction,
+  POSITIONS,
+  SNAPSHOTS_MAX,
+} from '../../../../course/models/storage/shared-blocks.ts';
+import { type SpaceDemand, TOTAL_BLOCKS } from '../../../../course/models/storage/shared-space.ts';
 import { actionCodec } from '../../../ui/block-parts/action-log.ts';
 import { flagIn, flagToken, indices, numberIn } from '../../../ui/block-parts/link-numbers.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';

@@ -5,7 +5,7 @@ import {
   countBlocks,
   POSITIONS,
   SNAPSHOTS_MAX,
-} from '../../../../course/storage/shared-blocks.ts';
+} from '../../../../course/models/storage/shared-blocks.ts';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 
 export const sharedBlockTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -11,7 +11,7 @@ import {
   type Stack,
   type Trace,
   traceFault,
-} from '../../../../course/architecture/storage-layers.ts';
+} from '../../../../course/models/architecture/storage-layers.ts';
 import '../../../workbench/picture/picture.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';

@@ -1,5 +1,5 @@
 /** The selected fault in the link. */
-import { FAULTS, type Fault } from '../../../../course/architecture/storage-layers.ts';
+import { FAULTS, type Fault } from '../../../../course/models/architecture/storage-layers.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 

@@ -1,11 +1,15 @@
 /** The `zpool create` line: shown, copied, and typed. */
 import { useState } from 'preact/hooks';
+import {
+  commandNotes,
+  readCommand,
+  writeCommand,
+} from '../../../../course/models/pool-design/command-line.ts';
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { copyText } from '../../../ui/frame/copy-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { commandNotes, readCommand, writeCommand } from './command-line.ts';
-import type { Design } from './design.ts';
-import type { LineIssue } from './line-issue.ts';
 import { issueSentence } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 

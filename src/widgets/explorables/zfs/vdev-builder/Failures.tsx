@@ -1,9 +1,9 @@
 /** How likely the pool survives one, two, three … failures at once. */
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
+import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import type { Chance } from '../../../../simulator/zfs/survival.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { shareText } from './labels.ts';
-import type { BuilderResult } from './model.ts';
 import { builderTexts } from './texts.ts';
 
 const rowLimit = 8;

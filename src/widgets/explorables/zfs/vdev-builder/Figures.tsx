@@ -1,10 +1,10 @@
 /** Capacity and fault tolerance, and the bar with its marks. */
 
+import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
+import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { effectiveBytes } from './capacity.ts';
 import { bothUnits, failuresText } from './labels.ts';
-import type { BuilderResult } from './model.ts';
 import { builderTexts } from './texts.ts';
 
 /** Shares of the usable space at which one plans and acts: operational rules, no limits of ZFS. */

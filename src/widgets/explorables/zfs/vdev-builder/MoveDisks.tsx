@@ -1,11 +1,11 @@
 /** What can be done with the selected disks: the keyboard's way to what dragging does. */
 
 import { useState } from 'preact/hooks';
+import { type Design, freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { moveDisks, removeDisks, type Target } from '../../../../course/models/pool-design/edit.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { type Design, freePlaces } from './design.ts';
-import { moveDisks, removeDisks, type Target } from './edit.ts';
 import { vdevName } from './labels.ts';
 import { builderTexts } from './texts.ts';
 

@@ -1,8 +1,9 @@
 /** What the pool may become next: steps that are possible, and those that are not, with the reason. */
+
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
+import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { Design } from './design.ts';
-import type { ShownMove } from './model.ts';
-import { moveCommand } from './move-command.ts';
 import { refusalText } from './refusal-text.ts';
 import { type BuilderText, builderTexts } from './texts.ts';
 

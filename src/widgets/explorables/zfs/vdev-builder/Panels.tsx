@@ -1,15 +1,15 @@
 /** Everything about a pool that is worth unfolding: one block, the calculation, failures, speed, what comes next. */
 import type { ComponentChildren } from 'preact';
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { Design } from './design.ts';
 import { Failures } from './Failures.tsx';
-import type { BuilderResult } from './model.ts';
 import { NextMoves } from './NextMoves.tsx';
 import './panels.css';
+import { poolSpeed } from '../../../../course/models/pool-design/speed.ts';
 import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
 import { disksWorth, SpeedTable } from './SpeedTable.tsx';
-import { poolSpeed } from './speed.ts';
 import { builderTexts } from './texts.ts';
 import { Way } from './Way.tsx';
 import { wayOf } from './way.ts';

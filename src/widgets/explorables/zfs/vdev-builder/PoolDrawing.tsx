@@ -1,14 +1,14 @@
 /** The pool with its vdevs, and the rack with what is left: what one selects, drags and drops on. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { type Design, type DesignVdev, freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { moveDisks, type Target } from '../../../../course/models/pool-design/edit.ts';
 import { toleratedFailures } from '../../../../simulator/zfs/survival.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { DiskList } from './DiskList.tsx';
-import { type Design, type DesignVdev, freePlaces } from './design.ts';
-import { moveDisks, type Target } from './edit.ts';
 import { countText, toleratesText, vdevName } from './labels.ts';
 import './pool-drawing.css';
-import type { Problems } from './problems.ts';
+import type { Problems } from '../../../../course/models/pool-design/problems.ts';
 import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 

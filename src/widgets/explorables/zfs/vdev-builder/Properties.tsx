@@ -1,11 +1,18 @@
 /** Sector size, blocks, compression, version, and `-f`. */
 
+import {
+  blockBytes,
+  blockOwners,
+  blockSizes,
+  type Design,
+  ratioRange,
+  versions,
+} from '../../../../course/models/pool-design/design.ts';
 import { binaryText } from '../../../ui/controls/byte-text.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { NumberField } from '../../../ui/controls/NumberField.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { blockBytes, blockOwners, blockSizes, type Design, ratioRange, versions } from './design.ts';
 import { builderTexts } from './texts.ts';
 
 /** What one meets; the line takes up to 16. */

@@ -1,9 +1,5 @@
 /** More disks into the rack, and free ones out of it. */
 import { useState } from 'preact/hooks';
-import { NumberField } from '../../../ui/controls/NumberField.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import {
   type CatalogueDisk,
   catalogue,
@@ -12,8 +8,12 @@ import {
   diskRange,
   freePlaces,
   rackLimit,
-} from './design.ts';
-import { addDisks, removeDisks } from './edit.ts';
+} from '../../../../course/models/pool-design/design.ts';
+import { addDisks, removeDisks } from '../../../../course/models/pool-design/edit.ts';
+import { NumberField } from '../../../ui/controls/NumberField.tsx';
+import { Select } from '../../../ui/controls/Select.tsx';
+import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
 import { countText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 

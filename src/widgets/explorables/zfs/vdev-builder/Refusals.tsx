@@ -1,8 +1,9 @@
 /** What zpool itself says to this pool, in its own words and in the reader's. */
+
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import type { Problems, VdevProblem } from '../../../../course/models/pool-design/problems.ts';
 import { overridableText, specText } from '../../../../shell/programs/zpool/spec-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { Design } from './design.ts';
-import type { Problems, VdevProblem } from './problems.ts';
 import { refusalText, replicationSentence } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 

@@ -1,9 +1,10 @@
 /** The sectors of one block on the disks of a vdev, and the same in words. */
+
+import type { BlockFacts } from '../../../../course/models/pool-design/capacity.ts';
 import { blockSectors } from '../../../../simulator/zfs/block-sectors.ts';
 import type { Geometry } from '../../../../simulator/zfs/layout.ts';
 import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { BlockFacts } from './capacity.ts';
 import { countText, shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 

@@ -1,8 +1,8 @@
 /** How much work the pool does at once, beside that of one disk. */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import { poolSpeed, speedKinds } from '../../../../course/models/pool-design/speed.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import type { Design } from './design.ts';
-import { poolSpeed, speedKinds } from './speed.ts';
 import { builderTexts } from './texts.ts';
 
 /** `about 3 disks`. */

@@ -1,5 +1,11 @@
 /** vdev-Baukasten: a pool from a rack of disks, with its space, its chances and what it may become. */
 import { useMemo, useState } from 'preact/hooks';
+import { view } from '../../../../course/models/pool-design/model.ts';
+import {
+  type BuilderPreset,
+  presetDesign,
+  presetNames,
+} from '../../../../course/models/pool-design/presets.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
@@ -11,11 +17,9 @@ import { CommandField } from './CommandField.tsx';
 import { Figures, FillMarks } from './Figures.tsx';
 import { happened } from './happened.ts';
 import { MoveDisks } from './MoveDisks.tsx';
-import { view } from './model.ts';
 import { Panels } from './Panels.tsx';
 import { PoolDrawing } from './PoolDrawing.tsx';
 import { BlockSize, Properties } from './Properties.tsx';
-import { type BuilderPreset, presetDesign, presetNames } from './presets.ts';
 import { RackEditor } from './RackEditor.tsx';
 import { Refusals } from './Refusals.tsx';
 import { builderCodec } from './settings.ts';

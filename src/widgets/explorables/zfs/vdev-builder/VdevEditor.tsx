@@ -1,9 +1,18 @@
 /** Kind and width of one vdev, and making and dissolving vdevs. */
+
+import { type Design, freePlaces } from '../../../../course/models/pool-design/design.ts';
+import {
+  addVdev,
+  kindOf,
+  removeVdev,
+  setDiskCount,
+  setDraid,
+  setKind,
+  vdevKinds,
+} from '../../../../course/models/pool-design/edit.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { type Design, freePlaces } from './design.ts';
-import { addVdev, kindOf, removeVdev, setDiskCount, setDraid, setKind, vdevKinds } from './edit.ts';
 import { vdevName } from './labels.ts';
 import { builderTexts } from './texts.ts';
 

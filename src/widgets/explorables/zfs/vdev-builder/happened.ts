@@ -1,11 +1,12 @@
 /** What the pool is and comes to, in one sentence. */
+
+import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
+import { type Design, freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { kindOf } from '../../../../course/models/pool-design/edit.ts';
+import type { BuilderView } from '../../../../course/models/pool-design/model.ts';
 import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { effectiveBytes } from './capacity.ts';
-import { type Design, freePlaces } from './design.ts';
-import { kindOf } from './edit.ts';
 import { countText, failuresText } from './labels.ts';
-import type { BuilderView } from './model.ts';
 import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 

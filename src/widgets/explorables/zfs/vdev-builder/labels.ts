@@ -1,9 +1,9 @@
 /** What things are called: vdevs as `zpool status` names them, counts, and sizes in both units. */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { narrowNoBreakSpace } from '../../../../availability/notation/language.ts';
+import { type Design, layoutWord } from '../../../../course/models/pool-design/design.ts';
 import { binaryText, decimalText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { type Design, layoutWord } from './design.ts';
 import { builderTexts } from './texts.ts';
 
 /** `raidz2-0`; the place counts top-level vdevs, of which a stripe has one per disk. */

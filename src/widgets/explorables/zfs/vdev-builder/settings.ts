@@ -1,11 +1,24 @@
 /** The builder's part of the link. */
+
+import { isPoolName } from '../../../../course/models/pool-design/command-line.ts';
+import {
+  ashiftRange,
+  blockOwners,
+  blockSizes,
+  type Design,
+  ratioRange,
+  versions,
+} from '../../../../course/models/pool-design/design.ts';
+import { tidied } from '../../../../course/models/pool-design/edit.ts';
+import {
+  readRack,
+  readVdevs,
+  writeRack,
+  writeVdevs,
+} from '../../../../course/models/pool-design/notation.ts';
 import { wordIn } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { isPoolName } from './command-line.ts';
-import { ashiftRange, blockOwners, blockSizes, type Design, ratioRange, versions } from './design.ts';
-import { tidied } from './edit.ts';
-import { readRack, readVdevs, writeRack, writeVdevs } from './notation.ts';
 
 /** A number within limits; a missing one is `initial`, another text null. */
 function numberIn(

@@ -1,7 +1,8 @@
 /** The terminal that begins with the design. */
+
+import { writeCommand } from '../../../../course/models/pool-design/command-line.ts';
+import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { BenchStart } from '../../../workbench/terminal/bench-link.ts';
-import { writeCommand } from './command-line.ts';
-import type { Design } from './design.ts';
 
 /** The rack's disks and the command that makes the pool; undefined while there is no vdev. */
 export function builderStart(design: Design): BenchStart | undefined {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { planMigration } from '../../../../../src/course/migration-plan.ts';
+import { planMigration } from '../../../../../src/course/models/cluster/migration-plan.ts';
 import { precopy } from '../../../../../src/simulator/migration/memory.ts';
 import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
 import { storyOf } from '../../../../../src/widgets/explorables/cluster/failover/model.ts';

@@ -1,12 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isPoolHealthy } from '../../../../../src/course/exercise/facts/cluster.ts';
+import { writeCommand } from '../../../../../src/course/models/pool-design/command-line.ts';
+import { presetDesign, presetNames } from '../../../../../src/course/models/pool-design/presets.ts';
 import { OPENZFS_VERSIONS } from '../../../../../src/simulator/zfs/features.ts';
-import { writeCommand } from '../../../../../src/widgets/explorables/zfs/vdev-builder/command-line.ts';
-import {
-  presetDesign,
-  presetNames,
-} from '../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
 import { fragmentTo, parseFragment, readPart } from '../../../../../src/widgets/ui/frame/fragment.ts';
 import {
   type BenchStart,

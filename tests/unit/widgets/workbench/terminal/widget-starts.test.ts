@@ -1,15 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { benchName } from '../../../../../src/simulator/scenarios/bench-name.ts';
-import { wholeDiskBytes } from '../../../../../src/simulator/zfs/device.ts';
-import type { Pool } from '../../../../../src/simulator/zfs/types.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/vdev-names.ts';
-import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev-tree.ts';
-import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
-import { puzzleNames, puzzles } from '../../../../../src/widgets/explorables/zfs/pool-planner/journey.ts';
-import { taskOf } from '../../../../../src/widgets/explorables/zfs/pool-planner/model.ts';
-import { journeyStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { versions } from '../../../../../src/course/models/pool-design/design.ts';
+import { presetDesign, presetNames } from '../../../../../src/course/models/pool-design/presets.ts';
+import { problemsOf } from '../../../../../src/course/models/pool-design/problems.ts';
+import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
+import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
 import {
   type CaseRow,
   presetNames as caseNames,
@@ -17,16 +12,18 @@ import {
   purposes,
   type RemoveCase,
   rowKinds,
-} from '../../../../../src/widgets/explorables/zfs/remove-check/case.ts';
-import { removeView } from '../../../../../src/widgets/explorables/zfs/remove-check/model.ts';
-import { samplePool } from '../../../../../src/widgets/explorables/zfs/remove-check/sample-pool.ts';
+} from '../../../../../src/course/models/remove-check/case.ts';
+import { removeView } from '../../../../../src/course/models/remove-check/model.ts';
+import { samplePool } from '../../../../../src/course/models/remove-check/sample-pool.ts';
+import { startSimulation } from '../../../../../src/shell/simulation.ts';
+import { benchName } from '../../../../../src/simulator/scenarios/bench-name.ts';
+import { wholeDiskBytes } from '../../../../../src/simulator/zfs/device.ts';
+import type { Pool } from '../../../../../src/simulator/zfs/types.ts';
+import { vdevName } from '../../../../../src/simulator/zfs/vdev-names.ts';
+import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev-tree.ts';
+import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
+import { journeyStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
 import { removeStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
-import { versions } from '../../../../../src/widgets/explorables/zfs/vdev-builder/design.ts';
-import {
-  presetDesign,
-  presetNames,
-} from '../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
-import { problemsOf } from '../../../../../src/widgets/explorables/zfs/vdev-builder/problems.ts';
 import { builderStart } from '../../../../../src/widgets/explorables/zfs/vdev-builder/terminal-start.ts';
 import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import {

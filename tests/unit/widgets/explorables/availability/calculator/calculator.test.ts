@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hoursOf, timeUnits } from '../../../../../../src/availability/notation/time-unit.ts';
-import { happened } from '../../../../../../src/widgets/explorables/availability/calculator/happened.ts';
 import {
   type CalculatorSettings,
   calculate,
@@ -9,7 +8,8 @@ import {
   scaled,
   soughtKinds,
   yearLengths,
-} from '../../../../../../src/widgets/explorables/availability/calculator/model.ts';
+} from '../../../../../../src/course/models/calculator.ts';
+import { happened } from '../../../../../../src/widgets/explorables/availability/calculator/happened.ts';
 import {
   calculatorCodec,
   calculatorPresets,

@@ -6,14 +6,14 @@ import {
   changeOutage,
   removeOutage,
   splitLongest,
-} from '../../../../../../src/widgets/explorables/availability/timeline-scale/edit.ts';
-import { happened } from '../../../../../../src/widgets/explorables/availability/timeline-scale/happened.ts';
+} from '../../../../../../src/course/models/outage-record/edit.ts';
 import {
   maximumOutages,
   snapHours,
   type TimelineSettings,
   weigh,
-} from '../../../../../../src/widgets/explorables/availability/timeline-scale/model.ts';
+} from '../../../../../../src/course/models/outage-record/model.ts';
+import { happened } from '../../../../../../src/widgets/explorables/availability/timeline-scale/happened.ts';
 import {
   timelineCodec,
   timelinePresets,

@@ -1,23 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { evaluateExpression } from '../../../../../../src/availability/expression.ts';
-import { happened, selection } from '../../../../../../src/widgets/explorables/zfs/block-builder/happened.ts';
+import { asAvailability, asRepair, build } from '../../../../../../src/course/models/block-diagram/model.ts';
+import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
+import { nameOf } from '../../../../../../src/course/models/block-diagram/tree.ts';
 import {
-  asAvailability,
-  asRepair,
-  build,
-} from '../../../../../../src/widgets/explorables/zfs/block-builder/model.ts';
-import {
-  readDiagram,
-  writeDiagram,
-} from '../../../../../../src/widgets/explorables/zfs/block-builder/notation.ts';
+  happened,
+  selection,
+} from '../../../../../../src/widgets/explorables/availability/block-builder/happened.ts';
 import {
   type BuilderPreset,
   paletteBlock,
   presetDiagram,
   presetNames,
-} from '../../../../../../src/widgets/explorables/zfs/block-builder/presets.ts';
-import { builderTexts } from '../../../../../../src/widgets/explorables/zfs/block-builder/texts.ts';
-import { nameOf } from '../../../../../../src/widgets/explorables/zfs/block-builder/tree.ts';
+} from '../../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
+import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
 
 const text = builderTexts('de');
 const preset = (name: BuilderPreset) => presetDiagram(name, text);

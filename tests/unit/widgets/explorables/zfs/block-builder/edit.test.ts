@@ -12,19 +12,16 @@ import {
   setBlock,
   setKind,
   setRedundant,
-} from '../../../../../../src/widgets/explorables/zfs/block-builder/edit.ts';
-import {
-  readDiagram,
-  writeDiagram,
-} from '../../../../../../src/widgets/explorables/zfs/block-builder/notation.ts';
+} from '../../../../../../src/course/models/block-diagram/edit.ts';
+import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
+import { type Group, selectable } from '../../../../../../src/course/models/block-diagram/tree.ts';
 import {
   palette,
   paletteBlock,
   presetDiagram,
   presetNames,
-} from '../../../../../../src/widgets/explorables/zfs/block-builder/presets.ts';
-import { builderTexts } from '../../../../../../src/widgets/explorables/zfs/block-builder/texts.ts';
-import { type Group, selectable } from '../../../../../../src/widgets/explorables/zfs/block-builder/tree.ts';
+} from '../../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
+import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
 
 const text = builderTexts('en');
 const chain = presetDiagram('chain', text);

@@ -1,21 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lengthOf } from '../../../../../../src/simulator/zfs/ranges.ts';
-import { happened } from '../../../../../../src/widgets/explorables/zfs/fill-level/happened.ts';
 import {
   emptyStore,
   release,
   type Store,
   searches,
   write,
-} from '../../../../../../src/widgets/explorables/zfs/fill-level/metaslab-store.ts';
-import {
-  type FillSettings,
-  fillView,
-  runOf,
-} from '../../../../../../src/widgets/explorables/zfs/fill-level/model.ts';
+} from '../../../../../../src/course/models/fill-level/metaslab-store.ts';
+import { type FillSettings, fillView, runOf } from '../../../../../../src/course/models/fill-level/model.ts';
+import { fileKindNames } from '../../../../../../src/course/models/fill-level/workload.ts';
+import { lengthOf } from '../../../../../../src/simulator/zfs/ranges.ts';
+import { happened } from '../../../../../../src/widgets/explorables/zfs/fill-level/happened.ts';
 import { fillCodec, nextSeed } from '../../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { fileKindNames } from '../../../../../../src/widgets/explorables/zfs/fill-level/workload.ts';
 
 const codec = fillCodec('fill-level');
 const first = codec.initial;

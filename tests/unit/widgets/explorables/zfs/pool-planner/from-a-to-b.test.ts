@@ -1,10 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../../../src/course/task.ts';
-import {
-  happened,
-  obstacleText,
-} from '../../../../../../src/widgets/explorables/zfs/pool-planner/answer-text.ts';
+import { catalogueDisks, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
 import {
   diskCount,
   type Journey,
@@ -12,18 +9,15 @@ import {
   type PuzzleName,
   puzzleNames,
   puzzles,
-} from '../../../../../../src/widgets/explorables/zfs/pool-planner/journey.ts';
+} from '../../../../../../src/course/models/pool-planner/journey.ts';
+import { journeyView as search, taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
+import { runSync } from '../../../../../../src/course/task.ts';
 import {
-  journeyView as search,
-  taskOf,
-} from '../../../../../../src/widgets/explorables/zfs/pool-planner/model.ts';
+  happened,
+  obstacleText,
+} from '../../../../../../src/widgets/explorables/zfs/pool-planner/answer-text.ts';
 import { journeyCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { beginSearch } from '../../../../../../src/widgets/explorables/zfs/pool-planner/useJourneyView.ts';
-import {
-  catalogueDisks,
-  versions,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/design.ts';
-import { vdevKinds } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/edit.ts';
 import type { Lang } from '../../../../../../src/widgets/ui/frame/texts.ts';
 
 const journeyView = (journey: Journey) => runSync(search(journey));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { poolRawSpace } from '../../../../../../src/simulator/zfs/space.ts';
+import { versions } from '../../../../../../src/course/models/pool-design/design.ts';
 import {
   limits,
   presetNames,
@@ -10,12 +10,12 @@ import {
   type RemovePreset,
   rowKinds,
   troubles,
-} from '../../../../../../src/widgets/explorables/zfs/remove-check/case.ts';
-import { removeView } from '../../../../../../src/widgets/explorables/zfs/remove-check/model.ts';
-import { samplePool } from '../../../../../../src/widgets/explorables/zfs/remove-check/sample-pool.ts';
+} from '../../../../../../src/course/models/remove-check/case.ts';
+import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
+import { samplePool } from '../../../../../../src/course/models/remove-check/sample-pool.ts';
+import { poolRawSpace } from '../../../../../../src/simulator/zfs/space.ts';
 import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { happened } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
-import { versions } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/design.ts';
 import type { Lang } from '../../../../../../src/widgets/ui/frame/texts.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

@@ -4,9 +4,9 @@ import {
   commandNotes,
   readCommand,
   writeCommand,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/command-line.ts';
-import { presetDesign } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
-import { problemsOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/problems.ts';
+} from '../../../../../../src/course/models/pool-design/command-line.ts';
+import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { problemsOf } from '../../../../../../src/course/models/pool-design/problems.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 import { anyDesign } from './designs.ts';

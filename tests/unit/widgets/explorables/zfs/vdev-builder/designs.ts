@@ -1,10 +1,10 @@
 import fc from 'fast-check';
-import type { Design } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/design.ts';
+import type { Design } from '../../../../../../src/course/models/pool-design/design.ts';
 import {
   catalogue,
   catalogueDisks,
   rackLimit,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/design.ts';
+} from '../../../../../../src/course/models/pool-design/design.ts';
 import {
   addDisks,
   addVdev,
@@ -15,8 +15,8 @@ import {
   setDraid,
   setKind,
   vdevKinds,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/edit.ts';
-import { presetDesign } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
+} from '../../../../../../src/course/models/pool-design/edit.ts';
+import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
 
 type Change = (design: Design) => Design;
 

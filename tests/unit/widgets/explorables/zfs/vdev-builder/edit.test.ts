@@ -1,11 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { diskName } from '../../../../../../src/simulator/hardware/disk-name.ts';
-import {
-  catalogue,
-  freePlaces,
-  rackLimit,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/design.ts';
+import { catalogue, freePlaces, rackLimit } from '../../../../../../src/course/models/pool-design/design.ts';
 import {
   addDisks,
   addVdev,
@@ -14,8 +9,9 @@ import {
   removeDisks,
   setDiskCount,
   setKind,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/edit.ts';
-import { presetDesign } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
+} from '../../../../../../src/course/models/pool-design/edit.ts';
+import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { diskName } from '../../../../../../src/simulator/hardware/disk-name.ts';
 import { anyDesign } from './designs.ts';
 
 const six = presetDesign('six-raidz2');

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { capacityOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/capacity.ts';
-import { view } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/model.ts';
-import { presetDesign } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
+import { capacityOf } from '../../../../../../src/course/models/pool-design/capacity.ts';
+import { view } from '../../../../../../src/course/models/pool-design/model.ts';
+import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { anyDesign } from './designs.ts';
 
 const TIB = 2 ** 40;

@@ -1,14 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readCommand } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/command-line.ts';
+import { readCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
+import { view } from '../../../../../../src/course/models/pool-design/model.ts';
+import { moveCommand } from '../../../../../../src/course/models/pool-design/move-command.ts';
+import { type BuilderPreset, presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { happened } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/happened.ts';
 import { shareText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/labels.ts';
-import { view } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/model.ts';
-import { moveCommand } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/move-command.ts';
-import {
-  type BuilderPreset,
-  presetDesign,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
 import {
   issueSentence,
   refusalText,

@@ -1,14 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeCommand } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/command-line.ts';
-import { view } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/model.ts';
-import { presetDesign } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/presets.ts';
+import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
+import { view } from '../../../../../../src/course/models/pool-design/model.ts';
+import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { poolSpeed, speedKinds, vdevSpeed } from '../../../../../../src/course/models/pool-design/speed.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
-import {
-  poolSpeed,
-  speedKinds,
-  vdevSpeed,
-} from '../../../../../../src/widgets/explorables/zfs/vdev-builder/speed.ts';
 import { anyDesign } from './designs.ts';
 
 describe('the estimate of a pool’s speed', () => {

@@ -1,0 +1,60 @@
+/** Sentences about the input: refusals, notes, pools and risks. */
+
+import { type ClusterTexts, guestLabel, nameList } from '../../../widgets/activities/my-cluster/texts.ts';
+import type { Cluster, Pool, Vdev } from '../inventory.ts';
+import { FORMATS, LIMITS, type LineRange, type Refusal } from '../parse/paste.ts';
+import { missingInputs, type Risk } from '../report/risks.ts';
+
+export function refusalText(text: ClusterTexts, refusal: Refusal): string {
+  const formats = [...FORMATS, 'corosync-quorumtool', 'pvereport'].join(', ');
+  return text(`refusal.${refusal}`, { ...LIMITS, formats, megabytes: LIMITS.bytes / 2 ** 20 });
+}
+
+export function rangeText(text: ClusterTexts, { from, to }: LineRange): string {
+  return text(from === to ? 'line' : 'lines', { from, to });
+}
+
+function vdevText(text: ClusterTexts, vdev: Vdev): string {
+  const layout = vdev.type === 'disk' ? text('loneDisk') : `${vdev.type}\u00A0(${vdev.disks.length})`;
+  return vdev.class === 'data' ? layout : `${vdev.class}: ${layout}`;
+}
+
+/** `2 × mirror (2) + log: single disk, 40% full` */
+export function poolText(text: ClusterTexts, { vdevs, usedPercent, assumed, state }: Pool): string {
+  const all = vdevs.map((vdev) => vdevText(text, vdev));
+  const layout = [...new Set(all)].map((word) => {
+    const count = all.filter((each) => each === word).length;
+    return count > 1 ? `${count}\u00A0×\u00A0${word}` : word;
+  });
+  const used = usedPercent === undefined ? [] : [text('used', { percent: usedPercent })];
+  return [
+    layout.join(' + ') + (assumed ? ` (${text('assumedMark')})` : ''),
+    ...(state ? [state] : []),
+    ...used,
+  ].join(', ');
+}
+
+export function riskText(text: ClusterTexts, { code, guests = [], pool }: Risk) {
+  const failed = pool?.vdevs.flatMap(({ disks }) => disks.filter(({ isFailed }) => isFailed)) ?? [];
+  const values = {
+    guests: nameList(text, guests.map(guestLabel)),
+    pool: pool ? text('poolOn', { pool: pool.name, node: pool.node }) : '',
+    percent: pool?.usedPercent ?? 0,
+    state: pool?.state ?? '',
+    disks: nameList(
+      text,
+      failed.map(({ name }) => name),
+    ),
+  };
+  return { title: text(`risk.${code}`), why: text(`why.${code}`, values) };
+}
+
+/** Says what was not checked, so that a short or empty list is not taken for an all-clear. */
+export function riskSummary(text: ClusterTexts, cluster: Cluster, riskCount: number): string {
+  const missing = missingInputs(cluster);
+  return [
+    ...(riskCount === 0 ? [text('risks.none')] : []),
+    text('risks.unchecked'),
+    ...(missing.length > 0 ? [text('risks.incomplete', { formats: missing.join(', ') })] : []),
+  ].join(' ');
+}

@@ -1,0 +1,52 @@
+/** `zpool add` in the game, with the checks in the order of the real command. */
+import { additionText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
+import { betweenText, overridableText, specText } from '../../../shell/programs/zpool/spec-text.ts';
+import { removalObstacle } from '../../../simulator/zfs/planner/moves.ts';
+import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import { replicationRefusals } from '../../../simulator/zfs/replication-level.ts';
+import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import { ASHIFT, POOL } from './levels.ts';
+import { type AddMove, LAYOUTS } from './move.ts';
+import { type MoveResult, refused } from './result.ts';
+
+function mismatches(vdevs: readonly PlanVdev[]) {
+  return replicationRefusals(
+    vdevs.map(({ layout, disks }) => ({ layout, sizes: disks.map(({ sizeBytes }) => sizeBytes) })),
+  );
+}
+
+function checkRedundancy(current: readonly PlanVdev[], added: readonly PlanVdev[]): MoveResult | undefined {
+  const own = mismatches(added);
+  if (own.length > 0) return refused('mixed-sizes', overridableText(own));
+  const [last, first] = [current.at(-1), added[0]];
+  // zpool does not warn again once a pool is inconsistent.
+  if (!last || !first || mismatches(current).length > 0) return undefined;
+  const [mismatch] = mismatches([last, first]);
+  const reason = mismatch && betweenText(mismatch, last.layout.type, first.layout.type);
+  return reason ? refused('redundancy', `${overridableText([])}\n${reason}`) : undefined;
+}
+
+export function applyAdd(pool: PlanState, move: AddMove, version: OpenZfsVersion): MoveResult | undefined {
+  const chosen = move.disks.flatMap((name) => pool.free.filter((disk) => disk.name === name));
+  if (new Set(chosen).size !== move.disks.length) return undefined;
+  const layout = LAYOUTS[move.type];
+  const tooFew = sizeRefusal(layout, chosen.length);
+  if (tooFew) return refused('too-few', specText(tooFew));
+  const groups = layout.type === 'disk' ? chosen.map((disk) => [disk]) : [chosen];
+  const added = groups.map((disks, index) => ({ id: pool.nextId + index, layout, ashift: ASHIFT, disks }));
+  const warning = move.isForced ? undefined : checkRedundancy(pool.vdevs, added);
+  if (warning) return warning;
+  if (pool.hasRemoved && 'parity' in layout) {
+    const reason = additionText({ rule: 'add.parity-after-removal' });
+    return refused('raidz-after-removal', `cannot add to '${POOL}': ${reason}`);
+  }
+  const vdevs = [...pool.vdevs, ...added];
+  const free = pool.free.filter((disk) => !chosen.includes(disk));
+  return {
+    ok: true,
+    pool: { ...pool, vdevs, free, nextId: pool.nextId + added.length },
+    effect: removalObstacle(vdevs, version) ? 'add-permanent' : 'add',
+  };
+}

@@ -1,0 +1,99 @@
+/** Applies a move to the planner's model of a pool. A unit test compares results and messages with the shell's zpool. */
+import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
+import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
+import { removalObstacle } from '../../../simulator/zfs/planner/moves.ts';
+import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import { vdevName } from '../../../simulator/zfs/planner/words.ts';
+import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
+import { applyAdd } from './add.ts';
+import { hasSpaceToRemove } from './capacity.ts';
+import type { Move } from './move.ts';
+import { type Effect, type MoveResult, type Rule, refused } from './result.ts';
+
+type Conditions = Pick<PlanTask, 'version' | 'usedBytes'>;
+
+interface Target extends Conditions {
+  readonly pool: PlanState;
+  readonly vdev: PlanVdev;
+  /** Undefined if the command names a mirror or RAIDZ as a whole. */
+  readonly member: PlanDisk | undefined;
+  readonly refuse: (rule: Rule, reason: PoolRefusal['rule']) => MoveResult;
+}
+
+function withDisks({ pool, vdev }: Target, disks: readonly PlanDisk[], effect: Effect): MoveResult {
+  const type = disks.length === 1 ? 'disk' : 'mirror';
+  const changed: PlanVdev = { ...vdev, disks, layout: 'parity' in vdev.layout ? vdev.layout : { type } };
+  const vdevs = pool.vdevs.map((other) => (other === vdev ? changed : other));
+  const free = [...pool.free, ...vdev.disks].filter((disk) => !disks.includes(disk));
+  const hasGrown = smallestOf(changed) > smallestOf(vdev);
+  return { ok: true, pool: { ...pool, vdevs, free }, effect: hasGrown ? 'grow' : effect };
+}
+
+function insert(target: Target, disk: PlanDisk, effect: 'attach' | 'expand' | 'replace'): MoveResult {
+  const { vdev, member, refuse } = target;
+  if (disk.sizeBytes < smallestOf(vdev)) return refuse('too-small', 'device.too-small');
+  const disks =
+    effect === 'replace' ? vdev.disks.map((old) => (old === member ? disk : old)) : [...vdev.disks, disk];
+  return withDisks(target, disks, effect);
+}
+
+function attach(target: Target, disk: PlanDisk): MoveResult {
+  const { vdev, member, version, refuse } = target;
+  if (vdev.layout.type !== 'raidz') {
+    return member ? insert(target, disk, 'attach') : refuse('needs-disk', 'attach.not-attachable');
+  }
+  if (attachRefusal({ ...vdev, disks: vdev.disks.length }, version))
+    return refuse('no-expansion', 'attach.not-attachable');
+  return member ? refuse('needs-raidz', 'attach.not-attachable') : insert(target, disk, 'expand');
+}
+
+function replace(target: Target, disk: PlanDisk): MoveResult {
+  if (target.member) return insert(target, disk, 'replace');
+  // OpenZFS treats "replace raidz1-0" as an expansion.
+  if (target.vdev.layout.type === 'raidz') return attach(target, disk);
+  return target.refuse('needs-disk', 'replace.is-replacing');
+}
+
+function detach(target: Target): MoveResult {
+  const { vdev, member, refuse } = target;
+  if (!member || vdev.layout.type !== 'mirror') return refuse('not-mirrored', 'detach.not-mirrored');
+  const remaining = vdev.disks.filter((disk) => disk !== member);
+  return withDisks(target, remaining, 'detach');
+}
+
+function remove({ pool, vdev, member, version, usedBytes, refuse }: Target): MoveResult {
+  if (member && vdev.layout.type !== 'disk') return refuse('not-top-level', 'remove.not-removable');
+  const hasRaidz = removalObstacle(pool.vdevs, version)?.rule === 'remove.raidz-present';
+  // OpenZFS checks space first, but freeing space would not help a pool with RAIDZ.
+  if (!hasSpaceToRemove(pool.vdevs, vdev, usedBytes))
+    return refuse(hasRaidz ? 'raidz-present' : 'no-space', 'remove.no-space');
+  if (hasRaidz) return refuse('raidz-present', 'remove.raidz-present');
+  const vdevs = pool.vdevs.filter((other) => other !== vdev);
+  const free = [...pool.free, ...vdev.disks];
+  return { ok: true, pool: { ...pool, vdevs, free, hasRemoved: true }, effect: 'remove' };
+}
+
+function errorPrefix(move: Extract<Move, { target: string }>): string {
+  if (move.verb === 'attach') return `cannot attach ${move.disk} to ${move.target}`;
+  if (move.verb === 'replace') return `cannot replace ${move.target} with ${move.disk}`;
+  return `cannot ${move.verb} ${move.target}`;
+}
+
+/** Undefined if the move names a target that is not in the pool or a disk that is not free. */
+export function applyMove(pool: PlanState, move: Move, conditions: Conditions): MoveResult | undefined {
+  if (move.verb === 'add') return applyAdd(pool, move, conditions.version);
+  const isNamed = ({ name }: PlanDisk) => name === move.target;
+  const vdev = pool.vdevs.find((one) => vdevName(one) === move.target || one.disks.some(isNamed));
+  if (!vdev) return undefined;
+  const target: Target = {
+    ...conditions,
+    pool,
+    vdev,
+    member: vdev.disks.find(isNamed),
+    refuse: (rule, reason) => refused(rule, `${errorPrefix(move)}: ${reasonText({ rule: reason })}`),
+  };
+  if (!('disk' in move)) return move.verb === 'detach' ? detach(target) : remove(target);
+  const disk = pool.free.find(({ name }) => name === move.disk);
+  return disk && (move.verb === 'attach' ? attach(target, disk) : replace(target, disk));
+}

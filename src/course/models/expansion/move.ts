@@ -1,0 +1,60 @@
+/** A move of the game is one zpool command. */
+import type { Layout } from '../../../simulator/zfs/layout.ts';
+import { POOL } from './levels.ts';
+
+export const VERBS = ['add', 'attach', 'replace', 'detach', 'remove'] as const;
+export type Verb = (typeof VERBS)[number];
+
+export const VDEV_TYPES = ['stripe', 'mirror', 'raidz1', 'raidz2'] as const;
+export type VdevType = (typeof VDEV_TYPES)[number];
+
+export const LAYOUTS: Readonly<Record<VdevType, Layout>> = {
+  stripe: { type: 'disk' },
+  mirror: { type: 'mirror' },
+  raidz1: { type: 'raidz', parity: 1 },
+  raidz2: { type: 'raidz', parity: 2 },
+};
+
+export interface AddMove {
+  readonly verb: 'add';
+  readonly type: VdevType;
+  readonly disks: readonly string[];
+  readonly isForced: boolean;
+}
+
+export type Move =
+  | AddMove
+  | { readonly verb: 'attach' | 'replace'; readonly target: string; readonly disk: string }
+  | { readonly verb: 'detach' | 'remove'; readonly target: string };
+
+function argumentsOf(move: Move): readonly string[] {
+  if (move.verb !== 'add') return [POOL, move.target, ...('disk' in move ? [move.disk] : [])];
+  return [
+    ...(move.isForced ? ['-f'] : []),
+    POOL,
+    ...(move.type === 'stripe' ? [] : [move.type]),
+    ...move.disks,
+  ];
+}
+
+export function formatMove(move: Move): string {
+  return ['zpool', move.verb, ...argumentsOf(move)].join(' ');
+}
+
+function parseAdd(words: readonly string[], isForced: boolean): AddMove | undefined {
+  const type = VDEV_TYPES.find((known) => known === words[0]);
+  const disks = type ? words.slice(1) : words;
+  return disks.length > 0 ? { verb: 'add', type: type ?? 'stripe', disks, isForced } : undefined;
+}
+
+/** Parses the commands of `formatMove` and of the planner. */
+export function parseMove(command: string): Move | undefined {
+  const words = command.split(' ');
+  const [program, verb, pool, ...operands] = words.filter((word) => word !== '-f');
+  const [target, disk, ...extra] = operands;
+  if (program !== 'zpool' || pool !== POOL || !target) return undefined;
+  if (verb === 'add') return parseAdd(operands, words.includes('-f'));
+  if (extra.length > 0) return undefined;
+  if (disk) return verb === 'attach' || verb === 'replace' ? { verb, target, disk } : undefined;
+  return verb === 'detach' || verb === 'remove' ? { verb, target } : undefined;
+}

@@ -1,0 +1,26 @@
+/** What a move leads to. Each effect and each rule has an explanation in the widget's texts. */
+import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
+
+export type Effect = 'add' | 'add-permanent' | 'attach' | 'expand' | 'replace' | 'grow' | 'detach' | 'remove';
+
+export type Rule =
+  | 'too-few'
+  | 'mixed-sizes'
+  | 'redundancy'
+  | 'raidz-after-removal'
+  | 'needs-disk'
+  | 'needs-raidz'
+  | 'no-expansion'
+  | 'too-small'
+  | 'not-mirrored'
+  | 'not-top-level'
+  | 'no-space'
+  | 'raidz-present';
+
+export type MoveResult =
+  | { readonly ok: true; readonly pool: PlanState; readonly effect: Effect }
+  | { readonly ok: false; readonly rule: Rule; readonly message: string };
+
+export function refused(rule: Rule, message: string): MoveResult {
+  return { ok: false, rule, message };
+}

@@ -1,0 +1,38 @@
+/** Finds the disks of the rack for the device names in a command. */
+import { matchesGlob } from '../../../shell/language/patterns.ts';
+import { diskName } from '../../../simulator/hardware/disk-name.ts';
+import { type Design, freePlaces, placeOfDisk } from './design.ts';
+
+/** Names from a real machine. A missing `sdq` or a mistyped keyword is not among them and stays an error. */
+const FOREIGN =
+  /^(?:\/.|(?:disk|mapper)\/.|(?:ata|scsi|wwn|nvme|usb|virtio|pci|dm)-.|nvme\d+n\d|(?:x?vd|hd)[a-z]+\d*$|sd[a-z]+\d+$|(?:a?da|loop|disk)\d|c\d+t\w+d\d)/;
+const WILDCARD = /[*?]/;
+
+function shortName(device: string): string {
+  return device.replace(/^\/dev\//, '');
+}
+
+export function isForeignDisk(device: string): boolean {
+  return FOREIGN.test(shortName(device)) && !WILDCARD.test(device);
+}
+
+/** Expands `sd*` and `sd?` against the rack. A pattern without a match stays as it is. */
+export function expandWildcard(word: string, { rack }: Design): readonly string[] {
+  if (!WILDCARD.test(word)) return [word];
+  const matches = freePlaces({ rack, vdevs: [] })
+    .map(diskName)
+    .filter((name) => matchesGlob(shortName(word), name));
+  return matches.length > 0 ? matches : [word];
+}
+
+/** The rack position of each device. A foreign name gets the next disk that the command does not name itself. */
+export function assignDisks(
+  words: readonly string[],
+  design: Design,
+): ReadonlyMap<string, number | undefined> {
+  const named = words.map((word) => placeOfDisk(design, shortName(word)));
+  const free = freePlaces({ rack: design.rack, vdevs: [] }).filter((place) => !named.includes(place));
+  const identity = (word: string) => shortName(word).replace(/^disk\/by-id\//, '');
+  const foreign = [...new Set(words.filter(isForeignDisk).map(identity))];
+  return new Map(words.map((word, index) => [word, named[index] ?? free[foreign.indexOf(identity(word))]]));
+}

@@ -1,0 +1,115 @@
+/** The design as the `zpool create` line that makes it, and back. */
+
+import { diskName } from '../../../simulator/hardware/disk-name.ts';
+import { poolNameProblem } from '../../../simulator/zfs/names.ts';
+import { readSpecWords } from '../../../simulator/zfs/spec-words.ts';
+import { zfsSizeWord } from '../../../widgets/ui/controls/byte-text.ts';
+import type { Reading } from '../../../widgets/ui/controls/useDraft.ts';
+import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
+import { readOptions } from './command-options.ts';
+import { readWords, typographyNotes } from './command-words.ts';
+import { type Design, type DesignVdev, layoutWord } from './design.ts';
+import { type LineIssue, type LineNote, refused } from './line-issue.ts';
+
+/** What a file's block is at most where nobody says otherwise. */
+const usualRecordBytes = 128 * 1024;
+
+/** The line that makes this pool. */
+export function writeCommand({ pool, isForced, ashift, owner, recordBytes, vdevs }: Design): string {
+  const hasRecord = owner === 'file' && recordBytes !== usualRecordBytes;
+  return [
+    'zpool create',
+    ...(isForced ? ['-f'] : []),
+    `-o ashift=${ashift}`,
+    ...(hasRecord ? [`-O recordsize=${zfsSizeWord(recordBytes)}`] : []),
+    pool,
+    ...vdevs.flatMap((vdev) => [layoutWord(vdev) ?? [], vdev.disks.map(diskName)].flat()),
+  ].join(' ');
+}
+
+/** Reads a typed line into the design; rack, kind of data and version stay. */
+export function readCommand(line: string, design: Design): Reading<Design, LineIssue> {
+  const parsed = parseCommand(line, design);
+  return parsed.ok ? { ok: true, value: parsed.value.design } : parsed;
+}
+
+/** What was ignored, replaced or corrected in a line that can be built. */
+export function commandNotes(line: string, design: Design): readonly LineNote[] {
+  const parsed = parseCommand(line, design);
+  return parsed.ok ? parsed.value.notes.filter(({ items }) => items.length > 0) : [];
+}
+
+function parseCommand(
+  line: string,
+  design: Design,
+): Reading<{ design: Design; notes: readonly LineNote[] }, LineIssue> {
+  const split = readWords(line);
+  if (!split.ok) return split;
+  const words = split.value;
+  if (words.length === 0) return refused({ code: 'empty' });
+  if (words[0] !== 'zpool' || words[1] !== 'create') return refused({ code: 'other-command' });
+  const options = readOptions(words.slice(2));
+  if (!options.ok) return options;
+  const { isForced, ashift, recordBytes, ignored, rest } = options.value;
+  const [pool, ...spec] = rest;
+  if (pool === undefined) return refused({ code: 'no-name' });
+  const name = nameIssue(pool);
+  if (name) return refused(name);
+  const expanded = spec.flatMap((word) => expandWildcard(word, design));
+  const unmatched = expanded.find((word) => /[*?]/.test(word));
+  if (unmatched) return refused({ code: 'no-such-disk', name: unmatched });
+  const places = assignDisks(expanded, design);
+  const vdevs = readVdevs(expanded, places);
+  if (!vdevs.ok) return vdevs;
+  const owner = recordBytes === undefined ? design.owner : 'file';
+  const record = owner === 'file' ? (recordBytes ?? usualRecordBytes) : design.recordBytes;
+  const read = { pool, isForced, ashift, owner, recordBytes: record, vdevs: vdevs.value };
+  const mapped = expanded
+    .filter(isForeignDisk)
+    .map((word) => `${word.split('/').at(-1)} → ${diskName(places.get(word) ?? 0)}`);
+  const notes: LineNote[] = [
+    ...typographyNotes(line),
+    { code: 'ignored', items: ignored },
+    { code: 'mapped', items: mapped },
+  ];
+  return { ok: true, value: { design: { ...design, ...read }, notes } };
+}
+
+export function isPoolName(name: string): boolean {
+  return poolNameProblem(name) === undefined && !/\s/.test(name);
+}
+
+function nameIssue(name: string): LineIssue | undefined {
+  if (poolNameProblem(name)?.rule === 'name.reserved') return { code: 'reserved-name', name };
+  return isPoolName(name) ? undefined : { code: 'name', name };
+}
+
+function missingDisk(name: string): LineIssue {
+  return { code: isForeignDisk(name) ? 'rack-full' : 'no-such-disk', name };
+}
+
+function readVdevs(
+  words: readonly string[],
+  places: ReadonlyMap<string, number | undefined>,
+): Reading<readonly DesignVdev[], LineIssue> {
+  const spec = readSpecWords(words);
+  if (!spec.ok) return refused({ code: 'spec', refusal: spec.refusal });
+  const seen = new Set<number>();
+  const vdevs: DesignVdev[] = [];
+  for (const { purpose, layout, devices } of spec.groups) {
+    if (purpose !== 'normal') return refused({ code: 'purpose', purpose });
+    const disks: number[] = [];
+    for (const device of devices) {
+      const place = places.get(device);
+      if (place === undefined) return refused(missingDisk(device));
+      if (seen.has(place)) return refused({ code: 'disk-twice', name: device });
+      seen.add(place);
+      disks.push(place);
+    }
+    const last = vdevs.at(-1);
+    if (layout.type === 'disk' && last?.layout.type === 'disk') {
+      vdevs[vdevs.length - 1] = { layout, disks: [...last.disks, ...disks] };
+    } else vdevs.push({ layout, disks });
+  }
+  return { ok: true, value: vdevs };
+}

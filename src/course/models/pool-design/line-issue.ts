@@ -1,0 +1,29 @@
+/** What the builder has to say about a typed `zpool create` line. */
+import type { SpecRefusal } from '../../../simulator/zfs/spec-words.ts';
+
+/** Why a line is none that the widget can build. */
+export type LineIssue =
+  | { readonly code: 'empty' }
+  | { readonly code: 'other-command' | 'unfinished' | 'too-long' }
+  | { readonly code: 'option'; readonly word: string }
+  | { readonly code: 'option-value' | 'option-argument' | 'shell'; readonly word: string }
+  | { readonly code: 'property'; readonly word: string }
+  | { readonly code: 'ashift'; readonly value: string }
+  | { readonly code: 'recordsize'; readonly value: string }
+  | { readonly code: 'no-name' }
+  | { readonly code: 'name'; readonly name: string }
+  | { readonly code: 'reserved-name'; readonly name: string }
+  | { readonly code: 'purpose'; readonly purpose: string }
+  | { readonly code: 'no-such-disk'; readonly name: string }
+  | { readonly code: 'disk-twice' | 'rack-full'; readonly name: string }
+  | { readonly code: 'spec'; readonly refusal: SpecRefusal };
+
+/** Where the builder did not take the line literally. */
+export interface LineNote {
+  readonly code: 'ignored' | 'mapped' | 'dash' | 'quote';
+  readonly items: readonly string[];
+}
+
+export function refused(issue: LineIssue): { readonly ok: false; readonly issue: LineIssue } {
+  return { ok: false, issue };
+}

@@ -1,0 +1,78 @@
+/** Baukasten: a service as blocks in series and side by side, with the formula it uses and the block that gains most. */
+import { useMemo, useState } from 'preact/hooks';
+import { Presets } from '../../../ui/controls/Presets.tsx';
+import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Fold } from '../../../ui/frame/Fold.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import './block-builder.css';
+import { moveBeside } from '../../../../course/models/block-diagram/edit.ts';
+import { build } from '../../../../course/models/block-diagram/model.ts';
+import { selectable } from '../../../../course/models/block-diagram/tree.ts';
+import { Editor } from './Editor.tsx';
+import { Findings, Total } from './Findings.tsx';
+import { happened, selection } from './happened.ts';
+import { type BuilderPreset, presetDiagram, presetNames } from './presets.ts';
+import { Stage } from './Stage.tsx';
+import { builderCodec } from './settings.ts';
+import { builderTexts } from './texts.ts';
+import { useDragging } from './useDragging.ts';
+
+interface BlockBuilderProps {
+  readonly lang: Lang;
+  readonly preset?: BuilderPreset;
+  readonly id?: string;
+}
+
+function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBuilderProps) {
+  const text = builderTexts(lang);
+  const codec = useMemo(() => builderCodec(id, presetDiagram(preset, text)), [id, preset, lang]);
+  const linked = useLinkedSettings(codec);
+  const { settings: root, change } = linked;
+  const [wanted, select] = useState('');
+  const selectedId = selectable(root, wanted);
+  const view = build(root);
+  const dragging = useDragging((draggedId, target) => {
+    select(draggedId);
+    change(moveBeside(root, draggedId, target.id, target.side));
+  });
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      isCompact
+      presets={
+        <Presets
+          legend={text('presets')}
+          names={presetNames}
+          label={(name) => text(`preset.${name}`)}
+          load={(name) => change(presetDiagram(name, text))}
+        />
+      }
+      stage={
+        <>
+          <Total lang={lang} view={view} />
+          <Stage
+            lang={lang}
+            root={root}
+            view={view}
+            selectedId={selectedId}
+            dragging={dragging}
+            select={select}
+          />
+        </>
+      }
+      controls={<Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} />}
+      details={
+        <Fold title={text('details')}>
+          <Findings lang={lang} root={root} view={view} />
+        </Fold>
+      }
+      happened={`${selection(lang, root, wanted)} ${happened(lang, view)}`.trim()}
+    />
+  );
+}
+
+export default guarded(BlockBuilder);

@@ -1,0 +1,14 @@
+/** The builder's part of the link. */
+
+import { readDiagram, writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
+import type { Group } from '../../../../course/models/block-diagram/tree.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+
+export function builderCodec(id: string, initial: Group): SettingsCodec<Group> {
+  return {
+    id,
+    initial,
+    encode: (root) => ({ blocks: writeDiagram(root) }),
+    decode: ({ blocks }) => (blocks === undefined ? initial : readDiagram(blocks)),
+  };
+}

@@ -1,0 +1,147 @@
+/** Axes, grid and lines. The chart is drawn at its real width, so its text keeps its size on a phone. */
+import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale';
+import { curveLinear, curveStepAfter, line } from 'd3-shape';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import '../explorable/explorable.css';
+
+export interface Axis {
+  readonly domain: readonly [number, number];
+  readonly label: string;
+  readonly format: (value: number) => string;
+  readonly isLog?: boolean;
+  /** Defaults to round values that fit. */
+  readonly ticks?: readonly number[];
+}
+
+export interface Series {
+  readonly id: string;
+  readonly points: readonly (readonly [x: number, y: number])[];
+  /** A colour token without its dashes. Defaults to `accent`. */
+  readonly tone?: string;
+  readonly isDashed?: boolean;
+  readonly isStepped?: boolean;
+}
+
+type Scale = ScaleContinuousNumeric<number, number>;
+
+export interface Plot {
+  readonly x: Scale;
+  readonly y: Scale;
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+interface Props {
+  /** What the chart shows, for screen readers. */
+  readonly description: string;
+  readonly x: Axis;
+  /** Omit it for a timeline: `plot.y` then runs from 0 at the bottom to 1 at the top. */
+  readonly y?: Axis;
+  readonly height?: number;
+  readonly series?: readonly Series[];
+  /** Further SVG marks, drawn below the series. */
+  readonly children?: (plot: Plot) => ComponentChildren;
+  /** Called with the x value under a click or drag. Offer a `Slider` for the keyboard too. */
+  readonly onPick?: (x: number) => void;
+}
+
+const STATIC_WIDTH = 640;
+
+function useWidth() {
+  const ref = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(STATIC_WIDTH);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => {
+      if (entry?.contentRect.width) setWidth(Math.round(entry.contentRect.width));
+    });
+    if (ref.current) observer.observe(ref.current);
+    return () => observer.disconnect();
+  }, []);
+  return { ref, width };
+}
+
+function scaleOf(axis: Axis | undefined, range: readonly [number, number]): Scale {
+  const scale: Scale = axis?.isLog ? scaleLog() : scaleLinear();
+  return scale.domain(axis?.domain ?? [0, 1]).range(range);
+}
+
+function SeriesLine({ plot, series }: { readonly plot: Plot; readonly series: Series }) {
+  const path = line<readonly [number, number]>()
+    .x(([x]) => plot.x(x))
+    .y(([, y]) => plot.y(y))
+    .digits(1)
+    .curve(series.isStepped ? curveStepAfter : curveLinear);
+  return (
+    <path
+      class="chart-line"
+      d={path(series.points) ?? ''}
+      stroke={`var(--${series.tone ?? 'accent'})`}
+      stroke-dasharray={series.isDashed ? '6 4' : undefined}
+    />
+  );
+}
+
+function Axes({ plot, x, y }: { readonly plot: Plot } & Pick<Props, 'x' | 'y'>) {
+  const { left, right, top, bottom } = plot;
+  const xTicks = x.ticks ?? plot.x.ticks(Math.max(2, (right - left) / 90));
+  const yTicks = y ? (y.ticks ?? plot.y.ticks((bottom - top) / 45)) : [];
+  return (
+    <g class="chart-axes">
+      {yTicks.map((tick) => (
+        <g key={tick} transform={`translate(0 ${plot.y(tick)})`}>
+          <line x1={left} x2={right} />
+          <text x={left - 6} dy="0.32em" text-anchor="end">
+            {y?.format(tick)}
+          </text>
+        </g>
+      ))}
+      {xTicks.map((tick) => (
+        <g key={tick} transform={`translate(${plot.x(tick)} ${bottom})`}>
+          <line y1={y ? 0 : top - bottom} y2={4} />
+          <text y={19} text-anchor="middle">
+            {x.format(tick)}
+          </text>
+        </g>
+      ))}
+      <line class="chart-base" x1={left} x2={right} y1={bottom} y2={bottom} />
+      <text x={right} y={bottom + 38} text-anchor="end">
+        {x.label}
+      </text>
+      {y && <text y={14}>{y.label}</text>}
+    </g>
+  );
+}
+
+export function Chart({ description, x, y, height = 220, series = [], children, onPick }: Props) {
+  const { ref, width } = useWidth();
+  const [left, right, top, bottom] = [y ? 58 : 20, width - 24, y ? 28 : 4, height - 44];
+  const plot = { x: scaleOf(x, [left, right]), y: scaleOf(y, [bottom, top]), left, right, top, bottom };
+  const pick = (event: PointerEvent & { readonly currentTarget: SVGSVGElement }) => {
+    if (!onPick || event.buttons !== 1) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    const box = event.currentTarget.getBoundingClientRect();
+    const at = ((event.clientX - box.left) * width) / box.width;
+    onPick(plot.x.invert(Math.min(right, Math.max(left, at))));
+  };
+  return (
+    <div class={onPick ? 'chart chart-pickable' : 'chart'} ref={ref}>
+      <svg
+        viewBox={`0 0 ${width} ${height}`}
+        style={{ maxHeight: `${height}px` }}
+        role="img"
+        aria-label={description}
+        onPointerDown={pick}
+        onPointerMove={pick}
+      >
+        <Axes plot={plot} x={x} y={y} />
+        {children?.(plot)}
+        {series.map((one) => (
+          <SeriesLine key={one.id} plot={plot} series={one} />
+        ))}
+      </svg>
+    </div>
+  );
+}
