@@ -7,13 +7,13 @@ import { refusalText } from '../../../course/inspect/sentences/input-text.ts';
 import { onAddressChange, partInAddress, writePart } from '../../ui/frame/address.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import '../../workbench/picture/tones.css';
 import './my-cluster.css';
 import { carryOnLanguageSwitch, takeCarriedCluster } from './language-switch.ts';
 import { PasteForm } from './PasteForm.tsx';
 import { Report } from './Report.tsx';
 import { decodeCluster, WIDGET_ID } from './share-link.ts';
 import { myClusterTexts } from './texts.ts';
+import '../../ui/drawings/tones.css';
 
 interface Imported {
   readonly cluster: Cluster;
@@ -72,7 +72,7 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
   };
 
   return (
-    <div class="mc tones not-content" id={WIDGET_ID} data-pagefind-ignore>
+    <div class="mc not-content" id={WIDGET_ID} data-pagefind-ignore>
       <PasteForm {...{ text, box, problem }} onProblem={setProblem} onAnalyse={analyse} onClear={clear} />
       {imported ? (
         <Report

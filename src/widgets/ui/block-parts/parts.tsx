@@ -1,8 +1,9 @@
 /** Parts that the RAID and ZFS explorables share. */
+
 import type { ComponentChildren } from 'preact';
 import de from '../../../../content/i18n/block-parts.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/block-parts.en.json' with { type: 'json' };
-import '../../workbench/picture/picture.css';
+import { Sign, type Tone } from '../drawings/Sign.tsx';
 import { Examples } from '../explorable/Examples.tsx';
 import '../controls/fields.css';
 import { LinkedFrame } from '../frame/LinkedFrame.tsx';
@@ -10,8 +11,6 @@ import { type Lang, textsFor } from '../frame/texts.ts';
 import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
 import { ACTIONS_MAX } from './action-log.ts';
 import './parts.css';
-
-export type Tone = 'healthy' | 'degraded' | 'failed' | 'unknown';
 
 interface FrameProps<Settings, Name extends string> {
   readonly lang: Lang;
@@ -54,11 +53,11 @@ export function BlockFrame<Settings, Name extends string>(props: FrameProps<Sett
   );
 }
 
-/** A state as colour, sign and words. Use it inside `.pic`. */
+/** A state as colour, sign and words. Use it inside `.drawing`. */
 export function Status({ tone, children }: { readonly tone: Tone; readonly children: ComponentChildren }) {
   return (
     <span class="blk-status" data-tone={tone}>
-      <i class="pic-sign" />
+      <Sign />
       {children}
     </span>
   );

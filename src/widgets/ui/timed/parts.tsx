@@ -1,10 +1,9 @@
 /** The parts of a picture with two nodes and a time axis. */
+
 import type { ComponentChildren } from 'preact';
-import '../../workbench/picture/picture.css';
 import type { Axis, Plot } from '../chart/Chart.tsx';
 import './timed.css';
-
-export type Tone = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';
+import { Sign, type Tone } from '../drawings/Sign.tsx';
 
 interface NodeProps {
   readonly name: string;
@@ -21,7 +20,7 @@ export function NodeBox({ name, guest, tone, isDown, children }: NodeProps) {
       <div class="timed-name">
         <b>{name}</b>
         <span class="timed-guest" data-tone={tone}>
-          <span class="pic-sign" /> {guest}
+          <Sign /> {guest}
         </span>
       </div>
       {children}

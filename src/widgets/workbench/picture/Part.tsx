@@ -14,7 +14,7 @@ export interface Controls {
 
 /** Takes its shape and colour from the nearest `data-tone`. */
 export function Sign() {
-  return <span class="pic-sign" aria-hidden="true" />;
+  return <span class="sign" aria-hidden="true" />;
 }
 
 interface PartProps {

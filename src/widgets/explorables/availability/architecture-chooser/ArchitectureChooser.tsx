@@ -1,6 +1,5 @@
 /** Set recovery targets, hardware and skills to see which architecture fits, and why the others do not. */
 import { assess, type Needs, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
-import '../../../workbench/picture/picture.css';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { Slider } from '../../../ui/explorable/Slider.tsx';
 import '../../../ui/controls/fields.css';
@@ -64,7 +63,7 @@ export default function ArchitectureChooser({ lang, topic }: { readonly lang: La
               </label>
             )}
           </div>
-          <div class="pic ac-cards">
+          <div class="drawing ac-cards">
             {assessments.map((assessment) => (
               <Card
                 key={assessment.architecture}

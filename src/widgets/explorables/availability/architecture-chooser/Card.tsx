@@ -1,5 +1,7 @@
 /** One architecture: its picture, its downtime and data loss against the targets, and what speaks against it. */
+
 import { type Assessment, MINIMUMS, type Needs } from '../../../../course/models/architecture/choose.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { chooserTexts, minutesText, missingText, quantityText } from './texts.ts';
 
@@ -33,7 +35,7 @@ function Bar({
     <p class="ac-bar" data-tone={isOver ? 'failed' : 'healthy'}>
       <span>{text(kind)}</span>
       <b>
-        <i class="pic-sign" /> {minutesText(lang, value)}
+        <Sign /> {minutesText(lang, value)}
         <span class="sr-only">, {text(isOver ? 'missed' : 'met')}</span>
       </b>
       <span class="ac-track" style={{ '--value': position(value), '--limit': position(limit) }} />
@@ -56,7 +58,7 @@ export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: 
       <p class="ac-head" data-tone={tones[verdict]}>
         <b>{text(architecture)}</b>
         <span>
-          <i class="pic-sign" /> {text(`verdict.${verdict}`)}
+          <Sign /> {text(`verdict.${verdict}`)}
         </span>
       </p>
       <div class="ac-rack" data-architecture={architecture} aria-hidden="true">

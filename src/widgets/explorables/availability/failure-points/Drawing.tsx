@@ -1,4 +1,5 @@
 /** Clients, switches, nodes and power. Every part is a button that fails or repairs it. */
+
 import { BatteryCharging, Network, Power, Users } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import {
@@ -7,6 +8,7 @@ import {
   type Outcome,
   type Part,
 } from '../../../../course/models/architecture/failure-points.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
 import type { Settings } from './settings.ts';
 import type { FailureTexts } from './texts.ts';
@@ -50,7 +52,7 @@ function PartButton({ view, part, name, tone, children, ...rest }: PartProps) {
       aria-label={view.text(isFound ? 'failFound' : 'fail', { name })}
       onClick={() => view.toggle(part)}
     >
-      {children} <i class="pic-sign" />
+      {children} <Sign />
       {isFound && <b class="fp-badge">SPoF</b>}
     </button>
   );
@@ -93,7 +95,7 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
             data-tone={cause ? 'blocked' : 'healthy'}
             style={{ '--moved': home - id }}
           >
-            {guest} <i class="pic-sign" />
+            {guest} <Sign />
           </span>
         ))}
       <div class="fp-disks">
@@ -162,7 +164,7 @@ export function Drawing({ view }: { readonly view: View }) {
         data-tone={SERVICE_TONES[outcome.service]}
         style={at(layout.clientsX, ROWS.top)}
       >
-        <Users aria-hidden="true" /> {text('clients')} <i class="pic-sign" />
+        <Users aria-hidden="true" /> {text('clients')} <Sign />
       </span>
       {layout.hasExternalDevice && (
         <PartButton

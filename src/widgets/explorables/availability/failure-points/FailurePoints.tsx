@@ -1,10 +1,10 @@
 /** Fail components to find the single points of failure, then add redundancy to remove them. */
+
 import {
   outcomeOf,
   QDEVICE_PLACES,
   singlePointsOf,
 } from '../../../../course/models/architecture/failure-points.ts';
-import '../../../workbench/picture/picture.css';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import '../../../ui/controls/fields.css';
@@ -13,6 +13,7 @@ import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import {
   changed,
   codecFor,
@@ -34,7 +35,7 @@ function Score({ view: { text, outcome, found }, total }: { readonly view: View;
   return (
     <p class="fp-score" data-tone={SERVICE_TONES[outcome.service]}>
       <b>
-        <i class="pic-sign" /> {text(`service.${outcome.service}`)}
+        <Sign /> {text(`service.${outcome.service}`)}
       </b>
       <span aria-live="polite">
         {total === 0 ? text('noneLeft') : text('found', { found: found.length, total })}
@@ -73,7 +74,7 @@ export default function FailurePoints({ lang, topic }: { readonly lang: Lang; re
             isCurrent={(name) => key(EXAMPLES[name]) === key(settings)}
             load={(name) => linked.change(EXAMPLES[name])}
           />
-          <div class="pic fp-body">
+          <div class="drawing fp-body">
             <Score view={view} total={singlePoints.length} />
             <Drawing view={view} />
             <div class="fp-options">

@@ -1,4 +1,5 @@
 /** Fails hosts and OSDs, and shows the three limits that decide whether the cluster keeps working. */
+
 import {
   type CephEvent,
   GRACE_SECONDS,
@@ -6,6 +7,7 @@ import {
   OUT_SECONDS,
   POOL_SIZE,
 } from '../../../../course/models/architecture/ceph-model.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -29,7 +31,7 @@ function Meter({ text, name, count, total, needed }: MeterProps) {
   return (
     <p class="cx-meter" data-tone={count < needed ? 'blocked' : tone}>
       <b>
-        <i class="pic-sign" /> {text(name)}
+        <Sign /> {text(name)}
       </b>
       <span>{text('count', { count, total, needed })}</span>
       <span class="cx-cells" aria-hidden="true">
@@ -66,10 +68,10 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
             isCurrent={(name) => key(EXAMPLES[name]) === key(settings)}
             load={(name) => linked.change(EXAMPLES[name])}
           />
-          <div class="pic cx-body">
+          <div class="drawing cx-body">
             <div class="cx-drawing">
               <b class="cx-guest" data-tone={IO_TONES[state.io]}>
-                <i class="pic-sign" /> {text(`io.${state.io}`)}
+                <Sign /> {text(`io.${state.io}`)}
               </b>
               <div class="cx-network" data-flows={state.io === 'flows'} style={{ '--nodes': nodes }} />
               <Nodes text={text} nodes={nodes} state={state} toggle={apply} />

@@ -1,4 +1,5 @@
 /** The nodes with their monitors and OSDs. Each OSD shows the placement groups that it holds. */
+
 import { Power } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import {
@@ -9,6 +10,7 @@ import {
 } from '../../../../course/models/architecture/ceph-model.ts';
 import type { GroupState } from '../../../../simulator/ceph/groups.ts';
 import type { Osd } from '../../../../simulator/ceph/types.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { CephTexts } from './texts.ts';
 
 interface Props {
@@ -91,7 +93,7 @@ export function Nodes(props: Props) {
             <Name {...props} part={host} name={host} />
             {monitors.some((monitor) => monitor.host === host) && (
               <span class="cx-monitor" data-tone={isOff ? 'failed' : monitorTone}>
-                <i class="pic-sign" /> MON
+                <Sign /> MON
               </span>
             )}
             <div class="cx-osds">

@@ -1,5 +1,7 @@
 /** Follows one write from the VM to three OSDs and back. */
+
 import { groupOfObject } from '../../../../course/models/architecture/ceph-model.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { Stepper } from '../../../ui/explorable/Stepper.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
@@ -39,7 +41,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
             at={step}
             onChange={(at) => linked.change({ ...settings, step: at })}
           />
-          <div class="pic cx-body">
+          <div class="drawing cx-body">
             <div class="cx-drawing">
               <Arrows
                 nodes={nodes}
@@ -48,7 +50,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
                 isReply={step >= STEPS.indexOf('confirm')}
               >
                 <b class="cx-guest" data-tone={isDone ? 'healthy' : 'blocked'}>
-                  <i class="pic-sign" /> {text(isDone ? 'guest.saved' : 'guest.waiting')}
+                  <Sign /> {text(isDone ? 'guest.saved' : 'guest.waiting')}
                 </b>
               </Arrows>
               <Nodes

@@ -41,7 +41,7 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
       lang={lang}
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
-      stageClass="pic timed"
+      stageClass="drawing timed"
       happened={describeFailover(lang, topic, story)}
       stage={
         <>

@@ -1,7 +1,8 @@
 /** Both nodes with the guest's memory pages. */
 import { MoveRight } from 'lucide-preact';
+import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { NodeBox, type Tone } from '../../../ui/timed/parts.tsx';
+import { NodeBox } from '../../../ui/timed/parts.tsx';
 import { COLUMNS, type Moment, type Page, ROWS } from './model.ts';
 import { migrationTexts } from './texts.ts';
 

@@ -86,7 +86,7 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
       lang={lang}
       linked={linked}
       text={text}
-      stageClass="pic timed"
+      stageClass="drawing timed"
       happened={describeMigration(lang, plan)}
       stage={
         <>

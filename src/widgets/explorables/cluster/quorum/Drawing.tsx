@@ -1,5 +1,7 @@
 /** The cluster as one flat grid, so that a button keeps the focus when the partitions change. */
+
 import { Fragment } from 'preact';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { nodeName, toggled } from './model.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { LinkToggle, PowerToggle, type View, VoteCount } from './parts.tsx';
@@ -11,7 +13,7 @@ function Device({ view: { text, settings, outcome, change } }: { readonly view: 
     <>
       <div class="qx-device" data-tone={isOn ? 'healthy' : 'failed'}>
         <span class="qx-diamond">
-          <span class="pic-sign" />
+          <Sign />
         </span>
         <span>
           <b>QDevice</b>{' '}
@@ -47,7 +49,7 @@ export function Drawing({ view }: { readonly view: View }) {
   const { text, settings, outcome, change } = view;
   const count = outcome.nodes.length;
   return (
-    <div class="pic qx-drawing" style={{ '--nodes': count }}>
+    <div class="drawing qx-drawing" style={{ '--nodes': count }}>
       {settings.device !== 'none' && <Device view={view} />}
       {outcome.nodes.map(({ id, tone }) => {
         const ending = outcome.segments.find(({ first, size }) => first + size - 1 === id);

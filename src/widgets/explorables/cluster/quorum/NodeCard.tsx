@@ -1,4 +1,5 @@
 /** One node: its power button, what it may do, and the control that the topic adds. */
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { type NodeTone, nodeName, toggled, upTo } from './model.ts';
 import { PowerToggle, type View } from './parts.tsx';
 import { TOPICS, VOTES_MAX } from './settings.ts';
@@ -86,7 +87,7 @@ export function NodeCard(props: Props) {
         />
       </div>
       <span class="qx-status">
-        <span class="pic-sign" /> {text(`node.${tone}`)}
+        <Sign /> {text(`node.${tone}`)}
       </span>
       {TOPICS[topic].isEditable && <Votes {...props} />}
       {topic === 'override' && <Override {...props} />}

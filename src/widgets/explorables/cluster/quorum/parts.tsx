@@ -1,5 +1,7 @@
 /** Small parts of the drawing: power button, cuttable link and vote count. */
+
 import { Power, Scissors } from 'lucide-preact';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { type Outcome, type Segment, upTo } from './model.ts';
 import type { Settings, Topic } from './settings.ts';
 import { type QuorumTexts, votesText } from './texts.ts';
@@ -25,7 +27,7 @@ interface ToggleProps {
 export function PowerToggle({ text, name, isOn, onToggle }: ToggleProps) {
   const label = text(isOn ? 'power.off' : 'power.on', { name });
   return (
-    <button type="button" class="pic-power" aria-label={label} title={label} onClick={onToggle}>
+    <button type="button" class="qx-power" aria-label={label} title={label} onClick={onToggle}>
       <Power aria-hidden="true" />
     </button>
   );
@@ -42,7 +44,7 @@ export function LinkToggle({ text, name, isOn, onToggle }: ToggleProps) {
       title={label}
       onClick={onToggle}
     >
-      {isOn ? <Scissors aria-hidden="true" /> : <span class="pic-sign" />}
+      {isOn ? <Scissors aria-hidden="true" /> : <Sign />}
     </button>
   );
 }

@@ -65,7 +65,7 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
       lang={lang}
       linked={linked}
       text={text}
-      stageClass="pic timed"
+      stageClass="drawing timed"
       happened={describeLoss(lang, hour)}
       stage={
         <>

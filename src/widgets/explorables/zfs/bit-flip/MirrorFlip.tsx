@@ -158,7 +158,7 @@ export default function MirrorFlip({ lang }: { readonly lang: Lang }) {
           {text('repairAndScrub')}
         </button>
       </div>
-      <div class="pic blk-lanes flip">
+      <div class="drawing blk-lanes flip">
         <RaidLane view={view} />
         <ZfsLane view={view} />
       </div>

@@ -1,4 +1,5 @@
 /** Damage copies in a checksum tree and follow a read from the uberblock down. */
+
 import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';
 import {
   applyToTree,
@@ -22,6 +23,7 @@ import type { Lang } from '../../../ui/frame/texts.ts';
 import { TREE_PRESETS, treeCodec } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
 import './tree.css';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 
 interface View {
   readonly text: BitFlipTexts;
@@ -74,7 +76,7 @@ function Copies({ view: { text, tree, run }, block }: { readonly view: View; rea
             onClick={() => run(['damage', block, copy])}
           >
             <span class="sr-only">{text('damageCopy', { block, copy: copy + 1 })}</span>
-            <i class="pic-sign" /> {disks[copy]}{' '}
+            <Sign /> {disks[copy]}{' '}
             <code>{status === 'repaired' ? <s>{shortChecksum(found)}</s> : shortChecksum(found)}</code>{' '}
             <span class={status === 'unread' && !isDamaged ? 'sr-only' : 'merkle-verdict'}>
               {text(status === 'unread' && isDamaged ? 'copy.damaged' : `copy.${status}`)}
@@ -115,7 +117,7 @@ function DataNode({ view, block }: { readonly view: View; readonly block: DataBl
 function Drawing({ view }: { readonly view: View }) {
   const { text, tree } = view;
   return (
-    <div class="pic merkle" data-read={tree.outcomes.size > 0}>
+    <div class="drawing merkle" data-read={tree.outcomes.size > 0}>
       <div class="merkle-block">
         <p>
           <b>Uberblock</b> <Pointers view={view} blocks={POINTER_BLOCKS} />

@@ -1,4 +1,5 @@
 /** Cut the power during a write to RAID-5 and RAIDZ1, then fail a disk. */
+
 import { Zap } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import {
@@ -13,6 +14,7 @@ import {
 } from '../../../../course/models/storage/interrupted-write.ts';
 import { xor } from '../../../../course/models/storage/stripe.ts';
 import { BlockFrame, Lane, Result, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { Stepper } from '../../../ui/explorable/Stepper.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -63,7 +65,7 @@ function Disks({ view, sectors }: { readonly view: View; sectors(disk: number): 
           >
             <span class="sr-only">{text('failDisk')}</span>
             <span class="cut-name">
-              <i class="pic-sign" /> {name}
+              <Sign /> {name}
             </span>
             {sectors(disk)}
           </button>
@@ -124,7 +126,7 @@ function Lanes({ view }: { readonly view: View }) {
     );
   };
   return (
-    <div class="pic blk-lanes">
+    <div class="drawing blk-lanes">
       <Lane name={text('raid5')}>
         <Disks view={view} sectors={raidSectors} />
         <Reading view={view} read={raid} />

@@ -107,7 +107,7 @@ export default function TxgCut({ lang }: { readonly lang: Lang }) {
           onChange={(next) => linked.change({ step: next, mode })}
         />
       </div>
-      <div class="pic cut-txg">
+      <div class="drawing cut-txg">
         <Lane name={text('onDisk')}>
           <Tree text={text} after={after} />
         </Lane>

@@ -1,4 +1,5 @@
 /** How long a rebuild takes, how likely it is to hit a read error, and what that costs. */
+
 import de from '../../../../../content/i18n/rebuild-risk.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/rebuild-risk.en.json' with { type: 'json' };
 import {
@@ -23,6 +24,7 @@ import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './rebuild-risk.css';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { codec, PRESETS, STOPS } from './settings.ts';
 
 const TONES = { array: 'failed', file: 'degraded', none: 'unknown' } as const;
@@ -50,18 +52,14 @@ type Props = { readonly view: ReturnType<typeof viewOf> };
 
 function Disks({ view: { text, setup, rebuild, values } }: Props) {
   return (
-    <div class="pic risk-panel">
+    <div class="drawing risk-panel">
       <p>
         <b>{values.time}</b> {text('time', values)}
       </p>
       <div class="risk-disks" role="img" aria-label={text('disks.description', values)}>
         {indices(setup.disks).map((disk) => (
           <span key={disk} data-tone={disk === 0 ? 'failed' : 'healthy'}>
-            {disk === 0 ? (
-              <i class="pic-sign" />
-            ) : (
-              <i class="risk-used" style={{ blockSize: `${setup.usedPercent}%` }} />
-            )}
+            {disk === 0 ? <Sign /> : <i class="risk-used" style={{ blockSize: `${setup.usedPercent}%` }} />}
             {disk > 0 && disk <= rebuild.disksRead && (
               <i class="risk-read" style={{ blockSize: `${100 * rebuild.shareRead}%` }} />
             )}
@@ -78,13 +76,13 @@ function Disks({ view: { text, setup, rebuild, values } }: Props) {
 function Rebuilds({ view: { text, rebuild, values } }: Props) {
   const hit = Math.round(100 * rebuild.chance);
   return (
-    <div class="pic risk-panel">
+    <div class="drawing risk-panel">
       <p>
         <b>{values.chance}</b> {text('chance')}
       </p>
       <div class="risk-runs" role="img" aria-label={text('runs.description', { hit })}>
         {indices(100).map((run) => (
-          <i key={run} class="pic-sign" data-tone={run < hit ? TONES[rebuild.loss] : 'healthy'} />
+          <Sign key={run} tone={run < hit ? TONES[rebuild.loss] : 'healthy'} />
         ))}
       </div>
       <p>

@@ -100,7 +100,7 @@ export default function PoolSpace({ lang }: { readonly lang: Lang }) {
           />
         ))}
       </div>
-      <div class="pic blk-lanes">
+      <div class="drawing blk-lanes">
         <Side
           {...{ text, demand }}
           name={text('partitions', { size: PARTITION_BLOCKS })}

@@ -56,7 +56,7 @@ export default function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
           </button>
         ))}
       </div>
-      <div class="pic share">
+      <div class="drawing share">
         <BlockTable text={text} pool={pool} run={runInTable} />
         <div class="share-pool">
           <p>

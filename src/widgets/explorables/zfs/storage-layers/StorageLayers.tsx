@@ -1,4 +1,5 @@
 /** Injects one fault into three storage stacks and shows how far the bad data gets. */
+
 import de from '../../../../../content/i18n/storage-layers.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/storage-layers.en.json' with { type: 'json' };
 import {
@@ -12,12 +13,12 @@ import {
   type Trace,
   traceFault,
 } from '../../../../course/models/architecture/storage-layers.ts';
-import '../../../workbench/picture/picture.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { codec } from './settings.ts';
 import './storage-layers.css';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 
 const RESULT_TONES = { correct: 'healthy', impossible: 'healthy', readError: 'degraded', corrupt: 'failed' };
 const MARK_TONES = { detected: 'healthy', origin: 'failed', passed: 'degraded' };
@@ -50,7 +51,7 @@ function Column({
       <p class="sy-head" data-tone={RESULT_TONES[trace.result]}>
         <span>{text(`stack.${stack}`)}</span>
         <b>
-          <i class="pic-sign" /> {text(`result.${trace.result}`)}
+          <Sign /> {text(`result.${trace.result}`)}
         </b>
       </p>
       {layers.map((layer) => {
@@ -68,7 +69,7 @@ function Column({
             <span>{text(`layer.${name}`)}</span>
             {mark && (
               <b>
-                <i class="pic-sign" /> {text(`mark.${mark}`)}
+                <Sign /> {text(`mark.${mark}`)}
               </b>
             )}
           </p>
@@ -89,7 +90,7 @@ export default function StorageLayers({ lang }: { readonly lang: Lang }) {
       text={text}
       stageClass="sy"
       stage={
-        <div class="pic sy-body">
+        <div class="drawing sy-body">
           <fieldset class="sy-faults" aria-label={text('faults')}>
             <b aria-hidden="true">{text('faults')}</b>
             {FAULTS.map((one) => (
