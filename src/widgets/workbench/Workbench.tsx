@@ -120,6 +120,7 @@ export function Workbench(props: WorkbenchProps) {
               {...{ lang, scene, desk, hosts, host, screen }}
               panelId={`${name}-panel`}
               highlight={props.highlight}
+              marksHighlight={props.marksHighlight}
               outputFrom={props.outputFrom}
               hideStates={Boolean(props.picture)}
             />

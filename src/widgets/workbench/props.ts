@@ -37,8 +37,10 @@ export interface WorkbenchProps {
   readonly canFault?: boolean;
   /** Offers older Proxmox VE releases in the menu. */
   readonly canBeOlder?: boolean;
-  /** Marks the terminal lines that match. */
+  /** The terminal keeps matching lines of the latest command's output in view. */
   readonly highlight?: readonly RegExp[];
+  /** Whether those lines are also marked. Default: true. Turn it off where a mark would give away an answer. */
+  readonly marksHighlight?: boolean;
   /** The terminal shows `world.output` from this index on. */
   readonly outputFrom?: number;
   /** Returns an address that restores the current run. */

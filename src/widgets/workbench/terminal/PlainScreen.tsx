@@ -5,7 +5,7 @@ import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { Desk } from './desk.ts';
 import { isKeyForDesk, keyOf } from './keys.ts';
 import { LogLine } from './LogLine.tsx';
-import type { ScreenSize } from './line-style.ts';
+import type { ScreenSize } from './output-scroll.ts';
 import { PlainEditor } from './PlainEditor.tsx';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';
@@ -15,6 +15,7 @@ interface Props {
   readonly desk: Desk;
   readonly view: SessionView;
   readonly highlight?: readonly RegExp[];
+  readonly linesBack: number | undefined;
   readonly onResize: (size: ScreenSize) => void;
 }
 
@@ -40,16 +41,27 @@ function sizeOf(element: HTMLElement): { readonly columns: number; readonly rows
   };
 }
 
-function Log({ text, view, highlight, onResize }: Props) {
+function scrollLog(log: HTMLElement, linesBack: number | undefined): void {
+  const top =
+    linesBack === undefined ? null : log.children.item(Math.max(0, log.children.length - linesBack));
+  const first = log.firstElementChild;
+  // Offsets, unlike client rectangles, do not change when a slide is scaled.
+  const isScrolledBack = top instanceof HTMLElement && first instanceof HTMLElement;
+  log.scrollTop = isScrolledBack ? top.offsetTop - first.offsetTop : log.scrollHeight;
+}
+
+function Log({ text, view, highlight, linesBack, onResize }: Props) {
   const { ref: log, tabIndex } = useScrollStop<HTMLDivElement>();
   const lines = view.lines.slice(-LINES_MAX);
+  const position = useRef(linesBack);
+  position.current = linesBack;
   useLayoutEffect(() => {
     const element = log.current;
     if (!element) return undefined;
     const observer = new ResizeObserver(() => {
       if (element.clientHeight === 0) return;
       onResize(sizeOf(element));
-      element.scrollTop = element.scrollHeight;
+      scrollLog(element, position.current);
     });
     observer.observe(element.parentElement ?? element);
     const focusField = () => {
@@ -63,8 +75,8 @@ function Log({ text, view, highlight, onResize }: Props) {
     };
   }, [onResize]);
   useLayoutEffect(() => {
-    if (log.current) log.current.scrollTop = log.current.scrollHeight;
-  }, [view.lines]);
+    if (log.current) scrollLog(log.current, linesBack);
+  }, [view.lines, linesBack]);
   return (
     <div
       class="term-log"

@@ -3,8 +3,9 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Texts } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { Desk } from './desk.ts';
-import type { OutputOptions, ScreenSize } from './line-style.ts';
+import type { OutputOptions } from './line-style.ts';
 import { newLines } from './new-lines.ts';
+import type { ScreenSize } from './output-scroll.ts';
 import { saidLine } from './said-line.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';
@@ -16,6 +17,7 @@ interface Props extends OutputOptions {
   readonly scene: ClusterScene;
   readonly desk: Desk;
   readonly view: SessionView;
+  readonly linesBack: number | undefined;
   readonly mount: ScreenChoice['mount'];
   /** Was somebody typing into the plain field, which this takes the place of? They go on typing here. */
   readonly takesFocus: boolean;
@@ -76,6 +78,7 @@ export function RichScreen({
   onResize,
   highlight,
   outputFrom,
+  linesBack,
   ...props
 }: Props) {
   const place = useRef<HTMLDivElement>(null);
@@ -94,6 +97,7 @@ export function RichScreen({
     () => screen.current?.show(host, text('input', { host }), { highlight, outputFrom }),
     [mount, scene, desk, host, String(highlight), outputFrom],
   );
+  useLayoutEffect(() => screen.current?.scrollBack(linesBack), [mount, scene, desk, host, linesBack]);
   return (
     <>
       <div class="term-rich" ref={place} />

@@ -1,12 +1,13 @@
 /** The terminal pane: a tab per host, the session of the one in front, and a status line. */
 
+import { ArrowDownToLine, ArrowUpToLine } from 'lucide-preact';
 import { useCallback, useState } from 'preact/hooks';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { Desk } from './desk.ts';
 import { KeyRow } from './KeyRow.tsx';
-import { LogLine } from './LogLine.tsx';
-import { type OutputOptions, type ScreenSize, scrolledOffHighlight } from './line-style.ts';
+import type { OutputOptions } from './line-style.ts';
+import type { ScreenSize } from './output-scroll.ts';
 import { PlainScreen } from './PlainScreen.tsx';
 import { pendingLine } from './pending-line.ts';
 import { isPlainFocused, RichScreen } from './RichScreen.tsx';
@@ -14,6 +15,7 @@ import { statusOf } from './status.ts';
 import { Tabs, tabId } from './Tabs.tsx';
 import './terminal.css';
 import { terminalTexts } from './texts.ts';
+import { useOutputScroll } from './useOutputScroll.ts';
 import type { ScreenChoice } from './useScreenChoice.ts';
 import { useSessionView } from './useSessionView.ts';
 
@@ -28,6 +30,7 @@ interface Props extends OutputOptions {
   readonly panelId: string;
   /** Leaves the state of the hosts out of their tabs. */
   readonly hideStates?: boolean;
+  readonly marksHighlight?: boolean;
 }
 
 export function SessionWindow({
@@ -39,20 +42,23 @@ export function SessionWindow({
   screen,
   panelId,
   highlight,
+  marksHighlight = true,
   outputFrom,
   hideStates,
 }: Props) {
   const text = terminalTexts(lang);
   const view = useSessionView(scene, host, outputFrom);
   const [size, setSize] = useState<ScreenSize>();
+  const isRich = screen.kind === 'rich';
   const onResize = useCallback(
     (next: ScreenSize) => {
       desk.resize(next.columns, next.rows);
-      setSize(next);
+      // The plain log scrolls sideways instead of wrapping.
+      setSize(isRich ? next : { ...next, columns: Number.POSITIVE_INFINITY });
     },
-    [desk],
+    [desk, isRich],
   );
-  const pinned = size && highlight?.length ? scrolledOffHighlight(view.lines, highlight, size) : [];
+  const { linesBack, toggle } = useOutputScroll(desk, view, size, highlight);
   const hint = desk.hint.value;
   const status = statusOf(text, {
     view,
@@ -61,7 +67,7 @@ export function SessionWindow({
     pending: pendingLine(scene, host),
     isPaused: scene.pace.value === 'paused',
   });
-  const shared = { text, desk, view, highlight, onResize };
+  const shared = { text, desk, view, highlight: marksHighlight ? highlight : undefined, linesBack, onResize };
   return (
     <>
       <div class="term-head">
@@ -75,16 +81,15 @@ export function SessionWindow({
           onChoose={(next) => desk.choose(next)}
         />
         <p class="term-help">{text(desk.isLeaving.value ? 'leaving' : 'tabHint')}</p>
+        {toggle ? (
+          <button type="button" class="term-jump" onClick={toggle}>
+            {linesBack === undefined ? <ArrowUpToLine /> : <ArrowDownToLine />}
+            <span>{text(linesBack === undefined ? 'toOutputStart' : 'toPrompt')}</span>
+          </button>
+        ) : null}
       </div>
       <div class="term-panel" role="tabpanel" id={panelId} aria-labelledby={tabId(panelId, host)}>
-        {pinned.length > 0 ? (
-          <div class="term-pinned" translate={false}>
-            {pinned.map((line) => (
-              <LogLine key={line} line={line} highlight={highlight} />
-            ))}
-          </div>
-        ) : null}
-        {screen.kind === 'rich' ? (
+        {isRich ? (
           <RichScreen
             {...shared}
             scene={scene}
@@ -95,7 +100,7 @@ export function SessionWindow({
         ) : (
           <PlainScreen {...shared} />
         )}
-        {view.editor && screen.kind !== 'rich' ? null : (
+        {view.editor && !isRich ? null : (
           <KeyRow
             text={text}
             press={(key) => desk.press(host, key)}

@@ -39,24 +39,3 @@ export function firstChunk(output: readonly OutputChunk[], session: string, from
   const last = output.slice(0, from).findLastIndex((chunk) => chunk.session === session);
   return output[last]?.stream === 'prompt' ? last : from;
 }
-
-export interface ScreenSize {
-  readonly columns: number;
-  readonly rows: number;
-}
-
-/** The last highlighted line and its command, if that line has scrolled off a screen of this size. */
-export function scrolledOffHighlight(
-  lines: readonly string[],
-  highlight: readonly RegExp[],
-  { columns, rows }: ScreenSize,
-): readonly string[] {
-  const at = lines.findLastIndex((line) => isHighlighted(line, highlight));
-  if (at < 0) return [];
-  const height = lines
-    .slice(at)
-    .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / columns)), 0);
-  if (height < rows) return [];
-  const command = lines.slice(0, at).findLast((line) => PROMPT.test(line));
-  return [command, lines[at]].filter((line) => line !== undefined);
-}

@@ -6,7 +6,8 @@ import { effect, signal } from '@preact/signals';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { themeOf } from './colours.ts';
 import type { Desk } from './desk.ts';
-import type { OutputOptions, ScreenSize } from './line-style.ts';
+import type { OutputOptions } from './line-style.ts';
+import type { ScreenSize } from './output-scroll.ts';
 import { Painter } from './painter.ts';
 
 export interface XtermOptions {
@@ -18,6 +19,8 @@ export interface XtermOptions {
 export interface XtermScreen {
   /** Shows the session of a machine; its input is called by the label. */
   show(session: string, label: string, output: OutputOptions): void;
+  /** Starts the screen this many lines above the prompt, or returns to the prompt. */
+  scrollBack(lines: number | undefined): void;
   focus(): void;
   dispose(): void;
 }
@@ -45,6 +48,17 @@ function textOf({ buffer: { active } }: Terminal): string {
     if (line) text += `${line.isWrapped ? '' : '\n'}${line.translateToString(true)}`;
   }
   return text.trim();
+}
+
+/** The buffer row at which a line starts, counted back from the cursor's line. A wrapped line counts once. */
+function rowAbove({ buffer: { active } }: Terminal, lines: number): number {
+  let row = active.baseY + active.cursorY;
+  for (let left = lines; row > 0; row--) {
+    if (active.getLine(row)?.isWrapped) continue;
+    if (left === 0) break;
+    left--;
+  }
+  return row;
 }
 
 /**
@@ -99,9 +113,17 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
   };
   terminal.element?.addEventListener('paste', onPaste, { capture: true });
 
+  let linesBack: number | undefined;
+  // xterm.js parses what is written asynchronously, so scroll only after that.
+  const scroll = () =>
+    terminal.write('', () => {
+      if (linesBack === undefined) terminal.scrollToBottom();
+      else terminal.scrollToLine(rowAbove(terminal, linesBack));
+    });
   const painter = new Painter((text) => {
     for (let at = 0; at < text.length; at += WRITE_CHARACTERS)
       terminal.write(text.slice(at, at + WRITE_CHARACTERS));
+    if (linesBack !== undefined) scroll();
   });
   const stopPainting = effect(() => {
     const { version, generation } = scene;
@@ -129,6 +151,10 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
     show(session, label, output) {
       terminal.textarea?.setAttribute('aria-label', label);
       shown.value = { session, ...output };
+    },
+    scrollBack(lines) {
+      linesBack = lines;
+      scroll();
     },
     focus: () => terminal.focus(),
     dispose() {

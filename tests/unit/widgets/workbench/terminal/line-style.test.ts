@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import {
   firstChunk,
   isHighlighted,
-  scrolledOffHighlight,
   splitPrompt,
 } from '../../../../../src/widgets/workbench/terminal/line-style.ts';
 
@@ -17,12 +16,6 @@ test('prompt and command are separated, and output that resembles them is not', 
 test('the output is highlighted, not the command that searches for it', () => {
   const lines = ['root@PMX1:~# pvecm status | grep Quorate', 'Quorate: Yes'];
   expect(lines.map((line) => isHighlighted(line, [/Quorate/]))).toEqual([false, true]);
-});
-
-test('a highlighted line is pinned with its command once it has scrolled away', () => {
-  const lines = ['root@PMX1:~# pvecm status', 'Quorate: Yes', 'x'.repeat(100), ''];
-  expect(scrolledOffHighlight(lines, [/Quorate/], { columns: 80, rows: 5 })).toEqual([]);
-  expect(scrolledOffHighlight(lines, [/Quorate/], { columns: 80, rows: 4 })).toEqual(lines.slice(0, 2));
 });
 
 test('a cleared screen keeps the prompt that was waiting', () => {

@@ -1,0 +1,36 @@
+/** The terminal's scroll position: at a highlighted line, at the start of a tall output, or at the prompt. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Desk } from './desk.ts';
+import { type ScreenSize, tallOutput } from './output-scroll.ts';
+import type { SessionView } from './session-view.ts';
+
+export interface OutputScroll {
+  /** How many finished lines above the prompt the screen starts. Undefined at the prompt. */
+  readonly linesBack: number | undefined;
+  /** Jumps between the start of the output and the prompt. Undefined while the output fits. */
+  readonly toggle: (() => void) | undefined;
+}
+
+export function useOutputScroll(
+  desk: Desk,
+  { host, lines, mode }: SessionView,
+  size: ScreenSize | undefined,
+  highlight: readonly RegExp[] | undefined,
+): OutputScroll {
+  // The screen follows a command that is still running.
+  const output = useMemo(
+    () => (size && mode === 'prompt' ? tallOutput(lines, size, highlight) : undefined),
+    [lines, mode, size, String(highlight)],
+  );
+  // The learner's choice holds until there is new output.
+  const [choice, setChoice] = useState<{ readonly lines: readonly string[]; readonly top?: number }>();
+  const top = choice?.lines === lines ? choice.top : output?.highlightTop;
+  const typed = desk.line(host).text;
+  useEffect(() => {
+    if (typed !== '' && top !== undefined) setChoice({ lines });
+  }, [typed]);
+  return {
+    linesBack: output && top !== undefined ? lines.length - top : undefined,
+    toggle: output && (() => setChoice(top === undefined ? { lines, top: output.command } : { lines })),
+  };
+}
