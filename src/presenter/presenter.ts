@@ -1,5 +1,5 @@
 /** Who gives the talk: kept in this browser, written on the slides, sent nowhere. */
-import { remembered } from '../widgets/ui/frame/browser-memory.ts';
+import { remembered } from '../widgets/ui/browser/browser-memory.ts';
 import { storeOrReport } from '../widgets/ui/frame/unsaved.ts';
 
 export interface Presenter {

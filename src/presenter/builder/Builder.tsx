@@ -2,9 +2,9 @@
 import { Plus } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../widgets/ui/controls/fields.css';
+import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { saveJsonFile } from '../../widgets/ui/frame/save-file.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { type DeckProblem, LIMITS } from '../own/deck.ts';

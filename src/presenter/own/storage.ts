@@ -1,6 +1,6 @@
 /** The own deck in this browser. */
-import { onRememberedElsewhere, remembered } from '../../widgets/ui/frame/browser-memory.ts';
-import { saveJsonFile } from '../../widgets/ui/frame/save-file.ts';
+import { onRememberedElsewhere, remembered } from '../../widgets/ui/browser/browser-memory.ts';
+import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { refusedEntries, storeOrReport } from '../../widgets/ui/frame/unsaved.ts';
 import { type DeckProblem, EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from './deck.ts';
 

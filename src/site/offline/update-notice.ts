@@ -1,5 +1,5 @@
 import { outdatedLanguages, siteCopies } from '../../widgets/study/offline/manage.ts';
-import { rememberByTab, rememberedByTab } from '../../widgets/ui/frame/browser-memory.ts';
+import { rememberByTab, rememberedByTab } from '../../widgets/ui/browser/browser-memory.ts';
 
 const DISMISSED = 'quorate-update-dismissed';
 

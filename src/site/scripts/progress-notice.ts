@@ -1,6 +1,6 @@
 /** Reports what cannot be stored or read, exports unsaved work, and asks before it is lost. On every kind of page. */
-import { rememberByTab, rememberedByTab } from '../../widgets/ui/frame/browser-memory.ts';
-import { saveJsonFile } from '../../widgets/ui/frame/save-file.ts';
+import { rememberByTab, rememberedByTab } from '../../widgets/ui/browser/browser-memory.ts';
+import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { REFUSED_EVENT, refusedEntries, SAVE_EVENT, storeOrReport } from '../../widgets/ui/frame/unsaved.ts';
 import { downloadRecord } from '../../widgets/ui/record/export.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';

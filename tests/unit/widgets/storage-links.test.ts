@@ -18,7 +18,7 @@ import {
   SNAPSHOT_PRESETS,
   snapshotCodec,
 } from '../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
-import { ACTIONS_MAX } from '../../../src/widgets/ui/block-parts/action-log.ts';
+import { ACTIONS_MAX } from '../../../src/widgets/ui/controls/action-log.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
 
 describe.each<[SettingsCodec<unknown>, object]>([

@@ -3,8 +3,8 @@
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { readSpecWords } from '../../../simulator/zfs/spec-words.ts';
-import { zfsSizeWord } from '../../../widgets/ui/controls/byte-text.ts';
 import type { Reading } from '../../../widgets/ui/controls/useDraft.ts';
+import { zfsSizeWord } from '../../../widgets/ui/text/byte-text.ts';
 import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
 import { readOptions } from './command-options.ts';
 import { readWords, typographyNotes } from './command-words.ts';

@@ -1,5 +1,5 @@
 /** Finds the work that is kept for a lab, from any page. The entries are those of `frame/kept-part.ts`. */
-import { rememberByTab, rememberedByTab } from '../../ui/frame/browser-memory.ts';
+import { rememberByTab, rememberedByTab } from '../../ui/browser/browser-memory.ts';
 import { workId } from '../../ui/frame/kept-part.ts';
 import { recordStore } from '../../ui/record/store.ts';
 

@@ -1,6 +1,6 @@
 /** Carries the report to the page in the other language. The tab holds it only until that page has opened. */
 import type { Cluster } from '../../../course/inspect/inventory.ts';
-import { rememberByTab, rememberedByTab } from '../../ui/frame/browser-memory.ts';
+import { rememberByTab, rememberedByTab } from '../../ui/browser/browser-memory.ts';
 import { fragmentTo, parseFragment, readPart } from '../../ui/frame/fragment.ts';
 import { decodeCluster, encodeCluster, WIDGET_ID } from './share-link.ts';
 

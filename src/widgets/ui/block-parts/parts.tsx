@@ -6,10 +6,10 @@ import en from '../../../../content/i18n/block-parts.en.json' with { type: 'json
 import { Sign, type Tone } from '../drawings/Sign.tsx';
 import { Examples } from '../explorable/Examples.tsx';
 import '../controls/fields.css';
+import { ACTIONS_MAX } from '../controls/action-log.ts';
 import { LinkedFrame } from '../frame/LinkedFrame.tsx';
 import { type Lang, textsFor } from '../frame/texts.ts';
 import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
-import { ACTIONS_MAX } from './action-log.ts';
 import './parts.css';
 
 interface FrameProps<Settings, Name extends string> {

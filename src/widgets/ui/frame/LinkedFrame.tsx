@@ -1,7 +1,8 @@
 /** The frame of a widget whose settings live in the link: notice, reset, link and the settled sentence are the same in all. */
-import { useSettled } from '../controls/useSettled.ts';
+
 import type { Texts } from './texts.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
+import { useSettled } from './useSettled.ts';
 import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 
 interface Props<Settings>

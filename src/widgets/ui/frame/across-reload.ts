@@ -1,5 +1,5 @@
 /** Keeps unsaved input when the message about a failed download reloads the page. */
-import { rememberByTab, rememberedByTab } from './browser-memory.ts';
+import { rememberByTab, rememberedByTab } from '../browser/browser-memory.ts';
 import { RELOAD_EVENT } from './download-notice.ts';
 
 /** Returns what `read` gave before such a reload, once. */

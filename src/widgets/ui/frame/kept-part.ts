@@ -2,9 +2,10 @@
  * What somebody did in a widget. The learner record keeps it for the page's plain address, in both languages.
  * Work that continues from a link is kept by the tab, for as long as the address stays the same.
  */
+
+import { rememberByTab, rememberedByTab } from '../browser/browser-memory.ts';
 import { recordStore } from '../record/store.ts';
 import { partInAddress } from './address.ts';
-import { rememberByTab, rememberedByTab } from './browser-memory.ts';
 import { type Fields, fragmentTo, type PartReading, parseFragment, readPart } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 

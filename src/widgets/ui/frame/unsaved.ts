@@ -1,5 +1,5 @@
 /** What the browser refused to store on this page, apart from the learner record. The storage notice reports it. */
-import { remember, remembered } from './browser-memory.ts';
+import { remember, remembered } from '../browser/browser-memory.ts';
 
 /** Dispatched on `window` before the page exports or closes. Widgets save what they were about to save. */
 export const SAVE_EVENT = 'quorate:save';

@@ -33,7 +33,7 @@ export function useJob<Request, Part>(name: JobName): Job<Request, Part> {
 
   const start = (retry: () => void) => {
     const fresh = {
-      worker: new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+      worker: new Worker(new URL('../../worker.ts', import.meta.url), { type: 'module' }),
       isBusy: false,
     };
     fresh.worker.addEventListener('message', ({ data }: MessageEvent<JobMessage<Part>>) => {

@@ -1,6 +1,6 @@
 /** Where the learner record is kept. */
 import { isReleasedKey } from '../../../course/record/migrate.ts';
-import { forget, onRememberedElsewhere, remember, remembered } from '../frame/browser-memory.ts';
+import { forget, onRememberedElsewhere, remember, remembered } from '../browser/browser-memory.ts';
 
 export interface RecordBackend {
   /** The text of `formatRecord`; null when nothing is stored, undefined when storage cannot be read. */

@@ -1,6 +1,6 @@
 import { formatRecord } from '../../../course/record/format.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
-import { saveJsonFile } from '../frame/save-file.ts';
+import { saveJsonFile } from '../browser/save-file.ts';
 
 /** Downloads the file that the progress page imports. */
 export function downloadRecord(record: LearnerRecord): void {

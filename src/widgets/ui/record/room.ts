@@ -1,5 +1,5 @@
 /** Finds out in advance whether the browser will store a piece of work. */
-import { forget, remember } from '../frame/browser-memory.ts';
+import { forget, remember } from '../browser/browser-memory.ts';
 
 export const PROBE_KEY = 'quorate.probe';
 

@@ -2,7 +2,7 @@
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { remembered } from '../../ui/frame/browser-memory.ts';
+import { remembered } from '../../ui/browser/browser-memory.ts';
 import { download } from '../../ui/frame/download.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
 import { type ClusterScene, onDemandScenes } from '../scene/page-scenes.ts';

@@ -1,7 +1,7 @@
 /** Set recovery targets, hardware and skills to see which architecture fits, and why the others do not. */
 import { assess, type Needs, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
-import { Slider } from '../../../ui/explorable/Slider.tsx';
 import '../../../ui/controls/fields.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';

@@ -1,9 +1,9 @@
 /** Follows one write from the VM to three OSDs and back. */
 
 import { groupOfObject } from '../../../../course/models/architecture/ceph-model.ts';
+import { Slider } from '../../../ui/controls/Slider.tsx';
+import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
-import { Slider } from '../../../ui/explorable/Slider.tsx';
-import { Stepper } from '../../../ui/explorable/Stepper.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

@@ -1,15 +1,16 @@
 /** A failover second by second: why it takes two minutes, and what shorter timeouts would do. */
+
+import { Player } from '../../../ui/controls/Player.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
-import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { Player } from '../../../ui/timed/Player.tsx';
+import { secondsText } from '../../../ui/text/units.ts';
 import { Checkbox } from '../../../ui/timed/parts.tsx';
 import { matches } from '../../../ui/timed/settings.ts';
-import { secondsText } from '../../../ui/timed/units.ts';
 import './failover.css';
 import { Lanes } from './Lanes.tsx';
 import { storyOf } from './model.ts';

@@ -1,7 +1,7 @@
 /** Both nodes at the moment that the time slider points to. */
 import type { ComponentChildren } from 'preact';
+import { secondsText } from '../../../ui/text/units.ts';
 import { NodeBox } from '../../../ui/timed/parts.tsx';
-import { secondsText } from '../../../ui/timed/units.ts';
 import { phaseAt, type Story } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';

@@ -3,15 +3,15 @@ import { formatNumber } from '../../../../availability/notation/format-number.ts
 import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';
 import { gibPerSecond } from '../../../../course/models/cluster/precopy.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
+import { Player } from '../../../ui/controls/Player.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
-import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { Player } from '../../../ui/timed/Player.tsx';
+import { withUnit } from '../../../ui/text/units.ts';
 import { Checkbox, Cursor, Lane } from '../../../ui/timed/parts.tsx';
 import { matches } from '../../../ui/timed/settings.ts';
-import { withUnit } from '../../../ui/timed/units.ts';
 import { Memory } from './Memory.tsx';
 import './migration.css';
 import { momentAt, planOf, positionAt } from './model.ts';

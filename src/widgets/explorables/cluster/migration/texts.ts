@@ -3,7 +3,7 @@ import de from '../../../../../content/i18n/migration.de.json' with { type: 'jso
 import en from '../../../../../content/i18n/migration.en.json' with { type: 'json' };
 import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
-import { durationText } from '../../../ui/timed/units.ts';
+import { durationText } from '../../../ui/text/units.ts';
 
 export const migrationTexts = (lang: Lang) => textsFor(lang, { de, en });
 

@@ -1,8 +1,8 @@
 /** The drawing: what each node has, the runs between them, and the age of the replica below. */
 import type { Run } from '../../../../course/models/cluster/replication-timeline.ts';
 import type { Plot } from '../../../ui/chart/Chart.tsx';
+import { durationText } from '../../../ui/text/units.ts';
 import { Cursor, Lane } from '../../../ui/timed/parts.tsx';
-import { durationText } from '../../../ui/timed/units.ts';
 import type { Hour } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { ReplicationTexts } from './texts.ts';

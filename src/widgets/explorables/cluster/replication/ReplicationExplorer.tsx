@@ -1,13 +1,13 @@
 /** Drag the crash along an hour of replication runs and see what is lost. */
 import { Chart } from '../../../ui/chart/Chart.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
-import { Slider } from '../../../ui/explorable/Slider.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { durationText, withUnit } from '../../../ui/text/units.ts';
 import { NO_SCALE } from '../../../ui/timed/parts.tsx';
 import { matches } from '../../../ui/timed/settings.ts';
-import { durationText, withUnit } from '../../../ui/timed/units.ts';
 import { Marks } from './Marks.tsx';
 import { clockText, type Hour, hourOf } from './model.ts';
 import './replication.css';

@@ -2,7 +2,7 @@
 import de from '../../../../../content/i18n/replication.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/replication.en.json' with { type: 'json' };
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
-import { durationText } from '../../../ui/timed/units.ts';
+import { durationText } from '../../../ui/text/units.ts';
 import { clockText, type Hour } from './model.ts';
 
 export const replicationTexts = (lang: Lang) => textsFor(lang, { de, en });

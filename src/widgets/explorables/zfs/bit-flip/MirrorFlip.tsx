@@ -8,8 +8,8 @@ import {
   type Mirrors,
   WRITTEN,
 } from '../../../../course/models/storage/mirrors.ts';
-import { useActionLog } from '../../../ui/block-parts/action-log.ts';
 import { BlockFrame, Lane, Result, Status } from '../../../ui/block-parts/parts.tsx';
+import { useActionLog } from '../../../ui/controls/action-log.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';

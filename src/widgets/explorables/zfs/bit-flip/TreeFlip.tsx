@@ -16,8 +16,8 @@ import {
   type TreeAction,
   type TreeBlock,
 } from '../../../../course/models/storage/checksum-tree.ts';
-import { useActionLog } from '../../../ui/block-parts/action-log.ts';
 import { BlockFrame, Status } from '../../../ui/block-parts/parts.tsx';
+import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { TREE_PRESETS, treeCodec } from './settings.ts';

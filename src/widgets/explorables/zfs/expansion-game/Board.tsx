@@ -6,8 +6,8 @@ import type { PlanState } from '../../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import { layoutWord, vdevName } from '../../../../simulator/zfs/planner/words.ts';
 import { toleratedFailures } from '../../../../simulator/zfs/survival.ts';
-import { decimalText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
 import { type Draft, toggleSpare } from './draft.ts';
 import { gameTexts } from './texts.ts';
 

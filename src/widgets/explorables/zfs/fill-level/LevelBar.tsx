@@ -1,8 +1,8 @@
 /** How much of the pool is taken, with the marks that people and ZFS go by. */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
 const marks = [80, 90, 96] as const;

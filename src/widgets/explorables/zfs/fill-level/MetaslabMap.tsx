@@ -1,8 +1,8 @@
 /** All metaslabs of the vdev: how full each is, what a snapshot holds of it, and how it is searched. */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
 /** The same as the picture, in words. */

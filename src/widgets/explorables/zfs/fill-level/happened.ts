@@ -1,8 +1,8 @@
 /** What the pool is like now, in one sentence or two. */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
 export function happened(lang: Lang, view: FillView): string {

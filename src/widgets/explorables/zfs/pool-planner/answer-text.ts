@@ -8,8 +8,8 @@ import {
 } from '../../../../course/models/pool-planner/journey.ts';
 import type { JourneyView } from '../../../../course/models/pool-planner/model.ts';
 import type { Obstacle } from '../../../../simulator/zfs/planner/task.ts';
-import { decimalText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { journeyTexts } from './texts.ts';

@@ -14,8 +14,8 @@ import {
 } from '../../../../course/models/storage/interrupted-write.ts';
 import { xor } from '../../../../course/models/storage/stripe.ts';
 import { BlockFrame, Lane, Result, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
-import { Stepper } from '../../../ui/explorable/Stepper.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './power-cut.css';

@@ -3,7 +3,7 @@ import { Zap } from 'lucide-preact';
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
 import { BlockFrame, Lane, Result, Status } from '../../../ui/block-parts/parts.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
-import { Stepper } from '../../../ui/explorable/Stepper.tsx';
+import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './power-cut.css';

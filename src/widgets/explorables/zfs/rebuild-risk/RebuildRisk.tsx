@@ -20,7 +20,7 @@ import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { BlockFrame, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
-import { Slider } from '../../../ui/explorable/Slider.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './rebuild-risk.css';

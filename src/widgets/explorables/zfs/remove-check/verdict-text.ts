@@ -2,8 +2,8 @@
 
 import type { RemoveView, Verdict } from '../../../../course/models/remove-check/model.ts';
 import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
-import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { removeTexts } from './texts.ts';
 
 function reasonSentence(lang: Lang, verdict: Extract<Verdict, { isAllowed: false }>): string {

@@ -12,7 +12,7 @@ import {
 } from '../../../../course/models/storage/shared-space.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { BlockFrame, Lane, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
-import { Slider } from '../../../ui/explorable/Slider.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './pool-space.css';

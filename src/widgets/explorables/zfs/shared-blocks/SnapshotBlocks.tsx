@@ -7,9 +7,9 @@ import {
   POOL_BLOCKS,
   spaceOf,
 } from '../../../../course/models/storage/shared-blocks.ts';
-import { useActionLog } from '../../../ui/block-parts/action-log.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
+import { useActionLog } from '../../../ui/controls/action-log.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec } from './settings.ts';

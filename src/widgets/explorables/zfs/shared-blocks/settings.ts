@@ -5,8 +5,8 @@ import {
   SNAPSHOTS_MAX,
 } from '../../../../course/models/storage/shared-blocks.ts';
 import { type SpaceDemand, TOTAL_BLOCKS } from '../../../../course/models/storage/shared-space.ts';
-import { actionCodec } from '../../../ui/block-parts/action-log.ts';
 import { flagIn, flagToken, indices, numberIn } from '../../../ui/block-parts/link-numbers.ts';
+import { actionCodec } from '../../../ui/controls/action-log.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 
 const write = (...positions: readonly number[]) => positions.map((at) => ['write', at] as const);

@@ -2,8 +2,8 @@
 
 import { useRef, useState } from 'preact/hooks';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
-import { decimalText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
 
 interface Props {
   readonly lang: Lang;

@@ -2,8 +2,8 @@
 
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { bothUnits, failuresText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 

@@ -8,11 +8,11 @@ import {
   ratioRange,
   versions,
 } from '../../../../course/models/pool-design/design.ts';
-import { binaryText } from '../../../ui/controls/byte-text.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { NumberField } from '../../../ui/controls/NumberField.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 
 /** What one meets; the line takes up to 16. */

@@ -3,8 +3,8 @@
 import type { BlockFacts } from '../../../../course/models/pool-design/capacity.ts';
 import { blockSectors } from '../../../../simulator/zfs/block-sectors.ts';
 import type { Geometry } from '../../../../simulator/zfs/layout.ts';
-import { binaryText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { countText, shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 

@@ -1,6 +1,7 @@
 /** The way of the calculation as a list: what is done, how, and what is left. */
-import { binaryText, decimalText } from '../../../ui/controls/byte-text.ts';
+
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import type { WayStep } from './way.ts';
 
 /** A minus sign as long as the plus. */

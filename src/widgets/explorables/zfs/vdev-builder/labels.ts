@@ -2,8 +2,8 @@
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { narrowNoBreakSpace } from '../../../../availability/notation/language.ts';
 import { type Design, layoutWord } from '../../../../course/models/pool-design/design.ts';
-import { binaryText, decimalText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 
 /** `raidz2-0`; the place counts top-level vdevs, of which a stripe has one per disk. */

@@ -1,8 +1,8 @@
 /** The steps from the disks as sold to what data sets can use, with the calculation beside each. */
 
 import type { Capacity, MeasuredVdev } from '../../../../course/models/pool-design/capacity.ts';
-import { binaryText, decimalText } from '../../../ui/controls/byte-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 
 type StepKey =

@@ -1,11 +1,11 @@
 /** The entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there is only one. */
-import type { Cluster } from '../../../course/inspect/inventory.ts';
-import { simulateFailures } from '../../../course/inspect/report/simulate.ts';
-import { playYears } from '../../explorables/availability/thousand-years/job.ts';
-import type { YearsRequest } from '../../explorables/availability/thousand-years/settings.ts';
-import { playArena } from '../../explorables/availability/three-worlds/job.ts';
-import type { ArenaRequest } from '../../explorables/availability/three-worlds/request.ts';
-import type { JobMessage, JobRequest } from './messages.ts';
+import type { Cluster } from '../course/inspect/inventory.ts';
+import { simulateFailures } from '../course/inspect/report/simulate.ts';
+import { playYears } from './explorables/availability/thousand-years/job.ts';
+import type { YearsRequest } from './explorables/availability/thousand-years/settings.ts';
+import { playArena } from './explorables/availability/three-worlds/job.ts';
+import type { ArenaRequest } from './explorables/availability/three-worlds/request.ts';
+import type { JobMessage, JobRequest } from './ui/job/messages.ts';
 
 type AnyRequest =
   | JobRequest<'arena', ArenaRequest>

@@ -1,7 +1,7 @@
 /** A time slider with a button that plays it to the end. */
 import { Pause, Play } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Slider } from '../explorable/Slider.tsx';
+import { Slider } from './Slider.tsx';
 
 const FRAME_MS = 120;
 const FRAMES = 100;

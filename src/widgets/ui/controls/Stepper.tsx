@@ -1,8 +1,8 @@
 /** Moves through a fixed sequence of steps. */
 import { ChevronLeft, ChevronRight } from 'lucide-preact';
 import type { Lang } from '../frame/texts.ts';
-import './explorable.css';
-import { explorableTexts } from './texts.ts';
+import '../explorable/explorable.css';
+import { explorableTexts } from '../explorable/texts.ts';
 
 interface Props {
   readonly lang: Lang;

@@ -1,5 +1,5 @@
 /** A labelled slider that shows its value. */
-import './explorable.css';
+import '../explorable/explorable.css';
 
 interface Props {
   readonly label: string;
