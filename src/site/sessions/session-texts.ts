@@ -4,7 +4,7 @@ import en from '../../../content/i18n/session.en.json' with { type: 'json' };
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
 import type { ScriptLine } from '../../course/script/play.ts';
 import { type Lang, type Texts, textsFor } from '../../widgets/ui/frame/texts.ts';
-import { faultSentence } from '../../widgets/workbench/rack/fault-sentence.ts';
+import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import type { DemoStage } from './demo-stages.ts';
 
 export function sessionTexts(lang: Lang): Texts<keyof typeof de> {

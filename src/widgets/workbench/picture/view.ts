@@ -1,6 +1,6 @@
 /** What the pictures show, as plain data in the reader's language. Built in `model/`, rendered by the components. */
 import type { Input } from '../../../simulator/kernel/types.ts';
-import type { Mood } from '../rack/truths.ts';
+import type { Mood } from './model/truths.ts';
 
 /** One of the state colours. Each has its own sign. */
 export type Tone = Mood;

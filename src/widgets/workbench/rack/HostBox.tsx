@@ -2,8 +2,8 @@
 import type { Texts } from '../../ui/frame/texts.ts';
 import { StateSign } from './StateSign.tsx';
 import './host-state.css';
+import { type DrawnCopy, type DrawnDisk, type HostUnit, keyOf } from '../../../course/models/faults/parts.ts';
 import { type Hand, PartButton } from './PartButton.tsx';
-import { type DrawnCopy, type DrawnDisk, type HostUnit, keyOf } from './parts.ts';
 import { copyState, type FaultsText, harmName, harmState } from './texts.ts';
 
 interface Props {

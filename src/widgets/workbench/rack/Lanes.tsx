@@ -1,7 +1,7 @@
 /** The lines beside one unit: what runs past, and what touches it. */
 import type { ComponentChildren } from 'preact';
+import type { DrawnPort } from '../../../course/models/faults/parts.ts';
 import { type Segment, segmentsBeside, type Wiring } from './lines.ts';
-import type { DrawnPort } from './parts.ts';
 
 /** Pixels: between lanes, and from the unit to the first one. */
 const [STEP, FIRST] = [14, 12] as const;

@@ -1,8 +1,8 @@
 /** A part of the picture as a button that takes it in hand. */
 import type { ComponentChildren } from 'preact';
+import { isWhole, keyOf, type Part } from '../../../course/models/faults/parts.ts';
 import type { Texts } from '../../ui/frame/texts.ts';
-import { partName } from './fact-texts.ts';
-import { isWhole, keyOf, type Part } from './parts.ts';
+import { partName } from '../picture/model/fact-texts.ts';
 import { type FaultsText, harmName, harmState } from './texts.ts';
 
 /** What all parts of a picture share. */

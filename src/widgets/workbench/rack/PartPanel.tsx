@@ -1,8 +1,8 @@
 /** The part in hand, with every way in which it can fail: a switch that is on while all is well. */
 import { useEffect, useRef } from 'preact/hooks';
+import type { Harm, Part } from '../../../course/models/faults/parts.ts';
 import type { Texts } from '../../ui/frame/texts.ts';
-import { partName } from './fact-texts.ts';
-import type { Harm, Part } from './parts.ts';
+import { partName } from '../picture/model/fact-texts.ts';
 import { type FaultsText, harmName, harmState } from './texts.ts';
 
 interface Props {

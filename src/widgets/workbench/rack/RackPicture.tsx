@@ -1,11 +1,19 @@
 /** The rack: units from top to bottom, power and copies at their left, networks at their right. */
 import { useRef, useState } from 'preact/hooks';
+import {
+  isHostUnit,
+  isWhole,
+  keyOf,
+  partsOf,
+  type Rack,
+  type SharedUnit,
+  type Unit,
+} from '../../../course/models/faults/parts.ts';
 import { useTabStops } from '../../ui/frame/useTabStops.ts';
 import { HostBox } from './HostBox.tsx';
 import { Lanes, type LineState, type Touch } from './Lanes.tsx';
 import { COPY_AT, networkWiring, supplyWiring } from './lines.ts';
 import { type Hand, PartButton } from './PartButton.tsx';
-import { isHostUnit, isWhole, keyOf, partsOf, type Rack, type SharedUnit, type Unit } from './parts.ts';
 import { harmName, harmState } from './texts.ts';
 import { stepFrom } from './walk.ts';
 

@@ -1,5 +1,5 @@
 /** The second sign beside the colour of a host: filled dot, bar, triangle, hollow dot. */
-import type { HostState } from './membership.ts';
+import type { HostState } from '../../../course/models/faults/membership.ts';
 
 /** Drawn around the point (7, -5) of the drawing it stands in. */
 export function StateSign({ state }: { readonly state: HostState }) {

@@ -1,5 +1,5 @@
 /** What is true now, a sentence each. Its numbers run; what is new is announced elsewhere. */
-import type { Truth } from './truths.ts';
+import type { Truth } from '../picture/model/truths.ts';
 
 const SIGNS = {
   healthy: '●',

@@ -1,5 +1,5 @@
 /** Where the lines of the rack run: beside the units, each in a lane of its own, so that none crosses a text. */
-import { type DrawnCopy, isHostUnit, type Rack } from './parts.ts';
+import { type DrawnCopy, isHostUnit, type Rack } from '../../../course/models/faults/parts.ts';
 
 /** A place where a line touches a unit. */
 export interface Contact {

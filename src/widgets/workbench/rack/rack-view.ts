@@ -1,16 +1,17 @@
 /** The picture of a World's rack and what is true of it, in the reader's words. Comes to the page with the simulator. */
+
+import { factsOf } from '../../../course/models/faults/facts.ts';
+import type { Rack } from '../../../course/models/faults/parts.ts';
+import { rackOf } from '../../../course/models/faults/rack.ts';
 import type { Forecast } from '../../../shell/forecast.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
 import { obstacleText, type Reader } from '../../../simulator/story/telling.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { type Truth, truthsOf } from '../picture/model/truths.ts';
 import { clockText } from '../scene/clock-text.ts';
-import { factsOf } from './facts.ts';
-import type { Rack } from './parts.ts';
-import { rackOf } from './rack.ts';
-import { type Truth, truthsOf } from './truths.ts';
 
-export { corruptInputs, toggleInputs } from './inputs.ts';
+export { corruptInputs, toggleInputs } from '../../../course/models/faults/inputs.ts';
 
 export interface RackView {
   readonly rack: Rack;

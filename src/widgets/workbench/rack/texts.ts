@@ -1,9 +1,9 @@
 /** The texts of the fault panel. */
 import de from '../../../../content/i18n/faults.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/faults.en.json' with { type: 'json' };
+import type { DrawnCopy, Harm } from '../../../course/models/faults/parts.ts';
 import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
-import { FACT_TEXTS, type FactText } from './fact-texts.ts';
-import type { DrawnCopy, Harm } from './parts.ts';
+import { FACT_TEXTS, type FactText } from '../picture/model/fact-texts.ts';
 
 export type FaultsText = keyof typeof de | FactText;
 

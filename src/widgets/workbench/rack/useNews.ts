@@ -1,6 +1,6 @@
 /** What has become true, for a live region: a sentence when it is new, not each time its numbers run on. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { Truth } from './truths.ts';
+import type { Truth } from '../picture/model/truths.ts';
 
 /** More than this nobody listens to. */
 const MOST = 4;

@@ -1,15 +1,15 @@
 /** Joins the fault panel to its scene: what it shows, and what a click does. */
 
 import { useEffect, useState } from 'preact/hooks';
+import type { Harm, Part } from '../../../course/models/faults/parts.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useForecast } from '../picture/useForecast.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useTelling } from '../scene/useTelling.ts';
-import type { Harm, Part } from './parts.ts';
 import type { RackView } from './rack-view.ts';
-import { useForecast } from './useForecast.ts';
 
 export interface RackState {
   readonly view: RackView;

@@ -1,5 +1,5 @@
 /** How the arrow keys walk through the rack: sideways within a unit, up and down from unit to unit. */
-import { keyOf, type Part, partsOf, type Rack } from './parts.ts';
+import { keyOf, type Part, partsOf, type Rack } from '../../../course/models/faults/parts.ts';
 
 const SIDEWAYS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 };
 const UPWARDS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };

@@ -1,7 +1,15 @@
 /** The picture's twin: everything that it draws, in words. */
+
+import {
+  type DrawnPool,
+  type HostUnit,
+  isHostUnit,
+  type Part,
+  type Rack,
+  type Unit,
+} from '../../../course/models/faults/parts.ts';
 import type { Texts } from '../../ui/frame/texts.ts';
-import { partName } from './fact-texts.ts';
-import { type DrawnPool, type HostUnit, isHostUnit, type Part, type Rack, type Unit } from './parts.ts';
+import { partName } from '../picture/model/fact-texts.ts';
 import { copyState, type FaultsText, harmName, harmState } from './texts.ts';
 
 type Span = (ms: number) => string;

@@ -1,10 +1,18 @@
 /** The faults and repairs that the menu of a part offers. */
+
+import { corruptInputs, toggleInputs } from '../../../../course/models/faults/inputs.ts';
+import {
+  findPart,
+  type Harm,
+  type HostUnit,
+  isHostUnit,
+  type Part,
+  type Rack,
+} from '../../../../course/models/faults/parts.ts';
+import { rackOf } from '../../../../course/models/faults/rack.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { corruptInputs, toggleInputs } from '../../rack/inputs.ts';
-import { findPart, type Harm, type HostUnit, isHostUnit, type Part, type Rack } from '../../rack/parts.ts';
-import { rackOf } from '../../rack/rack.ts';
 import type { FaultAction } from '../view.ts';
 import { type Context, createContext, isPowered } from './context.ts';
 

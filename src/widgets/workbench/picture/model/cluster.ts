@@ -1,4 +1,8 @@
 /** The cluster picture of a World. */
+
+import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
+import { type HostUnit, isHostUnit } from '../../../../course/models/faults/parts.ts';
+import { rackOf, viewerOf } from '../../../../course/models/faults/rack.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
 import { readManagerStatus } from '../../../../simulator/ha/live/files.ts';
@@ -6,9 +10,6 @@ import { canReach } from '../../../../simulator/hardware/reachability.ts';
 import { corosyncConfig, quorumView } from '../../../../simulator/quorum/views.ts';
 import { lastOutage } from '../../../../simulator/story/outages.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { type Fact, factsOf } from '../../rack/facts.ts';
-import { type HostUnit, isHostUnit } from '../../rack/parts.ts';
-import { rackOf, viewerOf } from '../../rack/rack.ts';
 import type { ClusterView, Conceal, NodeItem, Tone, WitnessItem } from '../view.ts';
 import { type Context, countdown, createContext, isPowered, itemOf } from './context.ts';
 import { counters } from './counters.ts';

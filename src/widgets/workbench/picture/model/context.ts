@@ -1,11 +1,12 @@
 /** What every part of the picture model works from. */
+
+import { keyOf, type Part } from '../../../../course/models/faults/parts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { factTexts, partName } from '../../rack/fact-texts.ts';
-import { keyOf, type Part } from '../../rack/parts.ts';
 import { type PictureTexts, pictureTexts } from '../texts.ts';
 import type { Item, Tone } from '../view.ts';
+import { factTexts, partName } from './fact-texts.ts';
 
 export interface Context {
   readonly world: World;

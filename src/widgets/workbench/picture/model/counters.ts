@@ -1,4 +1,6 @@
 /** Downtime and data at risk, for the guest that was affected most recently. */
+
+import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { answeredSpans } from '../../../../simulator/guests/client-reach.ts';
 import { findGuest, guestConfig } from '../../../../simulator/guests/config.ts';
@@ -7,7 +9,6 @@ import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
 import { missingWrites } from '../../../../simulator/guests/written-data.ts';
 import { lastWriteMs } from '../../../../simulator/storage/guest-writes.ts';
 import type { Outage } from '../../../../simulator/story/outages.ts';
-import type { DrawnCopy, DrawnGuest, HostUnit } from '../../rack/parts.ts';
 import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';
 

@@ -1,5 +1,5 @@
 /** The state of disks and pools, shared by both pictures. */
-import type { DrawnDisk, DrawnPool, HostUnit } from '../../rack/parts.ts';
+import type { DrawnDisk, DrawnPool, HostUnit } from '../../../../course/models/faults/parts.ts';
 import type { DiskGroup, Item, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 

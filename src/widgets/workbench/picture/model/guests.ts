@@ -1,7 +1,8 @@
 /** The guests and replicas drawn inside a node. */
+
+import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
 import type { ManagerStatus } from '../../../../simulator/ha/types.ts';
 import type { Outage } from '../../../../simulator/story/outages.ts';
-import type { DrawnCopy, DrawnGuest, HostUnit } from '../../rack/parts.ts';
 import type { GuestItem, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 

@@ -1,7 +1,8 @@
 /** The networks with each node's cable. */
+
+import type { DrawnPort, HostUnit, Part } from '../../../../course/models/faults/parts.ts';
+import { hasOwnCuts } from '../../../../course/models/faults/ports.ts';
 import { hasCarrier } from '../../../../simulator/hardware/reachability.ts';
-import type { DrawnPort, HostUnit, Part } from '../../rack/parts.ts';
-import { hasOwnCuts } from '../../rack/ports.ts';
 import type { NetworkItem, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 

@@ -1,4 +1,7 @@
 /** The pools of one host with their vdevs, disks and running scans. */
+
+import { type DrawnPool, keyOf } from '../../../../course/models/faults/parts.ts';
+import { storageOf } from '../../../../course/models/faults/storage.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { bytesText } from '../../../../simulator/os/amounts.ts';
 import { isOn } from '../../../../simulator/zfs/pool/event-daemon.ts';
@@ -9,8 +12,6 @@ import { pathName, vdevName } from '../../../../simulator/zfs/vdev-names.ts';
 import type { LeafVdev } from '../../../../simulator/zfs/vdev-types.ts';
 import { poolTree, stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { type DrawnPool, keyOf } from '../../rack/parts.ts';
-import { storageOf } from '../../rack/storage.ts';
 import type { PoolDisk, PoolItem, PoolView, VdevItem } from '../view.ts';
 import { type Context, createContext } from './context.ts';
 import { diskFault, otherDisks, poolItem, zfsTone } from './disks.ts';

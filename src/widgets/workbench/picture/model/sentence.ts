@@ -1,11 +1,12 @@
 /** The one sentence that says what matters most right now. */
+
+import type { Fact } from '../../../../course/models/faults/facts.ts';
 import { guestLabel, type Outage } from '../../../../simulator/story/outages.ts';
-import type { Fact } from '../../rack/facts.ts';
-import { truthsOf } from '../../rack/truths.ts';
 import type { Item, Summary } from '../view.ts';
 import { type Context, countdown } from './context.ts';
 import { mainOutage } from './counters.ts';
 import type { GuestContext } from './guests.ts';
+import { truthsOf } from './truths.ts';
 
 type Sentence = Pick<Summary, 'key' | 'text'>;
 

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { rackOf } from '../../../../../src/course/models/faults/rack.ts';
 import { shellWorld } from '../../../../../src/shell/simulation.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 import {
@@ -8,7 +9,6 @@ import {
   segmentsBeside,
   supplyWiring,
 } from '../../../../../src/widgets/workbench/rack/lines.ts';
-import { rackOf } from '../../../../../src/widgets/workbench/rack/rack.ts';
 
 const LINES = ['a', 'b', 'c'] as const;
 const UNITS = 6;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Truth } from '../../../../../src/widgets/workbench/rack/truths.ts';
+import type { Truth } from '../../../../../src/widgets/workbench/picture/model/truths.ts';
 import { newsOf, troublesOf } from '../../../../../src/widgets/workbench/rack/useNews.ts';
 
 const truth = (key: string, text = key): Truth => ({ key, mood: 'healthy', text });

@@ -6,7 +6,7 @@ import {
   keyOf,
   type Part,
   partsOf,
-} from '../../../../../src/widgets/workbench/rack/parts.ts';
+} from '../../../../../src/course/models/faults/parts.ts';
 import {
   corruptInputs,
   rackView,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { keyOf, partsOf } from '../../../../../src/course/models/faults/parts.ts';
+import { rackOf } from '../../../../../src/course/models/faults/rack.ts';
 import { shellWorld } from '../../../../../src/shell/simulation.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
-import { keyOf, partsOf } from '../../../../../src/widgets/workbench/rack/parts.ts';
-import { rackOf } from '../../../../../src/widgets/workbench/rack/rack.ts';
 import { stepFrom } from '../../../../../src/widgets/workbench/rack/walk.ts';
 
 const rack = rackOf(shellWorld(presets['pair-qdevice'], 1));

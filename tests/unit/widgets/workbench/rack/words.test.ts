@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findPart } from '../../../../../src/widgets/workbench/rack/parts.ts';
+import { findPart } from '../../../../../src/course/models/faults/parts.ts';
 import { rackView, toggleInputs } from '../../../../../src/widgets/workbench/rack/rack-view.ts';
 import { faultsTexts } from '../../../../../src/widgets/workbench/rack/texts.ts';
 import { rackWords } from '../../../../../src/widgets/workbench/rack/words.ts';

@@ -1,10 +1,11 @@
 /** Facts as sentences. Comes to the page with the simulator. */
-import type { World } from '../../../simulator/cluster.ts';
-import type { Obstacle } from '../../../simulator/story/outages.ts';
-import { spanText } from '../../../simulator/story/span-text.ts';
-import type { Lang, TextValues } from '../../ui/frame/texts.ts';
+
+import type { Fact } from '../../../../course/models/faults/facts.ts';
+import type { World } from '../../../../simulator/cluster.ts';
+import type { Obstacle } from '../../../../simulator/story/outages.ts';
+import { spanText } from '../../../../simulator/story/span-text.ts';
+import type { Lang, TextValues } from '../../../ui/frame/texts.ts';
 import { factTexts } from './fact-texts.ts';
-import type { Fact } from './facts.ts';
 
 export type Mood = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';
 

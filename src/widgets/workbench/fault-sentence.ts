@@ -1,0 +1,10 @@
+import de from '../../../content/i18n/session.de.json' with { type: 'json' };
+import en from '../../../content/i18n/session.en.json' with { type: 'json' };
+import type { Fault } from '../../simulator/hardware/types.ts';
+import { type Lang, textsFor } from '../ui/frame/texts.ts';
+
+/** "PMX1 loses power." */
+export function faultSentence(lang: Lang, fault: Fault): string {
+  const groups = fault.kind === 'partition' ? fault.groups.map((group) => group.join(', ')).join(' | ') : '';
+  return textsFor(lang, { de, en })(`fault.${fault.kind}`, { ...fault, groups });
+}
