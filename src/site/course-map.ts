@@ -1,12 +1,14 @@
-/** The course's twelve stations and their lessons: the one list that sidebar, landing page, progress and checks read. */
-import { MODULES_0_TO_5 } from './course-map/first-half.ts';
-import { MODULES_6_TO_11 } from './course-map/second-half.ts';
-import type { CourseLesson, CourseModule } from './course-map/types.ts';
+/** The modules and lessons of `content/course.yaml`: the one list that sidebar, landing page, progress and checks read. */
+import { contentFile } from './content-file.ts';
+import { COURSE_FILE, type CourseLesson, type CourseModule, parseCourse } from './course-schema.ts';
 
-export type { CourseLesson, CourseModule } from './course-map/types.ts';
+export type { CourseLesson, CourseModule } from './course-schema.ts';
+
+/** The modules as the file has them now. Build plugins use this, because the dev server does not reload them. */
+export const readCourse = contentFile(COURSE_FILE, parseCourse);
 
 /** In the order of the talk's agenda. */
-export const COURSE: readonly CourseModule[] = [...MODULES_0_TO_5, ...MODULES_6_TO_11];
+export const COURSE = readCourse();
 
 /** Every lesson in reading order. */
 export const LESSONS: readonly CourseLesson[] = COURSE.flatMap((module) => module.lessons);
@@ -23,7 +25,7 @@ export function quizSlug(module: CourseModule): string {
 
 /** The module and lesson behind a page below the language root; undefined when the page is no lesson. */
 export function findLesson(slug: string): { module: CourseModule; lesson: CourseLesson } | undefined {
-  for (const module of COURSE) {
+  for (const module of readCourse()) {
     const lesson = module.lessons.find((one) => lessonSlug(module, one) === slug);
     if (lesson) return { module, lesson };
   }

@@ -2,9 +2,6 @@
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
 import { guardStorage } from './scripts/storage-guard.ts';
-import { sidebarConfig } from './sidebar.ts';
-
-const DOCS = new URL('../../content/docs/', import.meta.url);
 
 /** Everything but the plugins. */
 export function starlightOptions(): StarlightUserConfig {
@@ -17,7 +14,8 @@ export function starlightOptions(): StarlightUserConfig {
     },
     favicon: '/favicon.svg',
     routeMiddleware: './src/site/route-data.ts',
-    sidebar: sidebarConfig(DOCS),
+    // Sidebar.astro and route-data.ts take their links from the course file.
+    sidebar: [],
     components: {
       SiteTitle: './src/site/page/SiteTitle.astro',
       Search: './src/site/page/Search.astro',

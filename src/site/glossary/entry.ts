@@ -2,7 +2,7 @@
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
-import { COURSE, findLesson } from '../course-map.ts';
+import { findLesson, readCourse } from '../course-map.ts';
 
 const word = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);
 
@@ -26,7 +26,7 @@ const entry = z.strictObject({
     .refine((slug) => findLesson(slug) !== undefined, 'No such lesson in the course map'),
   /** Modules in which the word means something else. */
   notIn: z
-    .array(z.string().refine((slug) => COURSE.some((module) => module.slug === slug), 'No such module'))
+    .array(z.string().refine((slug) => readCourse().some((module) => module.slug === slug), 'No such module'))
     .optional(),
   de: half,
   en: half,

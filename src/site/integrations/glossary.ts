@@ -1,12 +1,12 @@
 /** The first use of a glossary term in a lesson becomes a link to the glossary that shows the definition on hover and focus. */
-import { readFileSync } from 'node:fs';
 import { defineMdastPlugin, type MdastNode, type MdastPluginEntry } from 'satteri';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { contentFile } from '../content-file.ts';
 import { findLesson } from '../course-map.ts';
 import { type GlossaryEntry, parseGlossary, termPath } from '../glossary/entry.ts';
 import { type FirstUses, firstUses, type Piece } from '../glossary/first-uses.ts';
 
-const FILE = new URL('../../../content/glossary.yaml', import.meta.url);
+const readGlossary = contentFile('content/glossary.yaml', parseGlossary);
 
 /** Nodes whose text is prose. Headings, links, code, formulas and tables stay as they are. */
 const PROSE = new Set(['root', 'paragraph', 'list', 'listItem', 'blockquote', 'emphasis', 'strong']);
@@ -69,14 +69,13 @@ function walk(
 
 /** Marks the terms of each lesson; other pages stay as they are. */
 export function glossaryPlugin(base = '/'): MdastPluginEntry {
-  const entries = parseGlossary(readFileSync(FILE, 'utf8'));
   return ({ fileURL }) => {
     const lesson = lessonAt(fileURL);
     if (!lesson) return null;
     return defineMdastPlugin({
       name: 'glossary',
       before(root, context) {
-        walk(root, firstUses(entries, lesson.lang, lesson.slug), (text, pieces) =>
+        walk(root, firstUses(readGlossary(), lesson.lang, lesson.slug), (text, pieces) =>
           context.replaceNode(
             text,
             pieces.map(({ text: value, entry }) =>

@@ -2,11 +2,13 @@
  * The slides of the deck stand in the lessons, between `<Slide …>` and `</Slide>`. For the presenter's pages each
  * lesson with slides has a twin, `table.slides.mdx`, that holds nothing else; it exists only in the bundler.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
-import { COURSE, lessonSlug } from '../course-map.ts';
+import { lessonSlug, readCourse } from '../course-map.ts';
+import { COURSE_FILE } from '../course-schema.ts';
 import { withImports } from './lesson-imports.ts';
 
 const DOCS = new URL('../../../content/docs/', import.meta.url);
@@ -49,28 +51,32 @@ interface Twin {
 }
 
 /** The twin of every lesson by its file, in the order of the course. */
-const TWINS: ReadonlyMap<string, Twin> = new Map(
-  (['de', 'en'] as const).flatMap((lang) =>
-    COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson))).map((slug) => {
-      // The bundler writes paths with slashes everywhere.
-      const place = fileURLToPath(new URL(`${lang === 'en' ? 'en/' : ''}${slug}`, DOCS)).replaceAll(
-        '\\',
-        '/',
-      );
-      return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }] as const;
-    }),
-  ),
-);
+const readTwins = (): ReadonlyMap<string, Twin> =>
+  new Map(
+    (['de', 'en'] as const).flatMap((lang) =>
+      readCourse()
+        .flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson)))
+        .map((slug) => {
+          // The bundler writes paths with slashes everywhere.
+          const place = fileURLToPath(new URL(`${lang === 'en' ? 'en/' : ''}${slug}`, DOCS)).replaceAll(
+            '\\',
+            '/',
+          );
+          return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }] as const;
+        }),
+    ),
+  );
 
-/** The slides of a twin as MDX; undefined when its lesson has none. */
-const slidesOf = ({ lesson, slug }: Twin) => slidesIn(readFileSync(lesson, 'utf8'), slug);
+/** The slides of a twin as MDX; undefined when its lesson has none or is not written yet. */
+const slidesOf = ({ lesson, slug }: Twin) =>
+  existsSync(lesson) ? slidesIn(readFileSync(lesson, 'utf8'), slug) : undefined;
 
 /** Does a slide's tag name its number in the talk? */
 const isOfTalk = (slides: string) => /^<Slide\b[^>]*\sn=/m.test(slides);
 
 /** A module with all slides, or those of the talk: `slides`, one entry per lesson. */
 function listModule(isTalkOnly: boolean): string {
-  const twins = [...TWINS].flatMap(([file, twin]) => {
+  const twins = [...readTwins()].flatMap(([file, twin]) => {
     const slides = slidesOf(twin);
     if (slides === undefined || (isTalkOnly && !isOfTalk(slides))) return [];
     return { file, lang: twin.lang, isOfTalk: isOfTalk(slides) };
@@ -97,10 +103,11 @@ export function slidesPlugin() {
       filter: { id: /\.slides\.mdx$|virtual:quorate-slides(\/talk)?$/ },
       handler(this: { addWatchFile(file: string): void }, id: string) {
         if (id.startsWith(`\0${LIST}`)) {
-          for (const { lesson } of TWINS.values()) this.addWatchFile(lesson);
+          this.addWatchFile(resolve(COURSE_FILE));
+          for (const { lesson } of readTwins().values()) this.addWatchFile(lesson);
           return { code: listModule(id === `\0${TALK_LIST}`), map: null };
         }
-        const twin = TWINS.get(id);
+        const twin = readTwins().get(id);
         if (!twin) throw new Error(`${id} belongs to no lesson of the course.`);
         this.addWatchFile(twin.lesson);
         return { code: withImports(slidesOf(twin) ?? '', PARTS), map: null };

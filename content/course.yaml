@@ -1,0 +1,323 @@
+# The modules and lessons in reading order. See docs/authoring/lessons.md.
+modules:
+  - id: M0
+    slug: getting-started
+    slides: 1–4
+    title:
+      de: Einstieg
+      en: Getting started
+    deed:
+      de: Sie wetten auf die Folgen eines Stromausfalls und finden sich in der Konsole zurecht.
+      en: You bet on the outcome of a power cut and find your way round the console.
+    lessons:
+      - id: L0.1
+        slug: arriving
+        title:
+          de: Ausfallzeit und Datenverlust
+          en: Downtime and data loss
+      - id: L0.2
+        slug: route-map
+        title:
+          de: Hochverfügbarkeit im Überblick
+          en: High availability at a glance
+
+  - id: M1
+    slug: clustering
+    slides: '5'
+    title:
+      de: 'Clustering: die Vorteile'
+      en: 'Clustering: the benefits'
+    deed:
+      de: Sie bauen aus zwei Servern einen Cluster, migrieren eine laufende VM und erleben einen Quorumverlust.
+      en: You turn two servers into a cluster, migrate a running VM and see what happens without quorum.
+    lessons:
+      - id: L1.1
+        slug: what-a-cluster-is
+        title:
+          de: 'Was ein Cluster ist: Corosync und pmxcfs'
+          en: 'What a cluster is: Corosync and pmxcfs'
+      - id: L1.2
+        slug: live-migration
+        title:
+          de: Live-Migration
+          en: Live migration
+      - id: L1.3
+        slug: quorum
+        title:
+          de: 'Quorum: Voraussetzung für HA'
+          en: 'Quorum: what HA rests on'
+      - id: L1.4
+        slug: central-management
+        title:
+          de: Zentrale Verwaltung
+          en: Central management
+
+  - id: M2
+    slug: availability
+    slides: '6'
+    title:
+      de: 'Hochverfügbarkeit: die Definition'
+      en: 'High availability: the definition'
+    deed:
+      de: Sie rechnen Verfügbarkeit in Ausfallzeit um und finden das schwächste Glied eines Dienstes.
+      en: You convert availability into downtime and find the weakest link of a service.
+    lessons:
+      - id: L2.1
+        slug: formula
+        title:
+          de: Verfügbarkeit berechnen
+          en: Calculating availability
+      - id: L2.2
+        slug: table
+        title:
+          de: Neunen und Ausfallzeit
+          en: Nines and downtime
+      - id: L2.3
+        slug: series-parallel
+        title:
+          de: 'Redundanz: Serie, parallel, k aus n'
+          en: 'Redundancy: series, parallel, k of n'
+      - id: L2.4
+        slug: mttr
+        title:
+          de: Woher kommt die MTTR?
+          en: Where does the MTTR come from?
+
+  - id: M3
+    slug: stages
+    slides: '7'
+    title:
+      de: Ausbaustufen mit Proxmox VE
+      en: Architectures with Proxmox VE
+    deed:
+      de: Sie vergleichen drei Architekturen bei denselben Ausfällen und wählen die passende aus.
+      en: You compare three architectures under the same faults and choose the one that fits.
+    lessons:
+      - id: L3.1
+        slug: three-stages
+        title:
+          de: Single Node, Dual Node, Ceph
+          en: Single node, dual node, Ceph
+      - id: L3.2
+        slug: same-faults
+        title:
+          de: Elf Fehler im Vergleich
+          en: Eleven faults compared
+      - id: L3.3
+        slug: choosing
+        title:
+          de: Die passende Stufe wählen
+          en: Choosing an architecture
+
+  - id: M4
+    slug: raid
+    slides: '8'
+    title:
+      de: Probleme traditioneller RAID-Storages
+      en: Where traditional RAID falls short
+    deed:
+      de: Sie verfälschen Daten, ohne dass RAID es merkt, und rechnen ein Write Hole von Hand nach.
+      en: You corrupt data without RAID noticing and work out a write hole by hand.
+    lessons:
+      - id: L4.1
+        slug: silent-corruption
+        title:
+          de: Silent Data Corruption
+          en: Silent data corruption
+      - id: L4.2
+        slug: write-hole
+        title:
+          de: RAID-5 Write Hole
+          en: RAID-5 write hole
+      - id: L4.3
+        slug: rebuild
+        title:
+          de: Datenkapazität, URE und Rebuild
+          en: Capacity, URE and rebuild
+      - id: L4.4
+        slug: layers
+        title:
+          de: Storage-Schichten und RAID-Controller
+          en: Storage layers and RAID controllers
+
+  - id: M5
+    slug: zfs
+    slides: '9'
+    title:
+      de: 'ZFS: Funktionen'
+      en: 'ZFS: features'
+    deed:
+      de: Sie lassen ZFS beschädigte Daten reparieren, ziehen mitten im Schreiben den Stecker und übertragen Snapshots inkrementell.
+      en: You watch ZFS repair damaged data, pull the plug in the middle of a write and send incremental snapshots.
+    lessons:
+      - id: L5.1
+        slug: checksums
+        title:
+          de: Prüfsummenbaum und Selbstheilung
+          en: Merkle tree and self-healing
+      - id: L5.2
+        slug: copy-on-write
+        title:
+          de: Copy-on-Write und TXG
+          en: Copy-on-write and TXGs
+      - id: L5.3
+        slug: snapshots
+        title:
+          de: Snapshots, Klone, send/receive
+          en: Snapshots, clones, send/receive
+      - id: L5.4
+        slug: pools
+        title:
+          de: Pool statt Partition
+          en: Pools instead of partitions
+
+  - id: M6
+    slug: zfs-limits
+    slides: '10'
+    title:
+      de: 'ZFS: Einschränkungen'
+      en: 'ZFS: limitations'
+    deed:
+      de: Sie sagen voraus, wie viel Platz ein Pool wirklich hat, und erweitern ihn ohne den klassischen Fehler.
+      en: You predict how much space a pool really has and grow it without the classic mistake.
+    lessons:
+      - id: L6.1
+        slug: usable-capacity
+        title:
+          de: Nutzkapazität
+          en: Usable capacity
+      - id: L6.2
+        slug: utilisation
+        title:
+          de: 'Auslastung: die 80-Prozent-Regel'
+          en: 'Utilisation: the 80 per cent rule'
+      - id: L6.3
+        slug: growing
+        title:
+          de: 'Pool erweitern: add, attach, replace'
+          en: 'Expanding a pool: add, attach, replace'
+      - id: L6.4
+        slug: shrinking
+        title:
+          de: 'Pool verkleinern: vdevs entfernen'
+          en: 'Shrinking a pool: removing vdevs'
+
+  - id: M7
+    slug: dual-node
+    slides: '11'
+    title:
+      de: ZFS Dual Node Cluster
+      en: ZFS dual-node cluster
+    deed:
+      de: Sie planen einen Dual Node, richten Replikation und QDevice ein und verfolgen einen Failover Schritt für Schritt.
+      en: You plan a dual node, set up replication and a QDevice and follow a failover step by step.
+    lessons:
+      - id: L7.1
+        slug: architecture
+        title:
+          de: Architektur des Dual Node
+          en: Dual-node architecture
+      - id: L7.2
+        slug: replication
+        title:
+          de: Replikation und RPO
+          en: Replication and RPO
+      - id: L7.3
+        slug: qdevice
+        title:
+          de: QDevice und Quorum
+          en: QDevice and quorum
+      - id: L7.4
+        slug: fencing
+        title:
+          de: Fencing und Recovery-Zeitachse
+          en: Fencing and the recovery timeline
+
+  - id: M8
+    slug: live-demo
+    slides: '12'
+    title:
+      de: Live-Demo
+      en: Live demo
+    deed:
+      de: Sie führen die Demo selbst durch, vom leeren Node bis zum Failback nach dem Ausfall.
+      en: You run the demo yourself, from an empty node to the failback after a power cut.
+    lessons:
+      - id: L8.1
+        slug: setting-up
+        title:
+          de: Cluster und QDevice einrichten
+          en: Setting up the cluster and QDevice
+      - id: L8.2
+        slug: operation
+        title:
+          de: Storage, Gäste und Replikation
+          en: Storage, guests and replication
+      - id: L8.3
+        slug: failure
+        title:
+          de: Ausfall, Fencing, Recovery, Failback
+          en: Failure, fencing, recovery, failback
+      - id: L8.4
+        slug: screenshot
+        title:
+          de: 'Screenshot lesen: drei Nodes mit Ceph'
+          en: 'Reading a screenshot: three nodes with Ceph'
+
+  - id: M9
+    slug: sources
+    slides: '13'
+    title:
+      de: Weiterführende Informationen
+      en: Further reading
+    deed:
+      de: Sie prüfen verbreitete Behauptungen anhand der Originaldokumentation.
+      en: You check common claims against the original documentation.
+    lessons:
+      - id: L9.1
+        slug: checking-sources
+        title:
+          de: Quellen prüfen
+          en: Checking sources
+
+  - id: M10
+    slug: ceph
+    slides: '14'
+    title:
+      de: 'Ausblick: Ceph'
+      en: A look at Ceph
+    deed:
+      de: Sie lassen in einem Ceph-Cluster erst einen, dann zwei von drei Nodes ausfallen und sagen voraus, was geschieht.
+      en: You fail one and then two of three nodes of a Ceph cluster and predict what happens.
+    lessons:
+      - id: L10.1
+        slug: ceph-in-ten-minutes
+        title:
+          de: Ceph in zehn Minuten
+          en: Ceph in ten minutes
+      - id: L10.2
+        slug: zfs-or-ceph
+        title:
+          de: ZFS oder Ceph?
+          en: ZFS or Ceph?
+      - id: L10.3
+        slug: failure-test
+        title:
+          de: Ceph im Ausfalltest
+          en: Ceph failure test
+
+  - id: M11
+    slug: exam
+    slides: 15–16
+    title:
+      de: Abschluss
+      en: Wrap-up
+    deed:
+      de: Sie fassen zusammen, was Sie gemessen haben, und legen die Prüfung ab.
+      en: You sum up what you have measured and take the exam.
+    lessons:
+      - id: L11.1
+        slug: summary-and-exam
+        title:
+          de: Zusammenfassung und Prüfung
+          en: Summary and exam

@@ -1,0 +1,99 @@
+/** The format of `content/course.yaml`. */
+import { isNode, LineCounter, parseDocument } from 'yaml';
+import { z } from 'zod';
+
+export const COURSE_FILE = 'content/course.yaml';
+
+const text = z.string('expected a text').trim().min(1, 'expected a text, not an empty one');
+const bothLanguages = z.strictObject({ de: text, en: text }, 'expected a text under de and one under en');
+
+const SLUG = 'expected lower-case English words joined by hyphens, such as live-migration';
+const slug = z.string(SLUG).regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, SLUG);
+
+const lesson = z.strictObject(
+  {
+    /** As in the lesson's front matter: `L2.1`. */
+    id: z.string('expected an id such as L2.1').regex(/^L\d{1,2}\.\d$/, 'expected an id such as L2.1'),
+    slug: slug.refine((one) => one !== 'index' && one !== 'quiz', 'index and quiz are pages of the module'),
+    title: bothLanguages,
+  },
+  'expected a lesson with id, slug and title',
+);
+
+const module = z.strictObject(
+  {
+    /** `M` and the module's position, from 0. */
+    id: z.string('expected an id such as M2'),
+    slug,
+    /** Slides of the talk that it follows. */
+    slides: z.union([text, z.int()], 'expected slides of the talk, such as 6 or 1–4').transform(String),
+    title: bothLanguages,
+    /** What the learner does there, as one sentence. */
+    deed: bothLanguages,
+    lessons: z.array(lesson, 'expected a list of lessons').min(1, 'expected at least one lesson'),
+  },
+  'expected a module with id, slug, slides, title, deed and lessons',
+);
+
+export type CourseLesson = z.infer<typeof lesson>;
+export type CourseModule = z.infer<typeof module>;
+
+/** Ids are shown as the numbers of modules and lessons, and slugs become addresses. */
+function checkIdsAndSlugs(modules: readonly CourseModule[], context: z.core.$RefinementCtx): void {
+  const check = (
+    list: readonly (CourseModule | CourseLesson)[],
+    path: readonly PropertyKey[],
+    idAt: (index: number) => string,
+  ) => {
+    for (const [index, { id, slug }] of list.entries()) {
+      const report = (field: string, message: string) =>
+        context.addIssue({ code: 'custom', path: [...path, index, field], message });
+      if (id !== idAt(index)) report('id', `expected ${idAt(index)} at this position`);
+      const earlier = list.slice(0, index).find((other) => other.slug === slug);
+      if (earlier) report('slug', `${earlier.id} already has the slug ${slug}`);
+    }
+  };
+  check(modules, [], (index) => `M${index}`);
+  for (const [number, { lessons }] of modules.entries())
+    check(lessons, [number, 'lessons'], (index) => `L${number}.${index + 1}`);
+}
+
+const course = z.strictObject(
+  {
+    modules: z
+      .array(module, 'expected a list of modules')
+      .min(1, 'expected at least one module')
+      .superRefine(checkIdsAndSlugs),
+  },
+  'expected a list under modules',
+);
+
+/**
+ * The modules in the text of the course file.
+ * @throws Error with one line for each problem: file, line, field and what was expected.
+ */
+export function parseCourse(source: string): readonly CourseModule[] {
+  const lineCounter = new LineCounter();
+  const document = parseDocument(source, { lineCounter, prettyErrors: false });
+  const place = (offset: number) => `${COURSE_FILE}:${lineCounter.linePos(offset).line}`;
+  const [syntaxError] = document.errors;
+  if (syntaxError) throw new Error(`${place(syntaxError.pos[0])}: ${syntaxError.message}`);
+
+  const parsed = course.safeParse(document.toJS());
+  if (parsed.success) return parsed.data.modules;
+
+  /** A missing field is reported at the entry that lacks it. */
+  const offsetOf = (path: readonly PropertyKey[]): number => {
+    if (path.length === 0) return 0;
+    const node = document.getIn(path, true);
+    return isNode(node) && node.range ? node.range[0] : offsetOf(path.slice(0, -1));
+  };
+  const problems = parsed.error.issues.map((issue) => {
+    const isUnknown = issue.code === 'unrecognized_keys';
+    const path = isUnknown ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path;
+    const field = path.slice(path.findLastIndex((step) => typeof step === 'number') + 1).join('.');
+    const message = isUnknown ? 'there is no such field' : issue.message;
+    return [place(offsetOf(path)), field, message].filter(Boolean).join(': ');
+  });
+  throw new Error(problems.join('\n'));
+}
