@@ -18,6 +18,7 @@ import { searchIndex } from './src/site/integrations/search-index.ts';
 import { slidesPlugin } from './src/site/integrations/slides.ts';
 import { tablePlugin } from './src/site/integrations/tables.ts';
 import { unbrokenPlugin } from './src/site/integrations/unbroken.ts';
+import { watchData } from './src/site/integrations/watch-data.ts';
 import { buildSettings } from './src/site/settings.ts';
 import { starlightOptions } from './src/site/starlight-options.ts';
 
@@ -41,7 +42,9 @@ export default defineConfig({
     }),
   },
   vite: {
-    plugins: [slidesPlugin(), lessonImports(), chunksPlugin()],
+    plugins: [slidesPlugin(), lessonImports(), chunksPlugin(), watchData()],
+    // With the root as source folder, Astro would also scan tests, tools and built sites for dependencies.
+    optimizeDeps: { entries: ['!{tests,tools,dist,build}/**'] },
     // Fonts stay files of their own: the policy allows none inside a style sheet.
     build: {
       chunkSizeWarningLimit: 600,
