@@ -2,7 +2,9 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-const FOLDERS = ['../components/', '../figures/'].map((folder) => new URL(folder, import.meta.url));
+const FOLDERS = ['../components/', '../figures/', '../../compat/components/'].map(
+  (folder) => new URL(folder, import.meta.url),
+);
 const FRONT_MATTER = /^---\r?\n[\s\S]*?\r?\n---\r?\n/;
 
 /** Component name → its file, for every component a lesson may use. */
@@ -27,14 +29,26 @@ export function withImports(text: string, components: ReadonlyMap<string, string
   return `${head}\n${imports.join('')}\n${text.slice(head.length)}`;
 }
 
-/** The same as a step of the bundler, before MDX is compiled. */
+/** Released lessons import components by their path, and some of those have moved to `src/compat/`. */
+function withCurrentPaths(text: string, components: ReadonlyMap<string, string>): string {
+  return text.replace(
+    /^(import \w+ from )['"][./]+src\/site\/(?:components|figures)\/(\w+)\.astro['"]/gm,
+    (line, start: string, name: string) =>
+      components.has(name) ? `${start}${JSON.stringify(components.get(name))}` : line,
+  );
+}
+
+/** Both as a step of the bundler, before MDX is compiled. */
 export function lessonImports() {
   return {
     name: 'quorate-lesson-imports',
     enforce: 'pre' as const,
     transform: {
       filter: { id: /content\/docs\/.*\.mdx$/ },
-      handler: (code: string) => ({ code: withImports(code, lessonComponents()), map: null }),
+      handler: (code: string) => {
+        const components = lessonComponents();
+        return { code: withImports(withCurrentPaths(code, components), components), map: null };
+      },
     },
   };
 }

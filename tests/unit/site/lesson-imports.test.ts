@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { lessonComponents, withImports } from '../../../src/site/integrations/lesson-imports.ts';
+import {
+  lessonComponents,
+  lessonImports,
+  withImports,
+} from '../../../src/site/integrations/lesson-imports.ts';
 
 const known = new Map([
   ['Hook', '/c/Hook.astro'],
@@ -23,6 +27,19 @@ describe('imports for lessons', () => {
   it('do not take one name for another', () => {
     expect(withImports('<Slideshow />', known)).toBe('<Slideshow />');
   });
+
+  it.each(['QuorumSplits', 'RaidMirrorRead', 'ReadErrorCurves', 'StripeStates'])(
+    'find %s, with or without its released import',
+    (name) => {
+      const released = `import ${name} from '../../../src/site/figures/${name}.astro';\n\n`;
+      for (const head of ['', released]) {
+        const { code } = lessonImports().transform.handler(`${head}<${name} />\n`);
+        expect(code.match(/^import .*/gm)).toEqual([
+          expect.stringContaining(`src/compat/components/${name}.astro`),
+        ]);
+      }
+    },
+  );
 
   it('know the pieces a lesson is made of', () => {
     for (const name of [
