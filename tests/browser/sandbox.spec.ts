@@ -16,10 +16,8 @@ const HEAVY_BYTES = 150_000;
 
 const TEXT = {
   de: {
-    power: 'Strom',
-    sending: 'Senden',
-    corrupt: 'Daten unbemerkt verfälschen',
-    corrupted: /PMX1, Disk sd[ab] liefert jetzt verfälschte Daten/,
+    cut: 'Strom aus',
+    restore: 'Strom an',
     off: 'PMX2 ist stromlos.',
     noticed: 'PMX1 hat Quorum: 2 von 3',
     build: 'Diesen Cluster aufbauen',
@@ -29,13 +27,10 @@ const TEXT = {
     returns: /Ohne Eingriff ist VM 100 in .* auf PMX2 wieder erreichbar/,
     blocked: 'PMX1 hat kein Quorum: 1 von 3 Stimmen',
     resets: /setzt der Watchdog PMX1 in .* zurück/,
-    words: 'Textbeschreibung',
   },
   en: {
-    power: 'Power',
-    sending: 'Sending',
-    corrupt: 'Corrupt data silently',
-    corrupted: /PMX1, disk sd[ab] now returns corrupted data/,
+    cut: 'Cut power',
+    restore: 'Power on',
     off: 'PMX2 has no power.',
     noticed: 'PMX1 has quorum: 2 of 3',
     build: 'Build this cluster',
@@ -45,27 +40,25 @@ const TEXT = {
     returns: /VM 100 will be reachable on PMX2 in/,
     blocked: 'PMX1 has no quorum: 1 of 3 votes',
     resets: /watchdog resets PMX1 in/,
-    words: 'Text description',
   },
 } as const;
 
-/** A unit of the rack by its name. */
-const unitOf = (panel: Locator, name: string) => panel.getByRole('toolbar', { name, exact: true });
-const hostIn = (panel: Locator, name: string) =>
-  unitOf(panel, name).getByRole('button', { name: new RegExp(`^${name}( ?;|$)`) });
+const nodeIn = (panel: Locator, name: string) => panel.locator(`[data-node="${name}"]`);
+const powerButton = (panel: Locator, action: string, host: string) =>
+  panel.getByRole('button', { name: new RegExp(`^${action}: .*${host}$`) });
 
-/** Switches to the rack view and to real time, so that no state passes before it is checked. */
-async function showRack(page: Page): Promise<Locator> {
+/** Opens the text description and switches to real time, so that no state passes before it is checked. */
+async function describeCluster(page: Page): Promise<Locator> {
   const workbench = await awakeWidget(page, 'sandbox');
-  await workbench.getByRole('button', { name: 'Rack', exact: true }).click();
-  await expect(workbench.locator('.rack-unit').first()).toBeVisible();
+  await workbench.getByRole('checkbox', { name: /^(Als Text|As text)$/ }).check();
+  await expect(workbench.locator('.pic-description li').first()).toBeVisible();
   await workbench.locator('.wb-controls select').selectOption('1');
   return workbench;
 }
 
-async function openRack(page: Page, address: string): Promise<Locator> {
+async function openSandbox(page: Page, address: string): Promise<Locator> {
   await page.goto(address);
-  return showRack(page);
+  return describeCluster(page);
 }
 
 /** Puts another cluster together, by keyboard alone. */
@@ -97,93 +90,63 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     const text = TEXT[lang];
     const complaints = complaintsOf(page);
     await page.emulateMedia({ colorScheme });
-    const panel = await openRack(page, `${root}sandbox/`);
-    const truths = panel.locator('.rack-truths');
+    const panel = await openSandbox(page, `${root}sandbox/`);
+    const truths = panel.locator('.pic-description');
 
     // From the panel's first key on: before it, Tab belongs to the terminal.
     await panel.getByRole('button').first().focus();
-    await tabTo(page, hostIn(panel, 'PMX2'));
+    await tabTo(page, powerButton(panel, text.cut, 'PMX2'));
     await page.keyboard.press('Enter');
-    const power = panel.getByRole('switch', { name: text.power, exact: true });
-    await expect(power).toBeFocused();
-    await page.keyboard.press('Enter');
-    await expect(power).not.toBeChecked();
     await expect(truths).toContainText(text.off);
-    await expect(panel.locator('.rack-status')).toContainText(text.off);
+    await expect(panel.locator('.pic-readout [aria-live]')).toContainText(text.off);
     await expect(truths).toContainText(text.noticed);
     await expectNoViolations(page);
+    await expect(powerButton(panel, text.restore, 'PMX2')).toBeFocused();
     await page.keyboard.press('Space');
-    await expect(power).toBeChecked();
-    await page.keyboard.press('Escape');
-    await expect(hostIn(panel, 'PMX2')).toBeFocused();
-    await expect(power).toHaveCount(0);
+    await expect(truths).not.toContainText(text.off);
 
     const guide = panel.locator('[data-for-cluster]:visible');
     await expect(guide).toHaveAttribute('data-for-cluster', 'page');
     await build(page, lang, (form) => form.getByLabel('Nodes').selectOption('3').then());
-    await expect(unitOf(panel, 'PMX3')).toBeVisible();
+    await expect(nodeIn(panel, 'PMX3')).toBeVisible();
     await expect(guide).toHaveAttribute('data-for-cluster', 'other');
     await expectMachines(page, lang, ['PMX1', 'PMX2', 'PMX3']);
     await expectNoViolations(page);
 
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNoSidewaysScroll(page);
-    expect(await panel.locator('.wb-view').evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
+    expect(await truths.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
     expect(complaints).toEqual([]);
-  });
-
-  test(`the arrow keys lead to disks and cables, and the picture says so in words (${lang})`, async ({
-    page,
-  }) => {
-    const text = TEXT[lang];
-    const panel = await openRack(page, `${root}sandbox/`);
-    await hostIn(panel, 'PMX2').focus();
-    for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowUp', 'Enter'])
-      await page.keyboard.press(key);
-    await panel.getByRole('button', { name: text.corrupt }).press('Enter');
-    await expect(panel.locator('.rack-status')).toContainText(text.corrupted);
-
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('End');
-    await page.keyboard.press('Enter');
-    const sending = panel.getByRole('switch', { name: text.sending });
-    await sending.press('Space');
-    await expect(sending).not.toBeChecked();
-    await panel.getByText(text.words).click();
-    await expect(panel.locator('.rack-words')).toContainText(`Corosync 2 ${text.sending}`);
   });
 
   test(`a lost guest is said to come back, and when (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
-    const panel = await openRack(page, `${root}sandbox/`);
-    await expect(unitOf(panel, 'PMX1')).toContainText('VM 100');
-    await hostIn(panel, 'PMX1').click();
-    await panel.getByRole('switch', { name: text.power, exact: true }).click();
-    await expect(panel.locator('.rack-truths')).toContainText(text.returns);
+    const panel = await openSandbox(page, `${root}sandbox/`);
+    await expect(nodeIn(panel, 'PMX1')).toContainText('VM 100');
+    await powerButton(panel, text.cut, 'PMX1').click();
+    await expect(panel.locator('.pic-description')).toContainText(text.returns);
     await expectNoViolations(page, { state: 'a guest is away' });
   });
 
   test(`a node without quorum is said to reset itself (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
     await page.emulateMedia({ colorScheme });
-    const panel = await openRack(page, `${root}sandbox/`);
+    const panel = await openSandbox(page, `${root}sandbox/`);
     for (const host of ['PMX2', 'zeuge']) {
-      await hostIn(panel, host).click();
-      await panel.getByRole('switch', { name: text.power, exact: true }).click();
+      await powerButton(panel, text.cut, host).click();
     }
     await panel.locator('.wb-controls select').selectOption('10');
-    await expect(panel.locator('.rack-truths')).toContainText(text.blocked);
-    await expect(panel.locator('.rack-truths')).toContainText(text.resets);
+    await expect(panel.locator('.pic-description')).toContainText(text.blocked);
+    await expect(panel.locator('.pic-description')).toContainText(text.resets);
     await expectNoViolations(page, { state: 'no quorum' });
   });
 
-  test(`web interface and timeline show the same cluster as the rack (${lang})`, async ({ page }) => {
+  test(`web interface and timeline show the same cluster as the picture (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
     await page.emulateMedia({ colorScheme });
-    const panel = await openRack(page, `${root}sandbox/`);
+    const panel = await openSandbox(page, `${root}sandbox/`);
     await build(page, lang, (form) => form.getByLabel('Nodes').selectOption('3').then());
-    await hostIn(panel, 'PMX3').click();
-    await panel.getByRole('switch', { name: text.power, exact: true }).click();
+    await powerButton(panel, text.cut, 'PMX3').click();
     const terminal = await awakeWidget(page, 'sandbox');
     await terminal.getByRole('button', { name: text.web }).click();
     await expect(terminal.getByRole('treeitem', { name: /^PMX3/ })).toBeVisible();
@@ -230,30 +193,27 @@ test('a window that was chosen before the page listened is opened', async ({ pag
 
 test('a link brings the chosen cluster back with its faults', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const panel = await openRack(page, '/sandbox/');
+  const panel = await openSandbox(page, '/sandbox/');
   await build(page, 'de', (form) => form.getByLabel('Nodes').selectOption('3').then());
-  await hostIn(panel, 'PMX3').click();
-  await panel.getByRole('switch', { name: TEXT.de.power, exact: true }).click();
+  await powerButton(panel, TEXT.de.cut, 'PMX3').click();
   await expect(panel).toContainText('PMX3 ist stromlos.');
   await chooseInMenu(panel, 'Link kopieren');
   await expect(panel.getByText('Link kopiert.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
   const other = await context.newPage();
-  const again = await openRack(other, link);
+  const again = await openSandbox(other, link);
   await expect(again).toContainText('PMX3 ist stromlos.');
-  await expect(again.locator('.rack-status')).toContainText('PMX3 ist stromlos.');
   await expectMachines(other, 'de', ['PMX1', 'PMX2', 'PMX3']);
 });
 
 test('a reload goes on with the chosen cluster and its faults, and a reset holds too', async ({ page }) => {
-  const panel = await openRack(page, '/en/sandbox/');
+  const panel = await openSandbox(page, '/en/sandbox/');
   await build(page, 'en', (form) => form.getByLabel('Nodes').selectOption('3').then());
-  await hostIn(panel, 'PMX3').click();
-  await panel.getByRole('switch', { name: TEXT.en.power, exact: true }).click();
+  await powerButton(panel, TEXT.en.cut, 'PMX3').click();
   await expect(panel).toContainText('PMX3 has no power.');
   await page.reload();
-  await showRack(page);
+  await describeCluster(page);
   await expect(panel).toContainText('PMX3 has no power.');
   await page.locator('.begin').scrollIntoViewIfNeeded();
   await expect(page.locator('.begin').getByLabel('Nodes')).toHaveValue('3');
@@ -261,8 +221,8 @@ test('a reload goes on with the chosen cluster and its faults, and a reset holds
   await chooseInMenu(panel, 'Reset');
   await expect(panel).not.toContainText('PMX3 has no power.');
   await page.reload();
-  await showRack(page);
-  await expect(unitOf(panel, 'PMX3')).toBeVisible();
+  await describeCluster(page);
+  await expect(nodeIn(panel, 'PMX3')).toBeVisible();
   await expect(panel).not.toContainText('PMX3 has no power.');
 });
 
@@ -311,8 +271,8 @@ test('a link with 200 inputs leads to the same World in the browser as in Node, 
   const linkTo = (outcome: string) =>
     `/sandbox/#sandbox?sandbox=run:${encodeRun({ scenario, seed: 1, ...journal, outcome })}`;
 
-  const panel = await openRack(page, linkTo(outcomeOf(simulation.world)));
-  await expect(panel.locator('.rack-truths')).toContainText('PMX');
+  const panel = await openSandbox(page, linkTo(outcomeOf(simulation.world)));
+  await expect(panel.locator('.pic-description')).toContainText('PMX');
   await expect(page.locator('.scene-notice')).toBeEmpty();
   await chooseInMenu(panel, 'Link kopieren');
   await expect(panel.getByText('Link kopiert.')).toBeVisible();

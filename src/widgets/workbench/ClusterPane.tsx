@@ -19,24 +19,36 @@ interface Props
 
 export function ClusterPane(props: Props) {
   const { lang, name, scene, hosts, host, conceal, canFault, picture, adaptPicture, onView } = props;
-  const views = VIEWS.filter((one) =>
-    picture ? one === 'cluster' || one === 'web' : (canFault && conceal !== 'guests') || one !== 'rack',
-  );
-  const view = (picture || conceal === 'guests') && !views.includes(props.view) ? 'cluster' : props.view;
+  const views = VIEWS.filter((one) => !picture || one !== 'pool');
+  const view = views.includes(props.view) ? props.view : 'cluster';
   const text = workbenchTexts(lang);
   const [isCollapsed, setCollapsed] = useState(false);
-  const Rack = useModule(() => import('./rack/Rack.tsx'), view === 'rack')?.Rack;
+  const [isDescribed, setDescribed] = useState(false);
+  const canDescribe = view === 'cluster' && !picture && !conceal;
+  const Description = useModule(() => import('./picture/Description.tsx'), isDescribed)?.Description;
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
   const Web = useModule(() => import('./web-interface/ClusterView.tsx'), view === 'web')?.default;
   // Memoized, so that a change in the guide does not render the view again.
   const content = useMemo(() => {
     const shared = { lang, scene, conceal, canFault };
-    if (view === 'rack') return Rack && <Rack {...shared} conceal={Boolean(conceal)} name={name} />;
     if (view === 'web')
       return Web && <Web lang={lang} scene={name} scenario={scene.scenario} hosts={hosts} />;
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;
-    return <ClusterPicture {...shared} adapt={adaptPicture} />;
-  }, [lang, scene, hosts, view === 'pool' && host, view, conceal, canFault, adaptPicture, Rack, Pool, Web]);
+    const description = isDescribed && Description && <Description lang={lang} scene={scene} />;
+    return <ClusterPicture {...shared} adapt={adaptPicture} description={description} />;
+  }, [
+    lang,
+    scene,
+    hosts,
+    view === 'pool' && host,
+    view,
+    conceal,
+    canFault,
+    adaptPicture,
+    isDescribed && Description,
+    Pool,
+    Web,
+  ]);
   return (
     <div data-pane="cluster" class={isCollapsed ? 'is-collapsed' : undefined}>
       <Switcher
@@ -49,11 +61,18 @@ export function ClusterPane(props: Props) {
           setCollapsed(false);
           onView(next);
         }}
-      />
+      >
+        {canDescribe ? (
+          <label class="wb-describe">
+            <input type="checkbox" checked={isDescribed} onChange={() => setDescribed(!isDescribed)} />
+            {text('description')}
+          </label>
+        ) : null}
+      </Switcher>
       <button type="button" class="button-link wb-collapse" onClick={() => setCollapsed(!isCollapsed)}>
         {text(isCollapsed ? 'expand' : 'collapse')}
       </button>
-      <div key={view} class={view === 'rack' || view === 'web' ? 'wb-view is-scrolling' : 'wb-view'}>
+      <div key={view} class={view === 'web' ? 'wb-view is-scrolling' : 'wb-view'}>
         <ErrorBoundary lang={lang}>{(view === 'cluster' && picture) || content}</ErrorBoundary>
       </div>
     </div>

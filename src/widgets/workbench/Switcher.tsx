@@ -1,4 +1,5 @@
 /** A row of buttons of which exactly one is pressed. */
+import type { ComponentChildren } from 'preact';
 
 interface Props<T extends string> {
   readonly class: string;
@@ -7,6 +8,8 @@ interface Props<T extends string> {
   readonly value: T;
   readonly labelOf: (option: T) => string;
   readonly onChange: (option: T) => void;
+  /** Options of the chosen view. */
+  readonly children?: ComponentChildren;
 }
 
 export function Switcher<T extends string>(props: Props<T>) {
@@ -18,6 +21,7 @@ export function Switcher<T extends string>(props: Props<T>) {
           {labelOf(option)}
         </button>
       ))}
+      {props.children}
     </fieldset>
   );
 }

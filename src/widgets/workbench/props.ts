@@ -4,7 +4,7 @@ import type { Lang } from '../ui/frame/texts.ts';
 import type { ClusterView, Conceal } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
-export const VIEWS = ['cluster', 'pool', 'rack', 'web'] as const;
+export const VIEWS = ['cluster', 'pool', 'web'] as const;
 export type WorkbenchView = (typeof VIEWS)[number];
 
 export const PANES = ['cluster', 'terminal', 'timeline'] as const;
@@ -30,7 +30,7 @@ export interface WorkbenchProps {
   readonly paneKey?: number;
   /** Hides counters, explanations and timeline labels that would answer an open question. */
   readonly conceal?: Conceal;
-  /** Replaces the cluster picture, and hides the pool and rack views and the states in the terminal's tabs. */
+  /** Replaces the cluster picture, and hides the pool view and the states in the terminal's tabs. */
   readonly picture?: ComponentChildren;
   /** Changes the cluster picture's view before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;

@@ -18,8 +18,6 @@ export interface HostPicture {
   readonly state: HostState;
   /** Absent while corosync does not run there. */
   readonly count?: Count;
-  /** Nodes it believes to be in the cluster, itself included. */
-  readonly sees: readonly string[];
   /** Does the third vote count for this host? */
   readonly hasDeviceVote: boolean;
   /** Nodes it still counts although they are dead or cut off. */
@@ -50,7 +48,6 @@ function hostPicture(world: World, host: Host): HostPicture {
     name,
     state: stateOf(world, host, view?.isQuorate),
     ...(view ? { count: { total: view.totalVotes, expected: view.expectedVotes, quorum: view.quorum } } : {}),
-    sees,
     hasDeviceVote: (view?.device?.votes ?? 0) > 0,
     misses: sees.filter((other) => !hears(world, name, other)),
   };

@@ -1,4 +1,4 @@
-/** What the picture of a rack shows, as plain data: made from a World, drawn by the view. */
+/** The parts of a cluster and the ways in which they can fail, as plain data. */
 import type { HostPicture } from './membership.ts';
 
 /** Ways in which a part can fail. */
@@ -124,7 +124,7 @@ export function keyOf({ kind, host = '', name }: Pick<Part, 'kind' | 'host' | 'n
   return `${kind} ${host} ${name}`;
 }
 
-/** The parts of a unit in the order in which the arrow keys walk through them. */
+/** The parts of a unit. */
 export function partsOf(unit: Unit): readonly Part[] {
   if (!isHostUnit(unit)) return [unit.part];
   const { part, guests, pools, disks, ports } = unit;

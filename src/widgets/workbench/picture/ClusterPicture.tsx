@@ -1,4 +1,5 @@
 /** The live picture of a cluster, with its counters and one sentence. Fills its parent, which must have a height. */
+import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { clockText } from '../scene/clock-text.ts';
 import './cluster.css';
@@ -12,11 +13,9 @@ import type { ClusterView, Summary } from './view.ts';
 
 const HOUR_MS = 3_600_000;
 
-function Readout({ summary }: { readonly summary: Summary }) {
-  // Announce a sentence when it is new, not each time its countdown ticks.
-  const announcement = useMemo(() => summary.text, [summary.key]);
+function Figures({ summary }: { readonly summary: Summary }) {
   return (
-    <div class="pic-readout">
+    <>
       {summary.counters.map(({ id, label, ms, tone }) => (
         <p key={id} class="pic-counter" data-counter={id} data-tone={tone}>
           <span>{label}</span> <b>{clockText(ms).replace(/^0/, '')}</b> {ms < HOUR_MS ? 'min' : 'h'}
@@ -25,6 +24,16 @@ function Readout({ summary }: { readonly summary: Summary }) {
       <p class="pic-sentence" aria-hidden="true">
         {summary.text}
       </p>
+    </>
+  );
+}
+
+function Readout({ summary, description }: Pick<Props, 'description'> & { readonly summary: Summary }) {
+  // Announce a sentence when it is new, not each time its countdown ticks.
+  const announcement = useMemo(() => summary.text, [summary.key]);
+  return (
+    <div class="pic-readout">
+      {description || <Figures summary={summary} />}
       <p class="sr-only" aria-live="polite">
         {announcement}
       </p>
@@ -51,9 +60,12 @@ interface Props extends PictureProps {
   /** Shown until the scene is awake, for example a view rendered on the server. */
   readonly initial?: ClusterView | undefined;
   readonly adapt?: ((view: ClusterView) => ClusterView) | undefined;
+  /** Replaces the counters and the sentence. The caller loads it, so that a page without it stays small. */
+  readonly description?: ComponentChildren;
 }
 
-export function ClusterPicture({ lang, scene, canFault = true, conceal = false, initial, adapt }: Props) {
+export function ClusterPicture(props: Props) {
+  const { lang, scene, canFault = true, conceal = false, initial, adapt, description } = props;
   const picture = usePicture(
     scene,
     lang,
@@ -74,7 +86,7 @@ export function ClusterPicture({ lang, scene, canFault = true, conceal = false, 
         <div class="pic-cluster">
           <Diagram view={view} controls={controls} />
           {view.summary && !conceal ? (
-            <Readout summary={view.summary} />
+            <Readout summary={view.summary} description={description} />
           ) : (
             <p class="pic-readout pic-concealed">{controls.text('concealed')}</p>
           )}

@@ -1,9 +1,8 @@
 /** What the pictures show, as plain data in the reader's language. Built in `model/`, rendered by the components. */
 import type { Input } from '../../../simulator/kernel/types.ts';
-import type { Mood } from './model/truths.ts';
+import type { Tone } from '../../ui/drawings/Sign.tsx';
 
-/** One of the state colours. Each has its own sign. */
-export type Tone = Mood;
+export type { Tone };
 
 /** Hides what would give away an open question. `'guests'` also hides which guest is on which node. */
 export type Conceal = boolean | 'guests';

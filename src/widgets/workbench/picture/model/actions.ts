@@ -52,6 +52,16 @@ function cableActions({ world, text }: Context, { ports }: HostUnit): readonly F
   }));
 }
 
+/** The picture draws no cable to a QDevice host, so its own menu has the faults of one direction. */
+function directionActions(context: Context, { kind, ports }: HostUnit): readonly FaultAction[] {
+  return (kind === 'witness' ? ports : []).flatMap((port) =>
+    port.harms
+      .filter((harm) => harm.kind !== 'cable')
+      .map((harm) => toggle(context, port, harm))
+      .map((action) => ({ ...action, label: `${action.label} (${port.label})` })),
+  );
+}
+
 /** Undoes dropped paths of any origin, such as a partition made by a lab. */
 function pathRepair({ world, text }: Context, host: string | undefined): FaultAction {
   const cuts = world.hardware.pathCuts.filter(({ from, to }) => from === host || to === host);
@@ -79,7 +89,9 @@ function allActions(context: Context, rack: Rack, part: Part): readonly FaultAct
   return [
     ...own.slice(0, 1),
     ...(feed ? ownActions(context, feed.part) : []),
-    ...(unit && isHostUnit(unit) ? [...cableActions(context, unit), pathRepair(context, part.name)] : []),
+    ...(unit && isHostUnit(unit)
+      ? [...cableActions(context, unit), ...directionActions(context, unit), pathRepair(context, part.name)]
+      : []),
     ...own.slice(1),
   ];
 }

@@ -4,19 +4,18 @@ import type { Fact } from '../../../../course/models/faults/facts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
+import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import type { Lang, TextValues } from '../../../ui/frame/texts.ts';
 import { factTexts } from './fact-texts.ts';
-
-export type Mood = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';
 
 export interface Truth {
   /** Stays the same while only its numbers change with time. */
   readonly key: string;
-  readonly mood: Mood;
+  readonly tone: Tone;
   readonly text: string;
 }
 
-const MOODS = {
+const TONES = {
   off: 'unknown',
   starting: 'degraded',
   ending: 'degraded',
@@ -48,7 +47,7 @@ const MOODS = {
   cephBlocked: 'blocked',
   cephPauses: 'degraded',
   cephDegraded: 'degraded',
-} as const satisfies Record<Fact['code'], Mood>;
+} as const satisfies Record<Fact['code'], Tone>;
 
 const LISTS = { de: new Intl.ListFormat('de'), en: new Intl.ListFormat('en-GB') };
 
@@ -134,6 +133,6 @@ export function truthsOf(
       if (!shared || hosts.length === 1) return text(`fact.${fact.code}`, values);
       return text(`fact.${shared}.many`, { ...values, host: LISTS[lang].format(hosts) });
     };
-    return { key: group.map(keyOfFact).join(), mood: MOODS[fact.code], text: sentence() };
+    return { key: group.map(keyOfFact).join(), tone: TONES[fact.code], text: sentence() };
   });
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { corruptInputs, toggleInputs } from '../../../../../src/course/models/faults/inputs.ts';
 import {
   findPart,
   type Harm,
@@ -7,11 +8,9 @@ import {
   type Part,
   partsOf,
 } from '../../../../../src/course/models/faults/parts.ts';
-import {
-  corruptInputs,
-  rackView,
-  toggleInputs,
-} from '../../../../../src/widgets/workbench/rack/rack-view.ts';
+import { rackOf } from '../../../../../src/course/models/faults/rack.ts';
+import { describeCluster } from '../../../../../src/widgets/workbench/picture/model/description.ts';
+import { faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
 /** Keys of parts as the picture has them. */
@@ -19,10 +18,10 @@ const host = (name: string) => `host  ${name}`;
 const port = (name: string, nic: string) => `port ${name} ${nic}`;
 const disk = (name: string, device: string) => `disk ${name} ${device}`;
 
-function rackOf(scenario: string) {
+function clusterOf(scenario: string) {
   const terminal = new Console(scenario);
   const { world, simulation } = terminal;
-  const view = () => rackView(world, 'en');
+  const view = () => ({ rack: rackOf(world), ...describeCluster(world, 'en') });
   const part = (key: string): Part => {
     const found = findPart(view().rack, key);
     if (!found) throw new Error(`There is no part '${key}'.`);
@@ -55,9 +54,9 @@ function rackOf(scenario: string) {
   };
 }
 
-describe('the rack', () => {
+describe('the fault model', () => {
   it('lets every part fail in every way, and mends it again', () => {
-    const { view, harm, toggle, wait, type } = rackOf('pair-qdevice');
+    const { view, harm, toggle, wait, type } = clusterOf('pair-qdevice');
     type('PMX1', 'zpool create tank mirror sda sdb');
     type('PMX1', 'qm create 100 --name web');
     type('PMX1', 'qm start 100');
@@ -87,18 +86,18 @@ describe('the rack', () => {
     ['trio-ceph', ['PMX1, PMX2 and PMX3 have quorum: 3 of 3 votes, 2 needed.']],
     ['5-nodes', ['PMX1, PMX2, PMX3, PMX4 and PMX5 have quorum: 5 of 5 votes, 3 needed.']],
   ] as const)('says how %s begins', (scenario, said) => {
-    expect(rackOf(scenario).said()).toEqual(expect.arrayContaining([...said]));
+    expect(clusterOf(scenario).said()).toEqual(expect.arrayContaining([...said]));
   });
 
   it('does nothing when a service has ended since it was drawn', () => {
-    const { part, harm, world, toggle } = rackOf('pair');
+    const { part, harm, world, toggle } = clusterOf('pair');
     const [drawn, whole] = [part(host('PMX1')), harm(host('PMX1'), 'service', 'corosync')];
     toggle(host('PMX1'), 'service', 'corosync');
     expect(toggleInputs(world, drawn, whole)).toEqual([]);
   });
 
   it('tells a dead direction from a pulled cable', () => {
-    const { toggle, view } = rackOf('trio');
+    const { toggle, view } = clusterOf('trio');
     const carries = () => {
       const unit = view().rack.find(({ part }) => part.name === 'PMX2');
       return unit && 'ports' in unit ? unit.ports.map((one) => one.carries) : [];
@@ -110,15 +109,42 @@ describe('the rack', () => {
   });
 
   it('takes everything on it down with the UPS, and names what is gone', () => {
-    const { toggle, said } = rackOf('pair-qdevice');
+    const { toggle, said } = clusterOf('pair-qdevice');
     toggle('feed  ups', 'feed');
     expect(said()).toEqual(['zeuge is up, but no node receives its vote.', 'PMX1 and PMX2 have no power.']);
   });
 });
 
-describe('what is true now', () => {
+describe('the menu of a QDevice host', () => {
+  it('drops the packets of one direction', () => {
+    const { world, terminal, harm } = clusterOf('pair-qdevice');
+    const actions = faultActions(world, host('zeuge'), 'en');
+    const drop = actions.find(({ label }) => label === 'Drop outgoing packets (LAN)');
+    for (const input of drop?.inputs ?? []) terminal.simulation.apply(input);
+    expect(harm(port('zeuge', 'eno1'), 'sending').isDone).toBe(true);
+    expect(harm(port('zeuge', 'eno1'), 'hearing').isDone).toBe(false);
+  });
+});
+
+describe('the description', () => {
+  it('lists each host and network with the state of its parts', () => {
+    const { toggle, type, view } = clusterOf('pair');
+    type('PMX1', 'zpool create tank mirror sda sdb');
+    type('PMX1', 'systemctl stop pve-ha-crm');
+    toggle(port('PMX2', 'eno1'), 'cable');
+    const states = Object.fromEntries(view().parts.map(({ name, states }) => [name, states]));
+    expect(states.PMX1).toEqual([
+      'Quorate',
+      'pve-ha-crm is not running',
+      'pool tank: ONLINE',
+      'disk sda: ONLINE',
+      'disk sdb: ONLINE',
+    ]);
+    expect(states['Switch LAN']).toEqual(['on', 'PMX1, cable LAN: connected', 'PMX2, cable LAN: unplugged']);
+  });
+
   it('says who has quorum, and who does not know yet', () => {
-    const { toggle, wait, said } = rackOf('pair-qdevice');
+    const { toggle, wait, said } = clusterOf('pair-qdevice');
     toggle(host('PMX2'), 'power');
     expect(said()).toEqual([
       'zeuge provides a vote to the cluster.',
@@ -134,7 +160,7 @@ describe('what is true now', () => {
   });
 
   it('names whom one dead link cuts off from the others, and a slow network', () => {
-    const { toggle, wait, said } = rackOf('trio');
+    const { toggle, wait, said } = clusterOf('trio');
     toggle(port('PMX2', 'eno3'), 'cable');
     wait(10_000);
     const left = 'PMX2 has lost the connection over Corosync 2. Corosync uses the other link.';
@@ -147,7 +173,7 @@ describe('what is true now', () => {
   });
 
   it('tells to the second when the watchdog resets a node', () => {
-    const { toggle, wait, said, type, world } = rackOf('trio');
+    const { toggle, wait, said, type, world } = clusterOf('trio');
     type('PMX1', 'qm create 100 --name web');
     type('PMX1', 'ha-manager add vm:100');
     wait(60_000);
@@ -165,7 +191,7 @@ describe('what is true now', () => {
   });
 
   it('says which guest is away, what it waits for, and when it is back', () => {
-    const { toggle, wait, type, world, view } = rackOf('trio');
+    const { toggle, wait, type, world, view } = clusterOf('trio');
     type('PMX1', 'qm create 100 --name web');
     type('PMX1', 'ha-manager add vm:100');
     wait(120_000);
@@ -173,11 +199,11 @@ describe('what is true now', () => {
     wait(20_000);
     expect(view().away).toEqual(['100']);
     const back = { atMs: world.kernel.nowMs + 90_000, host: 'PMX3' };
-    const said = rackView(world, 'en', new Map([['100', back]])).truths.map(({ text }) => text);
+    const said = describeCluster(world, 'en', new Map([['100', back]])).truths.map(({ text }) => text);
     expect(said).toContain('VM 100 has been unreachable for 20\u00a0s.');
     expect(said).toContainEqual(expect.stringMatching(/^The CRM master|^No node is the CRM master yet/));
     expect(said).toContain('Without intervention, VM 100 will be reachable on PMX3 in 90\u00a0s.');
-    expect(rackView(world, 'en', new Map()).truths.map(({ text }) => text)).toContain(
+    expect(describeCluster(world, 'en', new Map()).truths.map(({ text }) => text)).toContain(
       'Without intervention, VM 100 stays down for at least 15\u00a0minutes.',
     );
     wait(280_000);
@@ -188,7 +214,7 @@ describe('what is true now', () => {
   });
 
   it('names a pool that has lost a disk, and lets a scrub find what is corrupt', () => {
-    const { toggle, corrupt, wait, said, type } = rackOf('pair');
+    const { toggle, corrupt, wait, said, type } = clusterOf('pair');
     type('PMX1', 'zpool create tank mirror sda sdb');
     type('PMX1', 'dd if=/dev/urandom of=/tank/data bs=1M count=900');
     corrupt(disk('PMX1', 'sda'));
@@ -204,7 +230,7 @@ describe('what is true now', () => {
   });
 
   it('says that Ceph holds its requests without a majority', () => {
-    const { toggle, wait, said } = rackOf('trio-ceph');
+    const { toggle, wait, said } = clusterOf('trio-ceph');
     toggle(host('PMX2'), 'power');
     wait(60_000);
     expect(said().join()).toMatch(/Ceph is running with too few copies: \d+\/\d+ objects degraded/);
@@ -214,7 +240,7 @@ describe('what is true now', () => {
   });
 
   it('says of the old node after a takeover that it still has the disk, not that there is no copy yet', () => {
-    const { toggle, wait, said, type } = rackOf('pair-qdevice');
+    const { toggle, wait, said, type } = clusterOf('pair-qdevice');
     for (const node of ['PMX1', 'PMX2']) type(node, 'zpool create tank mirror sda sdb');
     type('PMX1', 'pvesm add zfspool vmdata --pool tank --content images,rootdir --sparse 1');
     type('PMX1', 'qm create 100 --name web --scsi0 vmdata:8');

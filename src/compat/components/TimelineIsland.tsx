@@ -1,9 +1,9 @@
 /** The timeline of a scene as a widget of its own, with its event list open. */
-import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import '../../ui/frame/frame.css';
-import type { Lang } from '../../ui/frame/texts.ts';
-import { openScene } from '../scene/page-scenes.ts';
-import { TimelinePane } from './TimelinePane.tsx';
+import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import '../../widgets/ui/frame/frame.css';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
+import { TimelinePane } from '../../widgets/workbench/timeline/TimelinePane.tsx';
 
 interface TimelineProps {
   readonly lang: Lang;

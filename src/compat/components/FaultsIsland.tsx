@@ -1,0 +1,53 @@
+/** The cluster picture of a scene as a widget of its own. */
+import { useEffect } from 'preact/hooks';
+import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import '../../widgets/ui/frame/frame.css';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { ClockControls } from '../../widgets/workbench/ClockControls.tsx';
+import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.tsx';
+import { Description } from '../../widgets/workbench/picture/Description.tsx';
+import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
+import { workbenchTexts } from '../../widgets/workbench/texts.ts';
+import '../../widgets/activities/living-cluster/living-cluster.css';
+import { Anew } from '../../widgets/workbench/scene/Anew.tsx';
+import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
+import { useKeptRun, wakeLinked } from '../../widgets/workbench/terminal/useSavedRun.ts';
+
+interface FaultsProps {
+  readonly lang: Lang;
+  /** The scene of the terminal it belongs to. */
+  readonly scene: string;
+  readonly scenario: string;
+  /** The cluster before anything happened, drawn on the server. */
+  readonly initial: ClusterView;
+}
+
+function Faults({ lang, scene: name, scenario, initial }: FaultsProps) {
+  const scene = openScene(name, { scenario, lang });
+  const session = initial.nodes[0]?.label ?? '';
+  const place = { scene, name, scenario, session, isFree: true, isKept: true };
+  useEffect(() => void wakeLinked(place), [scene]);
+  useKeptRun(place);
+  return (
+    <section
+      class="widget not-content"
+      id={`${name}-faults`}
+      aria-label={workbenchTexts(lang)('view.cluster')}
+      data-pagefind-ignore
+    >
+      <div class="widget-head">
+        <Anew scene={scene}>
+          <ClockControls lang={lang} scene={scene} />
+        </Anew>
+      </div>
+      <div class="living-cluster-picture">
+        <ClusterPicture
+          {...{ lang, scene, initial }}
+          description={<Description lang={lang} scene={scene} />}
+        />
+      </div>
+    </section>
+  );
+}
+
+export default guarded(Faults);

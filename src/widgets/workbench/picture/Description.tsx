@@ -1,0 +1,40 @@
+/** The state of the cluster in words, with a forecast for guests that are down. */
+import { useEffect, useState } from 'preact/hooks';
+import { Sign } from '../../ui/drawings/Sign.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import { useTelling } from '../scene/useTelling.ts';
+import { workbenchTexts } from '../texts.ts';
+import './description.css';
+import { useForecast } from './useForecast.ts';
+
+export function Description({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+  const { ref, tabIndex } = useScrollStop<HTMLElement>();
+  const [away, setAway] = useState<readonly string[]>([]);
+  const forecast = useForecast(scene, away);
+  const description = useTelling(
+    scene,
+    () => import('./model/description.ts'),
+    ({ describeCluster }, world) => describeCluster(world, lang, forecast),
+    { about: [lang, scene.runs.value, forecast], followsTime: true },
+  );
+  useEffect(() => setAway(description?.away ?? []), [description?.away.join()]);
+  useEffect(() => void scene.wake(), [scene]);
+  return (
+    <section class="pic-description" aria-label={workbenchTexts(lang)('description')} {...{ ref, tabIndex }}>
+      <ul>
+        {description?.truths.map(({ key, tone, text }) => (
+          <li key={key}>
+            <Sign tone={tone} /> {text}
+          </li>
+        ))}
+      </ul>
+      {description?.parts.map(({ name, states }) => (
+        <p key={name}>
+          <b>{name}:</b> {states.join('; ')}.
+        </p>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,58 @@
+/** The cluster picture in words. Loaded when the description is opened. */
+import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
+import { findPart } from '../../../../course/models/faults/parts.ts';
+import { rackOf } from '../../../../course/models/faults/rack.ts';
+import type { Forecast } from '../../../../shell/forecast.ts';
+import type { World } from '../../../../simulator/cluster.ts';
+import { guestLabel } from '../../../../simulator/story/outages.ts';
+import { obstacleText, type Reader } from '../../../../simulator/story/telling.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { clockText } from '../../scene/clock-text.ts';
+import { workbenchTexts } from '../../texts.ts';
+import type { Item, NodeItem } from '../view.ts';
+import { clusterView } from './cluster.ts';
+import { type Truth, truthsOf } from './truths.ts';
+
+export interface ClusterDescription {
+  /** What is true now, and what will become of guests that are down. */
+  readonly truths: readonly Truth[];
+  /** VMIDs of the guests that are down. */
+  readonly away: readonly string[];
+  /** Each host and network, with the state of everything in it. */
+  readonly parts: readonly { readonly name: string; readonly states: readonly string[] }[];
+}
+
+const isAboutOutage = (fact: Fact) => 'guest' in fact || 'obstacle' in fact;
+
+export function describeCluster(world: World, lang: Lang, forecast?: Forecast): ClusterDescription {
+  const rack = rackOf(world);
+  const facts = factsOf(world, rack, forecast);
+  const outagesFirst = facts.toSorted((a, b) => Number(isAboutOutage(b)) - Number(isAboutOutage(a)));
+  const reader: Reader = { lang, clock: clockText, guest: (vmid) => guestLabel(world, vmid) };
+  const { nodes, witnesses, networks } = clusterView(world, lang);
+  const part = ({ name, status, key }: Item, inside: readonly Item[] = []) => {
+    const harms = findPart(rack, key)?.harms ?? [];
+    const stopped = harms.filter(({ kind, isDone }) => kind === 'service' && isDone);
+    return {
+      name,
+      states: [
+        status,
+        ...stopped.map(({ name: unit }) => workbenchTexts(lang)('serviceStopped', { unit })),
+        ...inside.map((item) => `${item.name.replace(`${name}, `, '')}: ${item.status}`),
+      ],
+    };
+  };
+  const contents = ({ guests, storage }: NodeItem) => [
+    ...guests,
+    ...storage.flatMap(({ pool, disks }) => (pool ? [pool, ...disks] : disks)),
+  ];
+  return {
+    truths: truthsOf(world, outagesFirst, lang, (obstacle) => obstacleText(obstacle, reader)),
+    away: facts.flatMap((fact) => (fact.code === 'away' ? [fact.outage.vmid] : [])),
+    parts: [
+      ...nodes.map((node) => part(node, contents(node))),
+      ...witnesses.map((witness) => part(witness)),
+      ...networks.map((network) => part(network, network.cables)),
+    ],
+  };
+}
