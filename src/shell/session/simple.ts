@@ -19,6 +19,7 @@ import { reportError } from './report-error.ts';
 import { complain, Jump, type Shell } from './shell.ts';
 import { substituteNote } from './substitutes.ts';
 import { hasSubstitution, keepSubstitutions } from './substitutions.ts';
+import { suggestionNote } from './suggestions.ts';
 import { DEPTH_MAX, surroundings } from './surroundings.ts';
 
 declare module '../frames.ts' {
@@ -124,7 +125,7 @@ function* invoke(outer: Shell, frame: FrameOf<'simple'>): Run {
     case 'file':
       return yield* runFile(shell, name, args);
     case 'nothing':
-      return notFound(shell, name);
+      return notFound(shell, name, args);
   }
 }
 
@@ -140,10 +141,11 @@ function whyNotFound(shell: Shell, name: string): string {
   return isLeftOut(shell, name) ? 'not simulated yet' : 'command not found';
 }
 
-function notFound(shell: Shell, name: string): number {
-  shell.streams.stderr.write(
-    `${shell.label}: ${name}: ${whyNotFound(shell, name)}\n${substituteNote(shell, name)}`,
-  );
+function notFound(shell: Shell, name: string, args: readonly string[] = []): number {
+  const reason = whyNotFound(shell, name);
+  const isUnknown = reason === 'command not found';
+  const note = substituteNote(shell, name) || (isUnknown ? suggestionNote(shell, [name, ...args]) : '');
+  shell.streams.stderr.write(`${shell.label}: ${name}: ${reason}\n${note}`);
   return 127;
 }
 

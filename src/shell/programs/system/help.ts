@@ -7,66 +7,79 @@ import type { Process, Program } from '../../types.ts';
 import type { ProgramTable } from '../program-table.ts';
 import { wholeWords } from './whole-words.ts';
 
+type Topic = keyof typeof COURSE_PROGRAMS;
+
 interface Texts {
+  readonly topics: Readonly<Record<Topic, string>>;
   readonly course: string;
   readonly others: string;
-  readonly keys: readonly string[];
+  readonly keys: string;
+  readonly moreKeys: string;
   readonly more: string;
   readonly unknown: (name: string) => string;
 }
 
 const texts: { readonly de: Texts; readonly en: Texts } = {
   de: {
+    topics: { cluster: 'Cluster', guests: 'Gäste', storage: 'Storage', system: 'System' },
     course: 'Diese Befehle brauchen Sie im Kurs:',
     others: 'Weitere Befehle auf diesem Host:',
-    keys: [
-      'Tab vervollständigt, Pfeil nach oben holt frühere Zeilen, Strg-R sucht darin.',
-      'Strg-C bricht ab, Strg-D beendet die Eingabe, Strg-L leert den Bildschirm.',
-    ],
-    more: 'Mehr zu einem Befehl: man NAME',
-    unknown: (name) => `help: Zu „${name}“ gibt es hier nichts. „help“ zeigt alle Befehle.`,
+    keys: 'Tab vervollständigt, Pfeil nach oben holt frühere Zeilen, Strg-C bricht ab.',
+    moreKeys: 'Strg-R sucht frühere Zeilen, Strg-D meldet ab, Strg-L leert den Bildschirm.',
+    more: '„man NAME“ erklärt einen Befehl, „help --all“ zeigt alle.',
+    unknown: (name) => `help: Zu „${name}“ gibt es hier nichts. „help --all“ zeigt alle Befehle.`,
   },
   en: {
+    topics: { cluster: 'Cluster', guests: 'Guests', storage: 'Storage', system: 'System' },
     course: 'Commands that the course uses:',
     others: 'Other commands on this host:',
-    keys: [
-      'Tab completes, arrow up brings back earlier lines, Ctrl-R searches them.',
-      'Ctrl-C interrupts, Ctrl-D ends the input, Ctrl-L clears the screen.',
-    ],
-    more: 'More about a command: man NAME',
-    unknown: (name) => `help: No help for "${name}". "help" shows all commands.`,
+    keys: 'Tab completes, arrow up brings back earlier lines, Ctrl-C interrupts.',
+    moreKeys: 'Ctrl-R searches earlier lines, Ctrl-D logs out, Ctrl-L clears the screen.',
+    more: '"man NAME" explains a command, and "help --all" lists them all.',
+    unknown: (name) => `help: No help for "${name}". "help --all" lists all commands.`,
   },
 };
 
-/** In the order of their topics: cluster, guests, storage, system. */
-const COURSE_PROGRAMS = expandNames(`
-  pvecm corosync-cfgtool corosync-qdevice-tool corosync-qnetd-tool ha-manager qm pct vzdump pvesr pvesm zpool zfs
-  pveceph ceph lsblk smartctl systemctl journalctl ip ping ssh apt nano explain man`);
+const COURSE_PROGRAMS = {
+  cluster: 'pvecm ha-manager corosync-cfgtool corosync-qdevice-tool corosync-qnetd-tool',
+  guests: 'qm pct pvesr vzdump',
+  storage: 'zpool zfs pvesm pveceph ceph lsblk smartctl',
+  system: 'pveversion systemctl journalctl ip ping ssh apt nano explain',
+} as const;
+const TOPICS: readonly Topic[] = ['cluster', 'guests', 'storage', 'system'];
+const TOPIC_WIDTH = 9;
 
 const otherNames = (programs: ProgramTable) => programs.names.filter((name) => name !== 'help');
 
 function runHelp(process: Process, programs: ProgramTable): number {
   const language = process.session.readerLang;
   const text = texts[language];
-  const [name] = process.args;
-  const chosen = programs
-    .getAll(name === undefined ? otherNames(programs) : [name])
-    .filter((program) => isInstalled(process.ctx, { host: process.host }, program));
-  if (chosen.length === 0) {
-    process.err(`${text.unknown(name ?? '')}\n`);
-    return 1;
+  const installed = (names: readonly string[]) =>
+    programs.getAll(names).filter((program) => isInstalled(process.ctx, { host: process.host }, program));
+  const rows = (list: readonly Program[]) => {
+    const width = Math.max(...list.map(({ name }) => name.length));
+    return list.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary[language]}\n`).join('');
+  };
+  const [word] = process.args;
+  if (word !== undefined && word !== '--all') {
+    const chosen = installed([word]);
+    if (chosen.length === 0) process.err(`${text.unknown(word)}\n`);
+    else process.out(rows(chosen));
+    return chosen.length === 0 ? 1 : 0;
   }
-  const width = Math.max(...chosen.map((program) => program.name.length));
-  const rows = (list: readonly Program[]) =>
-    list.map((program) => `  ${program.name.padEnd(width)}  ${program.summary[language]}\n`).join('');
-  if (name !== undefined) {
-    process.out(rows(chosen));
+  const course = installed(expandNames(Object.values(COURSE_PROGRAMS).join(' ')));
+  if (word === '--all') {
+    // The commands of the course come last, where they stay on the screen.
+    const others = installed(otherNames(programs)).filter((program) => !course.includes(program));
+    process.out(`${text.others}\n\n${rows(others)}\n${text.course}\n\n${rows(course)}\n`);
+    process.out(`${text.keys}\n${text.moreKeys}\n`);
     return 0;
   }
-  const course = COURSE_PROGRAMS.flatMap((each) => chosen.filter((program) => program.name === each));
-  const others = chosen.filter((program) => !course.includes(program));
-  process.out(`${text.course}\n\n${rows(course)}\n${text.others}\n\n${rows(others)}\n`);
-  process.out(`${text.keys.join('\n')}\n${text.more}\n`);
+  const topics = TOPICS.flatMap((topic) => {
+    const names = installed(expandNames(COURSE_PROGRAMS[topic])).map(({ name }) => name);
+    return names.length === 0 ? [] : [`${text.topics[topic].padEnd(TOPIC_WIDTH)}${names.join(' ')}`];
+  });
+  process.out(`${[text.course, ...topics, text.keys, text.more].join('\n')}\n`);
   return 0;
 }
 
@@ -76,6 +89,6 @@ export function helpProgram(programs: ProgramTable): Program {
     name: 'help',
     summary: { de: 'diese Übersicht', en: 'this overview' },
     run: (process) => immediate(() => runHelp(process, programs)),
-    complete: () => wholeWords(otherNames(programs)),
+    complete: () => wholeWords(['--all', ...otherNames(programs)]),
   };
 }

@@ -158,9 +158,17 @@ describe('the terminal', () => {
     expect(on.run('PMX1', "seq 12 | egrep -c '^(1|2)$'").text).toBe('2\n');
   });
 
-  it('begins its help with the commands of the course', () => {
-    expect(on.run('PMX1', 'help').text).toMatch(
-      /^Commands that the course uses:\n\n {2}pvecm .*Other commands.* {2}awk /s,
+  it('has a help that fits the terminal of a lab and ends with where to find more', () => {
+    const lines = on.run('PMX1', 'help').text.trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(7);
+    expect(lines.filter((line) => line.length > 80)).toEqual([]);
+    expect(lines[1]).toMatch(/^Cluster +pvecm ha-manager/);
+    expect(lines.at(-1)).toContain('help --all');
+  });
+
+  it('ends the list of all commands with those of the course', () => {
+    expect(on.run('PMX1', 'help --all').text).toMatch(
+      /^Other commands.* {2}awk .*Commands that the course uses:\n\n {2}pvecm /s,
     );
   });
 

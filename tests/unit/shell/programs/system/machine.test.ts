@@ -198,11 +198,11 @@ describe('man and help', () => {
 
   it('help lists what this host has, in the language of the page', () => {
     const on = new Console('pair');
-    const node = on.run('PMX1', 'help').text;
+    const node = on.run('PMX1', 'help --all').text;
     expect(node).toMatch(/^ {2}pvecm +Create a cluster/m);
-    expect(on.run('zeuge', 'help').text).not.toMatch(/^ {2}pvecm/m);
+    expect(on.run('zeuge', 'help --all').text).not.toMatch(/^ {2}pvecm/m);
     on.simulation.apply({ kind: 'shell.open', session: 'tab', host: 'PMX1', lang: 'de' });
-    expect(on.run('tab', 'help').text).toMatch(/^ {2}ping +prüfen, ob eine Adresse antwortet$/m);
+    expect(on.run('tab', 'help --all').text).toMatch(/^ {2}ping +prüfen, ob eine Adresse antwortet$/m);
     expect(on.run('PMX1', 'help frobnicate').exitCode).toBe(1);
   });
 });
