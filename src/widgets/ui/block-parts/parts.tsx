@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import de from '../../../../content/i18n/block-parts.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/block-parts.en.json' with { type: 'json' };
-import { Sign, type Tone } from '../drawings/Sign.tsx';
+import { Status, type Tone } from '../drawings/Sign.tsx';
 import { Examples } from '../explorable/Examples.tsx';
 import '../controls/fields.css';
 import { ACTIONS_MAX } from '../controls/action-log.ts';
@@ -53,16 +53,6 @@ export function BlockFrame<Settings, Name extends string>(props: FrameProps<Sett
   );
 }
 
-/** A state as colour, sign and words. Use it inside `.drawing`. */
-export function Status({ tone, children }: { readonly tone: Tone; readonly children: ComponentChildren }) {
-  return (
-    <span class="blk-status" data-tone={tone}>
-      <Sign />
-      {children}
-    </span>
-  );
-}
-
 /** One side of a comparison. */
 export function Lane({ name, children }: { readonly name: string; readonly children: ComponentChildren }) {
   return (
@@ -83,7 +73,7 @@ interface ResultProps {
 /** What the application gets, shown large. */
 export function Result({ tone, label, value, verdict }: ResultProps) {
   return (
-    <p class="blk-result" data-tone={tone}>
+    <p class="draw-panel blk-result" data-tone={tone}>
       <span>{label}</span> <b>{value}</b> <Status tone={tone}>{verdict}</Status>
     </p>
   );

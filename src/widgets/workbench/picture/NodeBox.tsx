@@ -11,7 +11,7 @@ function Guest({ controls, guest }: { readonly controls: Controls; readonly gues
     <Part
       controls={controls}
       item={guest}
-      class={isReplica ? 'pic-guest pic-replica' : 'pic-guest'}
+      class={isReplica ? 'draw-guest pic-guest pic-replica' : 'draw-guest pic-guest'}
       isStatic={isReplica}
       details={ha ? [ha] : []}
     >
@@ -33,7 +33,8 @@ function Disks({ controls, group }: { readonly controls: Controls; readonly grou
       ))}
       {pool ? (
         <Part controls={controls} item={pool} class="pic-disks-label">
-          {label} {pool.tone !== 'healthy' && pool.tone !== 'unknown' && <b>{pool.status}</b>}
+          {label}{' '}
+          {pool.tone !== 'healthy' && pool.tone !== 'unknown' && <b class="draw-status">{pool.status}</b>}
         </Part>
       ) : (
         <span class="pic-disks-label">{label}</span>
@@ -44,8 +45,13 @@ function Disks({ controls, group }: { readonly controls: Controls; readonly grou
 
 export function NodeBox({ controls, node }: { readonly controls: Controls; readonly node: NodeItem }) {
   return (
-    <div class="pic-node" data-node={node.label} data-tone={node.tone} data-power={node.isOn ? 'on' : 'off'}>
-      <div class="pic-node-head">
+    <div
+      class="draw-node pic-node"
+      data-node={node.label}
+      data-tone={node.tone}
+      data-power={node.isOn ? 'on' : 'off'}
+    >
+      <div class="draw-node-head">
         <Part controls={controls} item={node} class="pic-node-name">
           <span>{node.label}</span>
           {controls.canFault && CHEVRON}
@@ -53,7 +59,7 @@ export function NodeBox({ controls, node }: { readonly controls: Controls; reado
         <PowerButton controls={controls} host={node} />
       </div>
       <div class="pic-node-status">
-        <b>
+        <b class="draw-status">
           <Sign /> {node.status}
         </b>{' '}
         {node.votes && <span>{node.votes}</span>}

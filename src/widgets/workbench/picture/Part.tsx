@@ -64,7 +64,7 @@ export function PowerButton({ controls, host }: { readonly controls: Controls; r
   return (
     <button
       type="button"
-      class="pic-power"
+      class="draw-power pic-power"
       aria-label={label}
       title={label}
       onClick={() => controls.togglePower(host)}

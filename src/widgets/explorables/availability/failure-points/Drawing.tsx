@@ -1,14 +1,17 @@
 /** Clients, switches, nodes and power. Every part is a button that fails or repairs it. */
 
-import { BatteryCharging, Network, Power, Users } from 'lucide-preact';
+import { BatteryCharging, Diamond, Network, Power, Users } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
+import '../../../ui/drawings/disk.css';
 import {
   disksOf,
   linksOf,
   type Outcome,
   type Part,
 } from '../../../../course/models/architecture/failure-points.ts';
+import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
 import type { Settings } from './settings.ts';
 import type { FailureTexts } from './texts.ts';
@@ -65,22 +68,28 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
   const isDual = settings.architecture === 'dual-node';
   const isCeph = settings.architecture === 'ceph';
   const name = `PMX${id}`;
+  const head = (
+    <PartButton view={view} part={`node${id}`} name={name} class="draw-power" tone={NODE_TONES[state]}>
+      <Power aria-hidden="true" /> {name}
+    </PartButton>
+  );
   return (
-    <div
+    <NodeBox
       class="fp-node"
-      data-tone={isFailed ? 'failed' : NODE_TONES[state]}
+      head={head}
+      tone={isFailed ? 'failed' : NODE_TONES[state]}
+      isOff={isFailed || state === 'off'}
       style={{ ...at(x, ROWS.nodeTop), height: rows(ROWS.nodeBottom - ROWS.nodeTop) }}
     >
-      <PartButton view={view} part={`node${id}`} name={name} class="fp-name" tone={NODE_TONES[state]}>
-        <Power aria-hidden="true" /> {name}
-      </PartButton>
-      {state !== 'up' && <span class="fp-state">{text(isFailed ? 'state.failed' : `state.${state}`)}</span>}
+      {state !== 'up' && (
+        <span class="draw-status">{text(isFailed ? 'state.failed' : `state.${state}`)}</span>
+      )}
       {isDual && id === 1 && settings.qdevice === 'guest' && (
         <PartButton
           view={view}
           part="qdevice"
           name="QDevice"
-          class="fp-guest"
+          class="draw-guest"
           tone={powerTone(outcome.isQdeviceUp)}
         >
           QDevice
@@ -89,14 +98,14 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
       {outcome.guests
         .filter(({ node }) => node === id)
         .map(({ name: guest, home, cause }) => (
-          <span
+          <GuestPill
             key={guest}
-            class="fp-guest"
-            data-tone={cause ? 'blocked' : 'healthy'}
+            tone={cause ? 'blocked' : 'healthy'}
+            isOff={Boolean(cause)}
             style={{ '--moved': home - id }}
           >
-            {guest} <Sign />
-          </span>
+            {guest}
+          </GuestPill>
         ))}
       <div class="fp-disks">
         <span>{isCeph ? 'Ceph OSD' : 'Pool tank'}</span>
@@ -106,12 +115,12 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
             view={view}
             part={part}
             name={text('disk', { number: index + 1, node: name })}
-            class="fp-disk"
+            class="draw-disk"
             tone={powerTone(state !== 'off')}
           />
         ))}
       </div>
-    </div>
+    </NodeBox>
   );
 }
 
@@ -153,12 +162,8 @@ export function Drawing({ view }: { readonly view: View }) {
       );
     });
   return (
-    <div class="fp-drawing" data-busy={settings.isLanBusy} style={{ height: rows(HEIGHT) }}>
-      <svg class="fp-wires" viewBox={`0 0 100 ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
-        {layout.wires.map(({ id, path, kind, isLive }) => (
-          <path key={id} d={path} data-kind={kind} data-live={isLive} data-lan={id.startsWith('switch')} />
-        ))}
-      </svg>
+    <div class="fp-drawing" style={{ height: rows(HEIGHT) }}>
+      <Wires wires={layout.wires} height={HEIGHT} />
       <span
         class="fp-part fp-clients"
         data-tone={SERVICE_TONES[outcome.service]}
@@ -174,7 +179,7 @@ export function Drawing({ view }: { readonly view: View }) {
           class="fp-part"
           style={at(layout.deviceX, ROWS.top)}
         >
-          <i class="fp-diamond" /> QDevice
+          <Diamond aria-hidden="true" /> QDevice
         </PartButton>
       )}
       {row(layout.switches, 'switch', <Network aria-hidden="true" />)}

@@ -6,6 +6,7 @@ import {
   singlePointsOf,
 } from '../../../../course/models/architecture/failure-points.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import '../../../ui/controls/fields.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
@@ -13,7 +14,6 @@ import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
 import {
   changed,
   codecFor,
@@ -33,10 +33,8 @@ const OPTIONS = {
 
 function Score({ view: { text, outcome, found }, total }: { readonly view: View; readonly total: number }) {
   return (
-    <p class="fp-score" data-tone={SERVICE_TONES[outcome.service]}>
-      <b>
-        <Sign /> {text(`service.${outcome.service}`)}
-      </b>
+    <p class="draw-panel fp-score" data-tone={SERVICE_TONES[outcome.service]}>
+      <Status>{text(`service.${outcome.service}`)}</Status>
       <span aria-live="polite">
         {total === 0 ? text('noneLeft') : text('found', { found: found.length, total })}
       </span>

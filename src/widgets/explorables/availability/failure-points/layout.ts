@@ -8,18 +8,12 @@ import {
   switchesOf,
   upsOf,
 } from '../../../../course/models/architecture/failure-points.ts';
+import type { Wire } from '../../../ui/drawings/Wires.tsx';
 import type { Settings } from './settings.ts';
 
 export const HEIGHT = 21;
 export const ROWS = { top: 1.3, switch: 5, nodeTop: 8, nodeBottom: 17.2, ups: 19.8, replication: 15.9 };
 export const LINK_ROWS = [9.6, 12.1];
-
-interface Wire {
-  readonly id: string;
-  readonly path: string;
-  readonly kind: 'network' | 'power';
-  readonly isLive: boolean;
-}
 
 const spread = (count: number, step: number) =>
   Array.from({ length: count }, (_, at) => 50 + (at - (count - 1) / 2) * step);
@@ -42,39 +36,35 @@ export function layoutOf(settings: Settings, outcome: Outcome) {
   const clientsX = hasExternalDevice ? 24 : 50;
   const deviceX = 76;
   const uplinks = [
-    { id: 'clients', x: clientsX, y: ROWS.top + 0.9, isUp: true },
-    ...(hasExternalDevice ? [{ id: 'qdevice', x: deviceX, y: ROWS.top + 0.9, isUp: works('qdevice') }] : []),
-    ...nodes.map(({ part, x }) => ({ id: part, x, y: ROWS.nodeTop, isUp: works(part) })),
+    { x: clientsX, y: ROWS.top + 0.9, isUp: true },
+    ...(hasExternalDevice ? [{ x: deviceX, y: ROWS.top + 0.9, isUp: works('qdevice') }] : []),
+    ...nodes.map(({ part, x }) => ({ x, y: ROWS.nodeTop, isUp: works(part) })),
   ];
   // Two wires to the same node end side by side.
   const port = (from: number) => (from - 50) / 8;
   const wires: Wire[] = [
     ...switches.flatMap(({ part, x }) =>
       uplinks.map((end) => ({
-        id: `${part}-${end.id}`,
         path: curve(
           x + port(end.x),
           ROWS.switch + (end.y > ROWS.switch ? 0.9 : -0.9),
           end.x + port(x),
           end.y,
         ),
-        kind: 'network' as const,
-        isLive: works(part) && end.isUp,
+        class: settings.isLanBusy && works(part) && end.isUp ? 'fp-busy' : undefined,
+        isDown: !works(part) || !end.isUp,
       })),
     ),
     ...ups.flatMap(({ part, x }) =>
       nodes.map((node) => ({
-        id: `${part}-${node.part}`,
         path: curve(x + port(node.x), ROWS.ups - 0.9, node.x + port(x), ROWS.nodeBottom),
-        kind: 'power' as const,
-        isLive: works(part),
+        class: 'fp-power',
+        isDown: !works(part),
       })),
     ),
     ...linksOf(settings).map((part, at) => ({
-      id: part,
       path: `M30 ${LINK_ROWS[at]}H70`,
-      kind: 'network' as const,
-      isLive: works(part) && nodes.every((node) => works(node.part)),
+      isDown: !works(part) || nodes.some((node) => !works(node.part)),
     })),
   ];
   return { nodes, switches, ups, wires, clientsX, deviceX, hasExternalDevice };

@@ -1,5 +1,7 @@
 /** The messages of one write: from the VM to the primary OSD's node, and from there to the replicas. */
+
 import type { ComponentChildren } from 'preact';
+import { Wires } from '../../../ui/drawings/Wires.tsx';
 
 interface Props {
   readonly nodes: number;
@@ -24,25 +26,19 @@ export function Arrows({ nodes, positions, leg, isReply, children }: Props) {
     return { id: 'replicas', from: { x, y: BOTTOM }, to, top: 72 - 12 * Math.abs(distance) };
   });
   const arrows = [toClient, ...toReplicas];
+  const wires = arrows.map(({ id, from, to, top }) => ({
+    path: `M${from.x} ${from.y}C${from.x} ${top} ${to} ${top} ${to} ${BOTTOM}`,
+    class: id === leg ? 'cx-active' : undefined,
+  }));
   return (
-    <div class="cx-arrows">
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-        {arrows.map(({ id, from, to, top }) => (
-          <path
-            key={to}
-            d={`M${from.x} ${from.y}C${from.x} ${top} ${to} ${top} ${to} ${BOTTOM}`}
-            data-active={id === leg}
-            data-reply={isReply}
-          />
-        ))}
-      </svg>
+    <div class="cx-arrows" data-reply={isReply}>
+      <Wires wires={wires} />
       {arrows
         .filter(({ id }) => id === leg)
         .map(({ from, to }) => (
           <i
             key={`${to} ${isReply}`}
             class="cx-tip"
-            data-reply={isReply}
             data-up={isReply && leg === 'client'}
             style={{ left: `${isReply ? from.x : to}%`, top: `${isReply ? from.y : BOTTOM}%` }}
           />

@@ -7,7 +7,9 @@ import {
   OUT_SECONDS,
   POOL_SIZE,
 } from '../../../../course/models/architecture/ceph-model.ts';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { CountMeter } from '../../../ui/drawings/Meter.tsx';
+import { GuestPill } from '../../../ui/drawings/Node.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -29,16 +31,10 @@ interface MeterProps {
 function Meter({ text, name, count, total, needed }: MeterProps) {
   const tone = count < total ? 'degraded' : 'healthy';
   return (
-    <p class="cx-meter" data-tone={count < needed ? 'blocked' : tone}>
-      <b>
-        <Sign /> {text(name)}
-      </b>
+    <p class="draw-panel cx-meter" data-tone={count < needed ? 'blocked' : tone}>
+      <Status>{text(name)}</Status>
       <span>{text('count', { count, total, needed })}</span>
-      <span class="cx-cells" aria-hidden="true">
-        {Array.from({ length: total }, (_, at) => (
-          <i key={at} data-filled={at < count} data-limit={at + 1 === needed} />
-        ))}
-      </span>
+      <CountMeter count={count} total={total} needed={needed} />
     </p>
   );
 }
@@ -70,9 +66,9 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
           />
           <div class="drawing cx-body">
             <div class="cx-drawing">
-              <b class="cx-guest" data-tone={IO_TONES[state.io]}>
-                <Sign /> {text(`io.${state.io}`)}
-              </b>
+              <GuestPill class="cx-guest" tone={IO_TONES[state.io]}>
+                {text(`io.${state.io}`)}
+              </GuestPill>
               <div class="cx-network" data-flows={state.io === 'flows'} style={{ '--nodes': nodes }} />
               <Nodes text={text} nodes={nodes} state={state} toggle={apply} />
               <p class="cx-states">

@@ -1,7 +1,6 @@
 /** The nodes with their monitors and OSDs. Each OSD shows the placement groups that it holds. */
 
-import { Power } from 'lucide-preact';
-import type { ComponentChildren } from 'preact';
+import '../../../ui/drawings/disk.css';
 import {
   type CephPart,
   type CephState,
@@ -10,7 +9,8 @@ import {
 } from '../../../../course/models/architecture/ceph-model.ts';
 import type { GroupState } from '../../../../simulator/ceph/groups.ts';
 import type { Osd } from '../../../../simulator/ceph/types.ts';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { NodeBox, PowerButton } from '../../../ui/drawings/Node.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { CephTexts } from './texts.ts';
 
 interface Props {
@@ -28,21 +28,22 @@ function groupTone({ canServe, acting }: GroupState, { cluster }: CephState) {
   return acting.length < POOL_SIZE ? 'degraded' : 'healthy';
 }
 
-function Name(
-  props: Props & { readonly part: CephPart; readonly name: string; readonly children?: ComponentChildren },
-) {
-  const { text, state, toggle, part, name, children } = props;
-  if (!toggle) return <b class="cx-name">{name}</b>;
+function Name({
+  text,
+  state,
+  toggle,
+  part,
+  name,
+}: Props & { readonly part: CephPart; readonly name: string }) {
+  if (!toggle) return <b>{name}</b>;
   return (
-    <button
-      type="button"
-      class="cx-name"
+    <PowerButton
       aria-pressed={state.failed.includes(part)}
       aria-label={text('fail', { name })}
       onClick={() => toggle(part)}
     >
-      <Power aria-hidden="true" /> {name} {children}
-    </button>
+      {name}
+    </PowerButton>
   );
 }
 
@@ -61,7 +62,7 @@ function Slab(props: Props & { readonly osd: Osd }) {
     : text(osd.isIn ? 'osd.down' : 'osd.out');
   const roleName = role < 0 ? '' : text(role === 0 ? 'primary' : 'replica');
   return (
-    <div class="cx-osd" data-silent={isSilent} data-chosen={role >= 0}>
+    <div class="draw-disk cx-osd" data-tone={isSilent ? 'failed' : undefined} data-chosen={role >= 0}>
       <Name {...props} part={`osd${osd.id}`} name={`osd.${osd.id}`} />
       <span class="cx-role">{write ? roleName : mapState}</span>
       <span class="cx-groups" role="img" aria-label={text('holds', { groups: names.join(', ') || '–' })}>
@@ -88,22 +89,22 @@ export function Nodes(props: Props) {
       {hostsOf(nodes).map((host) => {
         const isOff = state.failed.includes(host);
         const monitorTone = quorum.includes(host) ? 'healthy' : 'blocked';
-        return (
-          <div key={host} class="cx-node" data-off={isOff}>
+        const head = (
+          <>
             <Name {...props} part={host} name={host} />
             {monitors.some((monitor) => monitor.host === host) && (
-              <span class="cx-monitor" data-tone={isOff ? 'failed' : monitorTone}>
-                <Sign /> MON
-              </span>
+              <Status tone={isOff ? 'failed' : monitorTone}>MON</Status>
             )}
-            <div class="cx-osds">
-              {osds
-                .filter((osd) => osd.host === host)
-                .map((osd) => (
-                  <Slab key={osd.id} {...props} osd={osd} />
-                ))}
-            </div>
-          </div>
+          </>
+        );
+        return (
+          <NodeBox key={host} class="cx-node" head={head} tone={isOff ? 'failed' : undefined} isOff={isOff}>
+            {osds
+              .filter((osd) => osd.host === host)
+              .map((osd) => (
+                <Slab key={osd.id} {...props} osd={osd} />
+              ))}
+          </NodeBox>
         );
       })}
     </div>

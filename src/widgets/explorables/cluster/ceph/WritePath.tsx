@@ -3,7 +3,7 @@
 import { groupOfObject } from '../../../../course/models/architecture/ceph-model.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { GuestPill } from '../../../ui/drawings/Node.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -49,9 +49,9 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
                 leg={LEGS[step]}
                 isReply={step >= STEPS.indexOf('confirm')}
               >
-                <b class="cx-guest" data-tone={isDone ? 'healthy' : 'blocked'}>
-                  <Sign /> {text(isDone ? 'guest.saved' : 'guest.waiting')}
-                </b>
+                <GuestPill class="cx-guest" tone={isDone ? 'healthy' : 'blocked'}>
+                  {text(isDone ? 'guest.saved' : 'guest.waiting')}
+                </GuestPill>
               </Arrows>
               <Nodes
                 text={text}

@@ -1,8 +1,8 @@
 /** The timeline: one lane for each node, and between them the timers that start with the last LRM round. */
 import { useRef } from 'preact/hooks';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
+import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/chart/Lanes.tsx';
 import { secondsText } from '../../../ui/text/units.ts';
-import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/timed/parts.tsx';
 import type { Phase, Story } from './model.ts';
 import { RANGES, type Settings, type Setup } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';
@@ -48,7 +48,7 @@ function Result({ text, setup, story, plot }: Props & { readonly plot: Plot }) {
       )}
       <path class="fx-bracket" d={`M${left} ${Y.result - 6}v6H${right}v-6`} />
       <text
-        class="timed-strong timed-halo"
+        class="lane-strong lane-halo"
         x={isCentred ? (left + right) / 2 : plot.left}
         y={Y.result + 17}
         text-anchor={isCentred ? 'middle' : 'start'}
@@ -87,10 +87,10 @@ function Marks(props: Props & { readonly plot: Plot }) {
       <Result {...props} />
       <Cursor x={plot.x(0)} top={Y.handles} bottom={Y.result - 6} tone="failed" />
       <Cursor x={plot.x(settings.at)} top={Y.handles} bottom={Y.result - 6} />
-      <text class="timed-strong" y={Y.failed + 17}>
+      <text class="lane-strong" y={Y.failed + 17}>
         PMX1
       </text>
-      <text class="timed-strong" y={Y.survivor + 17}>
+      <text class="lane-strong" y={Y.survivor + 17}>
         PMX2
       </text>
       <Lane
@@ -101,7 +101,7 @@ function Marks(props: Props & { readonly plot: Plot }) {
       {rounds.map((seconds) => (
         <circle
           key={seconds}
-          class="timed-solid"
+          class="lane-solid"
           data-tone="healthy"
           cx={plot.x(seconds)}
           cy={Y.failed + 12}

@@ -1,7 +1,8 @@
 /** Both nodes at the moment that the time slider points to. */
 import type { ComponentChildren } from 'preact';
+import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
+import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import { secondsText } from '../../../ui/text/units.ts';
-import { NodeBox } from '../../../ui/timed/parts.tsx';
 import { phaseAt, type Story } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';
@@ -14,9 +15,10 @@ interface CountdownProps {
 
 function Countdown({ label, leftS, totalS }: CountdownProps) {
   return (
-    <div class="fx-countdown" style={{ '--left': Math.max(0, leftS) / totalS }}>
+    <div class="fx-countdown" data-tone="blocked">
       <span>{label}</span>
       {leftS > 0 && <b>{secondsText(leftS)}</b>}
+      <LevelMeter share={Math.max(0, leftS) / totalS} />
     </div>
   );
 }
@@ -38,8 +40,8 @@ export function Nodes({ text, story, settings: { at, watchdog, lock }, children 
   const guestOnNext = next === 'boot' && !copyTone ? 'guest.booting' : guestOnOld;
   const nextTone = copyTone ?? (next === 'boot' ? 'degraded' : 'healthy');
   return (
-    <div class="timed-nodes">
-      <NodeBox
+    <NodePair>
+      <PairedNode
         name="PMX1"
         isDown={!isAlive}
         tone={isAlive ? (copyTone ?? 'healthy') : 'unknown'}
@@ -51,9 +53,9 @@ export function Nodes({ text, story, settings: { at, watchdog, lock }, children 
           leftS={isAlive ? story.resetS - at : 0}
           totalS={watchdog}
         />
-      </NodeBox>
+      </PairedNode>
       {children}
-      <NodeBox
+      <PairedNode
         name="PMX2"
         tone={hasStarted ? nextTone : 'unknown'}
         guest={text(hasStarted ? guestOnNext : 'guest.stopped')}
@@ -64,7 +66,7 @@ export function Nodes({ text, story, settings: { at, watchdog, lock }, children 
           leftS={lockLeftS}
           totalS={lock}
         />
-      </NodeBox>
-    </div>
+      </PairedNode>
+    </NodePair>
   );
 }

@@ -1,8 +1,8 @@
 /** Both nodes with the guest's memory pages. */
 import { MoveRight } from 'lucide-preact';
+import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { NodeBox } from '../../../ui/timed/parts.tsx';
 import { COLUMNS, type Moment, type Page, ROWS } from './model.ts';
 import { migrationTexts } from './texts.ts';
 
@@ -48,14 +48,14 @@ export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment:
   const source = phase === 'copy' && throttle > 0 ? 'throttled' : phase;
   const isDone = phase === 'done';
   return (
-    <div class="timed-nodes">
-      <NodeBox
+    <NodePair>
+      <PairedNode
         name="PMX1"
         tone={tones[phase]}
         guest={text(`source.${source}`, { percent: Math.round(throttle * 100) })}
       >
         <Pages pages={moment.source} columns={COLUMNS} rows={ROWS} />
-      </NodeBox>
+      </PairedNode>
       <div class="mx-between">
         <b>
           {text(`phase.${phase}`, { round: moment.round + 1 })}
@@ -68,13 +68,13 @@ export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment:
           </span>
         ))}
       </div>
-      <NodeBox
+      <PairedNode
         name="PMX2"
         tone={isDone ? 'healthy' : 'unknown'}
         guest={text(isDone ? 'source.copy' : 'target.waiting')}
       >
         <Pages pages={moment.target} columns={COLUMNS} rows={ROWS} />
-      </NodeBox>
-    </div>
+      </PairedNode>
+    </NodePair>
   );
 }

@@ -1,8 +1,10 @@
 /** Pre-copy, page by page: see how memory, bandwidth and dirty rate decide whether a live migration ends. */
+
 import { formatNumber } from '../../../../availability/notation/format-number.ts';
 import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';
 import { gibPerSecond } from '../../../../course/models/cluster/precopy.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
+import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
@@ -10,7 +12,7 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { withUnit } from '../../../ui/text/units.ts';
-import { Checkbox, Cursor, Lane } from '../../../ui/timed/parts.tsx';
+import { Checkbox } from '../../../ui/timed/parts.tsx';
 import { matches } from '../../../ui/timed/settings.ts';
 import { Memory } from './Memory.tsx';
 import './migration.css';
@@ -43,18 +45,18 @@ function Rounds({
         return <Lane key={index} plot={plot} y={plot.bottom - height} height={height} spans={[span]} />;
       })}
       {plan.pauseS === undefined ? (
-        <text class="timed-strong" x={plot.right} y={plot.y(plan.restGiB / 2)} text-anchor="end">
+        <text class="lane-strong" x={plot.right} y={plot.y(plan.restGiB / 2)} text-anchor="end">
           …
         </text>
       ) : (
         <g data-tone="blocked" transform={`translate(${plot.x(plan.copyS)} ${plot.bottom})`}>
           <rect
-            class="timed-solid"
+            class="lane-solid"
             y={plot.top - plot.bottom - 8}
             width={2}
             height={plot.bottom - plot.top + 8}
           />
-          <text class="timed-strong timed-halo" x={8} y={plot.top - plot.bottom - 14} text-anchor="end">
+          <text class="lane-strong lane-halo" x={8} y={plot.top - plot.bottom - 14} text-anchor="end">
             {text('chart.pause', { pause: Math.round(plan.pauseS * 1000) })}
           </text>
         </g>

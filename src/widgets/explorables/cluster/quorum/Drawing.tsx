@@ -1,7 +1,7 @@
 /** The cluster as one flat grid, so that a button keeps the focus when the partitions change. */
 
 import { Fragment } from 'preact';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { QDeviceMark } from '../../../ui/drawings/Node.tsx';
 import { nodeName, toggled } from './model.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { LinkToggle, PowerToggle, type View, VoteCount } from './parts.tsx';
@@ -12,9 +12,7 @@ function Device({ view: { text, settings, outcome, change } }: { readonly view: 
   return (
     <>
       <div class="qx-device" data-tone={isOn ? 'healthy' : 'failed'}>
-        <span class="qx-diamond">
-          <Sign />
-        </span>
+        <QDeviceMark />
         <span>
           <b>QDevice</b>{' '}
           {isOn ? `${votesText(text, outcome.deviceVotes)}, ${outcome.algorithm}` : text('node.failed')}

@@ -1,5 +1,7 @@
 /** One node: its power button, what it may do, and the control that the topic adds. */
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+
+import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import { type NodeTone, nodeName, toggled, upTo } from './model.ts';
 import { PowerToggle, type View } from './parts.tsx';
 import { TOPICS, VOTES_MAX } from './settings.ts';
@@ -14,11 +16,12 @@ interface Props {
 function Votes({ view: { text, settings, change }, id, tone }: Props) {
   const setVotes = (count: number) =>
     change({ votes: settings.votes.map((votes, at) => (at + 1 === id ? count : votes)) });
+  const guestTone = tone === 'blocked' ? 'healthy' : tone;
   return (
-    <>
-      <span class="qx-guest" data-tone={tone === 'blocked' ? 'healthy' : tone}>
-        {text(`guest.${tone === 'blocked' ? 'healthy' : tone}`)}
-      </span>
+    <div class="qx-votes">
+      <GuestPill tone={guestTone} isOff={guestTone !== 'healthy'}>
+        {text(`guest.${guestTone}`)}
+      </GuestPill>
       <select
         aria-label={text('votes.label', { name: nodeName(id) })}
         autocomplete="off"
@@ -31,7 +34,7 @@ function Votes({ view: { text, settings, change }, id, tone }: Props) {
           </option>
         ))}
       </select>
-    </>
+    </div>
   );
 }
 
@@ -75,23 +78,24 @@ function FileCopy({ view: { text, settings, write, refused }, id, tone }: Props)
 export function NodeCard(props: Props) {
   const { view, id, tone } = props;
   const { text, topic, settings, change } = view;
+  const isOff = tone === 'failed';
+  const head = (
+    <>
+      <b>{nodeName(id)}</b>
+      <PowerToggle
+        text={text}
+        name={nodeName(id)}
+        isOn={!isOff}
+        onToggle={() => change({ off: toggled(settings.off, id) })}
+      />
+    </>
+  );
   return (
-    <div class="qx-node" data-tone={tone} style={{ '--at': id }}>
-      <div class="qx-name">
-        <b>{nodeName(id)}</b>
-        <PowerToggle
-          text={text}
-          name={nodeName(id)}
-          isOn={tone !== 'failed'}
-          onToggle={() => change({ off: toggled(settings.off, id) })}
-        />
-      </div>
-      <span class="qx-status">
-        <Sign /> {text(`node.${tone}`)}
-      </span>
+    <NodeBox class="qx-node" head={head} tone={tone} isOff={isOff} style={{ '--at': id }}>
+      <Status>{text(`node.${tone}`)}</Status>
       {TOPICS[topic].isEditable && <Votes {...props} />}
       {topic === 'override' && <Override {...props} />}
       {topic === 'files' && <FileCopy {...props} />}
-    </div>
+    </NodeBox>
   );
 }

@@ -1,8 +1,10 @@
 /** Small parts of the drawing: power button, cuttable link and vote count. */
 
-import { Power, Scissors } from 'lucide-preact';
+import { Scissors } from 'lucide-preact';
+import { CountMeter } from '../../../ui/drawings/Meter.tsx';
+import { PowerButton } from '../../../ui/drawings/Node.tsx';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
-import { type Outcome, type Segment, upTo } from './model.ts';
+import type { Outcome, Segment } from './model.ts';
 import type { Settings, Topic } from './settings.ts';
 import { type QuorumTexts, votesText } from './texts.ts';
 
@@ -26,11 +28,7 @@ interface ToggleProps {
 
 export function PowerToggle({ text, name, isOn, onToggle }: ToggleProps) {
   const label = text(isOn ? 'power.off' : 'power.on', { name });
-  return (
-    <button type="button" class="qx-power" aria-label={label} title={label} onClick={onToggle}>
-      <Power aria-hidden="true" />
-    </button>
-  );
+  return <PowerButton aria-label={label} title={label} onClick={onToggle} />;
 }
 
 export function LinkToggle({ text, name, isOn, onToggle }: ToggleProps) {
@@ -55,23 +53,19 @@ export function VoteCount({ view, segment }: { readonly view: View; readonly seg
   const { tally, first, size } = segment;
   if (!tally) return null;
   const tone = tally.isQuorate ? 'healthy' : 'blocked';
-  const source = (vote: number) => (vote > tally.total - tally.fromDevice ? 'device' : 'node');
   return (
     <div
-      class="qx-tally"
+      class="draw-panel qx-tally"
       data-tone={outcome.isSplitBrain ? 'failed' : tone}
       style={{ '--at': first, '--span': size }}
     >
       <b>{text(outcome.isSplitBrain ? 'tally.splitBrain' : `tally.${tone}`)}</b>
-      <div
-        class="qx-meter"
-        aria-hidden="true"
-        style={{ '--cells': tally.expected, '--quorum': tally.quorum }}
-      >
-        {upTo(tally.expected).map((vote) => (
-          <i key={vote} data-vote={vote <= tally.total ? source(vote) : undefined} />
-        ))}
-      </div>
+      <CountMeter
+        count={tally.total}
+        total={tally.expected}
+        needed={tally.quorum}
+        fromDevice={tally.fromDevice}
+      />
       <span>{text('tally.count', { votes: votesText(text, tally.total), quorum: tally.quorum })}</span>
     </div>
   );

@@ -1,8 +1,8 @@
 /** The drawing: what each node has, the runs between them, and the age of the replica below. */
 import type { Run } from '../../../../course/models/cluster/replication-timeline.ts';
 import type { Plot } from '../../../ui/chart/Chart.tsx';
+import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
 import { durationText } from '../../../ui/text/units.ts';
-import { Cursor, Lane } from '../../../ui/timed/parts.tsx';
 import type { Hour } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { ReplicationTexts } from './texts.ts';
@@ -66,19 +66,15 @@ function Age({ text, hour, settings, plot }: Props) {
     .join('');
   return (
     <>
-      <text class="timed-halo" y={Y.title}>
+      <text class="lane-halo" y={Y.title}>
         {text('age')}
       </text>
-      <path
-        class="timed-bar"
-        data-tone="degraded"
-        d={`M${plot.left} ${plot.bottom}${line}V${plot.bottom}z`}
-      />
+      <path class="lane-bar" data-tone="degraded" d={`M${plot.left} ${plot.bottom}${line}V${plot.bottom}z`} />
       <line class="rx-interval" x1={plot.left} x2={plot.right} y1={y(intervalS)} y2={y(intervalS)} />
       <text x={plot.left - 5} y={y(intervalS)} dy="0.32em" text-anchor="end">
         {durationText(intervalS)}
       </text>
-      <circle class="timed-solid" data-tone="failed" cx={plot.x(settings.crash)} cy={y(hour.lostS)} r={5} />
+      <circle class="lane-solid" data-tone="failed" cx={plot.x(settings.crash)} cy={y(hour.lostS)} r={5} />
     </>
   );
 }
@@ -91,10 +87,10 @@ export function Marks(props: Props) {
   const gap = { from: hour.lastSyncS, to: crash };
   return (
     <>
-      <text class="timed-strong" y={Y.source + 19}>
+      <text class="lane-strong" y={Y.source + 19}>
         PMX1
       </text>
-      <text class="timed-strong" y={Y.target + 19}>
+      <text class="lane-strong" y={Y.target + 19}>
         PMX2
       </text>
       <Lane

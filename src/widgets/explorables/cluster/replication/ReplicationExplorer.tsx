@@ -1,12 +1,14 @@
 /** Drag the crash along an hour of replication runs and see what is lost. */
+import '../../../ui/drawings/drawing.css';
+import '../../../ui/timed/timed.css';
 import { Chart } from '../../../ui/chart/Chart.tsx';
+import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { durationText, withUnit } from '../../../ui/text/units.ts';
-import { NO_SCALE } from '../../../ui/timed/parts.tsx';
 import { matches } from '../../../ui/timed/settings.ts';
 import { Marks } from './Marks.tsx';
 import { clockText, type Hour, hourOf } from './model.ts';

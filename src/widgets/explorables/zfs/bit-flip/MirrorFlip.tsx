@@ -8,8 +8,9 @@ import {
   type Mirrors,
   WRITTEN,
 } from '../../../../course/models/storage/mirrors.ts';
-import { BlockFrame, Lane, Result, Status } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';

@@ -16,14 +16,14 @@ import {
   type TreeAction,
   type TreeBlock,
 } from '../../../../course/models/storage/checksum-tree.ts';
-import { BlockFrame, Status } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
+import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { TREE_PRESETS, treeCodec } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
 import './tree.css';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
 
 interface View {
   readonly text: BitFlipTexts;

@@ -1,9 +1,10 @@
 /** Cut the power while ZFS writes a transaction group, and see what the import finds. */
 import { Zap } from 'lucide-preact';
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
-import { BlockFrame, Lane, Result, Status } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './power-cut.css';

@@ -17,14 +17,14 @@ import {
   rebuildOf,
 } from '../../../../course/models/storage/rebuild.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
-import { BlockFrame, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame, Toggle } from '../../../ui/block-parts/parts.tsx';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
+import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './rebuild-risk.css';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { codec, PRESETS, STOPS } from './settings.ts';
 
 const TONES = { array: 'failed', file: 'degraded', none: 'unknown' } as const;

@@ -1,4 +1,5 @@
 /** The same data on three fixed partitions and in three datasets that share a pool. */
+
 import {
   DB_RESERVATION,
   FILE_SYSTEMS,
@@ -11,8 +12,9 @@ import {
   VAR_QUOTA,
 } from '../../../../course/models/storage/shared-space.ts';
 import { indices } from '../../../ui/block-parts/link-numbers.ts';
-import { BlockFrame, Lane, Status, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame, Lane, Toggle } from '../../../ui/block-parts/parts.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './pool-space.css';

@@ -1,0 +1,28 @@
+/** Amounts against a limit, in the colour of the nearest `data-tone`. The text beside a meter must say the same. */
+import './meter.css';
+
+interface CountProps {
+  readonly count: number;
+  readonly total: number;
+  readonly needed: number;
+  /** How many of the filled cells are a QDevice's votes. */
+  readonly fromDevice?: number;
+}
+
+/** One cell for each vote or copy, with a mark after the last one that is needed. */
+export function CountMeter({ count, total, needed, fromDevice = 0 }: CountProps) {
+  const source = (at: number) => (at < count - fromDevice ? 'node' : 'device');
+  return (
+    <span class="draw-count" aria-hidden="true" style={{ '--cells': total, '--limit': needed / total }}>
+      {Array.from({ length: total }, (_, at) => (
+        <i key={at} data-filled={at < count ? source(at) : undefined} />
+      ))}
+    </span>
+  );
+}
+
+/** `share` and `limit` run from 0 to 1. */
+export function LevelMeter({ share, limit }: { readonly share: number; readonly limit?: number }) {
+  const style = { '--share': share, '--limit': limit };
+  return <span class="draw-level" aria-hidden="true" data-limit={limit} style={style} />;
+}

@@ -1,0 +1,34 @@
+/** Two nodes with the same guest, and something between them. */
+import type { ComponentChildren } from 'preact';
+import { GuestPill, NodeBox } from './Node.tsx';
+import './node-pair.css';
+import type { Tone } from './Sign.tsx';
+
+export function NodePair({ children }: { readonly children: ComponentChildren }) {
+  return <div class="draw-pair">{children}</div>;
+}
+
+interface Props {
+  readonly name: string;
+  /** What the guest is doing on this node. */
+  readonly guest: string;
+  readonly tone: Tone;
+  readonly isDown?: boolean;
+  readonly children: ComponentChildren;
+}
+
+export function PairedNode({ name, guest, tone, isDown, children }: Props) {
+  const head = (
+    <>
+      <b>{name}</b>
+      <GuestPill tone={tone} isOff={tone === 'unknown'}>
+        {guest}
+      </GuestPill>
+    </>
+  );
+  return (
+    <NodeBox head={head} isOff={isDown}>
+      {children}
+    </NodeBox>
+  );
+}
