@@ -1,6 +1,6 @@
 /** What a diagram's source says about itself, and which drawing belongs to it. */
 import { createHash } from 'node:crypto';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { isLang, type Lang } from '../../availability/notation/language.ts';
 
 /** One `content/diagrams/<name>.<lang>.mmd`. */
 export interface DiagramSource {
@@ -27,8 +27,8 @@ const DESC = /^\s*accDescr(?::\s*(\S.*)$|\s*\{([^}]*)\})/m;
  * @throws with a sentence when name, caption, title or description are not as they should be
  */
 export function readDiagram(file: string, text: string): DiagramSource {
-  const [, name, lang] = /^([a-z0-9-]+)\.(de|en)\.mmd$/.exec(file) ?? [];
-  if (!name || (lang !== 'de' && lang !== 'en'))
+  const [, name, lang] = /^([a-z0-9-]+)\.([a-z]+)\.mmd$/.exec(file) ?? [];
+  if (!name || !isLang(lang))
     throw new Error(`content/diagrams/${file}: a diagram is called <name>.de.mmd or <name>.en.mmd.`);
   const caption = /^%% caption: (\S.*)$/m.exec(text.split('\n', 1)[0] ?? '')?.[1];
   if (!caption) throw new Error(`content/diagrams/${file}: the first line must be "%% caption: …".`);
