@@ -26,6 +26,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
   { name: 'format and lint', run: tool('biome', 'check', '--error-on-warnings') },
   { name: 'layers and circles', run: tool('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs') },
   { name: 'unused code', run: tool('knip', '--no-progress') },
+  { name: 'files that only tests use', run: tool('knip', '--no-progress', '--production', '--files') },
   { name: 'file sizes', run: checkSizes },
   { name: 'typed commands', run: checkTypedCommands },
   { name: 'lessons', run: checkLessonWords },

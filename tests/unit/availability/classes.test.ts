@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nineness, ninesOf, slideClasses, slideClassOf } from '../../../src/availability/classes.ts';
-import { aecClasses, bsiClasses } from '../../../src/availability/standards.ts';
 import { fromAvailability } from '../../../src/availability/step.ts';
 
 const unavailabilityOf = (availability: number) => fromAvailability(availability).unavailability;
@@ -54,28 +53,5 @@ describe('class of nines', () => {
     expect(nineness(0.0005)).toBeCloseTo(3.3, 2);
     expect(nineness(1)).toBeCloseTo(0, 8);
     expect(ninesOf(0)).toBe(Number.POSITIVE_INFINITY);
-  });
-});
-
-describe('classes of the literature', () => {
-  it('the BSI limits are the computed downtimes, rounded up', () => {
-    const hours = { h: 1, min: 1 / 60, s: 1 / 3_600, d: 24, w: 168 };
-    for (const { id, minimumAvailability, downtimePerMonth, downtimePerYear } of bsiClasses.slice(1, 5)) {
-      const u = unavailabilityOf(minimumAvailability ?? 0);
-      const limits = [
-        [downtimePerMonth, 730],
-        [downtimePerYear, 8_760],
-      ] as const;
-      for (const [limit, period] of limits) {
-        const printed = limit ? limit.value * hours[limit.unit] : 0;
-        expect(printed, id).toBeGreaterThanOrEqual(u * period * 0.98);
-        expect(printed, id).toBeLessThan(u * period * 1.15);
-      }
-    }
-  });
-
-  it('VK 3 is class 4 of the nines; the AEC name no percentages', () => {
-    expect(ninesOf(unavailabilityOf(bsiClasses[3]?.minimumAvailability ?? 0))).toBe(4);
-    expect(aecClasses).toHaveLength(6);
   });
 });

@@ -1,13 +1,15 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import de from '../../../content/i18n/figures.de.json' with { type: 'json' };
 import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
 import { fillPlaces } from '../../../src/widgets/ui/frame/texts.ts';
 
-const FOLDER = new URL('../../../src/site/figures/', import.meta.url);
-const drawings = readdirSync(FOLDER).filter(
-  (file) => file.endsWith('.astro') && !/^(Frame|FigureFrame|Value)\./.test(file),
-);
+const drawings = [
+  ...globSync('src/site/figures/*.astro').filter((file) => !/\b(Frame|FigureFrame|Value)\./.test(file)),
+  ...globSync('src/compat/components/*.astro').filter((file) =>
+    readFileSync(file, 'utf8').includes('<FigureFrame'),
+  ),
+];
 const tables: Readonly<Record<string, Readonly<Record<string, string>>>> = { de, en };
 
 describe('figures', () => {
@@ -19,7 +21,7 @@ describe('figures', () => {
   });
 
   it.each(drawings)('%s has a title, a description and a caption, and takes its language', (file) => {
-    const source = readFileSync(new URL(file, FOLDER), 'utf8');
+    const source = readFileSync(file, 'utf8');
     const [, name = ''] = /<FigureFrame\s+name="(\w+)"/.exec(source) ?? [];
     expect(source).toContain('lang: Lang');
     for (const part of ['title', 'desc', 'caption'])
@@ -31,7 +33,7 @@ describe('figures', () => {
   });
 
   it.each(drawings)('%s takes every colour from a token', (file) => {
-    const source = readFileSync(new URL(file, FOLDER), 'utf8');
+    const source = readFileSync(file, 'utf8');
     expect(source).not.toMatch(/#[0-9a-f]{3,8}\b|rgb\(|hsl\(|fill="(?!none)|stroke="/i);
   });
 

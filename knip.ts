@@ -1,0 +1,46 @@
+/**
+ * The unused-code check. Patterns that end in `!` also apply to the second run (`--production`), which leaves
+ * out the tests, so that it finds files that only a test imports.
+ */
+import type { KnipConfig } from 'knip';
+import { lessonComponents, withImports } from './src/site/integrations/lesson-imports.ts';
+import { starlightOptions } from './src/site/starlight-options.ts';
+
+const components = lessonComponents();
+const layoutComponents = Object.values(starlightOptions().components ?? {});
+
+const entry = [
+  'astro.config.mjs',
+  'content.config.ts',
+  'content/**/*.mdx',
+  ...layoutComponents,
+  'src/site/presenter/{Slide,Notes,Cue}.astro',
+  'src/site/route-data.ts',
+  'src/site/routes/*.{ts,astro}',
+  'src/site/scripts/reached-directive.ts',
+  'src/site/embed/{frame,host}.ts',
+  'src/site/lms/{launch,page}.ts',
+  'src/site/offline/service-worker.ts',
+  // Only released lessons use these.
+  'src/compat/components/*.astro',
+  'tools/*/run.ts',
+];
+
+export default {
+  entry: [...entry.map((pattern) => `${pattern}!`), 'tests/**/*.{ts,tsx}'],
+  project: ['src/**/*.{ts,tsx,astro}!', 'labs/**/*.ts!', 'content/**/*.mdx!', 'tools/**/*.{ts,mjs}'],
+  // These plugins would leave Astro's configuration, and with it the build's own code, out of the second run.
+  astro: { config: [] },
+  starlight: false,
+  compilers: {
+    // The imports that the build adds: a component counts as used only if a page shows it.
+    mdx: (text: string) =>
+      withImports(text, components)
+        .match(/^import .+ from .+$/gm)
+        ?.join('\n') ?? '',
+  },
+  ignoreBinaries: ['quorate'],
+  ignoreDependencies: ['@astrojs/check', 'cspell', '@cspell/dict-de-de'],
+  playwright: { config: ['playwright*.config.ts'] },
+  ignoreExportsUsedInFile: { interface: true, type: true },
+} satisfies KnipConfig;
