@@ -1,13 +1,18 @@
 import { readFileSync } from 'node:fs';
-import type { MdastNode } from 'satteri';
+import { type MdastNode, mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { COURSE, findLesson } from '../../../src/site/course-map.ts';
-import { lessonComponents } from '../../../src/site/integrations/lesson-imports.ts';
+import { COURSE, findLesson, lessonSlug } from '../../../src/site/course-map.ts';
+import { COURSE_FILE, parseCourse } from '../../../src/site/course-schema.ts';
+import { lessonComponents, withImports } from '../../../src/site/integrations/lesson-imports.ts';
+import { slidesIn, withoutSlides } from '../../../src/site/integrations/slides.ts';
 import { lessonOf } from '../../../src/site/lesson-schema.ts';
+import { questionOf } from '../../../src/site/quizzes/bank.ts';
+import { playSession } from '../../../src/site/sessions/play-session.ts';
 import {
   elementsOf,
   isComponent,
   lessonSlugs,
+  literalsIn,
   nodesOf,
   type Page,
   parsePage,
@@ -18,6 +23,7 @@ import {
   wordCount,
 } from '../../../tools/content/lesson-page.ts';
 import { lengthProblems, lessonLengths } from '../../../tools/content/lesson-words.ts';
+import { docExample } from '../support/doc-examples.ts';
 
 /** Components that show something: figures that have a frame, diagrams, and whatever wraps a widget. */
 const PICTURES = new Set([
@@ -28,71 +34,100 @@ const PICTURES = new Set([
     .map(([name]) => name),
 ]);
 
+function checkLesson(page: Page, planned: ReturnType<typeof findLesson>) {
+  const { lang } = page;
+  const names = elementsOf(page.tree).map(({ name }) => name);
+  const count = (name: string): number => names.filter((one) => one === name).length;
+
+  it('has complete front matter that agrees with the course map', () => {
+    const lesson = lessonOf(page.frontMatter);
+    expect(lesson?.id).toBe(planned?.lesson.id);
+    expect(lesson?.module).toBe(planned?.module.id);
+    expect(page.frontMatter.title).toBe(planned?.lesson.title[lang]);
+    expect(lesson?.objectives.length).toBeGreaterThanOrEqual(2);
+    expect(String(page.frontMatter.description).length).toBeGreaterThanOrEqual(50);
+  });
+
+  it('begins with a question', () => {
+    expect(names[0]).toBe('Hook');
+    const [hook] = elementsOf(page.tree);
+    expect(hook && textOf(lang, hook.node)).toMatch(/\?/);
+  });
+
+  it('has objectives, slide, misconceptions, summary and two or three questions', () => {
+    expect(count('Objectives')).toBe(1);
+    expect(count('TalkSlide')).toBeGreaterThanOrEqual(1);
+    expect(count('Misconception')).toBeGreaterThanOrEqual(2);
+    expect(count('Summary')).toBe(1);
+    expect(count('Check')).toBeGreaterThanOrEqual(2);
+    expect(count('Check')).toBeLessThanOrEqual(3);
+  });
+
+  it('ends with the summary and, after it, nothing but the way on', () => {
+    const isSummary = (node: MdastNode) => node.type === 'mdxJsxFlowElement' && node.name === 'Summary';
+    const all = 'children' in page.tree ? page.tree.children : [];
+    const blocks = all.filter((node) => !isComponent(node, 'Slide'));
+    const [next, ...rest] = blocks.slice(blocks.findIndex(isSummary) + 1);
+    if (next) expect(textOf(lang, next).trim()).toBe(lang === 'de' ? 'Weiter' : 'Next');
+    expect(rest.map(({ type }) => type).filter((type) => type !== 'paragraph')).toEqual([]);
+  });
+
+  it('has no paragraph that is a wall of text', () => {
+    const lengths = nodesOf(page.tree, ['paragraph']).map((node) => wordCount(textOf(lang, node)));
+    expect(Math.max(...lengths)).toBeLessThanOrEqual(110);
+  });
+
+  it('shows no picture without words for it', () => {
+    const images = nodesOf(page.tree, ['image']).map((node) => (node.type === 'image' ? node.alt : ''));
+    const html = elementsOf(page.tree).filter(({ name }) => name === 'img' || name === 'svg');
+    expect([...images, ...html.map(({ attributes }) => attributes.alt)].filter((alt) => !alt)).toEqual([]);
+  });
+
+  it('leaves nothing unfinished', () => {
+    expect(page.source).not.toMatch(/TODO|FIXME|TBD|lorem|\{\/\*/i);
+  });
+
+  it('links only inside its own language', () => {
+    const urls = nodesOf(page.tree, ['link']).map((node) => (node.type === 'link' ? node.url : ''));
+    const inside = urls.filter((url) => url.startsWith('/'));
+    expect(inside.filter((url) => url.startsWith('/en/') !== (lang === 'en'))).toEqual([]);
+  });
+
+  it('tells its figures and widgets the language of the page', () => {
+    const told = elementsOf(page.tree).flatMap(({ attributes }) => attributes.lang ?? []);
+    expect(told.filter((one) => one !== lang)).toEqual([]);
+  });
+}
+
 describe.each(['de', 'en'] as const)('lessons (%s)', (lang) => {
-  describe.each(lessonSlugs())('%s', (slug) => {
-    const page = readPage(lang, slug);
-    const names = elementsOf(page.tree).map(({ name }) => name);
-    const count = (name: string): number => names.filter((one) => one === name).length;
+  describe.each(lessonSlugs())('%s', (slug) => checkLesson(readPage(lang, slug), findLesson(slug)));
+});
 
-    it('has complete front matter that agrees with the course map', () => {
-      const lesson = lessonOf(page.frontMatter);
-      const planned = findLesson(slug);
-      expect(lesson?.id).toBe(planned?.lesson.id);
-      expect(lesson?.module).toBe(planned?.module.id);
-      expect(page.frontMatter.title).toBe(planned?.lesson.title[lang]);
-      expect(lesson?.objectives.length).toBeGreaterThanOrEqual(2);
-      expect(String(page.frontMatter.description).length).toBeGreaterThanOrEqual(50);
-    });
+describe.each(['de', 'en'] as const)('the example in the manual (%s)', (lang) => {
+  const manual = 'docs/authoring/lessons.md';
+  // The course up to the example's place, whatever has been added after it.
+  const [start] = readFileSync(COURSE_FILE, 'utf8').split(/^ +- id: (?:L1\.5|M2)\s/m);
+  const module = parseCourse(`${start}${docExample(manual, COURSE_FILE)}`).at(-1);
+  const lesson = module.lessons.at(-1);
+  const slug = lessonSlug(module, lesson);
+  const source = docExample(manual, `content/docs/${lang === 'en' ? 'en/' : ''}${slug}.mdx`);
+  const page = parsePage(lang, slug, source);
+  const attributesOf = (component: string) =>
+    elementsOf(page.tree).flatMap(({ name, attributes }) => (name === component ? [attributes] : []));
 
-    it('begins with a question', () => {
-      expect(names[0]).toBe('Hook');
-      const [hook] = elementsOf(page.tree);
-      expect(hook && textOf(lang, hook.node)).toMatch(/\?/);
-    });
+  checkLesson(page, { module, lesson });
 
-    it('has objectives, slide, misconceptions, summary and two or three questions', () => {
-      expect(count('Objectives')).toBe(1);
-      expect(count('TalkSlide')).toBeGreaterThanOrEqual(1);
-      expect(count('Misconception')).toBeGreaterThanOrEqual(2);
-      expect(count('Summary')).toBe(1);
-      expect(count('Check')).toBeGreaterThanOrEqual(2);
-      expect(count('Check')).toBeLessThanOrEqual(3);
-    });
+  it('compiles with an import for every component, and gives the deck a slide', async () => {
+    const { code } = await mdxToJs(withImports(withoutSlides(source), lessonComponents()));
+    expect(code).toContain('QuorumExplorer.astro');
+    expect(code).not.toContain('_missingMdxReference');
+    expect(slidesIn(source, slug)).toContain('<Slide lesson="L1.5"');
+  });
 
-    it('ends with the summary and, after it, nothing but the way on', () => {
-      const isSummary = (node: MdastNode) => node.type === 'mdxJsxFlowElement' && node.name === 'Summary';
-      const all = 'children' in page.tree ? page.tree.children : [];
-      const blocks = all.filter((node) => !isComponent(node, 'Slide'));
-      const [next, ...rest] = blocks.slice(blocks.findIndex(isSummary) + 1);
-      if (next) expect(textOf(lang, next).trim()).toBe(lang === 'de' ? 'Weiter' : 'Next');
-      expect(rest.map(({ type }) => type).filter((type) => type !== 'paragraph')).toEqual([]);
-    });
-
-    it('has no paragraph that is a wall of text', () => {
-      const lengths = nodesOf(page.tree, ['paragraph']).map((node) => wordCount(textOf(lang, node)));
-      expect(Math.max(...lengths)).toBeLessThanOrEqual(110);
-    });
-
-    it('shows no picture without words for it', () => {
-      const images = nodesOf(page.tree, ['image']).map((node) => (node.type === 'image' ? node.alt : ''));
-      const html = elementsOf(page.tree).filter(({ name }) => name === 'img' || name === 'svg');
-      expect([...images, ...html.map(({ attributes }) => attributes.alt)].filter((alt) => !alt)).toEqual([]);
-    });
-
-    it('leaves nothing unfinished', () => {
-      expect(page.source).not.toMatch(/TODO|FIXME|TBD|lorem|\{\/\*/i);
-    });
-
-    it('links only inside its own language', () => {
-      const urls = nodesOf(page.tree, ['link']).map((node) => (node.type === 'link' ? node.url : ''));
-      const inside = urls.filter((url) => url.startsWith('/'));
-      expect(inside.filter((url) => url.startsWith('/en/') !== (lang === 'en'))).toEqual([]);
-    });
-
-    it('tells its figures and widgets the language of the page', () => {
-      const told = elementsOf(page.tree).flatMap(({ attributes }) => attributes.lang ?? []);
-      expect(told.filter((one) => one !== lang)).toEqual([]);
-    });
+  it('asks questions of the bank, and its transcript loses quorum', () => {
+    for (const { id } of attributesOf('Check')) expect(questionOf(id).lesson).toMatch(/^L1\./);
+    const [{ start, lines }] = attributesOf('Session');
+    expect(playSession({ start, lines: literalsIn(lines) }, lang).at(-1)?.output).toMatch(/Quorate: +No/);
   });
 });
 
