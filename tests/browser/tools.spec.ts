@@ -71,5 +71,5 @@ test('expansion game: force a mistake, undo it, solve the level and compare vers
   await expect(game).toContainText('can only attach to mirrors and top-level disks');
   await game.getByRole('radio', { name: '2.4' }).check();
   for (const name of ['Next level', 'Hint', 'Show move', 'Run']) await button(name).click();
-  await expect(game.locator('.game-log')).toHaveText('# zpool remove tank sdc');
+  await expect(game.locator('.draw-output')).toHaveText('# zpool remove tank sdc');
 });

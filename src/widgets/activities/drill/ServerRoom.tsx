@@ -1,9 +1,11 @@
 /** The hosts as they are documented, without any state, and the jobs that the technician does on their parts. */
-import { Cable, HardDrive, Power } from 'lucide-preact';
+import { Cable, HardDrive } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import '../../ui/drawings/disk.css';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, JOBS, type Job } from '../../../course/drill/remote-hands.ts';
 import type { HostSpec, NetworkSpec } from '../../../simulator/scenario.ts';
+import { NodeBox, PowerButton } from '../../ui/drawings/Node.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import './server-room.css';
@@ -37,20 +39,21 @@ function HostCard({
     onClick: (event: { currentTarget: HTMLElement }) =>
       onChoose({ kind, host, name, label }, event.currentTarget),
   });
+  const head = (
+    <>
+      <b>{host}</b>
+      {role === 'witness' ? <span>QDevice</span> : null}
+      <PowerButton class="draw-choice" {...button('power', '', text('part.power', { host }))} />
+    </>
+  );
   return (
-    <li class="room-host">
-      <p>
-        <strong>{host}</strong>
-        {role === 'witness' ? <span>QDevice</span> : null}
-        <button type="button" {...button('power', '', text('part.power', { host }))}>
-          <Power />
-        </button>
-      </p>
+    <NodeBox head={head}>
       {networks
         .filter(({ name }) => addresses[name])
         .map(({ name, nic, label }) => (
           <button
             type="button"
+            class="draw-choice room-cable"
             key={name}
             {...button(
               'cable',
@@ -65,6 +68,7 @@ function HostCard({
         {disks.map(({ device, serial = '' }) => (
           <button
             type="button"
+            class="draw-choice draw-disk"
             key={device}
             {...button('disk', device, text('part.disk', { host, device, serial }))}
           >
@@ -72,7 +76,7 @@ function HostCard({
           </button>
         ))}
       </div>
-    </li>
+    </NodeBox>
   );
 }
 
@@ -105,10 +109,12 @@ export function ServerRoom({ lang, incident, scene }: Props) {
     opener.current?.focus();
   };
   return (
-    <div class="room">
+    <div class="drawing room">
       <ul aria-label={text('room')}>
         {hosts.map((host) => (
-          <HostCard key={host.name} {...{ lang, host, networks, chosen }} onChoose={choose} />
+          <li key={host.name}>
+            <HostCard {...{ lang, host, networks, chosen }} onChoose={choose} />
+          </li>
         ))}
       </ul>
       <div class="room-jobs" ref={jobs}>

@@ -1,6 +1,9 @@
 /** The nodes with their guests and pools, and the links that open a pool in the vdev tools. */
+
 import type { Cluster, Guest, Pool } from '../../../course/inspect/inventory.ts';
 import { poolText } from '../../../course/inspect/sentences/input-text.ts';
+import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
+import { Status } from '../../ui/drawings/Sign.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -61,7 +64,9 @@ function Guests({ lang, guests }: { readonly lang: Lang; readonly guests: readon
     <ul class="mc-guests">
       {guests.slice(0, GUESTS_SHOWN).map((guest) => (
         <li key={guest.id}>
-          {guestLabel(guest)} <small>{guestMarks(text, guest).join(' · ')}</small>
+          <GuestPill>
+            {guestLabel(guest)} <small>{guestMarks(text, guest).join(' · ')}</small>
+          </GuestPill>
         </li>
       ))}
       {guests.length > GUESTS_SHOWN ? (
@@ -84,21 +89,29 @@ export function NodeCards({
       <ul class="mc-nodes">
         {inventory.nodes.map(({ name, addresses, isAssumed, isOffline }) => (
           <li key={name}>
-            <p>
-              <b>{name}</b> <small>{isAssumed ? text('assumedMark') : addresses.join(', ')}</small>{' '}
-              {isOffline ? <b data-tone="failed">{text('offlineMark')}</b> : null}
-            </p>
-            <Guests lang={lang} guests={inventory.guests.filter(({ node }) => node === name)} />
-            {inventory.pools
-              .filter(({ node }) => node === name)
-              .map((pool) => (
-                <PoolLine key={pool.name} lang={lang} pool={pool} diskGb={assumptions.diskGb} />
-              ))}
+            <NodeBox
+              isOff={isOffline}
+              head={
+                <>
+                  <b>{name}</b> <small>{isAssumed ? text('assumedMark') : addresses.join(', ')}</small>{' '}
+                  {isOffline ? <Status tone="failed">{text('offlineMark')}</Status> : null}
+                </>
+              }
+            >
+              <Guests lang={lang} guests={inventory.guests.filter(({ node }) => node === name)} />
+              {inventory.pools
+                .filter(({ node }) => node === name)
+                .map((pool) => (
+                  <PoolLine key={pool.name} lang={lang} pool={pool} diskGb={assumptions.diskGb} />
+                ))}
+            </NodeBox>
           </li>
         ))}
         {assumptions.hasQdevice ? (
           <li class="mc-qdevice">
-            <b>◇ {text('failure.qdevice')}</b>{' '}
+            <b>
+              <QDeviceMark /> {text('failure.qdevice')}
+            </b>{' '}
             <small>{inventory.hasQdevice ? inventory.qdeviceAddress : text('assumedMark')}</small>
           </li>
         ) : null}

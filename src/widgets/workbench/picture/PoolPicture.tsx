@@ -1,41 +1,44 @@
 /** The live picture of a host's ZFS pools and other disks. Fills its parent, which must have a height. */
-import { type Controls, Part, Sign } from './Part.tsx';
+
+import { LevelMeter } from '../../ui/drawings/Meter.tsx';
+import { Disks, Vdev, Vdevs } from '../../ui/drawings/Pool.tsx';
+import { Sign, Status } from '../../ui/drawings/Sign.tsx';
+import { type Controls, Part } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import './pool.css';
 import { usePicture } from './usePicture.ts';
 import type { PoolItem, VdevItem } from './view.ts';
 
-function Vdevs({ controls, vdevs }: { readonly controls: Controls; readonly vdevs: readonly VdevItem[] }) {
+function VdevList({ controls, vdevs }: { readonly controls: Controls; readonly vdevs: readonly VdevItem[] }) {
   return (
-    <div class="pic-vdevs">
+    <Vdevs>
       {vdevs.map(({ label, health, disks }, index) => (
-        <div key={`${index} ${label}`} class="pic-vdev">
-          <p data-tone={health?.tone}>
-            {label} {health && <b>{health.status}</b>}
-          </p>
-          <div class="pic-drives">
+        <Vdev
+          key={`${index} ${label}`}
+          heading={label}
+          note={health && <Status tone={health.tone}>{health.status}</Status>}
+        >
+          <Disks>
             {disks.map((disk) => (
-              <Part
-                key={disk.label}
-                controls={controls}
-                item={disk}
-                class="pic-drive"
-                details={disk.notes}
-                isStatic={!disk.canFail}
-              >
-                <b>{disk.label}</b>{' '}
-                <span class="pic-drive-status">
-                  <Sign /> {disk.status}
-                </span>
-                {disk.notes.map((note) => (
-                  <span key={note}> {note}</span>
-                ))}
-              </Part>
+              <li key={disk.label}>
+                <Part
+                  controls={controls}
+                  item={disk}
+                  class="draw-disk"
+                  details={disk.notes}
+                  isStatic={!disk.canFail}
+                >
+                  <b>{disk.label}</b> <Status>{disk.status}</Status>
+                  {disk.notes.map((note) => (
+                    <span key={note}> {note}</span>
+                  ))}
+                </Part>
+              </li>
             ))}
-          </div>
-        </div>
+          </Disks>
+        </Vdev>
       ))}
-    </div>
+    </Vdevs>
   );
 }
 
@@ -47,12 +50,13 @@ function Pool({ controls, pool }: { readonly controls: Controls; readonly pool: 
           <b>{pool.label}</b> <Sign /> <span>{pool.status}</span>
         </Part>
         {pool.bars.map(({ label, percent, tone }) => (
-          <p key={label} class="pic-bar" data-tone={tone} style={{ '--percent': `${percent}%` }}>
+          <p key={label} class="pic-bar" data-tone={tone}>
             {label}
+            <LevelMeter share={percent / 100} />
           </p>
         ))}
       </div>
-      <Vdevs controls={controls} vdevs={pool.vdevs} />
+      <VdevList controls={controls} vdevs={pool.vdevs} />
       {pool.notes.length > 0 && <p>{pool.notes.join(' ')}</p>}
     </div>
   );
@@ -79,7 +83,7 @@ export function PoolPicture({
           {pools.map((pool) => (
             <Pool key={pool.key} controls={controls} pool={pool} />
           ))}
-          {otherDisks.length > 0 && <Vdevs controls={controls} vdevs={otherDisks} />}
+          {otherDisks.length > 0 && <VdevList controls={controls} vdevs={otherDisks} />}
           <p class="sr-only" aria-live="polite">
             {pools.map(({ name, status }) => `${name}: ${status}.`).join(' ')}
           </p>

@@ -1,7 +1,9 @@
 /** One architecture: its picture, its downtime and data loss against the targets, and what speaks against it. */
 
 import { type Assessment, MINIMUMS, type Needs } from '../../../../course/models/architecture/choose.ts';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
+import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
+import { QDeviceMark } from '../../../ui/drawings/Node.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { chooserTexts, minutesText, missingText, quantityText } from './texts.ts';
 
@@ -16,7 +18,7 @@ interface Props {
 const SCALE_MINUTES = 1800;
 
 /** A logarithmic scale that starts at zero. */
-const position = (minutes: number) => `${(100 * Math.log1p(minutes)) / Math.log1p(SCALE_MINUTES)}%`;
+const position = (minutes: number) => Math.log1p(minutes) / Math.log1p(SCALE_MINUTES);
 
 function Bar({
   lang,
@@ -34,11 +36,11 @@ function Bar({
   return (
     <p class="ac-bar" data-tone={isOver ? 'failed' : 'healthy'}>
       <span>{text(kind)}</span>
-      <b>
-        <Sign /> {minutesText(lang, value)}
+      <Status>
+        {minutesText(lang, value)}
         <span class="sr-only">, {text(isOver ? 'missed' : 'met')}</span>
-      </b>
-      <span class="ac-track" style={{ '--value': position(value), '--limit': position(limit) }} />
+      </Status>
+      <LevelMeter share={position(value)} limit={position(limit)} />
     </p>
   );
 }
@@ -57,15 +59,13 @@ export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: 
     <div class="ac-card" data-verdict={verdict}>
       <p class="ac-head" data-tone={tones[verdict]}>
         <b>{text(architecture)}</b>
-        <span>
-          <Sign /> {text(`verdict.${verdict}`)}
-        </span>
+        <Status>{text(`verdict.${verdict}`)}</Status>
       </p>
       <div class="ac-rack" data-architecture={architecture} aria-hidden="true">
         {Array.from({ length: count }, (_, at) => (
           <i key={at} class="ac-server" data-missing={at >= needs.servers} />
         ))}
-        {architecture === 'dual-node' && <i class="ac-diamond" />}
+        {architecture === 'dual-node' && <QDeviceMark />}
       </div>
       <Bar lang={lang} kind="downtime" value={assessment.downtimeMinutes} limit={needs.rtoMinutes} />
       <Bar lang={lang} kind="loss" value={assessment.lossMinutes} limit={needs.rpoMinutes} />

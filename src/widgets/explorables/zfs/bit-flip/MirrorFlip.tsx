@@ -1,5 +1,6 @@
 /** Flip a bit on a RAID-1 and on a ZFS mirror, then read the block. */
 import type { ComponentChildren } from 'preact';
+import '../../../ui/drawings/disk.css';
 import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';
 import {
   applyToMirrors,
@@ -73,7 +74,7 @@ interface DiskProps {
 
 function Disk({ view: { text, run }, disk, content, found, isRead, note, children }: DiskProps) {
   return (
-    <div class="flip-disk" data-read={isRead}>
+    <div class="draw-disk flip-disk" data-read={isRead}>
       <p>
         <b>{diskName(disk)}</b> <code>{note}</code>
       </p>

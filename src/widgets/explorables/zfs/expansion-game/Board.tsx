@@ -6,6 +6,9 @@ import type { PlanState } from '../../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import { layoutWord, vdevName } from '../../../../simulator/zfs/planner/words.ts';
 import { toleratedFailures } from '../../../../simulator/zfs/survival.ts';
+import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
+import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { type Draft, toggleSpare } from './draft.ts';
@@ -29,75 +32,60 @@ export function Board({ lang, level, pool, draft, onDraft }: Props) {
   const selectTarget = (name: string) =>
     onDraft({ ...draft, target: draft.target === name ? undefined : name });
   const selectSpare = (name: string) => onDraft(toggleSpare(draft, name));
+  const single = { tone: 'degraded', heading: <Status>{text('single')}</Status> } as const;
+  const named = (name: string) => ({
+    heading: <b>{name}</b>,
+    selection: { isSelected: draft.target === name, select: () => selectTarget(name) },
+  });
   const renderDisk = ({ name, sizeBytes }: PlanDisk, select: (name: string) => void) => {
     const isSelected = draft.target === name || draft.disks.includes(name);
     return (
-      <button
-        key={name}
-        type="button"
-        class="game-disk"
-        style={heightOf(sizeBytes)}
-        aria-pressed={isSelected}
-        onClick={() => select(name)}
-      >
-        {isSelected ? <Check size={16} aria-hidden="true" /> : <HardDrive size={16} aria-hidden="true" />}
-        <b>{name}</b> <span>{size(sizeBytes)}</span>
-      </button>
+      <Disk key={name} style={heightOf(sizeBytes)} selection={{ isSelected, select: () => select(name) }}>
+        {isSelected ? <Check aria-hidden="true" /> : <HardDrive aria-hidden="true" />}
+        <b>{name}</b> {size(sizeBytes)}
+      </Disk>
     );
   };
   return (
-    <div class="game-board">
+    <div class="drawing game-board">
       <div class="game-goal">
         <p class="field-label">{text('goal')}</p>
-        <ul class="game-row">
+        <Vdevs>
           {level.goal.map(({ layout, sizes }, index) => (
-            <li key={index}>
-              <span class="game-goal-type">{layoutWord(layout)}</span>
-              <div class="game-disks">
+            <Vdev key={index} heading={<b>{layoutWord(layout)}</b>}>
+              <Disks>
                 {sizes.map((bytes, slot) => (
-                  <span key={slot} class="game-slot" style={heightOf(bytes)}>
+                  <Disk key={slot} style={heightOf(bytes)}>
                     {size(bytes)}
-                  </span>
+                  </Disk>
                 ))}
-              </div>
-            </li>
+              </Disks>
+            </Vdev>
           ))}
-        </ul>
+        </Vdevs>
       </div>
       <fieldset class="choice game-pool">
         <legend class="field-label">{text('pool', { name: POOL })}</legend>
-        <ul class="game-row">
+        <Vdevs>
           {pool.vdevs.map((vdev) => (
-            <li key={vdev.id} class="game-vdev" data-type={vdev.layout.type}>
-              {vdev.layout.type === 'disk' ? (
-                <span class="game-single">{text('single')}</span>
-              ) : (
-                <button
-                  type="button"
-                  class="button game-name"
-                  aria-pressed={draft.target === vdevName(vdev)}
-                  onClick={() => selectTarget(vdevName(vdev))}
-                >
-                  {vdevName(vdev)}
-                </button>
-              )}
-              <div class="game-disks">{vdev.disks.map((disk) => renderDisk(disk, selectTarget))}</div>
-            </li>
+            <Vdev key={vdev.id} {...(vdev.layout.type === 'disk' ? single : named(vdevName(vdev)))}>
+              <Disks>{vdev.disks.map((disk) => renderDisk(disk, selectTarget))}</Disks>
+            </Vdev>
           ))}
-        </ul>
+        </Vdevs>
         <p class="game-facts">
-          <span class="game-fill" aria-hidden="true">
-            <span style={{ width: `${(100 * level.usedBytes) / usable}%` }} />
-          </span>
+          <LevelMeter share={level.usedBytes / usable} />
           <span>{text('used', { used: size(level.usedBytes), usable: size(usable) })}</span>{' '}
           <span>{failures === 0 ? text('unprotected') : text('tolerates', { count: failures })}</span>
         </p>
       </fieldset>
       <fieldset class="choice">
         <legend class="field-label">{text('spares')}</legend>
-        <div class="game-disks">
-          {pool.free.length === 0 ? text('noSpares') : pool.free.map((disk) => renderDisk(disk, selectSpare))}
-        </div>
+        {pool.free.length === 0 ? (
+          text('noSpares')
+        ) : (
+          <Disks>{pool.free.map((disk) => renderDisk(disk, selectSpare))}</Disks>
+        )}
       </fieldset>
     </div>
   );

@@ -116,7 +116,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
           <div class="game-console">
             <CommandForm lang={lang} id={id} draft={draft} onDraft={setDraft} onRun={run} />
             <div>
-              <p class="game-feedback" data-tone={feedback.tone}>
+              <p class="draw-panel game-feedback" data-tone={feedback.tone}>
                 <strong>{feedback.title}</strong> {feedback.body}
               </p>
               <CommandLog accepted={accepted} last={last} />

@@ -1,11 +1,12 @@
 /** Explains the last move and the state of the game. */
 import type { Position } from '../../../../course/models/expansion/game.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
+import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { gameTexts } from './texts.ts';
 
 interface Feedback {
-  readonly tone: 'neutral' | 'success' | 'warning' | 'failure';
+  readonly tone?: Tone;
   readonly title: string;
   readonly body: string;
 }
@@ -22,20 +23,20 @@ export function feedbackOf(
       verb: hint.verb,
       command: formatMove(hint),
     });
-    return { tone: 'neutral', title: `${text('hint')}:`, body };
+    return { title: `${text('hint')}:`, body };
   }
   const result = last?.result;
   if (result && !result.ok)
-    return { tone: 'warning', title: text('refused'), body: text(`rule.${result.rule}`) };
+    return { tone: 'degraded', title: text('refused'), body: text(`rule.${result.rule}`) };
   const body = result ? text(`effect.${result.effect}`) : text('intro');
   switch (status) {
     case 'playing':
-      return { tone: 'neutral', title: '', body };
+      return { title: '', body };
     case 'solved':
-      return { tone: 'success', title: text(accepted.length > par ? 'solvedOverPar' : 'solved'), body };
+      return { tone: 'healthy', title: text(accepted.length > par ? 'solvedOverPar' : 'solved'), body };
     case 'dead-end':
-      return { tone: 'failure', title: text('deadEnd'), body: `${body} ${text('deadEndHelp')}` };
+      return { tone: 'failed', title: text('deadEnd'), body: `${body} ${text('deadEndHelp')}` };
     case 'unsolvable':
-      return { tone: 'warning', title: text('unsolvable'), body: result ? body : text('unsolvableHelp') };
+      return { tone: 'degraded', title: text('unsolvable'), body: result ? body : text('unsolvableHelp') };
   }
 }

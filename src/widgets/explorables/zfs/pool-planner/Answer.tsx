@@ -1,6 +1,7 @@
 /** The list of commands, or why there is none and what a rebuild would be. */
 import { useState } from 'preact/hooks';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import { copyText } from '../../../ui/frame/copy-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
@@ -25,9 +26,8 @@ export function Answer({ lang, answer }: { readonly lang: Lang; readonly answer:
   const { obstacles, rebuild } = answer;
   return (
     <>
-      <p class="ab-no">
-        <span aria-hidden="true">✕ </span>
-        {text('noWay')}
+      <p>
+        <Status tone="failed">{text('noWay')}</Status>
       </p>
       <ul class="ab-obstacles">
         {obstacles.map((obstacle) => (
@@ -55,7 +55,11 @@ function Step({ lang, step }: { readonly lang: Lang; readonly step: PlanStep }) 
   return (
     <li>
       <code>{step.command}</code> <span>{text(`step.${step.kind}`)}</span>{' '}
-      {step.isReversible ? null : <em class="ab-one-way">{builderTexts(lang)('oneWay')}</em>}
+      {step.isReversible ? null : (
+        <b class="draw-status" data-tone="degraded">
+          {builderTexts(lang)('oneWay')}
+        </b>
+      )}
       {step.forced.map((refusal) => (
         <span key={refusal.rule} class="ab-forced">
           {text('forced')} {replicationSentence(lang, refusal)}

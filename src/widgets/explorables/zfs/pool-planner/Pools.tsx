@@ -2,6 +2,7 @@
 
 import type { DiskRow, Journey, VdevRow } from '../../../../course/models/pool-planner/journey.ts';
 import type { RowProblem } from '../../../../course/models/pool-planner/model.ts';
+import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { diskSize, rowText } from './answer-text.ts';
@@ -17,10 +18,10 @@ export function Pools({ lang, journey, problems }: Props) {
   const text = journeyTexts(lang);
   const of = (side: RowProblem['side']) => problems.filter((problem) => problem.side === side);
   return (
-    <div class="ab-pools">
+    <div class="drawing ab-pools">
       <section aria-label={text('start')}>
         <p class="ab-title">{text('start')}</p>
-        <Vdevs lang={lang} rows={journey.start} problems={of('start')} />
+        <Rows lang={lang} rows={journey.start} problems={of('start')} />
       </section>
       <section aria-label={text('free')}>
         <p class="ab-title">{text('free')}</p>
@@ -31,50 +32,43 @@ export function Pools({ lang, journey, problems }: Props) {
       </section>
       <section aria-label={text('wanted')}>
         <p class="ab-title">{text('wanted')}</p>
-        <Vdevs lang={lang} rows={journey.wanted} problems={of('wanted')} />
+        <Rows lang={lang} rows={journey.wanted} problems={of('wanted')} />
       </section>
     </div>
   );
 }
 
-interface VdevsProps {
+interface RowsProps {
   readonly lang: Lang;
   readonly rows: readonly VdevRow[];
   readonly problems: readonly RowProblem[];
 }
 
-function Vdevs({ lang, rows, problems }: VdevsProps) {
+function Rows({ lang, rows, problems }: RowsProps) {
   if (rows.length === 0) return <p class="ab-soft">{journeyTexts(lang)('empty')}</p>;
   return (
-    <ul class="ab-vdevs">
+    <Vdevs>
       {rows.map((row, at) => {
         const problem = problems.find((one) => one.row === at);
         return (
-          <li key={at} class="ab-vdev">
-            <span class="ab-vdev-name">{rowText(lang, row)}</span>
+          <Vdev key={at} heading={rowText(lang, row)} problem={problem && refusalText(lang, problem.refusal)}>
             <Slabs lang={lang} row={row} />
-            {problem ? (
-              <span class="ab-problem">
-                <span aria-hidden="true">✕ </span>
-                {refusalText(lang, problem.refusal)}
-              </span>
-            ) : null}
-          </li>
+          </Vdev>
         );
       })}
-    </ul>
+    </Vdevs>
   );
 }
 
 function Slabs({ lang, row }: { readonly lang: Lang; readonly row: DiskRow }) {
   const size = diskSize(lang, row);
   return (
-    <span class="ab-slabs" role="img" aria-label={journeyTexts(lang)('slabs', { count: row.count, size })}>
-      {Array.from({ length: row.count }, (_, at) => (
-        <span key={at} class="ab-slab">
-          {size}
-        </span>
-      ))}
-    </span>
+    <div role="img" aria-label={journeyTexts(lang)('slabs', { count: row.count, size })}>
+      <Disks>
+        {Array.from({ length: row.count }, (_, at) => (
+          <Disk key={at}>{size}</Disk>
+        ))}
+      </Disks>
+    </div>
   );
 }

@@ -2,6 +2,7 @@
 
 import { Zap } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
+import '../../../ui/drawings/disk.css';
 import {
   NEW_STRIPE,
   OLD_STRIPE,
@@ -60,12 +61,13 @@ function Disks({ view, sectors }: { readonly view: View; sectors(disk: number): 
             key={name}
             type="button"
             aria-pressed={hasFailed}
-            data-tone={hasFailed ? 'failed' : 'healthy'}
+            class="draw-disk"
+            data-tone={hasFailed ? 'failed' : undefined}
             onClick={() => change({ failedDisk: hasFailed ? undefined : disk })}
           >
             <span class="sr-only">{text('failDisk')}</span>
             <span class="cut-name">
-              <Sign /> {name}
+              <Sign tone={hasFailed ? 'failed' : 'healthy'} /> {name}
             </span>
             {sectors(disk)}
           </button>

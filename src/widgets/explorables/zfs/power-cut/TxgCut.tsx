@@ -1,5 +1,6 @@
 /** Cut the power while ZFS writes a transaction group, and see what the import finds. */
 import { Zap } from 'lucide-preact';
+import '../../../ui/drawings/wires.css';
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
 import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
@@ -41,7 +42,7 @@ function Tree({ text, after }: Props) {
   ] as const;
   return (
     <div class="cut-tree">
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+      <svg class="draw-wires" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         <path d={EDGES.root + EDGES.leaves} data-live={!after.isCommitted} />
         <g transform="matrix(-1 0 0 1 100 0)">
           {after.hasPointers && <path d={EDGES.leaves} data-live={after.isCommitted} />}

@@ -1,5 +1,6 @@
 /** How long a rebuild takes, how likely it is to hit a read error, and what that costs. */
 
+import '../../../ui/drawings/disk.css';
 import de from '../../../../../content/i18n/rebuild-risk.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/rebuild-risk.en.json' with { type: 'json' };
 import {
@@ -58,7 +59,7 @@ function Disks({ view: { text, setup, rebuild, values } }: Props) {
       </p>
       <div class="risk-disks" role="img" aria-label={text('disks.description', values)}>
         {indices(setup.disks).map((disk) => (
-          <span key={disk} data-tone={disk === 0 ? 'failed' : 'healthy'}>
+          <span key={disk} class="draw-disk" data-tone={disk === 0 ? 'failed' : undefined}>
             {disk === 0 ? <Sign /> : <i class="risk-used" style={{ blockSize: `${setup.usedPercent}%` }} />}
             {disk > 0 && disk <= rebuild.disksRead && (
               <i class="risk-read" style={{ blockSize: `${100 * rebuild.shareRead}%` }} />

@@ -1,6 +1,8 @@
-/** The pool as `zpool status` indents it: everything in it is a button that asks whether it may go. */
+/** The pool. Each vdev and disk is a button that asks whether it can be removed. */
 
 import type { ShownDevice, ShownVdev } from '../../../../course/models/remove-check/model.ts';
+import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { removeTexts } from './texts.ts';
 
@@ -13,30 +15,41 @@ interface Props {
 
 export function PoolTree({ lang, vdevs, chosen, choose }: Props) {
   const text = removeTexts(lang);
-  const button = ({ name, isMissing }: ShownDevice) => (
-    <button type="button" class="rc-name" aria-pressed={name === chosen} onClick={() => choose(name)}>
-      {name}
-      {isMissing ? <span class="rc-missing"> ✕ {text('missing')}</span> : null}
-    </button>
+  const selectionOf = ({ name }: ShownDevice) => ({
+    isSelected: name === chosen,
+    select: () => choose(name),
+  });
+  const nameOf = ({ name, isMissing }: ShownDevice) => (
+    <>
+      <b>{name}</b> {isMissing && <Status tone="failed">{text('missing')}</Status>}
+    </>
   );
   return (
-    <ul class="rc-tree" aria-label={text('tree')}>
-      {vdevs.map((vdev) => (
-        <li key={vdev.name} class={`rc-vdev rc-${vdev.purpose}`}>
-          {button(vdev)}{' '}
-          <span class="rc-soft">
-            {text(`purpose.${vdev.purpose}`)}
-            {vdev.ashift > 0 ? `, ashift ${vdev.ashift}` : ''}
-          </span>
-          {vdev.members.length > 0 ? (
-            <ul class="rc-members">
-              {vdev.members.map((member) => (
-                <li key={member.name}>{button(member)}</li>
-              ))}
-            </ul>
-          ) : null}
-        </li>
-      ))}
-    </ul>
+    <div class="drawing">
+      <Vdevs aria-label={text('tree')}>
+        {vdevs.map((vdev) => (
+          <Vdev
+            key={vdev.name}
+            heading={nameOf(vdev)}
+            selection={selectionOf(vdev)}
+            note={text(`purpose.${vdev.purpose}`) + (vdev.ashift > 0 ? `, ashift ${vdev.ashift}` : '')}
+          >
+            {vdev.members.length > 0 && (
+              <Disks>
+                {vdev.members.map((disk) => (
+                  <Disk
+                    key={disk.name}
+                    tone={disk.isMissing ? 'failed' : undefined}
+                    selection={selectionOf(disk)}
+                  >
+                    {nameOf(disk)}
+                  </Disk>
+                ))}
+              </Disks>
+            )}
+          </Vdev>
+        ))}
+      </Vdevs>
+    </div>
   );
 }

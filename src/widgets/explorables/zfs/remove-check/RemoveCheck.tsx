@@ -13,6 +13,7 @@ import { removeView } from '../../../../course/models/remove-check/model.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
+import { Verdict } from '../../../ui/drawings/Verdict.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
@@ -69,10 +70,10 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
             <VerdictBox lang={lang} name={view.chosen} verdict={view.verdict} />
           </div>
         ) : (
-          <p class="rc-verdict rc-no">
+          <Verdict tone="failed">
             {happened(lang, view)}{' '}
             {view.kind === 'unclear' && view.refusals.map((refusal) => refusalText(lang, refusal)).join(' ')}
-          </p>
+          </Verdict>
         )
       }
       controls={

@@ -3,6 +3,8 @@
 import type { Verdict } from '../../../../course/models/remove-check/model.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import { reasonText } from '../../../../shell/programs/zpool/refusal-text.ts';
+import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Verdict as Box, ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { removeTexts } from './texts.ts';
 import { verdictSentence } from './verdict-text.ts';
@@ -16,18 +18,17 @@ interface Props {
 export function VerdictBox({ lang, name, verdict }: Props) {
   const text = removeTexts(lang);
   return (
-    <section class={`rc-verdict ${verdict.isAllowed ? 'rc-yes' : 'rc-no'}`} aria-label={text('verdict')}>
-      <p class="rc-command">
+    <Box tone={verdict.isAllowed ? 'healthy' : 'failed'} label={text('verdict')}>
+      <p>
         <code>{`zpool remove ${poolName} ${name}`}</code>
       </p>
-      <p class="rc-answer">
-        <span aria-hidden="true">{verdict.isAllowed ? '✓ ' : '✕ '}</span>
-        {text(verdict.isAllowed ? 'yes' : 'no')}
+      <p>
+        <Status>{text(verdict.isAllowed ? 'yes' : 'no')}</Status>
       </p>
       {verdict.isAllowed ? null : (
-        <pre class="rc-said" lang="en">{`cannot remove ${name}: ${reasonText(verdict.refusal)}`}</pre>
+        <ProgramOutput lines={[`cannot remove ${name}: ${reasonText(verdict.refusal)}`]} />
       )}
       <p>{verdictSentence(lang, verdict)}</p>
-    </section>
+    </Box>
   );
 }

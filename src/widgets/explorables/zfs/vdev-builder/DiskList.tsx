@@ -2,6 +2,7 @@
 
 import { useRef, useState } from 'preact/hooks';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
+import { Disk, Disks } from '../../../ui/drawings/Pool.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 
@@ -38,9 +39,9 @@ export function DiskList(props: Props) {
     focus(end ?? current + (step ?? 0));
   };
   return (
-    <ul class="vb-disks" aria-label={label} ref={list} onKeyDown={onKeyDown}>
+    <Disks aria-label={label} listRef={list} onKeyDown={onKeyDown}>
       {places.map((place, at) => (
-        <li
+        <Disk
           key={place}
           draggable
           onDragStart={(event) => {
@@ -48,22 +49,18 @@ export function DiskList(props: Props) {
             drag(place);
           }}
           onDragEnd={endDrag}
-        >
-          <button
-            type="button"
-            class="vb-disk"
-            tabIndex={at === current ? 0 : -1}
-            aria-pressed={selected.includes(place)}
-            onClick={() => {
+          selection={{
+            isSelected: selected.includes(place),
+            tabIndex: at === current ? 0 : -1,
+            select: () => {
               setWanted(at);
               toggle(place);
-            }}
-          >
-            <span class="vb-disk-name">{diskName(place)}</span>{' '}
-            <span class="vb-disk-size">{decimalText(rack[place] ?? 0, lang, sizeDigits)}</span>
-          </button>
-        </li>
+            },
+          }}
+        >
+          <b>{diskName(place)}</b> {decimalText(rack[place] ?? 0, lang, sizeDigits)}
+        </Disk>
       ))}
-    </ul>
+    </Disks>
   );
 }

@@ -1,7 +1,9 @@
 /** How likely the pool survives one, two, three … failures at once. */
+
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import type { Chance } from '../../../../simulator/zfs/survival.ts';
+import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
@@ -38,8 +40,7 @@ export function Failures({ lang, view, hasDraid }: Props) {
               <th scope="row">{chance.failures}</th>
               <td>{cases(lang, chance)}</td>
               <td>
-                <span class="vb-chance" style={{ '--chance': chance.probability }} aria-hidden="true" />{' '}
-                {shareText(lang, chance.probability)}
+                <LevelMeter share={chance.probability} /> {shareText(lang, chance.probability)}
               </td>
             </tr>
           ))}

@@ -2,6 +2,7 @@
 
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { bothUnits, failuresText } from './labels.ts';
@@ -9,8 +10,8 @@ import { builderTexts } from './texts.ts';
 
 /** Shares of the usable space at which one plans and acts: operational rules, no limits of ZFS. */
 const marks = [
-  { name: 'plan', share: 0.8 },
-  { name: 'act', share: 0.9 },
+  { name: 'plan', share: 0.8, tone: 'degraded' },
+  { name: 'act', share: 0.9, tone: 'failed' },
 ] as const;
 
 interface Props {
@@ -42,9 +43,10 @@ export function FillMarks({ lang, view }: Props) {
         <span class="vb-zone vb-zone-act" />
       </div>
       <ul class="vb-marks">
-        {marks.map(({ name }, at) => (
-          <li key={name} class={`vb-mark vb-mark-${name}`}>
-            {text(name, { size: sizes[at] ?? '' })} <span class="vb-soft">{text(`${name}Note`)}</span>
+        {marks.map(({ name, tone }, at) => (
+          <li key={name}>
+            <Sign tone={tone} /> {text(name, { size: sizes[at] ?? '' })}{' '}
+            <span class="vb-soft">{text(`${name}Note`)}</span>
           </li>
         ))}
       </ul>

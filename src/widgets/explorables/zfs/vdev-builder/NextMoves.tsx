@@ -3,6 +3,7 @@
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { refusalText } from './refusal-text.ts';
 import { type BuilderText, builderTexts } from './texts.ts';
@@ -18,15 +19,20 @@ export function NextMoves({ lang, design, moves }: Props) {
   return (
     <ul class="vb-moves">
       {moves.map((move) => (
-        <li key={`${move.kind}${move.vdev}`} class={move.refusal ? 'vb-refused' : 'vb-allowed'}>
+        <li key={`${move.kind}${move.vdev}`}>
           <span class="vb-answer">
-            <span aria-hidden="true">{move.refusal ? '✕ ' : '✓ '}</span>
+            <Sign tone={move.refusal ? 'failed' : 'healthy'} />{' '}
             <span class="sr-only">{text(move.refusal ? 'impossibleMove' : 'possible')}: </span>
             <code>{moveCommand(design, move, text('newDisk'))}</code>
           </span>{' '}
           <span>
             {move.refusal ? refusalText(lang, move.refusal) : text(effectOf(design, move))}
-            {move.refusal || move.isReversible ? null : <em class="vb-one-way"> {text('oneWay')}</em>}
+            {move.refusal || move.isReversible ? null : (
+              <b class="draw-status" data-tone="degraded">
+                {' '}
+                {text('oneWay')}
+              </b>
+            )}
           </span>
         </li>
       ))}

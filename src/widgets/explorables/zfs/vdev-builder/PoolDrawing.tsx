@@ -1,9 +1,9 @@
 /** The pool with its vdevs, and the rack with what is left: what one selects, drags and drops on. */
-import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Design, type DesignVdev, freePlaces } from '../../../../course/models/pool-design/design.ts';
 import { moveDisks, type Target } from '../../../../course/models/pool-design/edit.ts';
 import { toleratedFailures } from '../../../../simulator/zfs/survival.ts';
+import { Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { DiskList } from './DiskList.tsx';
 import { countText, toleratesText, vdevName } from './labels.ts';
@@ -39,12 +39,18 @@ export function PoolDrawing(props: Props) {
     selectDisks([]);
     endDrag();
   };
-  const place = (target: Target) => ({
-    isOver: over === target,
-    isActive: dragged !== undefined,
-    target,
-    setOver,
-    drop,
+  const dropPlace = (target: Target) => ({
+    'data-place': target,
+    'data-over': over === target,
+    onDragOver: (event: DragEvent) => {
+      if (dragged === undefined) return;
+      event.preventDefault();
+      setOver(target);
+    },
+    onDrop: (event: DragEvent) => {
+      event.preventDefault();
+      drop(target);
+    },
   });
   const disks = (places: readonly number[], label: string) => (
     <DiskList
@@ -66,47 +72,38 @@ export function PoolDrawing(props: Props) {
   );
   const free = freePlaces(design);
   return (
-    <div class="vb-drawing">
+    <div class="drawing vb-drawing">
       <p class="vb-pool-name">{text('pool', { name: design.pool })}</p>
-      <ul class="vb-vdevs">
+      <Vdevs>
         {design.vdevs.map((vdev, at) => {
           const name = vdevName(lang, design, at);
           const problem = problems.impossible.find((one) => one.vdev === at);
           return (
-            <DropPlace key={at} {...place(at)} as="vdev">
-              <button
-                type="button"
-                class="vb-vdev-name"
-                aria-pressed={at === selectedVdev}
-                onClick={() => selectVdev(at)}
-              >
-                <strong>{name}</strong>{' '}
-                <span class="vb-vdev-facts">{factsOf(lang, vdev, problem !== undefined)}</span>
-              </button>
+            <Vdev
+              key={at}
+              {...dropPlace(at)}
+              heading={
+                <>
+                  <b>{name}</b> {factsOf(lang, vdev, problem !== undefined)}
+                </>
+              }
+              selection={{ isSelected: at === selectedVdev, select: () => selectVdev(at) }}
+              problem={problem && refusalText(lang, problem.refusal)}
+            >
               {disks(vdev.disks, text('disksIn', { name }))}
-              {problem ? (
-                <p class="vb-vdev-problem">
-                  <span aria-hidden="true">✕ </span>
-                  {refusalText(lang, problem.refusal)}
-                </p>
-              ) : null}
-            </DropPlace>
+            </Vdev>
           );
         })}
         {design.vdevs.length === 0 ? <li class="vb-none">{text('poolEmpty')}</li> : null}
-        {dragged === undefined ? null : (
-          <DropPlace {...place('new')} as="new">
-            {text('newVdev')}
-          </DropPlace>
-        )}
-      </ul>
+        {dragged === undefined ? null : <Vdev {...dropPlace('new')}>{text('newVdev')}</Vdev>}
+      </Vdevs>
       <div class="vb-spares">
         <p class="vb-pool-name">{text('rack')}</p>
-        <ul class="vb-vdevs">
-          <DropPlace {...place('rack')} as="rack">
+        <Vdevs>
+          <Vdev {...dropPlace('rack')}>
             {free.length === 0 ? <span class="vb-none">{text('rackEmpty')}</span> : disks(free, text('rack'))}
-          </DropPlace>
-        </ul>
+          </Vdev>
+        </Vdevs>
       </div>
     </div>
   );
@@ -117,34 +114,4 @@ function factsOf(lang: Lang, { layout, disks }: DesignVdev, isBroken: boolean): 
   const count = layout.type === 'disk' ? [] : [countText(lang, 'disks', disks.length)];
   const tolerates = isBroken ? [] : [toleratesText(lang, toleratedFailures(layout, disks.length))];
   return [...count, ...tolerates].join(', ');
-}
-
-interface PlaceProps {
-  readonly as: 'vdev' | 'new' | 'rack';
-  readonly target: Target;
-  readonly isOver: boolean;
-  /** Something is being dragged. */
-  readonly isActive: boolean;
-  readonly setOver: (target: Target | undefined) => void;
-  readonly drop: (target: Target) => void;
-  readonly children: ComponentChildren;
-}
-
-function DropPlace({ as, target, isOver, isActive, setOver, drop, children }: PlaceProps) {
-  return (
-    <li
-      class={`vb-place vb-${as} ${isOver ? 'vb-over' : ''}`}
-      onDragOver={(event) => {
-        if (!isActive) return;
-        event.preventDefault();
-        if (!isOver) setOver(target);
-      }}
-      onDrop={(event) => {
-        event.preventDefault();
-        drop(target);
-      }}
-    >
-      {children}
-    </li>
-  );
 }

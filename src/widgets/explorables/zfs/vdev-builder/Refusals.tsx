@@ -3,6 +3,8 @@
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { Problems, VdevProblem } from '../../../../course/models/pool-design/problems.ts';
 import { overridableText, specText } from '../../../../shell/programs/zpool/spec-text.ts';
+import { Status } from '../../../ui/drawings/Sign.tsx';
+import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { refusalText, replicationSentence } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
@@ -18,27 +20,29 @@ export function Refusals({ lang, design, problems }: Props) {
   const { impossible, overridable } = problems;
   if (impossible.length > 0) {
     return (
-      <section class="vb-refusal vb-impossible">
+      <Verdict tone="failed">
         <ul>
           {impossible.map((problem) => (
             <li key={problem.vdev}>{refusalText(lang, problem.refusal)}</li>
           ))}
         </ul>
-        <Said lines={impossible.flatMap(programLine)} />
-      </section>
+        <ProgramOutput lines={impossible.flatMap(programLine)} />
+      </Verdict>
     );
   }
   if (overridable.length === 0) return null;
   return (
-    <section class="vb-refusal">
-      <p class="vb-refusal-title">{text(design.isForced ? 'overriddenTitle' : 'refusedTitle')}</p>
+    <Verdict tone="degraded">
+      <p>
+        <Status>{text(design.isForced ? 'overriddenTitle' : 'refusedTitle')}</Status>
+      </p>
       <ul>
         {[...new Set(overridable.map((refusal) => replicationSentence(lang, refusal)))].map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
-      {design.isForced ? null : <Said lines={[overridableText(overridable)]} />}
-    </section>
+      {design.isForced ? null : <ProgramOutput lines={[overridableText(overridable)]} />}
+    </Verdict>
   );
 }
 
@@ -56,13 +60,4 @@ function programLine({ refusal }: VdevProblem): readonly string[] {
     default:
       return [specText(refusal)];
   }
-}
-
-/** The program speaks English whatever the page does. */
-function Said({ lines }: { readonly lines: readonly string[] }) {
-  return lines.length === 0 ? null : (
-    <pre class="vb-said" lang="en">
-      {lines.join('\n')}
-    </pre>
-  );
 }

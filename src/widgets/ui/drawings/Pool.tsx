@@ -1,0 +1,86 @@
+/** The vdevs and disks of a pool, inside a `.drawing`. With a `selection`, a vdev's name or a disk is a button. */
+import type { ComponentChildren, JSX, Ref } from 'preact';
+import './disk.css';
+import './pool.css';
+import { Status, type Tone } from './Sign.tsx';
+
+export interface Selection {
+  readonly isSelected: boolean;
+  readonly select: () => void;
+  /** -1 where arrow keys lead to the button. */
+  readonly tabIndex?: number;
+}
+
+/** Further attributes go to the list item, such as those for dragging. */
+type ItemProps = JSX.IntrinsicElements['li'] & {
+  readonly tone?: Tone | undefined;
+  readonly selection?: Selection | undefined;
+};
+
+function Face({ class: name, tone, selection, children }: ItemProps) {
+  if (!selection)
+    return (
+      <span class={name} data-tone={tone}>
+        {children}
+      </span>
+    );
+  return (
+    <button
+      type="button"
+      class={`${name} draw-choice`}
+      data-tone={tone}
+      tabIndex={selection.tabIndex}
+      aria-pressed={selection.isSelected}
+      onClick={selection.select}
+    >
+      {children}
+    </button>
+  );
+}
+
+export function Vdevs(list: JSX.IntrinsicElements['ul']) {
+  return <ul class="draw-vdevs" {...list} />;
+}
+
+interface VdevProps {
+  readonly heading?: ComponentChildren;
+  /** Shown beside the heading. */
+  readonly note?: ComponentChildren;
+  /** Why this vdev cannot be created. */
+  readonly problem?: string | undefined;
+}
+
+export function Vdev({ heading, note, problem, tone, selection, children, ...item }: ItemProps & VdevProps) {
+  return (
+    <li class="draw-vdev" data-tone={tone} {...item}>
+      {heading && (
+        <p class="draw-vdev-head">
+          <Face class="draw-vdev-name" selection={selection}>
+            {heading}
+          </Face>{' '}
+          {note}
+        </p>
+      )}
+      {children}
+      {problem && <Status tone="failed">{problem}</Status>}
+    </li>
+  );
+}
+
+export function Disks({
+  listRef = null,
+  ...list
+}: JSX.IntrinsicElements['ul'] & { readonly listRef?: Ref<HTMLUListElement> }) {
+  return <ul class="draw-disks" ref={listRef} {...list} />;
+}
+
+/** Put the disk's name in a `<b>`. */
+export function Disk({ tone, selection, children, ...item }: ItemProps) {
+  return (
+    <li {...item}>
+      <Face class="draw-disk" tone={tone} selection={selection}>
+        {children}
+      </Face>
+    </li>
+  );
+}

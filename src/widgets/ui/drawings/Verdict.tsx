@@ -1,0 +1,28 @@
+/** What a program says to a pool or a command, and what that means. */
+import type { ComponentChildren } from 'preact';
+import './drawing.css';
+import type { Tone } from './Sign.tsx';
+import './verdict.css';
+
+interface Props {
+  readonly tone: Tone;
+  readonly label?: string;
+  readonly children: ComponentChildren;
+}
+
+export function Verdict({ tone, label, children }: Props) {
+  return (
+    <section class="draw-panel draw-verdict" data-tone={tone} aria-label={label}>
+      {children}
+    </section>
+  );
+}
+
+/** Programs speak English on every page. */
+export function ProgramOutput({ lines }: { readonly lines: readonly string[] }) {
+  return lines.length === 0 ? null : (
+    <pre class="draw-output" lang="en">
+      {lines.join('\n')}
+    </pre>
+  );
+}
