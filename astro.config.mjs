@@ -3,6 +3,7 @@ import preact from '@astrojs/preact';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
 import starlightLinksValidator from 'starlight-links-validator';
+import { LANGUAGES, languageFolder } from './src/availability/notation/language.ts';
 import { baseLinksPlugin } from './src/site/integrations/base-links.ts';
 import { chunksPlugin } from './src/site/integrations/chunks.ts';
 import { contentSecurityPolicy } from './src/site/integrations/csp.ts';
@@ -12,6 +13,7 @@ import { glossaryPlugin } from './src/site/integrations/glossary.ts';
 import { katexPlugin } from './src/site/integrations/katex.ts';
 import { lessonImports } from './src/site/integrations/lesson-imports.ts';
 import { offline } from './src/site/integrations/offline.ts';
+import { pageLanguage } from './src/site/integrations/page-language.ts';
 import { preloadWorkbench } from './src/site/integrations/preload.ts';
 import { siteRoutes } from './src/site/integrations/routes.ts';
 import { searchIndex } from './src/site/integrations/search-index.ts';
@@ -27,7 +29,7 @@ const site = process.env.SITE;
 const { base } = buildSettings();
 
 /** Written by a component, so that the validator does not see them; a unit test checks these links. */
-const GLOSSARY_ANCHORS = [`${base}glossary/#*`, `${base}en/glossary/#*`];
+const GLOSSARY_ANCHORS = LANGUAGES.map((lang) => `${base}${languageFolder(lang)}glossary/#*`);
 
 export default defineConfig({
   ...(site ? { site } : {}),
@@ -65,6 +67,7 @@ export default defineConfig({
     // Only files with JSX: by default every module of the simulator goes through Babel, a third of the build.
     preact({ include: ['**/*.tsx'] }),
     preloadWorkbench(),
+    pageLanguage(),
     searchIndex(),
     embeds(base),
     contentSecurityPolicy(),

@@ -1,4 +1,5 @@
 /** The page on which somebody in the audience finds what a slide shows. */
+import { ROOT_LANGUAGE } from '../availability/notation/language.ts';
 import type { Performer } from '../widgets/activities/demo/performer.ts';
 import { partsInAddress } from '../widgets/ui/frame/address.ts';
 import { fragmentTo } from '../widgets/ui/frame/fragment.ts';
@@ -13,7 +14,7 @@ export function addressOf(slide: string, lang: Lang, demo: Performer | 'loading'
   const lesson = document.getElementById(slide)?.dataset.lesson;
   const path = run ? pagePath(lang, 'sandbox') : (lesson ?? pagePath(lang, ''));
   const fragment = run ? fragmentTo('sandbox', { run }) : lesson ? partsInAddress.peek() : '';
-  const ownRoot = new URL('.', new URL(pagePath('de', ''), location.href)).href;
+  const ownRoot = new URL('.', new URL(pagePath(ROOT_LANGUAGE, ''), location.href)).href;
   const address = `${new URL(path, location.href)}${fragment}`;
   return toPublic(address, ownRoot, parsePublicAddress(storedPresenter().address));
 }

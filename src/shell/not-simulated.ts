@@ -1,4 +1,5 @@
 /** Tells apart what a real host has and the simulator lacks from what a real host would refuse too. */
+import type { Lang } from '../availability/notation/language.ts';
 
 /** Throw this anywhere in a program or builtin: the shell prints `PROGRAM WHAT: not simulated yet`. */
 export class NotSimulated extends Error {}
@@ -33,19 +34,19 @@ export function rejectIfListed(list: string, word: string): void {
 }
 
 /** The note for an option or setting that is accepted although its effect is not simulated. */
-export function ignoredNote(lang: 'de' | 'en', what: string): string {
+export function ignoredNote(lang: Lang, what: string): string {
   return `Quorate: ${what}: ${lang === 'de' ? 'nicht simuliert (not simulated), bleibt hier ohne Wirkung' : 'not simulated, has no effect here'}\n`;
 }
 
 /** The note below a list that is longer on a real host. */
-export function partialNote(lang: 'de' | 'en'): string {
+export function partialNote(lang: Lang): string {
   return lang === 'de'
     ? 'Quorate: Auf einem echten Host ist diese Liste länger. Der Rest ist nicht simuliert (not simulated).\n'
     : 'Quorate: This list is longer on a real host. The rest is not simulated.\n';
 }
 
 /** The note below the refusal of a name that may well exist: there are too many packages and manual pages to list. */
-export function unlistedNote(lang: 'de' | 'en'): string {
+export function unlistedNote(lang: Lang): string {
   return lang === 'de'
     ? 'Quorate: Falls der Name stimmt: Der Simulator kennt nur eine Auswahl, der Rest ist nicht simuliert (not simulated).\n'
     : 'Quorate: If the name is right: the simulator has only a selection, and the rest is not simulated.\n';

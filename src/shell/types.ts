@@ -1,4 +1,5 @@
 /** What a program is, what it may use, and what a terminal session remembers. */
+import type { Lang } from '../availability/notation/language.ts';
 import type { World } from '../simulator/cluster.ts';
 import type { Context } from '../simulator/kernel/types.ts';
 import type { Bind } from '../simulator/os/types.ts';
@@ -78,7 +79,7 @@ export interface SessionState extends ShellEnvironment {
   columns: number;
   rows: number;
   /** Language of whoever reads: for the words of our own, never for what real programs print. */
-  readerLang: 'de' | 'en';
+  readerLang: Lang;
 }
 
 /** A login at the console or over SSH. One that ended with a crash of its host has no end. */

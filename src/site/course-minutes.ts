@@ -1,6 +1,8 @@
 /** Minutes of lessons, modules and the course, computed at build time. They are the same in both languages. */
+
 import { getCollection } from 'astro:content';
 import { loadLab } from '../../labs/index.ts';
+import { LANGUAGES, languageFolder } from '../availability/notation/language.ts';
 import { labMinutes } from '../course/lab/minutes.ts';
 import { COURSE, type CourseModule, lessonSlug } from './course-map.ts';
 import { LESSON_LABS } from './labs/catalog.ts';
@@ -13,7 +15,7 @@ const reading = new Map(
   COURSE.flatMap((module) =>
     module.lessons.map((lesson) => {
       const slug = lessonSlug(module, lesson);
-      const both = [slug, `en/${slug}`].map((id) => readingMinutes(sources.get(id) ?? ''));
+      const both = LANGUAGES.map((lang) => readingMinutes(sources.get(languageFolder(lang) + slug) ?? ''));
       return [lesson.id, Math.max(...both)] as const;
     }),
   ),

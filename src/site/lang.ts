@@ -1,11 +1,19 @@
 /** The site's own texts and addresses in the language of the page being rendered. */
+
 import de from '../../content/i18n/site.de.json' with { type: 'json' };
 import en from '../../content/i18n/site.en.json' with { type: 'json' };
+import { LANGUAGES, ROOT_LANGUAGE } from '../availability/notation/language.ts';
 import type { Lang, Texts } from '../widgets/ui/frame/texts.ts';
 import { textsFor } from '../widgets/ui/frame/texts.ts';
 
+export { toLang } from '../availability/notation/language.ts';
 export { pagePath } from '../widgets/ui/frame/page-path.ts';
-export { toLang } from './page-lang.ts';
+
+/** Each language with the value of a route's `[...locale]` parameter. */
+export const ROUTE_LOCALES = LANGUAGES.map((lang) => ({
+  lang,
+  locale: lang === ROOT_LANGUAGE ? undefined : lang,
+}));
 
 /** Lookup of the site's texts. */
 export function siteTexts(lang: Lang): Texts<keyof typeof de> {

@@ -1,6 +1,7 @@
 /** Starlight's settings: languages, sidebar, our own pieces of the page, styles. */
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
+import { ROUTE_LOCALES, siteTexts } from './lang.ts';
 import { guardStorage } from './scripts/storage-guard.ts';
 
 /** Everything but the plugins. */
@@ -8,10 +9,12 @@ export function starlightOptions(): StarlightUserConfig {
   return {
     title: 'Quorate',
     defaultLocale: 'root',
-    locales: {
-      root: { label: 'Deutsch', lang: 'de' },
-      en: { label: 'English', lang: 'en' },
-    },
+    locales: Object.fromEntries(
+      ROUTE_LOCALES.map(({ lang, locale }) => [
+        locale ?? 'root',
+        { label: siteTexts(lang)('language.name'), lang },
+      ]),
+    ),
     favicon: '/favicon.svg',
     routeMiddleware: './src/site/route-data.ts',
     // Sidebar.astro and route-data.ts take their links from the course file.

@@ -21,6 +21,8 @@ const cluster = '^src/simulator/([^/]+\\.ts|scenarios/|experiments/)';
 const story = '^src/simulator/story/';
 const simulator = '^src/simulator/';
 const availability = '^src/availability/';
+/** The list of languages, which every part may import. */
+const languages = '^src/availability/notation/language\\.ts$';
 const shell = '^src/shell/';
 const course = '^src/course/';
 const labs = '^labs/';
@@ -77,7 +79,7 @@ const arrows = LAYERS.map(({ name, from, to }) => ({
   comment: `${name} may import only itself and what lies below it.`,
   severity: 'error',
   from: { path: from },
-  to: { path: '^(src|labs|content|tools|tests)/', pathNot: [from, ...to] },
+  to: { path: '^(src|labs|content|tools|tests)/', pathNot: [from, ...to, languages] },
 }));
 
 /** @type {import('dependency-cruiser').IConfiguration} */

@@ -1,11 +1,12 @@
 /** The question bank: its shape, its size, and that its answers cannot be guessed from their form. */
+import { LANGUAGES } from '../../src/availability/notation/language.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { bankProblems, lengthShares, percent, templatesIn } from '../content/quiz-rules.ts';
 import type { CheckResult } from './sizes.ts';
 
 /** The counts and shares; fails with a sentence for each problem. */
 export function checkQuizzes(): CheckResult {
-  const results = (['de', 'en'] as const).map((lang) => {
+  const results = LANGUAGES.map((lang) => {
     const bank = localBank(lang);
     const { longest, shortest } = lengthShares(bank);
     return {

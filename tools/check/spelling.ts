@@ -1,5 +1,7 @@
 /** Spelling of everything readers see, by CSpell: its own dictionaries and the course's word lists, per language. */
+
 import { spawn } from 'node:child_process';
+import { LANGUAGES } from '../../src/availability/notation/language.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { wordListPath, wordListProblems } from '../spelling/words.ts';
 import type { CheckResult } from './sizes.ts';
@@ -37,9 +39,8 @@ function lint(lang: Lang): Promise<{ found: readonly string[]; summary: string }
 
 /** German and English at the same time; fails with file, line and word for each that neither dictionary nor list has. */
 export async function checkSpelling(): Promise<CheckResult> {
-  const languages: readonly Lang[] = ['de', 'en'];
   const results = await Promise.all(
-    languages.map(async (lang) => {
+    LANGUAGES.map(async (lang) => {
       const { found, summary } = await lint(lang);
       const hint =
         found.length === 0

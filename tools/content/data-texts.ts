@@ -1,7 +1,9 @@
 /** Everything readers see that is not in a lesson: interface texts, questions, glossary, diagrams. */
+
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
+import { LANGUAGES } from '../../src/availability/notation/language.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { stringsIn } from './lesson-page.ts';
 
@@ -36,9 +38,8 @@ const QUOTED = 'i18n/proxmox-ve.';
 
 /** Every data file's words, by language; without what is quoted. */
 export function dataTexts(): readonly DataText[] {
-  const languages: readonly Lang[] = ['de', 'en'];
   const found = (pattern: string) => globSync(pattern, { cwd: CONTENT }).sort();
-  return languages.flatMap((lang) => [
+  return LANGUAGES.flatMap((lang) => [
     ...found(`i18n/**/*${lang}.json`)
       .filter((file) => !file.startsWith(QUOTED))
       .map((file) => ({

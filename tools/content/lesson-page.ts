@@ -1,7 +1,9 @@
 /** The lessons as the checks read them: front matter, tree, and the words a reader sees. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { type MdastNode, mdxToMdast } from 'satteri';
+import { languageFolder, splitLanguage } from '../../src/availability/notation/language.ts';
 import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
 import { workedText } from '../../src/site/figures/worked/worked-value.ts';
 import { workedValue } from '../../src/site/figures/worked/worked-values.ts';
@@ -27,10 +29,10 @@ export interface Element {
 
 /** Slugs of every page of one language: lessons, overviews and the pages around the course. */
 export function slugsOf(lang: Lang): readonly string[] {
-  const root = new URL(lang === 'en' ? 'en/' : '', DOCS);
+  const root = new URL(languageFolder(lang), DOCS);
   return readdirSync(root, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => path.endsWith('.mdx') && (lang === 'en' || !path.startsWith('en/')))
+    .filter((path) => path.endsWith('.mdx') && splitLanguage(languageFolder(lang) + path).lang === lang)
     .map((path) => path.slice(0, -'.mdx'.length))
     .sort();
 }
@@ -52,11 +54,7 @@ export function parsePage(lang: Lang, slug: string, source: string): Page {
 }
 
 export function readPage(lang: Lang, slug: string): Page {
-  return parsePage(
-    lang,
-    slug,
-    readFileSync(new URL(`${lang === 'en' ? 'en/' : ''}${slug}.mdx`, DOCS), 'utf8'),
-  );
+  return parsePage(lang, slug, readFileSync(new URL(`${languageFolder(lang)}${slug}.mdx`, DOCS), 'utf8'));
 }
 
 /** Every node of a kind below a node, in reading order. */

@@ -1,4 +1,5 @@
 /** How long the lessons are, in both languages, against the limits of the house. */
+import { LANGUAGES } from '../../src/availability/notation/language.ts';
 import { findLesson, LESSONS } from '../../src/site/course-map.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { lessonSlugs, proseOf, readPage, slugsOf, wordCount } from './lesson-page.ts';
@@ -30,8 +31,7 @@ export function lessonLengths(): readonly LessonLength[] {
 
 /** What is wrong with the lengths of one lesson, as sentences; empty when nothing is. */
 export function lengthProblems({ slug, words }: LessonLength): readonly string[] {
-  const languages: readonly Lang[] = ['de', 'en'];
-  const each = languages.flatMap((lang) => {
+  const each = LANGUAGES.flatMap((lang) => {
     const count = words[lang];
     if (count === undefined) return [`${slug}: there is no page in ${lang}`];
     if (count < WORDS_MIN)

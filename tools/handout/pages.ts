@@ -1,5 +1,7 @@
 /** The built pages of the course, put together as one document that can be printed. */
+
 import { readFileSync } from 'node:fs';
+import { languageFolder } from '../../src/availability/notation/language.ts';
 import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 
@@ -17,7 +19,7 @@ interface Page {
 }
 
 function readPage(lang: Lang, slug: string): Page {
-  const address = `${lang === 'en' ? 'en/' : ''}${slug}/`;
+  const address = `${languageFolder(lang)}${slug}/`;
   const html = readFileSync(new URL(`${address}index.html`, SITE), 'utf8').replace(SCRIPT, '');
   const content = /<main\b[^>]*>([\s\S]*)<\/main>/.exec(html)?.[1];
   if (content === undefined)

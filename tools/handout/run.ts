@@ -2,10 +2,11 @@
  * `npm run handout`: the course and the talk with its notes as PDF, in both languages, in `handout/`.
  * `-- --without-solutions` leaves the solutions out; else they stand at the end.
  */
+
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium } from '@playwright/test';
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
+import { LANGUAGES } from '../../src/availability/notation/language.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../browser/chromium.ts';
 import { courseDocument, deckDocument, SITE } from './pages.ts';
 import { showDocument, type Wishes } from './show-document.ts';
@@ -42,7 +43,7 @@ async function main(): Promise<void> {
   const isWithout = process.argv.includes('--without-solutions');
   mkdirSync(FOLDER, { recursive: true });
   const browser = await chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
-  for (const lang of ['de', 'en'] satisfies Lang[]) {
+  for (const lang of LANGUAGES) {
     const solutions = isWithout ? {} : { solutions: SOLUTIONS[lang] };
     await print(browser, courseDocument(lang), new URL(`quorate-course-${lang}.pdf`, FOLDER), solutions);
     await print(browser, deckDocument(lang), new URL(`quorate-talk-${lang}.pdf`, FOLDER));

@@ -1,6 +1,8 @@
 /** Reads the output of a real cluster from files and prints the failure report, or only the facts. */
+
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../src/availability/notation/language.ts';
 import { decodeFile } from '../../src/course/decode-file.ts';
 import { factsOf } from '../../src/course/inspect/facts.ts';
 import {
@@ -53,12 +55,12 @@ export async function inspect(args: readonly string[]): Promise<void> {
     allowPositionals: true,
     options: {
       facts: { type: 'boolean' },
-      lang: { type: 'string', default: 'en' },
+      lang: { type: 'string', default: FALLBACK_LANGUAGE },
       assume: { type: 'string', multiple: true, default: [] },
     },
   });
   const { lang } = values;
-  if (lang !== 'de' && lang !== 'en') throw new Error(`Unknown language '${lang}'. Use de or en.`);
+  if (!isLang(lang)) throw new Error(`Unknown language '${lang}'. Use ${LANGUAGES.join(' or ')}.`);
   if (positionals.length === 0 && process.stdin.isTTY)
     throw new Error(`Name a file: inspect ${INSPECT_USAGE}`);
   const text = myClusterTexts(lang);

@@ -1,4 +1,5 @@
 /** The report as plain text, with the page's own sentences. */
+import { languageFolder } from '../../src/availability/notation/language.ts';
 import type { Cluster } from '../../src/course/inspect/inventory.ts';
 import type { Paste } from '../../src/course/inspect/parse/paste.ts';
 import { RISK_LESSONS, risksOf } from '../../src/course/inspect/report/risks.ts';
@@ -57,7 +58,7 @@ export function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): Generat
   const cluster = withAssumedStorage(pasted);
   const risks = risksOf(cluster).map((risk) => {
     const { title, why } = riskText(text, risk);
-    return `${title}. ${why} (${lang === 'en' ? '/en' : ''}/${RISK_LESSONS[risk.code]}/)`;
+    return `${title}. ${why} (/${languageFolder(lang)}${RISK_LESSONS[risk.code]}/)`;
   });
   yield* [text('title', { name: cluster.inventory.name }), text('disclaimer')];
   yield* section(text, text('nodes'), nodeLines(text, cluster));

@@ -1,10 +1,11 @@
 /** `npm run package`: a zip of the site and one SCORM 1.2 package per language. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
+import { LANGUAGES } from '../../src/availability/notation/language.ts';
 import type { SiteFiles } from '../../src/site/integrations/site-files.ts';
 import { buildSettings } from '../../src/site/settings.ts';
-import { LANGUAGES } from '../../src/widgets/study/offline/pack.ts';
 import { buildNpmFiles, PORTABLE_ARCHIVE } from './npm-files.ts';
 import { siteFor, unzipSite, zipSite } from './portable.ts';
 import { scormOptions, scormPackage } from './scorm.ts';

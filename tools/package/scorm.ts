@@ -1,5 +1,7 @@
 /** The files of one language's SCORM 1.2 package. */
+
 import manifest from '../../package.json' with { type: 'json' };
+import { languageFolder, splitLanguage } from '../../src/availability/notation/language.ts';
 import { LESSONS } from '../../src/site/course-map.ts';
 import { hostingTexts } from '../../src/site/hosting-texts.ts';
 import { bundleScript } from '../../src/site/integrations/bundle-script.ts';
@@ -13,7 +15,7 @@ import { escapeMarkup, rewriteSite, withOperatorLinks } from './portable.ts';
 import { withRelativeLinks } from './relative-links.ts';
 
 const LAUNCH_PAGE = 'launch.html';
-const OFFLINE_FILE = /^(en\/)?(offline\/|manifest\.webmanifest)|^icon-/;
+const OFFLINE_FILE = /^(offline\/|manifest\.webmanifest|icon-)/;
 
 /** Links to the other language and to the offline copy. */
 const WEB_ONLY_LINK = /<link rel="manifest"[^>]*>|<a [^>]*(?:hreflang=|data-web-only)[^>]*>[\s\S]*?<\/a>/g;
@@ -58,7 +60,7 @@ function launchPage(lang: Lang, pages: readonly string[], { id, completion }: Sc
     const message = escapeMarkup(text(`lms.${notice}`));
     return `<div class="notice" id="${notice}" role="alert" hidden><p>${message}</p>${buttons.join('')}</div>`;
   });
-  const home = lang === 'en' ? 'en/index.html' : 'index.html';
+  const home = `${languageFolder(lang)}index.html`;
   return withPolicy(`<!doctype html>
 <html lang="${lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeMarkup(text('lms.title'))}</title><link rel="icon" href="favicon.svg">
@@ -106,7 +108,9 @@ export async function scormPackage(
 ): Promise<SiteFiles> {
   const script = (name: string) =>
     bundleScript(new URL(`../../src/site/lms/${name}.ts`, import.meta.url), BASE_PLACEHOLDER);
-  const course = [...filesOfLanguage(portable, lang)].filter(([path]) => !OFFLINE_FILE.test(path));
+  const course = [...filesOfLanguage(portable, lang)].filter(
+    ([path]) => !OFFLINE_FILE.test(splitLanguage(path).rest),
+  );
   const site = new Map([...course, ['lms/launch.js', await script('launch')]]);
   const files = new Map(
     rewriteSite(site, (text, path) => {

@@ -1,5 +1,7 @@
 /** Numbers as the reader's language writes them. */
+
 import type { Lang } from './language.ts';
+import { LOCALES } from './language.ts';
 
 /** How many digits to write. `exact` writes as many as it takes to read the same number again. */
 export type Digits =
@@ -27,7 +29,7 @@ function formatterFor(lang: Lang, digits: Digits): Intl.NumberFormat {
   const key = `${lang} ${JSON.stringify(digits)}`;
   const known = formatters.get(key);
   if (known) return known;
-  const created = new Intl.NumberFormat(lang === 'de' ? 'de-DE' : 'en-GB', optionsFor(digits));
+  const created = new Intl.NumberFormat(LOCALES[lang], optionsFor(digits));
   formatters.set(key, created);
   return created;
 }

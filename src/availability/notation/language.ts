@@ -2,7 +2,34 @@
 export const LANGUAGES = ['de', 'en'] as const;
 export type Lang = (typeof LANGUAGES)[number];
 
-export const FALLBACK_LANGUAGE: Lang = 'en';
+export const ROOT_LANGUAGE = LANGUAGES[0];
+export const FALLBACK_LANGUAGE = 'en' satisfies Lang;
+
+/** Something that exists in every language. */
+export type Translated<T = string> = Readonly<Record<Lang, T>>;
+
+/** The tags that `Intl` formats numbers, dates and lists with. */
+export const LOCALES: Translated = { de: 'de-DE', en: 'en-GB' };
+
+export function isLang(code: unknown): code is Lang {
+  return LANGUAGES.some((lang) => lang === code);
+}
+
+/** Where a language's pages are, relative to the site's root and to `content/docs`: `''` or `'en/'`. */
+export function languageFolder(lang: Lang): string {
+  return lang === ROOT_LANGUAGE ? '' : `${lang}/`;
+}
+
+/** Splits such a relative path into its language and the part that all languages share. */
+export function splitLanguage(path: string): { readonly lang: Lang; readonly rest: string } {
+  const lang = LANGUAGES.find((one) => path.startsWith(`${one}/`)) ?? ROOT_LANGUAGE;
+  return { lang, rest: path.slice(languageFolder(lang).length) };
+}
+
+/** The language named by an HTML `lang` attribute, or the root language. */
+export function toLang(tag: string): Lang {
+  return LANGUAGES.find((lang) => tag.startsWith(lang)) ?? ROOT_LANGUAGE;
+}
 
 /** The version in that language. If there is none, the one in the fallback language, or else the first. */
 export function inLanguage<T>(versions: Readonly<Partial<Record<string, T>>>, lang: Lang): T | undefined {

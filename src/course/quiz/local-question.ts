@@ -1,6 +1,7 @@
 /** A question in one language: what a page shows and grades. Plain data, so that it can stand in the page. */
-import type { Lang } from '../../availability/notation/language.ts';
-import type { BothLanguages, Question } from './question.ts';
+
+import type { Lang, Translated } from '../../availability/notation/language.ts';
+import type { Question } from './question.ts';
 import type { AnswerUnit } from './unit.ts';
 
 type Option = Extract<Question, { options: unknown }>['options'][number];
@@ -65,8 +66,8 @@ export type QuestionBody = BodyOf<Question>;
 
 /** The question as a reader of that language sees it. */
 export function localQuestion(question: QuestionBody, lang: Lang): LocalQuestion {
-  const say = (text: BothLanguages): string => text[lang];
-  const explained = (part: BothLanguages & { why: BothLanguages }) => ({
+  const say = (text: Translated): string => text[lang];
+  const explained = (part: Translated & { why: Translated }) => ({
     text: part[lang],
     why: say(part.why),
   });

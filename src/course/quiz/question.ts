@@ -1,5 +1,7 @@
 /** The shape of a question in `content/quizzes`: both languages in one, an explanation for everything one can choose. */
+
 import { z } from 'zod';
+import { LANGUAGES, type Translated } from '../../availability/notation/language.ts';
 import { levels, topics } from './tags.ts';
 import { answerUnits } from './unit.ts';
 
@@ -7,7 +9,6 @@ const sentence = z.string('expected a text').trim().min(1, 'expected a text, not
 
 /** The same in both languages. */
 const text = z.strictObject({ de: sentence, en: sentence }, 'expected a text under de and one under en');
-export type BothLanguages = z.infer<typeof text>;
 
 const explained = text.extend({ why: text });
 
@@ -140,8 +141,8 @@ const match = z.strictObject({
 });
 
 /** Two entries that read the same cannot be told apart. */
-function reportTwins(entries: readonly BothLanguages[], context: z.core.$RefinementCtx): void {
-  for (const lang of ['de', 'en'] as const) {
+function reportTwins(entries: readonly Translated[], context: z.core.$RefinementCtx): void {
+  for (const lang of LANGUAGES) {
     const seen = new Set<string>();
     for (const [at, { [lang]: words }] of entries.entries()) {
       if (seen.has(words))

@@ -1,10 +1,11 @@
 /** A template computes the values that fill the `{placeholders}` of a question in `content/quizzes`. */
+
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
+import { isLang, type Translated } from '../../availability/notation/language.ts';
 import { textSeed } from '../../simulator/kernel/random.ts';
-import type { BothLanguages } from './question.ts';
 import { shuffled } from './shuffle.ts';
 
-export type Values = Readonly<Record<string, number | string | boolean | BothLanguages>>;
+export type Values = Readonly<Record<string, number | string | boolean | Translated>>;
 
 /** Seeded choices. The variants of a question go through a whole list before an entry repeats. */
 export type Pick = <Items extends readonly [unknown, ...unknown[]]>(items: Items) => Items[number];
@@ -43,7 +44,7 @@ export function fill(data: unknown, values: Values, field = ''): unknown {
     if (value === undefined) throw new RangeError(`the template computes no value {${name}}`);
     return value;
   };
-  if (field !== 'de' && field !== 'en') return /^\{\w+\}$/.test(data) ? lookUp(data.slice(1, -1)) : data;
+  if (!isLang(field)) return /^\{\w+\}$/.test(data) ? lookUp(data.slice(1, -1)) : data;
   return data.replaceAll(PLACEHOLDER, (_, name: string) => {
     const value = lookUp(name);
     if (typeof value === 'number') return formatNumber(value, field, significant(10));

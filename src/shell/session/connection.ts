@@ -1,5 +1,6 @@
 /** Logging in and being cut off. */
 
+import type { Lang } from '../../availability/notation/language.ts';
 import { takePid } from '../../simulator/os/units.ts';
 import { loginEnvironment } from '../environment.ts';
 import type { SessionState } from '../types.ts';
@@ -24,7 +25,7 @@ interface Opening {
   readonly host: string;
   readonly columns?: number | undefined;
   readonly rows?: number | undefined;
-  readonly lang?: 'de' | 'en' | undefined;
+  readonly lang?: Lang | undefined;
 }
 
 function newSession(

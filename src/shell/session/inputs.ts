@@ -1,5 +1,7 @@
 /** What a terminal may send. */
+
 import * as z from 'zod/mini';
+import { LANGUAGES, type Lang } from '../../availability/notation/language.ts';
 
 /** Keys that are not text: what they do depends on what runs. */
 export type ControlKey = 'ctrl-c' | 'ctrl-d' | 'ctrl-z' | 'ctrl-l';
@@ -7,7 +9,7 @@ export type ControlKey = 'ctrl-c' | 'ctrl-d' | 'ctrl-z' | 'ctrl-l';
 declare module '../../simulator/kernel/types.ts' {
   interface InputMap {
     /** Log in on a host: a new tab, or the same one again after its connection was lost. */
-    'shell.open': { session: string; host: string; columns?: number; rows?: number; lang?: 'de' | 'en' };
+    'shell.open': { session: string; host: string; columns?: number; rows?: number; lang?: Lang };
     /** A line, ended with Enter: a command, an answer, a line of input; without its line feed. */
     'shell.line': { session: string; text: string };
     'shell.key': { session: string; key: ControlKey };
@@ -33,7 +35,7 @@ export const openSchema = z.object({
   host: name,
   columns: z.optional(size),
   rows: z.optional(size),
-  lang: z.optional(z.enum(['de', 'en'])),
+  lang: z.optional(z.enum(LANGUAGES)),
 });
 export const lineSchema = z.object({ session: name, text: z.string().check(z.maxLength(LINE_MAX)) });
 export const typeSchema = z.object({ session: name, data: z.string().check(z.maxLength(LINE_MAX)) });

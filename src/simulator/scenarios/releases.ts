@@ -1,4 +1,5 @@
 /** The same lab with an older Proxmox VE on its nodes: `pair-qdevice-8.4` is `pair-qdevice` with release 8.4. */
+import type { Lang } from '../../availability/notation/language.ts';
 import type { PveRelease } from '../os/pve-releases.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
@@ -43,7 +44,7 @@ export function atRelease(lab: ClusterSpec, release: OlderRelease): ClusterSpec 
 }
 
 /** The name to show for a release. The newest is 9.1 with later HA and cluster packages, so it has `disarm-ha` of 9.2. */
-export function releaseLabel(release: PveRelease, lang: 'de' | 'en'): string {
+export function releaseLabel(release: PveRelease, lang: Lang): string {
   if (release !== '9.1') return release;
   return `${release} + ${lang === 'de' ? 'Updates' : 'updates'}`;
 }

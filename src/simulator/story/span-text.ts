@@ -1,10 +1,11 @@
 /** Spans of time as people write them. */
+import type { Lang } from '../../availability/notation/language.ts';
 
 /** Keeps a number and its unit on one line. */
 const BLANK = '\u00a0';
 
 /** `3.8 s`, `60 s`, `2 min 43 s`, with the comma of the language. */
-export function spanText(ms: number, lang: 'de' | 'en'): string {
+export function spanText(ms: number, lang: Lang): string {
   const seconds = Math.round(ms / 1000);
   if (ms < 10_000 && ms % 1000 !== 0)
     return `${(ms / 1000).toFixed(1).replace('.', lang === 'de' ? ',' : '.')}${BLANK}s`;

@@ -1,12 +1,11 @@
 /** Puts steps, waits and obstacles into words. */
 
+import type { Lang } from '../../availability/notation/language.ts';
 import { obstacles } from './obstacle-sentences.ts';
 import type { Obstacle } from './outages.ts';
 import { sentences, type Words, waits } from './sentences.ts';
 import { spanText } from './span-text.ts';
 import type { Step, StepKind, Wait, WhatOf } from './step.ts';
-
-type Lang = 'de' | 'en';
 
 /** For whom a story is told. */
 export interface Reader {

@@ -2,7 +2,7 @@
 import stored from '../../../content/conformance.json' with { type: 'json' };
 import de from '../../../content/i18n/conformance.de.json' with { type: 'json' };
 import en from '../../../content/i18n/conformance.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../widgets/ui/frame/texts.ts';
+import { type Lang, tableFor, textsFor } from '../../widgets/ui/frame/texts.ts';
 import { conformanceSchema } from './schema.ts';
 
 export const conformance = conformanceSchema.parse(stored);
@@ -11,7 +11,7 @@ export const conformanceTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 /** Describes a known difference for readers. @throws when it has no text */
 export function describeDifference(lang: Lang, id: string): string {
-  const texts: Readonly<Record<string, string>> = lang === 'de' ? de : en;
+  const texts: Readonly<Record<string, string>> = tableFor(lang, { de, en });
   const text = texts[`difference.${id}`];
   if (text === undefined) throw new Error(`content/i18n/conformance.${lang}.json has no "difference.${id}".`);
   return text;

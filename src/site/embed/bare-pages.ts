@@ -1,5 +1,7 @@
 /** Cuts each widget that offers embed code out of a built page, so that no widget has to be registered. */
+
 import { type HTMLElement, parse } from 'node-html-parser';
+import { languageFolder, splitLanguage } from '../../availability/notation/language.ts';
 import type { SiteFiles } from '../integrations/site-files.ts';
 
 const STYLE = `<style>
@@ -53,7 +55,7 @@ export function barePages(site: SiteFiles, base: string): SiteFiles {
     const html = content.toString();
     const page = parse(html);
     for (const widget of page.querySelectorAll('astro-island [data-embed]')) {
-      const path = `${source.startsWith('en/') ? 'en/' : ''}embed/${widget.getAttribute('data-embed')}/index.html`;
+      const path = `${languageFolder(splitLanguage(source).lang)}embed/${widget.getAttribute('data-embed')}/index.html`;
       if (!pages.has(path)) pages.set(path, Buffer.from(barePage(html, page, widget, source, base)));
     }
   }

@@ -1,6 +1,8 @@
 /** What content/glossary.yaml must say of a term, with sentences for the author where it does not. */
+
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
+import { languageFolder } from '../../availability/notation/language.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { findLesson, readCourse } from '../course-map.ts';
 
@@ -71,5 +73,5 @@ export function parseGlossary(yaml: string): readonly GlossaryEntry[] {
 
 /** Address of a term. `base` is the site's root, with a slash at both ends. */
 export function termPath(base: string, lang: Lang, id: string): string {
-  return `${base}${lang === 'en' ? 'en/' : ''}glossary/#${id}`;
+  return `${base}${languageFolder(lang)}glossary/#${id}`;
 }

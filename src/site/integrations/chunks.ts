@@ -2,6 +2,7 @@
  * Groups client modules that are always downloaded together. Left alone, the bundler makes one chunk for each set of
  * importers: over a hundred small files for a terminal, which compress badly and queue up on the network.
  */
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 interface ModuleInfo {
@@ -67,7 +68,7 @@ interface Layer {
   /** The layer may take what these modules import statically. */
   readonly roots: readonly string[];
   /** It takes a module only if each island or script using it also imports one of these: no small widget grows. */
-  readonly onlyWith?: readonly string[];
+  readonly onlyWith?: readonly string[] | undefined;
 }
 
 /** A module goes to the first layer that takes it. */
@@ -87,7 +88,12 @@ const LAYERS: readonly Layer[] = [
   { name: 'workbench-base', roots: [WORKBENCH], onlyWith: [SCENES] },
 ];
 
-export const moduleId = (path: string) => resolve(path).replaceAll('\\', '/');
+/** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
+export function moduleId(path: string): string {
+  if (!existsSync(path))
+    throw new Error(`src/site/integrations/chunks.ts names ${path}, which does not exist.`);
+  return resolve(path).replaceAll('\\', '/');
+}
 
 export function reachable(
   roots: readonly string[],
@@ -100,6 +106,12 @@ export function reachable(
 
 function chunkGroups() {
   const closures = new Map<string, Set<string>>();
+  const page = moduleId(PAGE);
+  const allLayers = LAYERS.map(({ name, roots, onlyWith }) => ({
+    name,
+    roots: roots.map(moduleId),
+    onlyWith: onlyWith?.map(moduleId),
+  }));
 
   function name(id: string, graph: ModuleGraph): string | undefined {
     const imports = (from: string, target: string) => {
@@ -107,12 +119,12 @@ function chunkGroups() {
       closures.set(from, closure);
       return closure.has(target);
     };
-    const layers = LAYERS.filter(({ roots }) => roots.some((root) => imports(moduleId(root), id)));
-    if (layers.length === 0 || id === moduleId(PAGE)) return undefined;
+    const layers = allLayers.filter(({ roots }) => roots.some((root) => imports(root, id)));
+    if (layers.length === 0 || id === page) return undefined;
     const importers = reachable([id], (one) => graph.getModuleInfo(one)?.importers);
     const entries = [...importers].filter((one) => graph.getModuleInfo(one)?.isEntry);
     const takes = ({ onlyWith }: Layer) =>
-      !onlyWith || entries.every((entry) => onlyWith.some((path) => imports(entry, moduleId(path))));
+      !onlyWith || entries.every((entry) => onlyWith.some((path) => imports(entry, path)));
     return layers.find(takes)?.name;
   }
 

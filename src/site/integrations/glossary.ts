@@ -1,5 +1,7 @@
 /** The first use of a glossary term in a lesson becomes a link to the glossary that shows the definition on hover and focus. */
+
 import { defineMdastPlugin, type MdastNode, type MdastPluginEntry } from 'satteri';
+import { splitLanguage } from '../../availability/notation/language.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { contentFile } from '../content-file.ts';
 import { findLesson } from '../course-map.ts';
@@ -15,8 +17,9 @@ const PROSE_COMPONENTS = new Set(['Hook', 'Stand', 'Recomputed', 'Misconception'
 
 /** Language and slug of a lesson's source file; undefined for any other page. */
 export function lessonAt(file: URL | undefined): { readonly lang: Lang; readonly slug: string } | undefined {
-  const [, english, slug = ''] = /\/content\/docs\/(en\/)?(.+)\.mdx$/.exec(file?.pathname ?? '') ?? [];
-  return findLesson(slug) ? { lang: english ? 'en' : 'de', slug } : undefined;
+  const [, path = ''] = /\/content\/docs\/(.+)\.mdx$/.exec(file?.pathname ?? '') ?? [];
+  const { lang, rest: slug } = splitLanguage(path);
+  return findLesson(slug) ? { lang, slug } : undefined;
 }
 
 type Phrasing = Extract<MdastNode, { type: 'text' | 'mdxJsxTextElement' }>;

@@ -1,7 +1,8 @@
 /** A built site in memory. */
+
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { LANGUAGES, type Lang, splitLanguage } from '../../availability/notation/language.ts';
 
 /** Content by path. Paths are relative to the site's root and use forward slashes. */
 export type SiteFiles = ReadonlyMap<string, Buffer>;
@@ -22,15 +23,21 @@ export function writeSite(folder: string, files: SiteFiles): void {
 
 /** Older font formats, Pagefind's own interface, and files that only matter on a web server. */
 const NOT_FOR_LEARNERS =
-  /\.(ttf|woff)$|^pagefind\/(pagefind-(.*ui|highlight)\.|wasm\.unknown)|^(en\/)?embed[/.]|^(404\.html|screenshot\.png|service-worker\.js|sitemap.*)$/;
+  /\.(ttf|woff)$|^pagefind\/(pagefind-(.*ui|highlight)\.|wasm\.unknown)|^embed[/.]|^(404\.html|screenshot\.png|service-worker\.js|sitemap.*)$/;
+
+const SEARCH_LANGUAGE = new RegExp(`\\b(${LANGUAGES.join('|')})[_.]`);
+const SCRIPT_LANGUAGE = new RegExp(`\\.(${LANGUAGES.join('|')})\\.js$`);
 
 function isFor(lang: Lang, path: string): boolean {
-  if (path.startsWith('pagefind/')) return (/\b(de|en)[_.]/.exec(path)?.[1] ?? lang) === lang;
-  if (path.startsWith('_astro/') || (!path.includes('/') && !path.endsWith('.html'))) return true;
-  return path.startsWith('en/') === (lang === 'en');
+  if (path.startsWith('pagefind/')) return (SEARCH_LANGUAGE.exec(path)?.[1] ?? lang) === lang;
+  if (path.startsWith('_astro/')) return (SCRIPT_LANGUAGE.exec(path)?.[1] ?? lang) === lang;
+  if (!path.includes('/') && !path.endsWith('.html')) return true;
+  return splitLanguage(path).lang === lang;
 }
 
 /** The files that a learner needs to take the course in one language. */
 export function filesOfLanguage(site: SiteFiles, lang: Lang): SiteFiles {
-  return new Map([...site].filter(([path]) => !NOT_FOR_LEARNERS.test(path) && isFor(lang, path)));
+  return new Map(
+    [...site].filter(([path]) => !NOT_FOR_LEARNERS.test(splitLanguage(path).rest) && isFor(lang, path)),
+  );
 }

@@ -2,10 +2,12 @@
  * The slides of the deck stand in the lessons, between `<Slide …>` and `</Slide>`. For the presenter's pages each
  * lesson with slides has a twin, `table.slides.mdx`, that holds nothing else; it exists only in the bundler.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
+import { LANGUAGES, languageFolder } from '../../availability/notation/language.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { lessonSlug, readCourse } from '../course-map.ts';
 import { COURSE_FILE } from '../course-schema.ts';
@@ -53,15 +55,12 @@ interface Twin {
 /** The twin of every lesson by its file, in the order of the course. */
 const readTwins = (): ReadonlyMap<string, Twin> =>
   new Map(
-    (['de', 'en'] as const).flatMap((lang) =>
+    LANGUAGES.flatMap((lang) =>
       readCourse()
         .flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson)))
         .map((slug) => {
           // The bundler writes paths with slashes everywhere.
-          const place = fileURLToPath(new URL(`${lang === 'en' ? 'en/' : ''}${slug}`, DOCS)).replaceAll(
-            '\\',
-            '/',
-          );
+          const place = fileURLToPath(new URL(`${languageFolder(lang)}${slug}`, DOCS)).replaceAll('\\', '/');
           return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }] as const;
         }),
     ),

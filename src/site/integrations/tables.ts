@@ -1,5 +1,7 @@
 /** Tables of the text get a frame of their own that scrolls, so that a wide one never pushes the page. */
+
 import { defineHastPlugin } from 'satteri';
+import { splitLanguage } from '../../availability/notation/language.ts';
 import { siteTexts } from '../lang.ts';
 
 /** Wraps every Markdown table; the frame can be focused and names itself, so that the keyboard can scroll it. */
@@ -8,8 +10,8 @@ export const tablePlugin = defineHastPlugin({
   element: {
     filter: ['table'],
     visit(node, context) {
-      const isEnglish = context.fileURL?.pathname.includes('/docs/en/') ?? false;
-      const label = siteTexts(isEnglish ? 'en' : 'de')('table.scroll');
+      const { lang } = splitLanguage(context.fileURL?.pathname.split('/content/docs/').at(-1) ?? '');
+      const label = siteTexts(lang)('table.scroll');
       context.wrapNode(node, {
         type: 'element',
         tagName: 'div',

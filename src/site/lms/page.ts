@@ -1,6 +1,7 @@
 /** Runs first on every page of a SCORM package. */
+
+import { toLang } from '../../availability/notation/language.ts';
 import { hostingTexts } from '../hosting-texts.ts';
-import { toLang } from '../page-lang.ts';
 import { BASE_PLACEHOLDER } from '../placeholder.ts';
 import { browserStorage, installStorage, type LearnerStorage, scopedStorage } from './learner-storage.ts';
 import { withPresenterKeys } from './presenter-keys.ts';

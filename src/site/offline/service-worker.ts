@@ -1,6 +1,6 @@
 /** Serves the saved offline copies. It has no list of files and never updates a copy: the learner decides when. */
+import { LANGUAGES, languageFolder } from '../../availability/notation/language.ts';
 import { OfflineCopies } from '../../widgets/study/offline/copies.ts';
-import { LANGUAGES } from '../../widgets/study/offline/pack.ts';
 
 interface WorkerEvent {
   readonly request: Request;
@@ -53,7 +53,7 @@ async function respond(request: Request): Promise<Response> {
   } catch (error) {
     if (request.destination !== 'document') throw error;
     // This page shows which languages are saved.
-    for (const page of ['offline/', 'en/offline/'])
+    for (const page of LANGUAGES.map((lang) => `${languageFolder(lang)}offline/`))
       if (await copies.match(`${page}index.html`)) return Response.redirect(`${root}${page}?missing`);
     throw error;
   }

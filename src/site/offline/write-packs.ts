@@ -1,7 +1,9 @@
 /** Writes one offline pack per language. `widgets/study/offline/pack.ts` describes the format. */
+
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { CATALOG_PATH, LANGUAGES, type PackHeader } from '../../widgets/study/offline/pack.ts';
+import { LANGUAGES } from '../../availability/notation/language.ts';
+import { CATALOG_PATH, type PackHeader } from '../../widgets/study/offline/pack.ts';
 import { filesOfLanguage, type SiteFiles } from '../integrations/site-files.ts';
 
 /** Pages are cut before these tags. Header, sidebar and inline scripts then fall into pieces that all pages share. */

@@ -1,5 +1,7 @@
 /** Names the section of a lesson that teaches a question's answer. */
+
 import { getEntry, render } from 'astro:content';
+import { languageFolder } from '../../availability/notation/language.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
@@ -17,7 +19,7 @@ const LESSONS = new Map(
 export async function withPlace(question: LocalQuestion, lang: Lang): Promise<LocalQuestion> {
   const { id, anchor } = question;
   const found = LESSONS.get(question.lesson);
-  const entry = found && (await getEntry('docs', lang === 'en' ? `en/${found.slug}` : found.slug));
+  const entry = found && (await getEntry('docs', languageFolder(lang) + found.slug));
   if (!found || !entry) return question;
   const { lesson, slug } = found;
   const heading = (await render(entry)).headings.find((one) => `#${one.slug}` === anchor)?.text;

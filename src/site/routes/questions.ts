@@ -1,16 +1,16 @@
 /** `/questions/M4.json`, `/en/questions/retired.json`: the files that `load-bank.ts` downloads. */
 import type { APIRoute } from 'astro';
 import { COURSE } from '../course-map.ts';
-import { toLang } from '../lang.ts';
+import { ROUTE_LOCALES, toLang } from '../lang.ts';
 import { localBank, retiredBank } from '../quizzes/bank.ts';
 import { withPlace } from '../quizzes/places.ts';
 
 export function getStaticPaths() {
   const files = [...COURSE.map(({ id }) => id), 'retired'];
-  return [undefined, 'en'].flatMap((locale) => files.map((file) => ({ params: { locale, file } })));
+  return ROUTE_LOCALES.flatMap(({ locale }) => files.map((file) => ({ params: { locale, file } })));
 }
 
-export const GET: APIRoute = async ({ params: { locale = 'de', file } }) => {
+export const GET: APIRoute = async ({ params: { locale = '', file } }) => {
   const lang = toLang(locale);
   const questions = (file === 'retired' ? retiredBank(lang) : localBank(lang, file)).map(
     async (question) => ({

@@ -3,7 +3,7 @@ import de from '../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../content/i18n/session.en.json' with { type: 'json' };
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
 import type { ScriptLine } from '../../course/script/play.ts';
-import { type Lang, type Texts, textsFor } from '../../widgets/ui/frame/texts.ts';
+import { type Lang, type Texts, tableFor, textsFor } from '../../widgets/ui/frame/texts.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import type { DemoStage } from './demo-stages.ts';
 
@@ -13,7 +13,8 @@ export function sessionTexts(lang: Lang): Texts<keyof typeof de> {
 
 /** What the scenario of that name begins with, its name where no sentence describes it; then what the demo has added. */
 export function startText(lang: Lang, start: string, stage?: DemoStage): string {
-  const key = Object.keys(de).find((one): one is keyof typeof de => one === `start.${start}`);
+  const keys = Object.keys(tableFor(lang, { de, en }));
+  const key = keys.find((one): one is keyof typeof de => one === `start.${start}`);
   const text = sessionTexts(lang);
   const begin = key ? text(key) : start;
   return stage === undefined ? begin : `${begin}; ${text(`stage.${stage}`)}`;

@@ -1,5 +1,6 @@
 import de from '../../../../content/i18n/exam.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
+import { LOCALES } from '../../../availability/notation/language.ts';
 import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
 
 export function examTexts(lang: Lang): Texts<keyof typeof de> {
@@ -7,5 +8,5 @@ export function examTexts(lang: Lang): Texts<keyof typeof de> {
 }
 
 export function dateText(atMs: number, lang: Lang): string {
-  return new Date(atMs).toLocaleDateString(lang === 'de' ? 'de-DE' : 'en-GB', { dateStyle: 'long' });
+  return new Date(atMs).toLocaleDateString(LOCALES[lang], { dateStyle: 'long' });
 }

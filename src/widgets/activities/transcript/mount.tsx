@@ -1,5 +1,7 @@
 /** Puts the transcript workbench on the page. Downloaded when the first Run button is pressed. */
+
 import { render } from 'preact';
+import { toLang } from '../../../availability/notation/language.ts';
 import type { Transcript } from '../../../course/script/transcript.ts';
 import { focusTerminal, openDock } from '../../workbench/dock.ts';
 import type { WorkbenchView } from '../../workbench/props.ts';
@@ -9,7 +11,7 @@ import { TranscriptPlayer } from './player.ts';
 import TranscriptDock from './TranscriptDock.tsx';
 
 const name = 'transcript';
-const lang = document.documentElement.lang === 'en' ? 'en' : 'de';
+const lang = toLang(document.documentElement.lang);
 const scene = openScene(name, { scenario: 'pair-qdevice', lang, pace: 'paused' });
 const player = new TranscriptPlayer(scene, deskOf(scene, []));
 const container = document.createElement('div');

@@ -1,6 +1,8 @@
 /** The offline copies of both languages, the page's own first. */
+
 import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
+import { LANGUAGES } from '../../../availability/notation/language.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { CopyControls } from './CopyControls.tsx';
@@ -12,7 +14,7 @@ function OfflinePanel({ lang }: { readonly lang: Lang }) {
   const copyOf = useOffline();
   const [isRedirected, setRedirected] = useState(false);
   useEffect(() => setRedirected(location.search === '?missing'), []);
-  const languages: readonly Lang[] = [lang, lang === 'de' ? 'en' : 'de'];
+  const languages: readonly Lang[] = [lang, ...LANGUAGES.filter((other) => other !== lang)];
   return (
     <div class="offline-panel not-content">
       {isRedirected ? (

@@ -1,7 +1,8 @@
 /** What a page does to save, update and remove offline copies. */
+import { LANGUAGES } from '../../../availability/notation/language.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { OfflineCopies, type Versions } from './copies.ts';
-import { type Catalog, LANGUAGES } from './pack.ts';
+import type { Catalog } from './pack.ts';
 
 export const siteCopies = () => new OfflineCopies(new URL(import.meta.env.BASE_URL, location.href).href);
 

@@ -4,8 +4,6 @@
  */
 import type { Lang } from '../../ui/frame/texts.ts';
 
-export const LANGUAGES: readonly Lang[] = ['de', 'en'];
-
 /** Older offline copies read this file to find their update, so its address and fields must not change. */
 export const CATALOG_PATH = 'offline/packs.json';
 

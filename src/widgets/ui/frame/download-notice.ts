@@ -1,6 +1,9 @@
 /** The message about failed downloads. Plain DOM, because Preact may be among the files that failed. */
+
 import de from '../../../../content/i18n/download.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/download.en.json' with { type: 'json' };
+import { toLang } from '../../../availability/notation/language.ts';
+import { textsFor } from './texts.ts';
 
 /** Dispatched on `window` before the downloads are repeated. */
 export const RETRY_EVENT = 'quorate:retry-downloads';
@@ -20,7 +23,7 @@ function reload(): void {
 }
 
 function showNotice(isRepeat: boolean, onRetry: () => void): void {
-  const text = document.documentElement.lang.startsWith('en') ? en : de;
+  const text = textsFor(toLang(document.documentElement.lang), { de, en });
   const notice = Object.assign(document.createElement('div'), {
     className: 'download-notice',
     role: 'alert',
@@ -35,11 +38,11 @@ function showNotice(isRepeat: boolean, onRetry: () => void): void {
   };
   addEventListener('online', retry);
   const message = document.createElement('p');
-  message.textContent = isRepeat ? text.failedAgain : text.failed;
-  const retryButton = createButton(text.retry, retry);
+  message.textContent = isRepeat ? text('failedAgain') : text('failed');
+  const retryButton = createButton(text('retry'), retry);
   notice.append(message, retryButton);
   // Older browsers cache a failed import until the page is reloaded, and a site update removes the old files.
-  if (isRepeat) notice.append(createButton(text.reload, reload));
+  if (isRepeat) notice.append(createButton(text('reload'), reload));
   // Everything outside a modal dialog is inert.
   const dialog = document.querySelector('dialog:modal');
   (dialog ?? document.body).prepend(notice);

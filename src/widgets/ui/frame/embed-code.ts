@@ -1,3 +1,4 @@
+import { ROOT_LANGUAGE } from '../../../availability/notation/language.ts';
 import { formatFragment, parseFragment } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 import type { Lang } from './texts.ts';
@@ -19,7 +20,7 @@ export function embedCode({ lang, id, title, link, height }: Embed): string {
   // An anchor would scroll the embedding page to the frame.
   const settings = formatFragment({ ...parseFragment(new URL(link).hash), anchor: '' });
   const page = new URL(pagePath(lang, `embed/${id}`) + settings, link);
-  const script = new URL(`${pagePath('de', '')}embed.js`, link);
+  const script = new URL(`${pagePath(ROOT_LANGUAGE, '')}embed.js`, link);
   return [
     `<iframe data-quorate src="${attribute(page.href)}" title="${attribute(title)}"`,
     ` width="100%" height="${Math.ceil(height)}" style="border:0" loading="lazy" allow="clipboard-write"></iframe>\n`,

@@ -3,11 +3,12 @@
  * Work that continues from a link is kept by the tab, for as long as the address stays the same.
  */
 
+import { ROOT_LANGUAGE } from '../../../availability/notation/language.ts';
 import { rememberByTab, rememberedByTab } from '../browser/browser-memory.ts';
 import { recordStore } from '../record/store.ts';
 import { partInAddress } from './address.ts';
 import { type Fields, fragmentTo, type PartReading, parseFragment, readPart } from './fragment.ts';
-import { pagePath } from './page-path.ts';
+import { inRootLanguage, pagePath } from './page-path.ts';
 
 interface Kept {
   /** What the address said about the widget. */
@@ -25,12 +26,14 @@ const recorded = new Map<string, string | undefined>();
 
 /** The id of a widget's work in the record. `path` is that of its page in either language. */
 export function workId(path: string, widget: string): string {
-  const root = path.startsWith(pagePath('en', '')) ? pagePath('en', '') : pagePath('de', '');
-  return `page:${path.slice(root.length).replace(/\/?(index\.html)?$/, '')} ${widget}`;
+  const root = pagePath(ROOT_LANGUAGE, '');
+  return `page:${inRootLanguage(path)
+    .slice(root.length)
+    .replace(/\/?(index\.html)?$/, '')} ${widget}`;
 }
 
 /** Both languages of a page share one entry. */
-const nameOf = (widget: string) => `quorate-kept ${location.pathname.replace('/en/', '/')} ${widget}`;
+const nameOf = (widget: string) => `quorate-kept ${inRootLanguage(location.pathname)} ${widget}`;
 
 /** The first release kept a separate entry for the English page. */
 const legacyNameOf = (widget: string) => `quorate-kept ${location.pathname} ${widget}`;

@@ -1,9 +1,19 @@
 /** Addresses of the site's pages. */
-import type { Lang } from './texts.ts';
+import {
+  type Lang,
+  languageFolder,
+  ROOT_LANGUAGE,
+  splitLanguage,
+} from '../../../availability/notation/language.ts';
 
 /** Address of a page below the language root: `pagePath('en', 'availability/formula')` is `/en/availability/formula/`. */
 export function pagePath(lang: Lang, slug: string): string {
   const base = import.meta.env.BASE_URL.replace(/\/$/, '');
-  const parts = [lang === 'en' ? 'en' : '', slug].filter((part) => part !== '');
-  return `${[base, ...parts].join('/')}/`;
+  return `${base}/${languageFolder(lang)}${slug === '' ? '' : `${slug}/`}`;
+}
+
+/** The address of the same page in the root language. */
+export function inRootLanguage(path: string): string {
+  const root = pagePath(ROOT_LANGUAGE, '');
+  return path.startsWith(root) ? root + splitLanguage(path.slice(root.length)).rest : path;
 }

@@ -1,5 +1,6 @@
 /** The runtime of a scene with a cluster and terminals. Pages import it lazily. */
 
+import type { Lang } from '../../../availability/notation/language.ts';
 import { outcomeOf } from '../../../course/outcome.ts';
 import { encodeRun, readRun } from '../../../course/saved-run.ts';
 import { buildStart } from '../../../course/start/build.ts';
@@ -14,7 +15,7 @@ import { download } from '../../ui/frame/download.ts';
 import type { SceneRuntime } from './runtime.ts';
 
 /** Logs in on every host the journal has no login for. This also gives the setup's sessions the page's language. */
-export function openSessions(simulation: Simulation<ShellWorld>, lang: 'de' | 'en'): void {
+export function openSessions(simulation: Simulation<ShellWorld>, lang: Lang): void {
   for (const host of Object.keys(simulation.world.hardware.hosts)) {
     const isOpen = simulation.journal.entries.some(
       ({ input }) => input.kind === 'shell.open' && input.session === host,
@@ -44,7 +45,7 @@ export function buildCluster(start: Start): Task<Simulation<ShellWorld>> {
   }, download);
 }
 
-export function clusterRuntime(lang: 'de' | 'en'): SceneRuntime<ShellWorld> {
+export function clusterRuntime(lang: Lang): SceneRuntime<ShellWorld> {
   return {
     build: buildCluster,
     prefetch: (inputs) =>

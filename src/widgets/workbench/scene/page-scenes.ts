@@ -1,5 +1,7 @@
 /** The scenes of this page by name: widgets that name the same scene get the same one. */
+
 import { effect } from '@preact/signals';
+import type { Lang } from '../../../availability/notation/language.ts';
 import { type Start, toStart } from '../../../course/start/start.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { announced } from '../../ui/frame/announced.ts';
@@ -15,7 +17,7 @@ export interface SceneOptions {
   readonly scenario: string | Start;
   readonly seed?: number;
   /** Language of the page. */
-  readonly lang: 'de' | 'en';
+  readonly lang: Lang;
   readonly pace?: Exclude<Pace, 'event'>;
   /** With `on-demand`, an input that needs a missing program takes effect after its download, not within `apply`. */
   readonly programs?: 'all' | 'on-demand';

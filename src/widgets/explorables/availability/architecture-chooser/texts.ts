@@ -1,7 +1,9 @@
 /** Labels, and the live sentence with the recommendation. */
+
 import de from '../../../../../content/i18n/architecture-chooser.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/architecture-chooser.en.json' with { type: 'json' };
 import { formatNumber, significant } from '../../../../availability/notation/format-number.ts';
+import { LOCALES } from '../../../../availability/notation/language.ts';
 import {
   type Assessment,
   intervalFor,
@@ -31,7 +33,7 @@ export function missingText(lang: Lang, { architecture, obstacles }: Assessment)
     skill: text(architecture === 'ceph' ? 'needs.ceph' : 'needs.cluster'),
   };
   const missing = obstacles.flatMap((one) => (one === 'rto' || one === 'rpo' ? [] : items[one]));
-  return new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang).format(missing);
+  return new Intl.ListFormat(LOCALES[lang]).format(missing);
 }
 
 export function describeChoice(lang: Lang, needs: Needs, assessments: readonly Assessment[]): string {

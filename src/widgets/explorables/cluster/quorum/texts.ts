@@ -1,6 +1,8 @@
 /** The explorer's texts, and the live sentence that describes an outcome. */
+
 import de from '../../../../../content/i18n/quorum.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/quorum.en.json' with { type: 'json' };
+import { LOCALES } from '../../../../availability/notation/language.ts';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { type NodeTone, nodeName, type Outcome } from './model.ts';
 import type { Settings } from './settings.ts';
@@ -12,7 +14,7 @@ export const votesText = (text: QuorumTexts, count: number) =>
   text(count === 1 ? 'votes.one' : 'votes.many', { count });
 
 const listOf = (lang: Lang, ids: readonly number[]) =>
-  new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang).format(ids.map(nodeName));
+  new Intl.ListFormat(LOCALES[lang]).format(ids.map(nodeName));
 
 export function describeOutcome(lang: Lang, outcome: Outcome): string {
   const text = quorumTexts(lang);

@@ -1,5 +1,6 @@
 /** The same data on three fixed partitions and in three datasets that share a pool. */
 
+import { LOCALES } from '../../../../availability/notation/language.ts';
 import {
   DB_RESERVATION,
   FILE_SYSTEMS,
@@ -78,7 +79,7 @@ export default function PoolSpace({ lang }: { readonly lang: Lang }) {
   const describe = (side: 'partitions' | 'pool', stored: Stored) => {
     const short = FILE_SYSTEMS.filter((name) => stored[name] < demand[name]).map((name) => `/${name}`);
     const free = FILE_SYSTEMS.reduce((left, name) => left - stored[name], TOTAL_BLOCKS);
-    const names = new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang).format(short);
+    const names = new Intl.ListFormat(LOCALES[lang]).format(short);
     return text(`say.${side}.${short.length > 0 ? 'short' : 'fits'}`, { names, free });
   };
   return (

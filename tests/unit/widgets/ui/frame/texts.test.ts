@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fillPlaces, textsFor } from '../../../../../src/widgets/ui/frame/texts.ts';
+import { fillPlaces, tableFor, textsFor } from '../../../../../src/widgets/ui/frame/texts.ts';
 
 const FOLDER = new URL('../../../../../content/i18n/', import.meta.url);
 const areas = readdirSync(FOLDER)
@@ -22,6 +22,14 @@ describe('interface texts', () => {
     const both = { de: { reset: 'Zurücksetzen' }, en: { reset: 'Reset' } };
     expect(textsFor('en', both)('reset')).toBe('Reset');
     expect(textsFor('de', both)('reset')).toBe('Zurücksetzen');
+  });
+
+  it('fall back to English where a key or the whole file is missing', () => {
+    const en = { reset: 'Reset', close: 'Close' };
+    const partial = { de: { reset: 'Zurücksetzen' }, en };
+    expect(textsFor('de', partial)('close')).toBe('Close');
+    expect(textsFor('de', { en })('reset')).toBe('Reset');
+    expect(tableFor('de', partial)).toEqual({ reset: 'Zurücksetzen', close: 'Close' });
   });
 });
 
