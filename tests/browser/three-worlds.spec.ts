@@ -50,7 +50,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expect(dual).toContainText(text.lost);
     await expect(arena.locator('.widget-happened')).toContainText(/11[.,]039/);
     await arena.getByRole('checkbox').press('Space');
-    await expect(arena.locator('.arena-axis')).toContainText('3:00:00');
+    await expect(arena.locator('.chart-axes')).toContainText('3:00:00');
     await expectNoViolations(page, { within: '#arena' });
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNoSidewaysScroll(page);

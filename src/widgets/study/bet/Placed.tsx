@@ -1,7 +1,9 @@
 /** A placed wager: the six numbers as a table, to be compared with a measurement later. */
+
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { architectures } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Table } from '../../ui/readouts/Table.tsx';
 import { guessKinds, type Wager } from './model.ts';
 import { wagerTexts } from './texts.ts';
 
@@ -15,29 +17,19 @@ export function Placed({ lang, wager, change }: Props) {
   const text = wagerTexts(lang);
   return (
     <div class="wager-placed">
-      <table>
-        <caption>{text('yours')}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{text('architecture')}</th>
+      <Table
+        caption={text('yours')}
+        headings={[text('architecture'), ...guessKinds.map((kind) => text(kind))]}
+      >
+        {architectures.map((place) => (
+          <tr key={place}>
+            <th scope="row">{text(`place.${place}`)}</th>
             {guessKinds.map((kind) => (
-              <th key={kind} scope="col">
-                {text(kind)}
-              </th>
+              <td key={kind}>{formatDuration(wager[place][kind], lang)}</td>
             ))}
           </tr>
-        </thead>
-        <tbody>
-          {architectures.map((place) => (
-            <tr key={place}>
-              <th scope="row">{text(`place.${place}`)}</th>
-              {guessKinds.map((kind) => (
-                <td key={kind}>{formatDuration(wager[place][kind], lang)}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       <button type="button" class="button" onClick={change}>
         {text('change')}
       </button>

@@ -41,6 +41,8 @@ interface Props {
   /** Omit it for a timeline: `plot.y` then runs from 0 at the bottom to 1 at the top. */
   readonly y?: Axis;
   readonly height?: number;
+  /** Room at the left for the names of lanes. A narrow chart has none. */
+  readonly nameWidth?: number;
   readonly series?: readonly Series[];
   /** Further SVG marks, drawn below the series. */
   readonly children?: (plot: Plot) => ComponentChildren;
@@ -49,6 +51,7 @@ interface Props {
 }
 
 const STATIC_WIDTH = 640;
+const NARROW_WIDTH = 480;
 
 function useWidth() {
   const ref = useRef<HTMLDivElement>(null);
@@ -115,9 +118,10 @@ function Axes({ plot, x, y }: { readonly plot: Plot } & Pick<Props, 'x' | 'y'>) 
   );
 }
 
-export function Chart({ description, x, y, height = 220, series = [], children, onPick }: Props) {
+export function Chart({ description, x, y, height = 220, nameWidth, series = [], children, onPick }: Props) {
   const { ref, width } = useWidth();
-  const [left, right, top, bottom] = [y ? 58 : 20, width - 24, y ? 28 : 4, height - 44];
+  const left = (width >= NARROW_WIDTH && nameWidth) || (y ? 58 : 24);
+  const [right, top, bottom] = [width - 24, y ? 28 : 4, height - (x.label ? 44 : 24)];
   const plot = { x: scaleOf(x, [left, right]), y: scaleOf(y, [bottom, top]), left, right, top, bottom };
   const pick = (event: PointerEvent & { readonly currentTarget: SVGSVGElement }) => {
     if (!onPick || event.buttons !== 1) return;

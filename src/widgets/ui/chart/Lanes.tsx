@@ -8,6 +8,7 @@ export const NO_SCALE: Axis = { domain: [0, 1], ticks: [], label: '', format: St
 
 /** Generous, because text is larger on a slide. */
 const LETTER_WIDTH = 8;
+const PATTERN_WIDTH_MIN = 3;
 
 /** The first of the labels that fits into `width`. */
 export const fittingLabel = (labels: readonly string[], width: number) =>
@@ -19,6 +20,8 @@ export interface Span {
   readonly tone: Tone;
   /** From long to short. */
   readonly labels?: readonly string[];
+  /** A bar with a pattern stays visible however short it is. */
+  readonly pattern?: 'hatched' | 'lined';
 }
 
 interface LaneProps {
@@ -26,19 +29,28 @@ interface LaneProps {
   readonly y: number;
   readonly height?: number;
   readonly spans: readonly Span[];
+  /** Shown at the left edge. */
+  readonly name?: string | undefined;
 }
 
 /** A row of labelled bars, cut off at the edges of the plot. */
-export function Lane({ plot, y, height = 24, spans }: LaneProps) {
+export function Lane({ plot, y, height = 24, spans, name }: LaneProps) {
   return (
     <g>
-      {spans.map(({ from, to, tone, labels = [] }, index) => {
+      {name && (
+        <text class="lane-strong" y={y + height / 2} dy="0.34em">
+          {name}
+        </text>
+      )}
+      {spans.map(({ from, to, tone, labels = [], pattern }, index) => {
         const left = Math.max(plot.left, plot.x(from));
         const width = Math.min(plot.right, plot.x(to)) - left;
+        const box = { x: left, y, width: pattern ? Math.max(width, PATTERN_WIDTH_MIN) : width, height };
         return (
           width > 0 && (
             <g key={index} data-tone={tone}>
-              <rect class="lane-bar" x={left} y={y} width={width} height={height} rx={3} />
+              {pattern && <rect class={`lane-${pattern}`} {...box} />}
+              <rect class="lane-bar" {...box} rx={pattern ? 0 : 3} />
               <text
                 class="lane-halo"
                 x={left + width / 2}

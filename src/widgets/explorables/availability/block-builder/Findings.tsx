@@ -1,4 +1,5 @@
 /** What the diagram amounts to: availability, formulas, and what each block is worth. */
+
 import { evaluateBlock } from '../../../../availability/evaluate.ts';
 import { quantity } from '../../../../availability/expression.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
@@ -7,6 +8,8 @@ import type { BuilderView } from '../../../../course/models/block-diagram/model.
 import { findNode, type Group } from '../../../../course/models/block-diagram/tree.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Figures } from '../../../ui/readouts/Figures.tsx';
+import { Table } from '../../../ui/readouts/Table.tsx';
 import { builderTexts } from './texts.ts';
 
 interface Props {
@@ -18,16 +21,13 @@ interface Props {
 export function Total({ lang, view }: Omit<Props, 'root'>) {
   const text = builderTexts(lang);
   return (
-    <dl class="bb-total">
-      <div>
-        <dt>{text('availability')}</dt>
-        <dd>{formatAvailability(view.result.unavailability, lang)}</dd>
-      </div>
-      <div>
-        <dt>{text('downtime')}</dt>
-        <dd>{formatHours(view.downtimeHours, lang)}</dd>
-      </div>
-    </dl>
+    <Figures
+      class="bb-total"
+      figures={[
+        [text('availability'), formatAvailability(view.result.unavailability, lang)],
+        [text('downtime'), formatHours(view.downtimeHours, lang)],
+      ]}
+    />
   );
 }
 
@@ -56,28 +56,22 @@ function Worth({ lang, root, view }: Props) {
   const text = builderTexts(lang);
   return (
     <div>
-      <table class="bb-worth">
-        <caption>{text('importance')}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{text('block')}</th>
-            <th scope="col">{text('own')}</th>
-            <th scope="col">{text('saves')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {view.importance.map(({ blockId, savedIfHalvedHours }) => {
-            const block = findNode(root, blockId);
-            return block?.kind === 'block' ? (
-              <tr key={blockId}>
-                <th scope="row">{block.name}</th>
-                <td>{formatAvailability(evaluateBlock(block).unavailability, lang)}</td>
-                <td>{formatHours(Math.max(0, savedIfHalvedHours), lang)}</td>
-              </tr>
-            ) : null;
-          })}
-        </tbody>
-      </table>
+      <Table
+        class="bb-worth"
+        caption={text('importance')}
+        headings={[text('block'), text('own'), text('saves')]}
+      >
+        {view.importance.map(({ blockId, savedIfHalvedHours }) => {
+          const block = findNode(root, blockId);
+          return block?.kind === 'block' ? (
+            <tr key={blockId}>
+              <th scope="row">{block.name}</th>
+              <td>{formatAvailability(evaluateBlock(block).unavailability, lang)}</td>
+              <td>{formatHours(Math.max(0, savedIfHalvedHours), lang)}</td>
+            </tr>
+          ) : null;
+        })}
+      </Table>
       <p class="bb-note">{text('importanceNote')}</p>
     </div>
   );

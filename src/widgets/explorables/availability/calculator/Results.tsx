@@ -1,4 +1,5 @@
 /** The stage of the calculator: the number, its class, the downtimes and the way to it. */
+
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
@@ -6,6 +7,8 @@ import type { CalculatorResult, CalculatorSettings } from '../../../../course/mo
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { type Figure, Figures } from '../../../ui/readouts/Figures.tsx';
+import { Table } from '../../../ui/readouts/Table.tsx';
 import { calculatorTexts } from './texts.ts';
 
 interface Props {
@@ -16,18 +19,11 @@ interface Props {
 
 export function Headline({ lang, settings, view }: Props) {
   const text = calculatorTexts(lang);
-  return (
-    <dl class="calc-facts calc-main">
-      {view.foundHours === undefined ? (
-        <Fact term={text('availability')} value={formatAvailability(view.value.unavailability, lang)} />
-      ) : (
-        <Fact
-          term={text(settings.sought === 'mttr' ? 'neededMttr' : 'neededMtbf')}
-          value={formatHours(view.foundHours, lang)}
-        />
-      )}
-    </dl>
-  );
+  const figure: Figure =
+    view.foundHours === undefined
+      ? [text('availability'), formatAvailability(view.value.unavailability, lang)]
+      : [text(settings.sought === 'mttr' ? 'neededMttr' : 'neededMtbf'), formatHours(view.foundHours, lang)];
+  return <Figures class="calc-main" figures={[figure]} />;
 }
 
 export function Results({ lang, settings, view }: Props) {
@@ -35,32 +31,27 @@ export function Results({ lang, settings, view }: Props) {
   const shared = sharedTexts(lang);
   const availability = formatAvailability(view.value.unavailability, lang);
   const found = settings.sought === 'availability' ? undefined : view.foundHours;
+  const figures: Figure[] = [
+    [
+      text('nines'),
+      Number.isFinite(view.nines) ? formatNumber(view.nines, lang, exact) : text('ninesInfinite'),
+    ],
+    [text('class'), shared(`class.${view.slideClass?.id ?? 'none'}`)],
+  ];
   return (
     <div class="calc">
-      <dl class="calc-facts">
-        {found === undefined ? null : <Fact term={text('goal')} value={availability} />}
-        <Fact
-          term={text('nines')}
-          value={Number.isFinite(view.nines) ? formatNumber(view.nines, lang, exact) : text('ninesInfinite')}
-        />
-        <Fact term={text('class')} value={shared(`class.${view.slideClass?.id ?? 'none'}`)} />
-      </dl>
-      <table class="calc-table">
-        <thead>
-          <tr>
-            <th scope="col">{text('period')}</th>
-            <th scope="col">{text('downtime')}</th>
+      <Figures
+        class="calc-facts"
+        figures={found === undefined ? figures : [[text('goal'), availability], ...figures]}
+      />
+      <Table class="calc-table" headings={[text('period'), text('downtime')]}>
+        {view.downtimes.map(({ period, downtimeHours }) => (
+          <tr key={period}>
+            <th scope="row">{shared(`period.${period}`)}</th>
+            <td>{formatHours(downtimeHours, lang)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {view.downtimes.map(({ period, downtimeHours }) => (
-            <tr key={period}>
-              <th scope="row">{shared(`period.${period}`)}</th>
-              <td>{formatHours(downtimeHours, lang)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </div>
   );
 }
@@ -72,15 +63,6 @@ export function Calculation({ lang, view }: Props) {
         <FormulaStep key={step.formula} lang={lang} step={step} />
       ))}
       <OtherReading lang={lang} view={view} />
-    </div>
-  );
-}
-
-function Fact({ term, value }: { readonly term: string; readonly value: string }) {
-  return (
-    <div>
-      <dt>{term}</dt>
-      <dd>{value}</dd>
     </div>
   );
 }

@@ -1,6 +1,8 @@
 /** The two pictures of the ruler: the period in hours, an hour in seconds. */
+
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { CellPicture } from './CellPicture.tsx';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';
@@ -17,6 +19,7 @@ export function Fields({ lang, id, settings, view }: Props) {
   const downtime = formatHours(view.downtimeHours, lang);
   const hours = text(`hours.${settings.period}`);
   const seconds = text('seconds');
+  const keys = ['down', 'up', ...(view.slideSeconds ? (['slide'] as const) : [])] as const;
   return (
     <>
       <div class="ruler-fields">
@@ -37,11 +40,10 @@ export function Fields({ lang, id, settings, view }: Props) {
           outline={view.slideSeconds}
         />
       </div>
-      <ul class="ruler-legend">
-        <li class="ruler-key-down">{text('down')}</li>
-        <li class="ruler-key-up">{text('up')}</li>
-        {view.slideSeconds ? <li class="ruler-key-slide">{text('slide')}</li> : null}
-      </ul>
+      <Legend
+        class="ruler-legend"
+        entries={keys.map((key) => ({ swatch: `ruler-key-${key}`, label: text(key) }))}
+      />
     </>
   );
 }

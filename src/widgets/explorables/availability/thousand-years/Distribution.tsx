@@ -1,4 +1,5 @@
 /** How many years had which downtime: a bar to scale for each architecture, and the numbers below it. */
+import { Fragment } from 'preact';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -22,14 +23,11 @@ export function Distribution({ lang, rows }: Props) {
       ? text(`bin.${id}`)
       : text('bin.upTo', { time: formatHours(upToHours, lang) }),
   );
-  const binColumns = bins.map(({ id }, at) => ({
-    id,
-    heading: (
-      <>
-        <i class={`years-${id}`} aria-hidden="true" /> {binNames[at]}
-      </>
-    ),
-  }));
+  const binHeadings = bins.map(({ id }, at) => (
+    <Fragment key={id}>
+      <i class={`years-${id}`} aria-hidden="true" /> {binNames[at]}
+    </Fragment>
+  ));
   const played = rows.flatMap(({ architecture, simulated }) =>
     simulated ? [{ architecture, simulated, name: arenaTexts(lang)(`architecture.${architecture}`) }] : [],
   );
@@ -51,10 +49,7 @@ export function Distribution({ lang, rows }: Props) {
           </div>
         ))}
       </div>
-      <WorldsTable
-        caption={text('yearsCaption')}
-        columns={[{ id: 'architecture', heading: text('architecture') }, ...binColumns]}
-      >
+      <WorldsTable caption={text('yearsCaption')} headings={[text('architecture'), ...binHeadings]}>
         {played.map(({ architecture, simulated: { counts }, name }) => (
           <tr key={architecture}>
             <th scope="row">{name}</th>

@@ -28,7 +28,7 @@ export function MeanTable({ lang, rows }: Props) {
       availability: formatAvailability(unavailabilityOf(meanHours), lang),
     });
   return (
-    <WorldsTable caption={text('meanCaption')} columns={columns.map((id) => ({ id, heading: text(id) }))}>
+    <WorldsTable caption={text('meanCaption')} headings={columns.map((id) => text(id))}>
       {rows.map(({ architecture, slide, formula, simulated }) => (
         <tr key={architecture}>
           <th scope="row">{arenaTexts(lang)(`architecture.${architecture}`)}</th>

@@ -1,9 +1,11 @@
 /** Outages and lost records of the three worlds on one time axis. The table beside it says the same in numbers. */
-import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
+import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
+import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { clockText } from '../../../workbench/scene/clock-text.ts';
 import { excerptOf, marksOf, wholeAxis } from './axis.ts';
 import { happened } from './happened.ts';
@@ -17,54 +19,74 @@ interface Props {
   readonly results: ShownResults;
 }
 
+const ROW = 38;
+const NAME_WIDTH = 140;
+const OUTAGE = { tone: 'failed', pattern: 'hatched' } as const;
+const LOST = { tone: 'degraded', pattern: 'lined' } as const;
+
+const spansOf = (stretches: readonly Stretch[] = [], look: typeof OUTAGE | typeof LOST): Span[] =>
+  stretches.map(({ sinceS, untilS }) => ({ from: sinceS, to: untilS, ...look }));
+
+function Marks({ lang, timeline, results, plot }: Props & { readonly plot: Plot }) {
+  const hasRoom = plot.left >= NAME_WIDTH;
+  const height = hasRoom ? 28 : 18;
+  const faults = timeline.faults
+    .map(({ atS }) => plot.x(atS))
+    .filter((x) => x >= plot.left && x <= plot.right);
+  return (
+    <>
+      {architectures.map((each, row) => {
+        const name = arenaTexts(lang)(`architecture.${each}`);
+        const y = (row + 1) * ROW - height - 2;
+        const spans: Span[] = [
+          { from: 0, to: plot.x.invert(plot.right), tone: 'healthy' },
+          ...spansOf(results[each]?.lost, LOST),
+          ...spansOf(results[each]?.outages, OUTAGE),
+        ];
+        return (
+          <g key={each}>
+            {!hasRoom && (
+              <text class="lane-strong lane-halo" x={plot.left} y={y - 4}>
+                {name}
+              </text>
+            )}
+            <Lane plot={plot} y={y} height={height} name={hasRoom ? name : undefined} spans={spans} />
+            <path class="arena-fault" d={faults.map((x) => `M${x} ${y}v${height}`).join('')} />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
 export function Lanes({ lang, timeline, results }: Props) {
   const text = arenaTexts(lang);
   const [isNear, setNear] = useState(false);
   const whole = wholeAxis(timeline, results);
   const excerpt = excerptOf(whole, results);
   const axis = (isNear && excerpt) || whole;
-  const place = (atS: number) => `${(100 * (atS - axis.fromS)) / axis.lengthS}%`;
-  const span = ({ sinceS, untilS }: Stretch): JSX.CSSProperties => ({
-    insetInlineStart: place(sinceS),
-    inlineSize: `${(100 * (untilS - sinceS)) / axis.lengthS}%`,
-  });
   return (
     <figure class="arena-lanes">
-      <div role="img" aria-label={text('lanes', { results: happened(lang, results) })}>
-        {architectures.map((each) => (
-          <div key={each} class="arena-lane">
-            <span>{text(`architecture.${each}`)}</span>
-            <div class="arena-track">
-              {results[each]?.lost.map((lost) => (
-                <i key={lost.sinceS} class="arena-lost" style={span(lost)} />
-              ))}
-              {results[each]?.outages.map((outage) => (
-                <i key={outage.sinceS} class="arena-outage" style={span(outage)} />
-              ))}
-              {timeline.faults.map(({ kind, atS }) => (
-                <i key={`${kind} ${atS}`} class="arena-fault" style={{ insetInlineStart: place(atS) }} />
-              ))}
-            </div>
-          </div>
-        ))}
-        <div class="arena-lane arena-axis">
-          <span />
-          <div>
-            {marksOf(axis).map((atS) => (
-              <span key={atS} style={{ insetInlineStart: place(atS) }}>
-                {clockText(1000 * atS)}
-              </span>
-            ))}
-          </div>
-        </div>
-      </div>
-      <figcaption>
-        {(['outage', 'lost', 'fault'] as const).map((sign) => (
-          <span key={sign}>
-            <i class={`arena-${sign}`} aria-hidden="true" /> {text(`legend.${sign}`)}
-          </span>
-        ))}
-      </figcaption>
+      <Chart
+        description={text('lanes', { results: happened(lang, results) })}
+        x={{
+          domain: [axis.fromS, axis.fromS + axis.lengthS],
+          ticks: marksOf(axis),
+          label: '',
+          format: (atS) => clockText(1000 * atS),
+        }}
+        height={architectures.length * ROW + 26}
+        nameWidth={NAME_WIDTH}
+      >
+        {(plot) => <Marks lang={lang} timeline={timeline} results={results} plot={plot} />}
+      </Chart>
+      <Legend
+        entries={[
+          { swatch: 'lane-hatched', tone: OUTAGE.tone, label: text('legend.outage') },
+          { swatch: 'lane-lined', tone: LOST.tone, label: text('legend.lost') },
+          { swatch: 'arena-fault', label: text('legend.fault') },
+        ]}
+      />
       {excerpt ? (
         <label class="arena-near">
           <input type="checkbox" checked={isNear} onChange={() => setNear(!isNear)} /> {text('near')}

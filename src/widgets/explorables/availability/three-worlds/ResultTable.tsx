@@ -23,7 +23,7 @@ export function ResultTable({ lang, results, isRunning, wager }: Props) {
   return (
     <WorldsTable
       caption={text('caption')}
-      columns={[...columns, ...(wager ? (['wager'] as const) : [])].map((id) => ({ id, heading: text(id) }))}
+      headings={[...columns, ...(wager ? (['wager'] as const) : [])].map((id) => text(id))}
     >
       {architectures.map((each) => (
         <tr key={each}>

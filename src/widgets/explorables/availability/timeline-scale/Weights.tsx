@@ -1,4 +1,5 @@
 /** The numbers of the record, and what the two readings of MTBF make of them. */
+
 import { yearHours } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
@@ -6,6 +7,7 @@ import { formatAvailability } from '../../../../availability/notation/percent.ts
 import type { Readings, TimelineView } from '../../../../course/models/outage-record/model.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { hoursText } from './happened.ts';
 import { timelineTexts } from './texts.ts';
 
@@ -19,16 +21,7 @@ export function Facts({ lang, view }: { readonly lang: Lang; readonly view: Time
     ['mttf', hours(observed.mttfHours)],
     ['mttr', hours(observed.mttrHours)],
   ] as const;
-  return (
-    <dl class="tl-facts">
-      {facts.map(([term, value]) => (
-        <div key={term}>
-          <dt>{text(term)}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+  return <Figures class="tl-facts" figures={facts.map(([term, value]) => [text(term), value])} />;
 }
 
 export function Comparison({ lang, readings }: { readonly lang: Lang; readonly readings: Readings }) {

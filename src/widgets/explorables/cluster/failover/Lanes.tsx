@@ -87,14 +87,9 @@ function Marks(props: Props & { readonly plot: Plot }) {
       <Result {...props} />
       <Cursor x={plot.x(0)} top={Y.handles} bottom={Y.result - 6} tone="failed" />
       <Cursor x={plot.x(settings.at)} top={Y.handles} bottom={Y.result - 6} />
-      <text class="lane-strong" y={Y.failed + 17}>
-        PMX1
-      </text>
-      <text class="lane-strong" y={Y.survivor + 17}>
-        PMX2
-      </text>
       <Lane
         plot={plot}
+        name="PMX1"
         y={Y.failed}
         spans={spansOf(story.failed).map((span) => (span.to > 0 ? span : { ...span, labels: [] }))}
       />
@@ -117,7 +112,7 @@ function Marks(props: Props & { readonly plot: Plot }) {
           spans={[span]}
         />
       ))}
-      <Lane plot={plot} y={Y.survivor} spans={spansOf(story.survivor)} />
+      <Lane plot={plot} name="PMX2" y={Y.survivor} spans={spansOf(story.survivor)} />
     </>
   );
 }

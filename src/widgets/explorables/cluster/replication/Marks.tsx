@@ -87,14 +87,9 @@ export function Marks(props: Props) {
   const gap = { from: hour.lastSyncS, to: crash };
   return (
     <>
-      <text class="lane-strong" y={Y.source + 19}>
-        PMX1
-      </text>
-      <text class="lane-strong" y={Y.target + 19}>
-        PMX2
-      </text>
       <Lane
         plot={plot}
+        name="PMX1"
         y={Y.source}
         height={LANE_HEIGHT}
         spans={[
@@ -109,6 +104,7 @@ export function Marks(props: Props) {
         ))}
       <Lane
         plot={plot}
+        name="PMX2"
         y={Y.target}
         height={LANE_HEIGHT}
         spans={[

@@ -1,4 +1,5 @@
 /** Drag the crash along an hour of replication runs and see what is lost. */
+import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
 import '../../../ui/timed/timed.css';
 import { Chart } from '../../../ui/chart/Chart.tsx';
@@ -18,7 +19,7 @@ import { describeLoss, replicationTexts } from './texts.ts';
 
 const TICKS = [0, 1 / 3, 2 / 3, 1].map((share) => share * HOUR_S);
 
-function Figures({ lang, hour }: { readonly lang: Lang; readonly hour: Hour }) {
+function Loss({ lang, hour }: { readonly lang: Lang; readonly hour: Hour }) {
   const text = replicationTexts(lang);
   const figures = [
     ['LastSync', clockText(hour.lastSyncS)],
@@ -28,22 +29,12 @@ function Figures({ lang, hour }: { readonly lang: Lang; readonly hour: Hour }) {
   ] as const;
   const amount =
     hour.lostMb < 1000 ? withUnit(lang, hour.lostMb, 'MB') : withUnit(lang, hour.lostMb / 1000, 'GB');
-  return (
-    <dl class="rx-figures">
-      <div class="rx-loss">
-        <dt>{text('lost')}</dt>
-        <dd>
-          <b>{durationText(hour.lostS)}</b> ({amount})
-        </dd>
-      </div>
-      {figures.map(([label, value]) => (
-        <div key={label}>
-          <dt>{label}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
+  const lost = (
+    <>
+      <b>{durationText(hour.lostS)}</b> ({amount})
+    </>
   );
+  return <Figures class="rx-figures" figures={[[text('lost'), lost], ...figures]} />;
 }
 
 export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
@@ -78,7 +69,7 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
             isCurrent={(name) => matches(PRESETS[name], settings)}
             load={(name) => linked.change(PRESETS[name])}
           />
-          <Figures lang={lang} hour={hour} />
+          <Loss lang={lang} hour={hour} />
           <Chart
             description={text('description')}
             x={{

@@ -1,6 +1,8 @@
 /** How many metaslabs use best fit, or that the pool is full. */
+
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { fillTexts } from './texts.ts';
 
@@ -8,9 +10,8 @@ export function Headline({ lang, view }: { readonly lang: Lang; readonly view: F
   const text = fillTexts(lang);
   if (view.isFull)
     return (
-      <p class="fl-headline fl-full">
-        <span aria-hidden="true">✕ </span>
-        {text('full')}
+      <p class="fl-headline">
+        <Status tone="failed">{text('full')}</Status>
       </p>
     );
   const all = view.metaslabs.length;

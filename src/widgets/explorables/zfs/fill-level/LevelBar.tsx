@@ -1,7 +1,9 @@
 /** How much of the pool is taken, with the marks that people and ZFS go by. */
+
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
@@ -12,6 +14,7 @@ export function LevelBar({ lang, view }: { readonly lang: Lang; readonly view: F
   const end = formatNumber(view.endPercent, lang, upToDecimals(1));
   const share = (bytes: number) => `${(bytes * 100) / view.sizeBytes}%`;
   const size = binaryText(view.sizeBytes, lang);
+  const lines = marks.map((mark) => ({ swatch: `fl-mark fl-mark-${mark}`, label: text(`mark.${mark}`) }));
   return (
     <>
       <div class="fl-bar" role="img" aria-label={text('bar', { capacity: view.capacity, size, end })}>
@@ -22,14 +25,10 @@ export function LevelBar({ lang, view }: { readonly lang: Lang; readonly view: F
         ))}
         <span class="fl-slop" style={{ left: `${view.endPercent}%` }} />
       </div>
-      <ul class="fl-marks">
-        {marks.map((mark) => (
-          <li key={mark} class={`fl-key-${mark}`}>
-            {text(`mark.${mark}`)}
-          </li>
-        ))}
-        <li class="fl-key-end">{text('mark.end', { end })}</li>
-      </ul>
+      <Legend
+        class="fl-marks"
+        entries={[...lines, { swatch: 'fl-slop', label: text('mark.end', { end }) }]}
+      />
     </>
   );
 }

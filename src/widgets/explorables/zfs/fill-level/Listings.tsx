@@ -3,6 +3,7 @@
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import { nicebytes } from '../../../../simulator/zfs/texts/nicenum.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Table } from '../../../ui/readouts/Table.tsx';
 import { fillTexts } from './texts.ts';
 
 export function Listings({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {
@@ -39,24 +40,12 @@ interface ListingProps {
 
 function Listing({ caption, columns }: ListingProps) {
   return (
-    <table class="fl-listing">
-      <caption>{caption}</caption>
-      <thead>
-        <tr>
-          {columns.map(([heading]) => (
-            <th key={heading} scope="col">
-              {heading}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        <tr>
-          {columns.map(([heading, value]) => (
-            <td key={heading}>{value}</td>
-          ))}
-        </tr>
-      </tbody>
-    </table>
+    <Table class="fl-listing" caption={caption} headings={columns.map(([heading]) => heading)}>
+      <tr>
+        {columns.map(([heading, value]) => (
+          <td key={heading}>{value}</td>
+        ))}
+      </tr>
+    </Table>
   );
 }

@@ -2,6 +2,7 @@
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
@@ -47,13 +48,13 @@ export function MetaslabMap({ lang, view, chosen }: Props) {
           />
         ))}
       </div>
-      <ul class="fl-legend">
-        {(['live', 'held', 'bySize'] as const).map((kind) => (
-          <li key={kind}>
-            <span class={`fl-cell fl-sample-${kind}`} aria-hidden="true" /> {text(`legend.${kind}`)}
-          </li>
-        ))}
-      </ul>
+      <Legend
+        class="fl-legend"
+        entries={(['live', 'held', 'bySize'] as const).map((kind) => ({
+          swatch: `fl-cell fl-sample-${kind}`,
+          label: text(`legend.${kind}`),
+        }))}
+      />
     </div>
   );
 }

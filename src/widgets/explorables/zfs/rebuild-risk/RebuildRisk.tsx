@@ -1,5 +1,6 @@
 /** How long a rebuild takes, how likely it is to hit a read error, and what that costs. */
 
+import { Legend } from '../../../ui/readouts/Legend.tsx';
 import '../../../ui/drawings/disk.css';
 import de from '../../../../../content/i18n/rebuild-risk.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/rebuild-risk.en.json' with { type: 'json' };
@@ -67,9 +68,12 @@ function Disks({ view: { text, setup, rebuild, values } }: Props) {
           </span>
         ))}
       </div>
-      <p class="risk-legend">
-        <i class="risk-used" /> {text('used')} <i class="risk-read" /> {text('read', values)}
-      </p>
+      <Legend
+        entries={[
+          { swatch: 'risk-used', label: text('used') },
+          { swatch: 'risk-read', label: text('read', values) },
+        ]}
+      />
     </div>
   );
 }

@@ -5,6 +5,7 @@ import type { BuilderResult } from '../../../../course/models/pool-design/model.
 import type { Chance } from '../../../../simulator/zfs/survival.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Table } from '../../../ui/readouts/Table.tsx';
 import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
@@ -25,27 +26,21 @@ export function Failures({ lang, view, hasDraid }: Props) {
   const last = shown.at(-1);
   return (
     <>
-      <table class="vb-failures">
-        <caption>{text('failuresCaption')}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{text('failuresCount')}</th>
-            <th scope="col">{text('failuresWays')}</th>
-            <th scope="col">{text('failuresChance')}</th>
+      <Table
+        class="vb-failures"
+        caption={text('failuresCaption')}
+        headings={[text('failuresCount'), text('failuresWays'), text('failuresChance')]}
+      >
+        {shown.map((chance) => (
+          <tr key={chance.failures}>
+            <th scope="row">{chance.failures}</th>
+            <td>{cases(lang, chance)}</td>
+            <td>
+              <LevelMeter share={chance.probability} /> {shareText(lang, chance.probability)}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {shown.map((chance) => (
-            <tr key={chance.failures}>
-              <th scope="row">{chance.failures}</th>
-              <td>{cases(lang, chance)}</td>
-              <td>
-                <LevelMeter share={chance.probability} /> {shareText(lang, chance.probability)}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       {last && chances.length > rowLimit ? (
         <p>
           {text('failuresRest', {

@@ -2,8 +2,9 @@
 
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Figures } from '../../../ui/readouts/Figures.tsx';
+import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { bothUnits, failuresText } from './labels.ts';
 import { builderTexts } from './texts.ts';
@@ -19,13 +20,16 @@ interface Props {
   readonly view: BuilderResult;
 }
 
-export function Figures({ lang, view }: Props) {
+export function Headline({ lang, view }: Props) {
   const text = builderTexts(lang);
   return (
-    <dl class="vb-figures">
-      <Figure term={text('usable')} value={bothUnits(lang, effectiveBytes(view.capacity))} />
-      <Figure term={text('survives')} value={failuresText(lang, view.survival)} />
-    </dl>
+    <Figures
+      class="vb-figures"
+      figures={[
+        [text('usable'), bothUnits(lang, effectiveBytes(view.capacity))],
+        [text('survives'), failuresText(lang, view.survival)],
+      ]}
+    />
   );
 }
 
@@ -42,23 +46,17 @@ export function FillMarks({ lang, view }: Props) {
         <span class="vb-zone vb-zone-plan" />
         <span class="vb-zone vb-zone-act" />
       </div>
-      <ul class="vb-marks">
-        {marks.map(({ name, tone }, at) => (
-          <li key={name}>
-            <Sign tone={tone} /> {text(name, { size: sizes[at] ?? '' })}{' '}
-            <span class="vb-soft">{text(`${name}Note`)}</span>
-          </li>
-        ))}
-      </ul>
+      <Legend
+        entries={marks.map(({ name, tone }, at) => ({
+          swatch: 'sign',
+          tone,
+          label: (
+            <span>
+              {text(name, { size: sizes[at] ?? '' })} <span class="vb-soft">{text(`${name}Note`)}</span>
+            </span>
+          ),
+        }))}
+      />
     </>
-  );
-}
-
-function Figure({ term, value }: { readonly term: string; readonly value: string }) {
-  return (
-    <div>
-      <dt>{term}</dt>
-      <dd>{value}</dd>
-    </div>
   );
 }

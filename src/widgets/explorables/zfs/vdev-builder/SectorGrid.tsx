@@ -4,6 +4,7 @@ import type { BlockFacts } from '../../../../course/models/pool-design/capacity.
 import { blockSectors } from '../../../../simulator/zfs/block-sectors.ts';
 import type { Geometry } from '../../../../simulator/zfs/layout.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { countText, shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
@@ -96,15 +97,12 @@ export function SectorGrid({ lang, block }: Props) {
 export function SectorLegend({ lang }: { readonly lang: Lang }) {
   const text = builderTexts(lang);
   return (
-    <ul class="vb-legend">
-      {(['data', 'parity', 'padding'] as const).map((kind) => (
-        <li key={kind}>
-          <span class={`vb-sector vb-${kind}`} aria-hidden="true">
-            {letters[kind]}
-          </span>{' '}
-          {text(`sector.${kind}`)}
-        </li>
-      ))}
-    </ul>
+    <Legend
+      entries={(['data', 'parity', 'padding'] as const).map((kind) => ({
+        swatch: `vb-sector vb-${kind}`,
+        letter: letters[kind],
+        label: text(`sector.${kind}`),
+      }))}
+    />
   );
 }

@@ -1,8 +1,10 @@
 /** How much work the pool does at once, beside that of one disk. */
+
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import { poolSpeed, speedKinds } from '../../../../course/models/pool-design/speed.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { Table } from '../../../ui/readouts/Table.tsx';
 import { builderTexts } from './texts.ts';
 
 /** `about 3 disks`. */
@@ -18,17 +20,14 @@ export function SpeedTable({ lang, design }: { readonly lang: Lang; readonly des
   const hasParity = design.vdevs.some(({ layout }) => 'parity' in layout);
   return (
     <>
-      <table class="vb-failures">
-        <caption>{text('speedCaption')}</caption>
-        <tbody>
-          {speedKinds.map((kind) => (
-            <tr key={kind}>
-              <th scope="row">{text(`speed.${kind}`)}</th>
-              <td>{disksWorth(lang, speed[kind])}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table class="vb-failures" caption={text('speedCaption')}>
+        {speedKinds.map((kind) => (
+          <tr key={kind}>
+            <th scope="row">{text(`speed.${kind}`)}</th>
+            <td>{disksWorth(lang, speed[kind])}</td>
+          </tr>
+        ))}
+      </Table>
       <p class="vb-soft">
         {text('speedNote')} {hasParity ? text('speedParity') : null}
       </p>

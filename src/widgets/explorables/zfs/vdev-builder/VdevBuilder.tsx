@@ -14,7 +14,7 @@ import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/terminal/bench-link.ts';
 import { CommandField } from './CommandField.tsx';
-import { Figures, FillMarks } from './Figures.tsx';
+import { FillMarks, Headline } from './Figures.tsx';
 import { happened } from './happened.ts';
 import { MoveDisks } from './MoveDisks.tsx';
 import { Panels } from './Panels.tsx';
@@ -62,7 +62,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
           load={(name) => change(presetDesign(name))}
         />
       }
-      headline={shown.kind === 'result' ? <Figures lang={lang} view={shown} /> : noResult}
+      headline={shown.kind === 'result' ? <Headline lang={lang} view={shown} /> : noResult}
       details={
         <Fold title={text('details')} note={text('detailsNote')}>
           {shown.kind === 'result' ? <Panels lang={lang} design={design} view={shown} /> : noResult}

@@ -1,0 +1,33 @@
+/** What the colours and patterns of a drawing mean. */
+import type { ComponentChildren } from 'preact';
+import type { Tone } from '../drawings/Sign.tsx';
+import './legend.css';
+
+interface Entry {
+  /** The class that draws the sample. */
+  readonly swatch: string;
+  readonly label: ComponentChildren;
+  readonly tone?: Tone;
+  readonly letter?: string;
+}
+
+export function Legend({
+  entries,
+  class: name = '',
+}: {
+  readonly entries: readonly Entry[];
+  readonly class?: string;
+}) {
+  return (
+    <ul class={`readout-legend ${name}`}>
+      {entries.map(({ swatch, label, tone, letter }, at) => (
+        <li key={at}>
+          <span class={swatch} data-tone={tone} aria-hidden="true">
+            {letter}
+          </span>{' '}
+          {label}
+        </li>
+      ))}
+    </ul>
+  );
+}
