@@ -1,5 +1,6 @@
 /** Divides what happened into faults, each with what followed from it. */
 import type { World } from '../cluster.ts';
+import { withoutSetupNoise } from './setup-noise.ts';
 import type { Step, StepKind, What } from './step.ts';
 import { stepsOf, type TypedLine } from './steps.ts';
 
@@ -162,6 +163,15 @@ export function storiesOf(
   world: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine = () => undefined,
 ): readonly Story[] {
+  return divideRun(world, typedLine).stories;
+}
+
+/** The same, and the steps before the first fault. */
+export function divideRun(
+  world: Pick<World, 'events' | 'firstRunSeq'>,
+  typedLine: TypedLine,
+): { readonly prelude: readonly Step[]; readonly stories: readonly Story[] } {
+  const prelude: Step[] = [];
   const trees = new Map<Step, Step[]>();
   const damage = new Damage();
   const drafts: Draft[] = [];
@@ -171,7 +181,8 @@ export function storiesOf(
     if (tree) tree.push(step);
     else trees.set(root, [step]);
   }
-  for (const [root, tree] of trees) {
+  for (const [root, whole] of trees) {
+    const tree = withoutSetupNoise(whole, world.events.at(-1)?.atMs ?? 0);
     if (isSetup(root, world) || (root.what.kind === 'typed' && tree.length === 1)) continue;
     const before = damage.concerning(root);
     const hasChanged = tree.map((step) => damage.note(step)).includes(true);
@@ -183,9 +194,9 @@ export function storiesOf(
     else if (isFault) {
       last?.faults.push(root);
       last?.steps.push(...tree.slice(1));
-    } else last?.steps.push(...tree);
+    } else (last?.steps ?? prelude).push(...tree);
   }
-  return drafts.map(finish);
+  return { prelude, stories: drafts.map(finish) };
 }
 
 /** The part of a story that a guest has to do with: what became of it, and what led to that. Undefined without any. */

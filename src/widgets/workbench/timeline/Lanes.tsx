@@ -5,9 +5,6 @@ import { type Block, lanesOf, placeOf, type Stretch, ticksOf } from './lanes.ts'
 import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 
-/** Below this share of the width a word does not fit into its block. */
-const WORD_MIN = 16;
-
 interface Props {
   readonly text: Texts<TimelineText>;
   readonly story: StoryView;
@@ -20,7 +17,7 @@ function LaneBlock({ text, block }: { readonly text: Texts<TimelineText>; readon
   const { state, left, width } = block;
   return (
     <span class={`lane-block lane-${state}`} style={{ left: `${left}%`, width: `${width}%` }}>
-      {width >= WORD_MIN ? <span>{text(state)}</span> : null}
+      <span>{text(state)}</span>
     </span>
   );
 }

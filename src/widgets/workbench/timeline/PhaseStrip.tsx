@@ -1,5 +1,6 @@
 /** The run as a row of phases, with a slider over it that rewinds the cluster. */
-import { useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import '../../ui/drawings/tones.css';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { clockText } from '../scene/clock-text.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -8,11 +9,29 @@ import { type Phase, phasesOf, positionAt, segmentsOf, timeAt } from './phases.t
 import { timelineTexts } from './texts.ts';
 
 const STEPS = 200;
+/** More names than this are counted instead. */
+const NAMES_MAX = 2;
 
 interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly phases: readonly Phase[] | undefined;
+}
+
+/** The width of the list in the font size of its items. */
+function useWidthEm() {
+  const list = useRef<HTMLOListElement>(null);
+  const [widthEm, setWidthEm] = useState(60);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => {
+      const item = entry?.target.firstElementChild;
+      if (item && entry.contentRect.width > 0)
+        setWidthEm(Math.floor(entry.contentRect.width / Number.parseFloat(getComputedStyle(item).fontSize)));
+    });
+    if (list.current) observer.observe(list.current);
+    return () => observer.disconnect();
+  }, []);
+  return { list, widthEm };
 }
 
 export function PhaseStrip({ lang, scene, phases }: Props) {
@@ -22,7 +41,12 @@ export function PhaseStrip({ lang, scene, phases }: Props) {
   const shownMs = useShownTime(scene).nowMs.value;
   const generation = scene.generation.value;
   const [nowMs, endMs] = [scene.nowMs.peek(), scene.endMs.peek()];
-  const segments = segmentsOf(phases ?? phasesOf([], startMs, String), endMs);
+  const { list, widthEm } = useWidthEm();
+  const labelOf = ({ kind, about }: Phase) =>
+    text(`phase.${kind}`, {
+      name: about.length > NAMES_MAX ? `${about[0]} +${about.length - 1}` : about.join(', '),
+    });
+  const segments = segmentsOf(phases ?? phasesOf([], startMs), endMs, widthEm, labelOf);
   const clock = (atMs: number) => `+${clockText(Math.max(0, atMs - startMs))}`;
   // Several steps can mean the same instant. Keep the chosen one, or the arrow keys would get stuck there.
   const chosen = useRef({ step: STEPS, atMs: -1, generation: -1 });
@@ -35,10 +59,10 @@ export function PhaseStrip({ lang, scene, phases }: Props) {
   };
   return (
     <div class="tl-strip">
-      <ol>
-        {segments.map(({ kind, state, atMs, about, width }) => (
-          <li key={`${kind} ${atMs} ${about}`} data-state={state} style={{ inlineSize: `${width * 100}%` }}>
-            <small>{clock(atMs)}</small> <span>{text(`phase.${kind}`, { name: about.join(', ') })}</span>
+      <ol ref={list}>
+        {segments.map(({ kind, state, atMs, about, label, width }) => (
+          <li key={`${kind} ${atMs} ${about}`} data-tone={state} style={{ inlineSize: `${width * 100}%` }}>
+            <span>{label}</span> <small>{clock(atMs)}</small>
           </li>
         ))}
       </ol>

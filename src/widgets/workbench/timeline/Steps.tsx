@@ -4,7 +4,7 @@ import type { ShownStep } from './shown-step.ts';
 import './steps.css';
 
 interface Props {
-  readonly steps: readonly ShownStep[];
+  readonly steps: readonly Pick<ShownStep, 'key' | 'atMs' | 'text' | 'detail'>[];
   /** Moments are counted from this virtual millisecond. */
   readonly startMs: number;
   /** Shows the scene as it was at a virtual millisecond; without it the moments are only named. */
@@ -14,7 +14,7 @@ interface Props {
 export function Steps({ steps, startMs, rewind }: Props) {
   return (
     <ol class="steps-told">
-      {steps.map(({ key, atMs, text, wait }) => {
+      {steps.map(({ key, atMs, text, detail }) => {
         const time = clockText(atMs - startMs);
         return (
           <li key={key}>
@@ -32,7 +32,7 @@ export function Steps({ steps, startMs, rewind }: Props) {
             )}
             <span>
               {text}
-              {wait ? <small> {wait}</small> : null}
+              {detail ? <small> {detail}</small> : null}
             </span>
           </li>
         );

@@ -1,4 +1,4 @@
-/** The last fault in detail: downtime, each event with its cause, and alternative outcomes. */
+/** The event list. After a fault it also shows the downtime and alternative outcomes. */
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';
@@ -22,16 +22,17 @@ export function StoryDetails({ lang, scene, story }: Props) {
   const text = timelineTexts(lang);
   const { nowMs } = useShownTime(scene);
   const comparison = useTwin(scene, lang, story.startMs);
+  const hasFault = story.steps.length > 0;
   return (
     <div class="timeline">
-      <Outages lang={lang} text={text} story={story} />
+      {hasFault && <Outages lang={lang} text={text} story={story} />}
       <Steps
-        steps={story.steps}
+        steps={story.events}
         startMs={story.originMs}
         rewind={{ label: (time) => text('rewind', { time }), to: (atMs) => scene.rewindTo(atMs) }}
       />
-      <Lanes text={text} story={story} stretch={stretchOf(story)} shownMs={nowMs.value} />
-      <WhatIf lang={lang} text={text} story={story} comparison={comparison} />
+      {hasFault && <Lanes text={text} story={story} stretch={stretchOf(story)} shownMs={nowMs.value} />}
+      {hasFault && <WhatIf lang={lang} text={text} story={story} comparison={comparison} />}
     </div>
   );
 }

@@ -22,13 +22,13 @@ export function TimelinePane({ lang, scene, conceal, hasDetails, onToggle }: Pro
   const story = conceal ? undefined : latest;
   const Details = useModule(() => import('./StoryDetails.tsx'), hasDetails)?.StoryDetails;
   const isInPast = scene.isInPast.value;
-  const lastEvent = story?.steps.at(-1)?.text ?? text(latest ? 'concealed' : 'nothing');
+  const lastEvent = story?.headline ?? text(latest ? 'concealed' : 'nothing');
   const sentence = isInPast ? text('inPast') : lastEvent;
   return (
     <div data-pane="timeline">
       <div class="tl-head">
         <strong>{text('title')}</strong>
-        <p title={sentence}>{sentence}</p>
+        <p>{sentence}</p>
         {isInPast ? (
           <button type="button" class="button-link tl-present" onClick={() => scene.returnToPresent()}>
             {text('toPresent')}

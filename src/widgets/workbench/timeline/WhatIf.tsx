@@ -38,7 +38,7 @@ function OtherRun({ lang, text, story, comparison, other }: Props & { readonly o
       <p role="status">
         <strong>{title}</strong>
       </p>
-      {other.story ? (
+      {other.story?.steps.length ? (
         <>
           <Lanes
             text={text}

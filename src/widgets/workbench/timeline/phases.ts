@@ -1,7 +1,9 @@
 /** Divides a run into the phases that the timeline strip shows, and maps between time and position on it. */
-import type { Step, StepKind } from '../../../simulator/story/step.ts';
+import type { OperationKind } from '../../../simulator/story/operations.ts';
+import type { StepKind } from '../../../simulator/story/step.ts';
+import type { Tone } from '../../ui/drawings/Sign.tsx';
 
-/** The steps that start a phase, with the state colour of that phase. */
+/** The events that start a phase, with the state colour of that phase. */
 const PHASE_STATES = {
   'power-cut': 'failed',
   reset: 'failed',
@@ -43,13 +45,58 @@ const PHASE_STATES = {
   'resilver-begins': 'degraded',
   'resilver-ends': 'healthy',
   'scrub-repaired': 'healthy',
-} as const satisfies Partial<Record<StepKind, string>>;
+  'cluster-created': 'healthy',
+  'cluster-joined': 'healthy',
+  'qdevice-added': 'healthy',
+  'package-installed': 'unknown',
+  configured: 'unknown',
+  'replication-done': 'healthy',
+  'replication-failed': 'failed',
+  'migration-begins': 'unknown',
+  'migration-failed': 'failed',
+  'pool-created': 'healthy',
+  'pool-destroyed': 'unknown',
+  'pool-extended': 'healthy',
+  'device-attached': 'unknown',
+  'device-detached': 'unknown',
+  'scrub-begins': 'unknown',
+  'scrub-ends': 'unknown',
+  'scrub-canceled': 'unknown',
+  'expansion-begins': 'unknown',
+  'expansion-ends': 'healthy',
+  'removal-begins': 'unknown',
+  'removal-ends': 'healthy',
+  'removal-canceled': 'unknown',
+  'checksum-errors': 'degraded',
+  'snapshot-taken': 'healthy',
+  'snapshot-received': 'healthy',
+  'snapshot-restored': 'unknown',
+  'dataset-created': 'unknown',
+  'dataset-destroyed': 'unknown',
+  'dataset-changed': 'unknown',
+  'osd-up': 'healthy',
+  'osd-down': 'degraded',
+  'osd-out': 'degraded',
+  'ceph-healthy': 'healthy',
+  'ceph-blocks': 'blocked',
+  'ceph-resumes': 'healthy',
+} as const satisfies Partial<Record<StepKind | OperationKind, Tone>>;
 
 type PhaseKind = keyof typeof PHASE_STATES;
 
+/** An event that may start a phase. */
+export interface PhaseStart {
+  readonly kind: StepKind | OperationKind;
+  readonly atMs: number;
+  readonly about: readonly string[];
+  readonly isConsequence: boolean;
+  /** Routine or a side effect: it appears only in the event list. */
+  readonly isMinor?: boolean;
+}
+
 export interface Phase {
   readonly kind: PhaseKind | 'start' | 'earlier';
-  readonly state: (typeof PHASE_STATES)[PhaseKind];
+  readonly state: Tone;
   readonly atMs: number;
   /** Hosts, guests or devices. */
   readonly about: readonly string[];
@@ -57,53 +104,79 @@ export interface Phase {
 
 /** A phase on the strip. `left` and `width` are shares of the strip's width. */
 export interface Segment extends Phase {
+  readonly label: string;
   readonly durationMs: number;
   readonly left: number;
   readonly width: number;
 }
 
-const PHASES_MAX = 7;
+const PHASES_MAX = 8;
 /** A consequence that follows this quickly belongs to the phase of its cause. */
 const MERGE_MS = 500;
 
 const startsPhase = (kind: string): kind is PhaseKind => Object.hasOwn(PHASE_STATES, kind);
 
-/** `steps` are in order of time. A long run keeps only its latest phases, since the last fault; the first entry stands for everything before. */
-export function phasesOf(
-  steps: readonly Step[],
-  startMs: number,
-  guestName: (vmid: string) => string,
-): readonly Phase[] {
+const opening = (kind: Phase['kind'], atMs: number): Phase => ({ kind, state: 'unknown', atMs, about: [] });
+
+/** `events` are in order of time. A long run keeps only its latest phases, since the last fault; the first entry stands for everything before. */
+export function phasesOf(events: readonly PhaseStart[], startMs: number): readonly Phase[] {
   const phases: Phase[] = [];
-  for (const { what, atMs, because, ...step } of steps) {
-    const { kind } = what;
-    if (!startsPhase(kind) || atMs < startMs) continue;
-    const isGuest = kind.startsWith('guest-') || kind === 'no-place';
-    const about = 'unit' in what ? [what.unit] : isGuest ? step.about.map(guestName) : step.about;
+  for (const { kind, atMs, about, isConsequence, isMinor } of events) {
+    if (!startsPhase(kind) || isMinor || atMs < startMs) continue;
     const last = phases.at(-1);
     const isImmediate = last !== undefined && atMs - last.atMs < MERGE_MS;
     if (last?.kind === kind && isImmediate) {
-      phases[phases.length - 1] = { ...last, about: [...new Set([...last.about, ...about])] };
-    } else if (!(isImmediate && because)) phases.push({ kind, state: PHASE_STATES[kind], atMs, about });
+      // Commands are named one at a time: the latest stands for them all.
+      const names = kind === 'configured' ? about : [...new Set([...last.about, ...about])];
+      phases[phases.length - 1] = { ...last, about: names };
+    } else if (!(isImmediate && isConsequence)) phases.push({ kind, state: PHASE_STATES[kind], atMs, about });
   }
   const lastFault = phases.findLastIndex(({ state }) => state === 'failed');
   const first = phases.length > PHASES_MAX ? Math.max(lastFault, phases.length - PHASES_MAX) : 0;
-  const kind = first > 0 ? 'earlier' : 'start';
-  return [{ kind, state: 'unknown', atMs: startMs, about: [] }, ...phases.slice(first)];
+  return [opening(first > 0 ? 'earlier' : 'start', startMs), ...phases.slice(first)];
 }
 
-/** Longer phases are wider, but only up to a limit, so that one of a few seconds stays readable beside an hour. */
-export function segmentsOf(phases: readonly Phase[], endMs: number): readonly Segment[] {
+/** A generous average for the system fonts, and a segment's border and padding. */
+const CHARACTER_EM = 0.58;
+const FRAME_EM = 0.9;
+
+/** The width that a label needs on two lines. */
+function labelEm(label: string): number {
+  const breaks = [...label.matchAll(/ /g)].map(({ index }) => Math.max(index, label.length - index - 1));
+  return Math.min(label.length, ...breaks) * CHARACTER_EM + FRAME_EM;
+}
+
+/**
+ * Each phase gets the width that its label needs; the oldest are dropped until all fit. Longer phases get more of the
+ * remaining width, but only up to a limit, so that one of a few seconds stays readable beside an hour.
+ */
+export function segmentsOf(
+  phases: readonly Phase[],
+  endMs: number,
+  stripEm: number,
+  labelOf: (phase: Phase) => string,
+): readonly Segment[] {
   const sized = phases.map((phase, at) => {
     const durationMs = Math.max(0, (phases[at + 1]?.atMs ?? endMs) - phase.atMs);
-    return { ...phase, durationMs, weight: at === 0 ? 0.7 : 1 + Math.min(0.4, durationMs / 300_000) };
+    const weight = at === 0 ? 0.7 : 1 + Math.min(0.4, durationMs / 300_000);
+    return { ...phase, durationMs, weight, label: labelOf(phase) };
   });
-  const total = sized.reduce((sum, { weight }) => sum + weight, 0);
+  const neededEm = sized.reduce((sum, { label }) => sum + labelEm(label), 0);
+  if (neededEm > stripEm && phases.length > 2)
+    return segmentsOf(
+      [opening('earlier', phases[0]?.atMs ?? 0), ...phases.slice(2)],
+      endMs,
+      stripEm,
+      labelOf,
+    );
+  const totalEm = Math.max(stripEm, neededEm);
+  const emPerWeight = (totalEm - neededEm) / sized.reduce((sum, { weight }) => sum + weight, 0);
   let right = 0;
   return sized.map(({ weight, ...phase }) => {
     const left = right;
-    right += weight / total;
-    return { ...phase, left, width: weight / total };
+    const width = (labelEm(phase.label) + weight * emPerWeight) / totalEm;
+    right += width;
+    return { ...phase, left, width };
   });
 }
 

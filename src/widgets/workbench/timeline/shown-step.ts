@@ -1,21 +1,25 @@
 /** A step of what a fault has led to, in the reader's words. */
 import type { Step } from '../../../simulator/story/step.ts';
 import { type Reader, stepText, waitText } from '../../../simulator/story/telling.ts';
+import type { PhaseStart } from './phases.ts';
 
-export interface ShownStep {
+export interface ShownStep extends PhaseStart {
   readonly key: number;
-  /** Virtual moment. */
-  readonly atMs: number;
   readonly text: string;
-  /** What it waited for. */
-  readonly wait?: string;
+  /** What it waited for, or the error that it ended with. */
+  readonly detail?: string;
 }
 
 export function shownStep(step: Step, reader: Reader): ShownStep {
+  const { seq, atMs, what, waitedFor } = step;
+  const isGuest = what.kind.startsWith('guest-') || what.kind === 'no-place';
   return {
-    key: step.seq,
-    atMs: step.atMs,
+    key: seq,
+    atMs,
+    kind: what.kind,
+    about: 'unit' in what ? [what.unit] : isGuest ? step.about.map(reader.guest) : step.about,
+    isConsequence: step.because !== undefined && step.because.what.kind !== 'typed',
     text: stepText(step, reader),
-    ...(step.waitedFor ? { wait: waitText(step.waitedFor, reader) } : {}),
+    ...(waitedFor ? { detail: waitText(waitedFor, reader) } : {}),
   };
 }

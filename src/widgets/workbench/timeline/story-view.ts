@@ -1,16 +1,19 @@
-/** The last fault of a run in the reader's words, ready to be drawn. Comes to the page late, with the simulator. */
+/** The events of a run and its last fault in the reader's words, ready to be drawn. Comes to the page late, with the simulator. */
 import { typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
 import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import { type Story, storiesOf } from '../../../simulator/story/stories.ts';
+import type { Step, StepKind } from '../../../simulator/story/step.ts';
+import { divideRun, type Story, storiesOf } from '../../../simulator/story/stories.ts';
 import type { Reader } from '../../../simulator/story/telling.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { clockText } from '../scene/clock-text.ts';
 import { type Phase, phasesOf } from './phases.ts';
+import { runEvents } from './run-events.ts';
 import { type ShownStep, shownStep } from './shown-step.ts';
+import { timelineTexts } from './texts.ts';
 
 export interface ShownOutage {
   readonly vmid: string;
@@ -35,9 +38,14 @@ export interface StoryView {
   readonly originMs: number;
   /** Of the whole run, not only of its last fault. */
   readonly phases: readonly Phase[];
+  /** Faults and operations, from the last fault on. */
+  readonly events: readonly ShownStep[];
+  /** The latest event that is more than routine. */
+  readonly headline: string;
   /** Virtual moment of the fault. */
   readonly startMs: number;
   readonly nowMs: number;
+  /** The last fault and what followed from it. Empty while nothing has failed. */
   readonly steps: readonly ShownStep[];
   readonly nodes: readonly ShownNode[];
   readonly outages: readonly ShownOutage[];
@@ -70,9 +78,8 @@ function lastIncident(world: Readonly<ShellWorld>, stories: readonly Story[]): S
 }
 
 /** The stories of the run, preceded by what became of a fault in the setup, such as its repair. The setup stays hidden. */
-function runStories(world: Readonly<ShellWorld>): readonly Story[] {
+function runStories(world: Readonly<ShellWorld>, own: readonly Story[]): readonly Story[] {
   const { events, firstRunSeq = 0 } = world;
-  const own = storiesOf(world, typedLine);
   const hasSetupFault = events.some(
     ({ seq, atMs, type }) => seq < firstRunSeq && atMs >= 0 && type.startsWith('hardware.'),
   );
@@ -85,22 +92,49 @@ function runStories(world: Readonly<ShellWorld>): readonly Story[] {
   return first ? [{ faults: [first], before: [], steps }, ...own] : own;
 }
 
-/** Undefined while nothing has failed. */
+/** The steps that are worth showing while nothing has failed. */
+const HEALTHY_STEPS: ReadonlySet<StepKind> = new Set([
+  'guest-starts',
+  'guest-answers',
+  'guest-moved',
+  'device-state',
+  'resilver-begins',
+  'resilver-ends',
+  'votes-expected',
+] satisfies StepKind[]);
+
+/** Before any fault, a guest is not reachable "again". */
+function healthyStep(step: Step, reader: Reader): ShownStep {
+  const shown = shownStep(step, reader);
+  if (shown.kind !== 'guest-answers') return shown;
+  return { ...shown, text: timelineTexts(reader.lang)('event.guest-up', { name: shown.about.join(', ') }) };
+}
+
+/** Undefined while nothing has happened. */
 export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0): StoryView | undefined {
-  const stories = runStories(world);
+  const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
+  const reader: Reader = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
+  const run = divideRun(world, typedLine);
+  const stories = runStories(world, run.stories);
+  const shown = ({ faults, steps }: Story) => [...faults, ...steps].map((step) => shownStep(step, reader));
+  const told = stories.flatMap(shown);
+  const healthy = run.prelude
+    .filter(({ seq, what }) => HEALTHY_STEPS.has(what.kind) && !told.some(({ key }) => key === seq))
+    .map((step) => healthyStep(step, reader));
+  const all = runEvents(world, [...healthy, ...told], originMs, reader);
+  const latest = all.findLast(({ isMinor }) => !isMinor) ?? all.at(-1);
+  if (!latest) return undefined;
   const story = lastIncident(world, stories);
   const first = story?.faults[0];
-  if (!story || !first) return undefined;
-  const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
-  const all = stories.flatMap(({ faults, steps }) => [...faults, ...steps]).sort((a, b) => a.seq - b.seq);
-  const reader: Reader = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
   return {
     originMs,
-    phases: phasesOf(all, originMs, reader.guest),
-    startMs: first.atMs,
+    phases: phasesOf(all, originMs),
+    events: all.filter(({ key }) => key >= (first?.seq ?? 0)),
+    headline: latest.text,
+    startMs: first?.atMs ?? originMs,
     nowMs: world.kernel.nowMs,
-    steps: [...story.faults, ...story.steps].map((step) => shownStep(step, reader)),
+    steps: story ? shown(story) : [],
     nodes: Object.keys(world.pmxcfs.hosts).map((name) => ({ name, spans: nodeSpans(world, name) })),
-    outages: outagesOf(world, story).map((outage) => shownOutage(world, outage, lang)),
+    outages: story ? outagesOf(world, story).map((outage) => shownOutage(world, outage, lang)) : [],
   };
 }

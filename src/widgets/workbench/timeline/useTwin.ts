@@ -11,7 +11,7 @@ import type { Twin } from './twin.ts';
 
 export interface TwinView {
   readonly twin: Twin;
-  /** Undefined when nothing has failed there. */
+  /** Undefined when nothing has happened there. */
   readonly story: StoryView | undefined;
 }
 

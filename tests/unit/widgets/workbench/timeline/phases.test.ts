@@ -9,7 +9,7 @@ simulation.apply({ kind: 'advance', ms: 10_000 });
 simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } });
 simulation.apply({ kind: 'advance', ms: 1_800_000 });
 const phases = storyView(simulation.world, 'en', simulation.startMs)?.phases ?? [];
-const segments = segmentsOf(phases, simulation.nowMs);
+const segments = segmentsOf(phases, simulation.nowMs, 70, ({ kind }) => kind);
 
 test('a failover is shown from the power cut to the returning VM, without the setup', () => {
   expect(phases.slice(0, 4).map(({ kind }) => kind)).toEqual(['start', 'power-cut', 'node-unknown', 'fence']);
@@ -19,6 +19,12 @@ test('a failover is shown from the power cut to the returning VM, without the se
 
 test('short phases stay readable beside a long one', () => {
   for (const { width } of segments) expect(width).toBeGreaterThan(0.07);
+});
+
+test('a narrow strip drops the oldest phases instead of squeezing their labels', () => {
+  const narrow = segmentsOf(phases, simulation.nowMs, 22, () => 'corosync-qnetd running');
+  expect(narrow.map(({ kind }) => kind)).toEqual(['earlier', 'guest-answers']);
+  expect([timeAt(narrow, 0), timeAt(narrow, 1)]).toEqual([simulation.startMs, simulation.nowMs]);
 });
 
 test('the slider covers the whole run, and position and time agree', () => {

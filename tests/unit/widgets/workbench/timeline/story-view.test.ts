@@ -3,8 +3,8 @@ import { storyView } from '../../../../../src/widgets/workbench/timeline/story-v
 import { haCluster, SETTLED_MS } from '../../../shell/programs/ha/ha-cluster.ts';
 
 describe('the story of a scene', () => {
-  it('is none while nothing has failed', () => {
-    expect(storyView(haCluster([100]).world, 'de')).toBeUndefined();
+  it('has no steps while nothing has failed', () => {
+    expect(storyView(haCluster([100]).world, 'de')).toMatchObject({ steps: [], outages: [] });
   });
 
   it('has the steps in order, and the time a guest was away', () => {

@@ -1,0 +1,189 @@
+/** The work of a cluster that is no fault: setting it up, replication, migration, pool maintenance and Ceph's state. */
+import type { World } from '../cluster.ts';
+import type { EventType, SimEvent } from '../kernel/types.ts';
+import { isOf } from './readings.ts';
+import type { TypedLine } from './steps.ts';
+
+export type OperationKind =
+  | `cluster-${'created' | 'joined'}`
+  | 'qdevice-added'
+  | 'package-installed'
+  | 'configured'
+  | `replication-${'done' | 'failed'}`
+  | `migration-${'begins' | 'failed'}`
+  | `pool-${'created' | 'destroyed' | 'imported' | 'exported' | 'extended'}`
+  | `device-${'attached' | 'detached'}`
+  | `scrub-${'begins' | 'ends' | 'canceled'}`
+  | `expansion-${'begins' | 'ends'}`
+  | `removal-${'begins' | 'ends' | 'canceled'}`
+  | 'checksum-errors'
+  | `snapshot-${'taken' | 'received' | 'restored'}`
+  | `dataset-${'created' | 'destroyed' | 'changed'}`
+  | `osd-${'up' | 'down' | 'in' | 'out' | 'recovered'}`
+  | `ceph-${'monitors' | 'healthy' | 'warns' | 'blocks' | 'resumes'}`;
+
+interface Reading {
+  readonly kind: OperationKind;
+  /** Whom or what it is about. With `isGuest`, these are VMIDs. */
+  readonly about: readonly string[];
+  readonly isGuest?: true;
+  /** The other party: a target node, a device or a command line. */
+  readonly other?: string;
+  readonly error?: string;
+  /** Nobody asked for it, and it is only a side effect or routine. */
+  readonly isMinor?: boolean;
+}
+
+export interface Operation extends Reading {
+  /** Orders it among the events. */
+  readonly seq: number;
+  readonly atMs: number;
+  readonly host: string;
+}
+
+/** What earlier events have established. */
+class Memory {
+  readonly off = new Set<string>();
+  readonly migrating = new Set<string>();
+  /** Hosts whose Ceph clients have to wait. */
+  readonly stalled = new Set<string>();
+  /** Per job: whether its last run failed. */
+  readonly hasFailed = new Map<string, boolean>();
+  /** Jobs that somebody has asked to run. */
+  readonly requested = new Set<string>();
+  readonly #seen = new Set<string>();
+
+  isFirst(key: string): boolean {
+    return this.#seen.size < this.#seen.add(key).size;
+  }
+}
+
+const reading = (kind: OperationKind, name: string, other?: string): Reading => ({
+  kind,
+  about: [name],
+  ...(other === undefined ? {} : { other }),
+});
+
+function replication({ data }: SimEvent<'replication.ended'>, memory: Memory): Reading | undefined {
+  const { job, guest, target, error } = data;
+  const isChanged = memory.hasFailed.get(job) !== (error !== undefined);
+  const isRequested = memory.requested.delete(job);
+  memory.hasFailed.set(job, error !== undefined);
+  if (memory.migrating.has(guest)) return undefined;
+  return {
+    ...reading(error === undefined ? 'replication-done' : 'replication-failed', guest, target),
+    ...(error === undefined ? {} : { error }),
+    isGuest: true,
+    isMinor: !isRequested && (!isChanged || memory.off.has(target)),
+  };
+}
+
+function cephIo({ host = '', data }: SimEvent<'ceph.io'>, { stalled }: Memory): Reading | undefined {
+  const isBlocked = data.stalled.length > 0;
+  if (isBlocked === stalled.has(host)) return undefined;
+  if (isBlocked) stalled.add(host);
+  else stalled.delete(host);
+  return reading(isBlocked ? 'ceph-blocks' : 'ceph-resumes', host);
+}
+
+type Readings = { readonly [K in EventType]?: (event: SimEvent<K>, memory: Memory) => Reading | undefined };
+
+const readings: Readings = {
+  'quorum.gained': ({ host = '', data }, memory) =>
+    memory.isFirst(`quorate ${host}`)
+      ? reading(data.votes === 1 ? 'cluster-created' : 'cluster-joined', host)
+      : undefined,
+  'quorum.device-vote': ({ host = '', data }, memory) =>
+    data.hasVote && memory.isFirst(`qdevice ${host}`) ? reading('qdevice-added', host) : undefined,
+  'os.package-installed': ({ data }) =>
+    data.package.startsWith('lib') ? undefined : reading('package-installed', data.package),
+  'replication.ended': replication,
+  'migration.started': ({ data: { vmid, target } }, { migrating }) => {
+    migrating.add(vmid);
+    return { ...reading('migration-begins', vmid, target), isGuest: true };
+  },
+  'migration.ended': ({ data: { vmid, target, error } }, { migrating }) => {
+    migrating.delete(vmid);
+    if (error === undefined) return undefined;
+    return { ...reading('migration-failed', vmid, target), isGuest: true, error };
+  },
+  'zfs.pool-created': ({ data }) => reading('pool-created', data.pool),
+  'zfs.pool-destroyed': ({ data }) => reading('pool-destroyed', data.pool),
+  'zfs.pool-exported': ({ data }) => ({ ...reading('pool-exported', data.pool), isMinor: true }),
+  'zfs.pool-imported': ({ data }) => ({ ...reading('pool-imported', data.pool), isMinor: true }),
+  'zfs.vdevs-added': ({ data }) => reading('pool-extended', data.pool),
+  'zfs.device-attached': ({ data }) =>
+    reading(data.as === 'raidz' ? 'expansion-begins' : 'device-attached', data.pool, data.device),
+  'zfs.device-detached': ({ data }) => reading('device-detached', data.pool, data.device),
+  'zfs.expansion-finished': ({ data }) => reading('expansion-ends', data.pool),
+  'zfs.removal-finished': ({ data }) => reading('removal-ends', data.pool),
+  'zfs.removal-canceled': ({ data }) => reading('removal-canceled', data.pool),
+  'zfs.checksum-errors': ({ data }) => reading('checksum-errors', data.pool),
+  'zfs.scan-started': ({ data }) =>
+    data.function === 'scrub' ? reading('scrub-begins', data.pool) : undefined,
+  'zfs.scan-canceled': ({ data }) => reading('scrub-canceled', data.pool),
+  // Resilvers and repairs are steps of a story.
+  'zfs.scan-finished': ({ data }) =>
+    data.function === 'scrub' && data.repairedBytes === 0 ? reading('scrub-ends', data.pool) : undefined,
+  'ceph.osd': ({ data: { osd, state } }) => ({
+    ...reading(`osd-${state}`, `osd.${osd}`),
+    isMinor: state === 'in' || state === 'recovered',
+  }),
+  'ceph.quorum': ({ data }) => ({ kind: 'ceph-monitors', about: data.monitors, isMinor: true }),
+  'ceph.health': ({ data: { checks } }) =>
+    checks.length === 0
+      ? { kind: 'ceph-healthy', about: [] }
+      : { kind: 'ceph-warns', about: checks, isMinor: true },
+  'ceph.io': cephIo,
+};
+
+function read<K extends EventType>(event: SimEvent<K>, memory: Memory): Reading | undefined {
+  const reader: ((event: SimEvent<K>, memory: Memory) => Reading | undefined) | undefined =
+    readings[event.type];
+  return reader?.(event, memory);
+}
+
+/** Commands that change a configuration and emit no event of their own. */
+const CONFIGURES =
+  /^(?:pvesm (?:add|set|remove)|ha-manager (?:add|set|remove|rules \w+)|pvesr (?:create-local-job|update|delete|enable|disable)|pveceph (?:init|(?:mon|pool) (?:create|destroy))|ceph osd (?:pool )?(?:un)?set|(?:qm|pct) (?:create|destroy)|zpool (?:clear|set)|zfs rewrite)\b/;
+
+/** These happen to several hosts or OSDs at once. */
+const SHARED = /^(osd-|ceph-(blocks|resumes)|qdevice-)/;
+const SAME_MOMENT_MS = 1000;
+
+/** A routine replication run replaces the previous one that ended alike. What happens alike in one moment is merged. */
+function add(operations: Operation[], operation: Operation): void {
+  const { kind, atMs, about, other, isMinor } = operation;
+  if (isMinor && kind.startsWith('replication-')) {
+    const previous = operations.findLastIndex(
+      (one) => one.isMinor && one.kind === kind && one.about[0] === about[0] && one.other === other,
+    );
+    if (previous >= 0) operations.splice(previous, 1);
+  }
+  const at = SHARED.test(kind) ? operations.findLastIndex((one) => one.kind === kind) : -1;
+  const last = operations[at];
+  if (last && atMs - last.atMs < SAME_MOMENT_MS && !about.some((name) => last.about.includes(name)))
+    operations[at] = { ...last, about: [...last.about, ...about] };
+  else operations.push(operation);
+}
+
+/** `succeededLine` gives the line of a command that has ended with exit code 0. */
+export function operationsOf(
+  { events, firstRunSeq = 0 }: Pick<World, 'events' | 'firstRunSeq'>,
+  succeededLine: TypedLine,
+): readonly Operation[] {
+  const memory = new Memory();
+  const operations: Operation[] = [];
+  for (const event of events) {
+    const { seq, atMs, host = '' } = event;
+    if (isOf(event, 'hardware.power-off')) memory.off.add(host);
+    if (isOf(event, 'os.booted')) memory.off.delete(host);
+    const line = succeededLine(event)?.trim();
+    for (const [, job = ''] of line?.matchAll(/pvesr schedule-now (\S+?)(?=;|\s|$)/g) ?? [])
+      memory.requested.add(job);
+    const command = line && CONFIGURES.exec(line)?.[0];
+    const found = command ? reading('configured', command, line) : read(event, memory);
+    if (found && atMs >= 0 && seq >= firstRunSeq) add(operations, { ...found, seq, atMs, host });
+  }
+  return operations;
+}

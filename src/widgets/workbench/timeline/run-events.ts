@@ -1,0 +1,38 @@
+/** Puts the operations of a run into words, and merges them with the steps of its stories. */
+import { succeededLine, typedLine } from '../../../shell/typed-line.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { type Operation, operationsOf } from '../../../simulator/story/operations.ts';
+import { poolOperationsOf } from '../../../simulator/story/pool-operations.ts';
+import type { Reader } from '../../../simulator/story/telling.ts';
+import type { ShownStep } from './shown-step.ts';
+import { timelineTexts } from './texts.ts';
+
+function shownOperation(operation: Operation, { lang, guest }: Reader): ShownStep {
+  const { seq, atMs, kind, host, other = '', error, isMinor = false } = operation;
+  const about = operation.isGuest ? operation.about.map(guest) : operation.about;
+  const name = about.join(', ') || '–';
+  return {
+    ...{ key: seq, atMs, kind, about, isMinor },
+    isConsequence: false,
+    text: timelineTexts(lang)(`event.${kind}`, { name, host, other }),
+    ...(error === undefined ? {} : { detail: error }),
+  };
+}
+
+/** Everything that happened since `startMs`, in order. */
+export function runEvents(
+  world: Readonly<ShellWorld>,
+  steps: readonly ShownStep[],
+  startMs: number,
+  reader: Reader,
+): readonly ShownStep[] {
+  const operations = [
+    ...operationsOf(world, succeededLine).filter(({ atMs }) => atMs >= startMs),
+    ...poolOperationsOf(world, startMs, typedLine),
+  ];
+  // A story may quote the same command as the cause of its steps.
+  const shown = operations
+    .map((operation) => shownOperation(operation, reader))
+    .filter(({ text }) => !steps.some((step) => step.kind === 'typed' && step.text === text));
+  return [...steps, ...shown].sort((a, b) => a.key - b.key);
+}
