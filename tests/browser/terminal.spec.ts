@@ -341,3 +341,25 @@ test('without JavaScript the page says what the terminal needs', async ({ browse
   await expect(field(page)).toBeVisible();
   await context.close();
 });
+
+for (const [kind, rows] of [
+  ['plain', '.term-log > div'],
+  ['rich', '.xterm-rows > div'],
+] as const) {
+  test(`a tall output can be read from its start, and typing returns to the prompt (${kind})`, async ({
+    page,
+  }) => {
+    await chooseScreen(page, kind);
+    await page.goto('/en/terminal/');
+    const line = (hasText: RegExp) => page.locator(rows).filter({ hasText });
+    const input = page.locator(kind === 'rich' ? '.xterm-helper-textarea' : '.term-entry input');
+    await expect(line(/Debian GNU/).first()).toBeAttached();
+    await input.pressSequentially('seq 100');
+    await input.press('Enter');
+    await expect(line(/^100\s*$/)).toBeInViewport();
+    await page.getByRole('button', { name: 'Go to start of output' }).press('Enter');
+    await expect(line(/seq.100/)).toBeInViewport({ ratio: 0.9 });
+    await input.press('x');
+    await expect(line(/^100\s*$/)).toBeInViewport();
+  });
+}

@@ -104,3 +104,25 @@ test('a report of a difference goes to the clipboard', async ({ page, context })
   expect(report).toContain('forty-two');
   expect(report).toMatch(/terminal=run/);
 });
+
+test('every label of the timeline is shown whole, at any width', async ({ page }) => {
+  await page.goto('/en/sandbox/');
+  await page.getByRole('button', { name: 'Cut power: PMX1' }).click();
+  await page.getByLabel('Speed').selectOption('60');
+  await expect(page.locator('.tl-strip')).toContainText('VM 100 up', PATIENT);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  const cutLabels = () =>
+    page.locator('.tl-strip li > span, .tl-head p').evaluateAll((labels) =>
+      labels
+        .filter((label) => {
+          const [own, box] = [label, label.parentElement ?? label].map((one) => one.getBoundingClientRect());
+          const isOutside = !own || !box || own.right > box.right + 1 || own.bottom > box.bottom + 1;
+          return isOutside || label.scrollWidth > label.clientWidth;
+        })
+        .map((label) => label.textContent),
+    );
+  for (const width of [1366, 900, 600, 390, 320]) {
+    await page.setViewportSize({ width, height: 768 });
+    await expect.poll(cutLabels, { message: `at ${width} px` }).toEqual([]);
+  }
+});

@@ -1,5 +1,6 @@
 /** The timeline shows the work of a cluster, not only its faults. */
 import { describe, expect, it } from 'vitest';
+import { ROOT_PASSWORD } from '../../../../../src/simulator/scenarios/root-password.ts';
 import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
@@ -34,7 +35,7 @@ describe('setting up a cluster', () => {
   it('shows no interruption at any moment of a healthy creation and join', () => {
     const { on, type, view, phases, kinds } = open('empty-pair', ['sleep 60']);
     type('pvecm create lab');
-    on.run('PMX2', ['pvecm add 192.0.2.11', 'secret'], 30_000);
+    on.run('PMX2', ['pvecm add 192.0.2.11', ROOT_PASSWORD], 30_000);
     on.run('PMX2', 'yes', 0);
     for (let step = 0; step < 120; step++) {
       expect(phases().filter(({ state }) => state !== 'healthy')).toEqual([]);
