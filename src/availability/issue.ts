@@ -25,9 +25,9 @@ export interface FieldIssue {
 }
 
 /** Either a value or the reason why there is none. */
-export type Checked<T> =
+export type Checked<T, Problem = Issue> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly issue: Issue };
+  | { readonly ok: false; readonly issue: Problem };
 
 /** Wraps a value that passed. */
 export function accepted<T>(value: T): Checked<T> {

@@ -14,7 +14,8 @@ import { parsePaste } from '../../src/course/inspect/parse/parse.ts';
 import { LIMITS } from '../../src/course/inspect/parse/paste.ts';
 import { importCluster } from '../../src/course/inspect/resolve/resolve.ts';
 import { refusalText } from '../../src/course/inspect/sentences/input-text.ts';
-import { type ClusterTexts, myClusterTexts } from '../../src/widgets/activities/my-cluster/texts.ts';
+import type { ClusterTexts } from '../../src/course/inspect/sentences/names.ts';
+import { inspectTexts } from './texts.ts';
 import { INSPECT_USAGE } from './usage.ts';
 
 async function readFile(text: ClusterTexts, file: string): Promise<string> {
@@ -63,7 +64,7 @@ export async function inspect(args: readonly string[]): Promise<void> {
   if (!isLang(lang)) throw new Error(`Unknown language '${lang}'. Use ${LANGUAGES.join(' or ')}.`);
   if (positionals.length === 0 && process.stdin.isTTY)
     throw new Error(`Name a file: inspect ${INSPECT_USAGE}`);
-  const text = myClusterTexts(lang);
+  const text = inspectTexts(lang);
   const files = positionals.length > 0 ? positionals : ['-'];
   const pasted = (await Promise.all(files.map((file) => readFile(text, file)))).join('\n');
   if (values.facts) {

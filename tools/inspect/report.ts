@@ -6,15 +6,11 @@ import { RISK_LESSONS, risksOf } from '../../src/course/inspect/report/risks.ts'
 import { simulateFailures } from '../../src/course/inspect/report/simulate.ts';
 import { assumedSentences } from '../../src/course/inspect/sentences/assumed-text.ts';
 import { poolText, rangeText, riskSummary, riskText } from '../../src/course/inspect/sentences/input-text.ts';
+import { type ClusterTexts, guestLabel, guestMarks } from '../../src/course/inspect/sentences/names.ts';
 import { type RowText, rowText } from '../../src/course/inspect/sentences/row-text.ts';
 import { withAssumedStorage } from '../../src/course/inspect/twin/guests.ts';
-import {
-  type ClusterTexts,
-  guestLabel,
-  guestMarks,
-  myClusterTexts,
-} from '../../src/widgets/activities/my-cluster/texts.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
+import { inspectTexts } from './texts.ts';
 
 const ENTRIES_MAX = 200;
 
@@ -54,7 +50,7 @@ function rowLines(text: ClusterTexts, { title, detail, quorum, effects, downtime
 
 /** @throws Error if the cluster cannot be simulated. */
 export function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): Generator<string> {
-  const text = myClusterTexts(lang);
+  const text = inspectTexts(lang);
   const cluster = withAssumedStorage(pasted);
   const risks = risksOf(cluster).map((risk) => {
     const { title, why } = riskText(text, risk);

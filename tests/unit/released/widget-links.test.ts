@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { presetDesign } from '../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../src/course/models/pool-planner/journey.ts';
 import { presets } from '../../../src/course/models/remove-check/case.ts';
-import { presetDiagram } from '../../../src/widgets/explorables/availability/block-builder/presets.ts';
+import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import { builderCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-builder/settings.ts';
 import {
   calculatorCodec,
@@ -28,14 +28,14 @@ import { fieldsOf, samplesOf } from '../../released/samples.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
   arenaCodec('arena', presetSettings('F3')),
-  blockCodec('block-builder', presetDiagram('chain', String)),
+  blockCodec('block-builder', presetDiagrams(String).chain),
   calculatorCodec('calculator', calculatorPresets.server),
   fillCodec('fill-level'),
   ...Object.values(puzzles).map((puzzle) => journeyCodec('from-a-to-b', puzzle)),
   rulerCodec('nines-ruler', 'year'),
   ...Object.values(presets).map((preset) => removeCodec('remove-check', preset)),
   timelineCodec('timeline-scale', timelinePresets.tight),
-  builderCodec('vdev-builder', presetDesign('six-raidz2')),
+  builderCodec('vdev-builder', presetDesigns['six-raidz2']),
   yearsCodec('years'),
 ];
 

@@ -1,9 +1,9 @@
 /** Everything that the report assumes, as sentences. */
 
-import { type ClusterTexts, guestLabel, nameList } from '../../../widgets/activities/my-cluster/texts.ts';
 import type { Cluster, Guest, Pool } from '../inventory.ts';
 import { SIMULATED_GUESTS_MAX, simulatedStorage, withAssumedStorage } from '../twin/guests.ts';
 import { networksOf } from '../twin/networks.ts';
+import { type ClusterTexts, guestLabel, nameList } from './names.ts';
 
 type Sentence = string | false | undefined;
 

@@ -1,9 +1,9 @@
 /** Sentences about the input: refusals, notes, pools and risks. */
 
-import { type ClusterTexts, guestLabel, nameList } from '../../../widgets/activities/my-cluster/texts.ts';
 import type { Cluster, Pool, Vdev } from '../inventory.ts';
 import { FORMATS, LIMITS, type LineRange, type Refusal } from '../parse/paste.ts';
 import { missingInputs, type Risk } from '../report/risks.ts';
+import { type ClusterTexts, guestLabel, nameList } from './names.ts';
 
 export function refusalText(text: ClusterTexts, refusal: Refusal): string {
   const formats = [...FORMATS, 'corosync-quorumtool', 'pvereport'].join(', ');

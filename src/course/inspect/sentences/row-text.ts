@@ -1,9 +1,9 @@
 /** A row of the failure report in words. */
 
-import { type ClusterTexts, guestLabel, nameList } from '../../../widgets/activities/my-cluster/texts.ts';
 import type { Inventory } from '../inventory.ts';
 import type { Outcome } from '../report/outcome.ts';
 import type { Result, Row } from '../report/simulate.ts';
+import { type ClusterTexts, guestLabel, nameList } from './names.ts';
 
 export type Tone = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';
 

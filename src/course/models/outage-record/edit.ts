@@ -16,10 +16,6 @@ export function addInLongestUptime(settings: TimelineSettings): TimelineSettings
   return addOutage(settings, { startHours: middleOfLongestUptime(settings, lengthHours), lengthHours });
 }
 
-export function removeOutage(settings: TimelineSettings, index: number): TimelineSettings {
-  return { ...settings, outages: settings.outages.filter((_, at) => at !== index) };
-}
-
 export function changeOutage(
   settings: TimelineSettings,
   index: number,

@@ -1,10 +1,9 @@
 /** The design as the `zpool create` line that makes it, and back. */
 
+import type { Checked } from '../../../availability/issue.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { readSpecWords } from '../../../simulator/zfs/spec-words.ts';
-import type { Reading } from '../../../widgets/ui/controls/useDraft.ts';
-import { zfsSizeWord } from '../../../widgets/ui/text/byte-text.ts';
 import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
 import { readOptions } from './command-options.ts';
 import { readWords, typographyNotes } from './command-words.ts';
@@ -28,7 +27,7 @@ export function writeCommand({ pool, isForced, ashift, owner, recordBytes, vdevs
 }
 
 /** Reads a typed line into the design; rack, kind of data and version stay. */
-export function readCommand(line: string, design: Design): Reading<Design, LineIssue> {
+export function readCommand(line: string, design: Design): Checked<Design, LineIssue> {
   const parsed = parseCommand(line, design);
   return parsed.ok ? { ok: true, value: parsed.value.design } : parsed;
 }
@@ -42,7 +41,7 @@ export function commandNotes(line: string, design: Design): readonly LineNote[] 
 function parseCommand(
   line: string,
   design: Design,
-): Reading<{ design: Design; notes: readonly LineNote[] }, LineIssue> {
+): Checked<{ design: Design; notes: readonly LineNote[] }, LineIssue> {
   const split = readWords(line);
   if (!split.ok) return split;
   const words = split.value;
@@ -91,7 +90,7 @@ function missingDisk(name: string): LineIssue {
 function readVdevs(
   words: readonly string[],
   places: ReadonlyMap<string, number | undefined>,
-): Reading<readonly DesignVdev[], LineIssue> {
+): Checked<readonly DesignVdev[], LineIssue> {
   const spec = readSpecWords(words);
   if (!spec.ok) return refused({ code: 'spec', refusal: spec.refusal });
   const seen = new Set<number>();
@@ -112,4 +111,12 @@ function readVdevs(
     } else vdevs.push({ layout, disks });
   }
   return { ok: true, value: vdevs };
+}
+
+/** As ZFS writes property values: `16K`, `1M`. For powers of two. */
+function zfsSizeWord(bytes: number): string {
+  const units = ['', 'K', 'M', 'G', 'T'];
+  let power = 0;
+  while (power < units.length - 1 && bytes >= 1024 ** (power + 1)) power++;
+  return `${bytes / 1024 ** power}${units[power]}`;
 }

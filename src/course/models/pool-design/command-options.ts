@@ -1,8 +1,8 @@
 /** The options of `zpool create`, which may be combined and may stand anywhere in the line. */
+import type { Checked } from '../../../availability/issue.ts';
 import { findDatasetProperty, isUserProperty } from '../../../simulator/zfs/dataset-properties.ts';
 import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
 import { readSize } from '../../../simulator/zfs/size-words.ts';
-import type { Reading } from '../../../widgets/ui/controls/useDraft.ts';
 import { ashiftRange, blockSizes } from './design.ts';
 import { type LineIssue, refused } from './line-issue.ts';
 
@@ -20,7 +20,7 @@ interface Options {
   readonly rest: readonly string[];
 }
 
-export function readOptions(words: readonly string[]): Reading<Options, LineIssue> {
+export function readOptions(words: readonly string[]): Checked<Options, LineIssue> {
   let options: Options = {
     isForced: false,
     ashift: usualAshift,
@@ -50,7 +50,7 @@ function readOption(
   word: string,
   takeNext: () => string | undefined,
   before: Options,
-): Reading<Options, LineIssue> {
+): Checked<Options, LineIssue> {
   const [, flags, letter, attached] = OPTION.exec(word) ?? [];
   if (flags === undefined) return refused({ code: 'option', word });
   const others = [...flags.replaceAll('f', '')].map((flag) => `-${flag}`);
@@ -68,7 +68,7 @@ function isProperty(letter: 'o' | 'O', name: string): boolean {
   return name.startsWith('feature@') || findPoolProperty(name) !== undefined;
 }
 
-function readAshift(value: string, options: Options): Reading<Options, LineIssue> {
+function readAshift(value: string, options: Options): Checked<Options, LineIssue> {
   const ashift = /^\d{1,3}$/.test(value) ? Number(value) : Number.NaN;
   const isValid = ashift >= ashiftRange.minimum && ashift <= ashiftRange.maximum;
   // 0 asks for what the disks report: 4096 bytes.
@@ -76,7 +76,7 @@ function readAshift(value: string, options: Options): Reading<Options, LineIssue
   return { ok: true, value: { ...options, ashift: ashift === 0 ? usualAshift : ashift } };
 }
 
-function readProperty(letter: 'o' | 'O', pair: string, options: Options): Reading<Options, LineIssue> {
+function readProperty(letter: 'o' | 'O', pair: string, options: Options): Checked<Options, LineIssue> {
   const [name = '', value] = pair.split('=');
   if (value === undefined) return refused({ code: 'option-value', word: `-${letter}` });
   const word = `-${letter} ${pair}`;

@@ -1,10 +1,10 @@
 /** Splits a pasted command into words with the shell's own lexer, after removing what copying has added. */
+import type { Checked } from '../../../availability/issue.ts';
 import { expandBraces } from '../../../shell/language/braces.ts';
 import { UnfinishedInput } from '../../../shell/language/faults.ts';
 import { tokenize } from '../../../shell/language/lexer.ts';
 import { LimitExceeded } from '../../../shell/limits.ts';
 import { DASHES, INVISIBLE, PROMPT, QUOTES, SPACES } from '../../../shell/lineeditor/paste-problems.ts';
-import type { Reading } from '../../../widgets/ui/controls/useDraft.ts';
 import { type LineIssue, type LineNote, refused } from './line-issue.ts';
 
 const MAX_LENGTH = 20_000;
@@ -39,7 +39,7 @@ function clean(line: string): string {
     .replace(BRACKETS, bracketsAsBraces);
 }
 
-function split(line: string): Reading<readonly string[], LineIssue> {
+function split(line: string): Checked<readonly string[], LineIssue> {
   const words: string[] = [];
   for (const token of tokenize(line)) {
     if (token.kind === 'newline' || token.kind === 'end') continue;
@@ -54,7 +54,7 @@ function split(line: string): Reading<readonly string[], LineIssue> {
   return { ok: true, value: words };
 }
 
-export function readWords(line: string): Reading<readonly string[], LineIssue> {
+export function readWords(line: string): Checked<readonly string[], LineIssue> {
   if (line.length > MAX_LENGTH) return refused({ code: 'too-long' });
   try {
     return split(clean(line));

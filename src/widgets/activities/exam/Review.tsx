@@ -5,6 +5,7 @@ import type { Attempt } from '../../../course/exam/attempt.ts';
 import { isSkipped } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { QuestionReview } from '../../study/quiz/QuestionReview.tsx';
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
@@ -59,9 +60,7 @@ export function Review({ lang, attempt }: Props) {
   return (
     <section class="exam-review">
       <h2>{text('review')}</h2>
-      <label class="exam-flag">
-        <input type="checkbox" checked={showsAll} onChange={() => setShowsAll(!showsAll)} /> {text('showAll')}
-      </label>
+      <Checkbox label={text('showAll')} value={showsAll} onChange={setShowsAll} />
       <WithQuestions lang={lang} keys={attempt.questions}>
         {(questions) => (
           <ul>

@@ -5,6 +5,7 @@ import { type Answer, fits, grade } from '../../../course/quiz/grade.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import { verdictSentence } from '../../study/quiz/model.ts';
 import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { changeAttempt, finishWritten } from './actions.ts';
 import { Navigator } from './Navigator.tsx';
@@ -105,10 +106,7 @@ export function Written(props: Props) {
           <button type="button" class="button" disabled={at === 0} onClick={() => go(at - 1)}>
             {text('previous')}
           </button>
-          <label class="exam-flag">
-            <input type="checkbox" checked={attempt.flagged.includes(key)} onChange={toggleFlag} />{' '}
-            {text('flag')}
-          </label>
+          <Checkbox label={text('flag')} value={attempt.flagged.includes(key)} onChange={toggleFlag} />
         </div>
         {at === total - 1 ? <p class="question-hint">{text('lastQuestion')}</p> : null}
       </form>

@@ -6,6 +6,7 @@ import {
   STORAGE_GUESSES,
 } from '../../../course/inspect/inventory.ts';
 import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';
 import { lacksDiskSize } from '../../../course/inspect/sentences/assumed-text.ts';
 import { Select } from '../../ui/controls/Select.tsx';
@@ -84,14 +85,12 @@ export function AssumptionFields({ lang, cluster, onChange }: Props) {
           />
           <div class="mc-actions">
             {FLAGS.map((key) => (
-              <label key={key} class="mc-check">
-                <input
-                  type="checkbox"
-                  checked={assumptions[key]}
-                  onChange={({ currentTarget }) => change({ [key]: currentTarget.checked })}
-                />
-                {text(`field.${key}`)}
-              </label>
+              <Checkbox
+                key={key}
+                label={text(`field.${key}`)}
+                value={assumptions[key]}
+                onChange={(isOn) => change({ [key]: isOn })}
+              />
             ))}
           </div>
         </>

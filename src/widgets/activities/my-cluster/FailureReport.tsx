@@ -2,13 +2,14 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Cluster } from '../../../course/inspect/inventory.ts';
 import type { ReportPart, Row } from '../../../course/inspect/report/simulate.ts';
+import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
 import { rowText } from '../../../course/inspect/sentences/row-text.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { type Job, useJob } from '../../ui/job/useJob.ts';
 import { Statements } from './Statements.tsx';
-import { type ClusterTexts, myClusterTexts } from './texts.ts';
+import { myClusterTexts } from './texts.ts';
 
 import './failures.css';
 

@@ -2,13 +2,14 @@
 
 import type { Cluster, Guest, Pool } from '../../../course/inspect/inventory.ts';
 import { poolText } from '../../../course/inspect/sentences/input-text.ts';
+import { guestLabel, guestMarks } from '../../../course/inspect/sentences/names.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { builderFields, plannerFields } from './pool-links.ts';
-import { guestLabel, guestMarks, myClusterTexts } from './texts.ts';
+import { myClusterTexts } from './texts.ts';
 
 const GUESTS_SHOWN = 24;
 

@@ -5,9 +5,9 @@ import { decodeFile } from '../../../course/decode-file.ts';
 import { COLLECT_COMMAND } from '../../../course/inspect/collect-command.ts';
 import { LIMITS } from '../../../course/inspect/parse/paste.ts';
 import { refusalText } from '../../../course/inspect/sentences/input-text.ts';
+import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { EXAMPLE } from './example.ts';
-import type { ClusterTexts } from './texts.ts';
 
 interface Props {
   readonly text: ClusterTexts;

@@ -6,6 +6,7 @@ import { RISK_LESSONS, risksOf } from '../../../course/inspect/report/risks.ts';
 import { assumedSentences } from '../../../course/inspect/sentences/assumed-text.ts';
 import { riskSummary, riskText } from '../../../course/inspect/sentences/input-text.ts';
 import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -73,14 +74,7 @@ function Actions({ lang, cluster }: Pick<Props, 'lang' | 'cluster'>) {
         refused={text('copyRefused')}
         content={async () => linkWith(WIDGET_ID, encodeCluster(cluster, keepsNames))}
       />
-      <label class="mc-check">
-        <input
-          type="checkbox"
-          checked={keepsNames}
-          onChange={({ currentTarget }) => setKeepsNames(currentTarget.checked)}
-        />
-        {text('share.keepNames')}
-      </label>
+      <Checkbox label={text('share.keepNames')} value={keepsNames} onChange={setKeepsNames} />
     </div>
   );
 }

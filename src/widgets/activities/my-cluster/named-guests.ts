@@ -1,6 +1,6 @@
 import type { Guest } from '../../../course/inspect/inventory.ts';
+import { guestLabel } from '../../../course/inspect/sentences/names.ts';
 import type { ClusterView, GuestItem } from '../../workbench/picture/view.ts';
-import { guestLabel } from './texts.ts';
 
 const GUEST_IN_TEXT = /\b(?:VM|CT)\s(\d+)\b/g;
 

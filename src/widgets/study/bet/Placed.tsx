@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { architectures } from '../../../course/worlds/architectures.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { guessKinds, type Wager } from './model.ts';
@@ -30,9 +31,7 @@ export function Placed({ lang, wager, change }: Props) {
           </tr>
         ))}
       </Table>
-      <button type="button" class="button" onClick={change}>
-        {text('change')}
-      </button>
+      <Button onClick={change}>{text('change')}</Button>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { parseLearned } from '../../../course/cards/saved-cards.ts';
 import { begunToday, NEW_A_DAY, today } from '../../../course/cards/today.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
 import '../../ui/controls/fields.css';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
@@ -117,13 +118,9 @@ function Cards({ lang, cards, modules }: Props) {
               {count(deckName) === 0 ? text('noneMissed') : doneSentence(next, lang)}
             </p>
             {more > 0 ? (
-              <button
-                type="button"
-                class="button button-primary"
-                onClick={() => moving(() => setNewMost(begunToday(memory, nowMs) + more))}
-              >
+              <Button isPrimary onClick={() => moving(() => setNewMost(begunToday(memory, nowMs) + more))}>
                 {more === 1 ? text('moreOne') : text('more', { count: more })}
-              </button>
+              </Button>
             ) : null}
           </div>
         ) : null}
@@ -133,9 +130,7 @@ function Cards({ lang, cards, modules }: Props) {
         <p>{text('where')}</p>
         <details>
           <summary>{text('forget')}</summary>
-          <button type="button" class="button" onClick={forgetAll}>
-            {text('forgetAll')}
-          </button>
+          <Button onClick={forgetAll}>{text('forgetAll')}</Button>
         </details>
       </div>
     </section>

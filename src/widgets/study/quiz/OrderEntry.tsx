@@ -1,5 +1,6 @@
 /** Steps to be put in order: dragged, or moved by buttons; afterwards the right order with its reasons. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Words } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';
 import { plain, withMove } from './model.ts';
@@ -53,16 +54,14 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
                 <Words text={words} />
               </span>
               {([-1, 1] as const).map((step) => (
-                <button
+                <Button
                   key={step}
-                  type="button"
-                  class="button"
                   data-move={`${pick} ${step}`}
                   aria-label={text(step < 0 ? 'moveUp' : 'moveDown', { item: plain(words) })}
                   onClick={() => move(at, at + step, step)}
                 >
                   <span aria-hidden="true">{step < 0 ? '↑' : '↓'}</span>
-                </button>
+                </Button>
               ))}
             </li>
           );

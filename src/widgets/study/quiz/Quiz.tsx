@@ -1,6 +1,7 @@
 /** A whole quiz: a start, the questions one by one, the result; wrong answers can be practised again. */
 import { useEffect, useRef } from 'preact/hooks';
 import { presentId } from '../../../course/quiz/round.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import { Result } from './Result.tsx';
@@ -46,14 +47,9 @@ function Quiz(props: Props) {
           <p>{text('intro', { count: size, all: pool })}</p>
           {best ? <p>{text('best', { right: best.right, count: best.total })}</p> : null}
           <p class="question-hint">{text('keys')}</p>
-          <button
-            type="button"
-            class="button button-primary"
-            disabled={!isReady && !hasFailed}
-            onClick={moving(reload)}
-          >
+          <Button isPrimary disabled={!isReady && !hasFailed} onClick={moving(reload)}>
             {text(hasFailed ? 'reload' : 'start')}
-          </button>
+          </Button>
         </div>
       )}
       {round && asked ? (
@@ -72,9 +68,9 @@ function Quiz(props: Props) {
             settled={round.given[asked.id]}
             onSettle={(given) => answer(asked, given)}
           >
-            <button type="button" class="button button-primary" onClick={moving(next)}>
+            <Button isPrimary onClick={moving(next)}>
               {text(isLast ? 'finish' : 'next')}
-            </button>
+            </Button>
           </QuestionForm>
         </>
       ) : null}

@@ -1,6 +1,7 @@
 /** How the round went, which questions were missed, and where to read about them. */
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
 import type { Score } from '../../../course/record/sections.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -37,13 +38,11 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
       </p>
       <div class="quiz-actions">
         {wrong > 0 ? (
-          <button type="button" class="button button-primary" onClick={onRetry}>
+          <Button isPrimary onClick={onRetry}>
             {text('retry')}
-          </button>
+          </Button>
         ) : null}
-        <button type="button" class="button" onClick={onRestart}>
-          {text('restart')}
-        </button>
+        <Button onClick={onRestart}>{text('restart')}</Button>
       </div>
       {missed.length > 0 ? (
         <>

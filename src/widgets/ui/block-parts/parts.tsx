@@ -3,10 +3,9 @@
 import type { ComponentChildren } from 'preact';
 import de from '../../../../content/i18n/block-parts.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/block-parts.en.json' with { type: 'json' };
-import { Status, type Tone } from '../drawings/Sign.tsx';
-import { Examples } from '../explorable/Examples.tsx';
-import '../controls/fields.css';
 import { ACTIONS_MAX } from '../controls/action-log.ts';
+import { Presets } from '../controls/Presets.tsx';
+import { Status, type Tone } from '../drawings/Sign.tsx';
 import { LinkedFrame } from '../frame/LinkedFrame.tsx';
 import { type Lang, textsFor } from '../frame/texts.ts';
 import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
@@ -29,27 +28,17 @@ export function BlockFrame<Settings, Name extends string>(props: FrameProps<Sett
   const { lang, linked, presets, title, question } = props;
   const text = textsFor(lang, { de, en });
   const frameTexts = { title, question, noScript: text('noScript') };
-  const current = JSON.stringify(linked.settings);
   return (
     <LinkedFrame
       lang={lang}
       linked={linked}
       text={(key) => frameTexts[key]}
       stageClass="blk"
-      stage={
-        <>
-          <Examples
-            lang={lang}
-            names={Object.keys(presets) as Name[]}
-            label={props.presetLabel}
-            isCurrent={(name) => JSON.stringify(presets[name]) === current}
-            load={(name) => linked.change(presets[name])}
-          />
-          {props.children}
-        </>
-      }
       happened={props.isFull ? text('tooManyActions', { max: ACTIONS_MAX }) : props.sentence}
-    />
+    >
+      <Presets lang={lang} linked={linked} presets={presets} label={props.presetLabel} />
+      {props.children}
+    </LinkedFrame>
   );
 }
 
@@ -76,25 +65,5 @@ export function Result({ tone, label, value, verdict }: ResultProps) {
     <p class="draw-panel blk-result" data-tone={tone}>
       <span>{label}</span> <b>{value}</b> <Status tone={tone}>{verdict}</Status>
     </p>
-  );
-}
-
-interface ToggleProps {
-  readonly label: string;
-  readonly isOn: boolean;
-  readonly onChange: (isOn: boolean) => void;
-}
-
-export function Toggle({ label, isOn, onChange }: ToggleProps) {
-  return (
-    <label class="choice-option">
-      <input
-        type="checkbox"
-        autocomplete="off"
-        checked={isOn}
-        onChange={(event) => onChange(event.currentTarget.checked)}
-      />
-      {label}
-    </label>
   );
 }

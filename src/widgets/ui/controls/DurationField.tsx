@@ -8,6 +8,7 @@ import type { Lang } from '../frame/texts.ts';
 import { LogSlider } from './LogSlider.tsx';
 import type { LogScale } from './log-scale.ts';
 import { fieldNote } from './reading-note.ts';
+import { SelectInput } from './Select.tsx';
 import { TextField } from './TextField.tsx';
 import { sharedTexts } from './texts.ts';
 import { useDraft } from './useDraft.ts';
@@ -62,23 +63,19 @@ export function DurationField(props: Props) {
         ) : null
       }
     >
-      <select
+      <SelectInput
         class="input field-unit"
         aria-label={text('unitOf', { label })}
         value={value.unit}
-        onChange={(event) => {
-          const unit = units.find((candidate) => candidate === event.currentTarget.value);
-          if (!unit) return;
+        options={[...new Set([...units, value.unit])].map((unit) => ({
+          value: unit,
+          label: text(`unit.${unit}`),
+        }))}
+        onChange={(unit) => {
           draft.keepFor({ value: value.value, unit });
           onChange({ value: value.value, unit });
         }}
-      >
-        {(units.includes(value.unit) ? units : [...units, value.unit]).map((unit) => (
-          <option key={unit} value={unit}>
-            {text(`unit.${unit}`)}
-          </option>
-        ))}
-      </select>
+      />
     </TextField>
   );
 }

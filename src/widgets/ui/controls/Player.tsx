@@ -1,6 +1,7 @@
 /** A time slider with a button that plays it to the end. */
 import { Pause, Play } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
+import { Button } from './Button.tsx';
 import { Slider } from './Slider.tsx';
 
 const FRAME_MS = 120;
@@ -34,10 +35,10 @@ export function Player({ text, value, valueText, max, onChange }: Props) {
     else playFrom(value < max ? value : 0);
   };
   return (
-    <div class="timed-player">
-      <button type="button" class="button button-primary" aria-label={label} title={label} onClick={toggle}>
+    <div class="player">
+      <Button isPrimary aria-label={label} title={label} onClick={toggle}>
         <Icon size={18} fill="currentColor" aria-hidden="true" />
-      </button>
+      </Button>
       <Slider
         label={text('time')}
         value={value}

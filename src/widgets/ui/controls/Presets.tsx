@@ -1,25 +1,42 @@
-/** Buttons that load ready-made settings. */
+/** Buttons that load ready-made settings. The one in use is marked. */
 
-interface Props<Name extends string> {
-  readonly legend: string;
-  readonly names: readonly Name[];
+import { explorableTexts } from '../explorable/texts.ts';
+import type { Lang } from '../frame/texts.ts';
+import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
+import { Button } from './Button.tsx';
+import './fields.css';
+import './steps.css';
+
+interface Props<Settings, Name extends string> {
+  readonly lang: Lang;
+  readonly linked: LinkedSettings<Settings>;
+  readonly presets: Readonly<Record<Name, NoInfer<Settings>>>;
+  /** The presets to offer. Defaults to all. */
+  readonly names?: readonly Name[];
   readonly label: (name: Name) => string;
-  readonly load: (name: Name) => void;
-  readonly hint?: string;
+  /** A visible heading. */
+  readonly legend?: string;
+  /** Defaults to presets that would give the same link. */
+  readonly isCurrent?: (preset: Settings) => boolean;
 }
 
-export function Presets<Name extends string>({ legend, names, label, load, hint }: Props<Name>) {
+export function Presets<Settings, Name extends string>(props: Props<Settings, Name>) {
+  const { lang, linked, presets, label, legend } = props;
+  const { names = Object.keys(presets) as Name[], isCurrent = linked.holds } = props;
   return (
-    <fieldset class="choice">
-      <legend class="field-label">{legend}</legend>
+    <fieldset class="choice presets" aria-label={legend ? undefined : explorableTexts(lang)('examples')}>
+      {legend && <legend class="field-label">{legend}</legend>}
       <div class="button-row">
         {names.map((name) => (
-          <button key={name} type="button" class="button" onClick={() => load(name)}>
+          <Button
+            key={name}
+            aria-current={isCurrent(presets[name])}
+            onClick={() => linked.change(presets[name])}
+          >
             {label(name)}
-          </button>
+          </Button>
         ))}
       </div>
-      {hint ? <p class="field-hint">{hint}</p> : null}
     </fieldset>
   );
 }

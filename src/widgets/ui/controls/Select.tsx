@@ -1,44 +1,52 @@
-/** One of several, as a select with its label above. */
-interface Option<Value extends string> {
-  readonly value: Value;
-  readonly label: string;
+/** One of several, as a select. */
+import type { SelectHTMLAttributes } from 'preact';
+import { labelled, type OptionProps } from './options.ts';
+
+type InputProps<Value extends string | number> = Omit<OptionProps<Value>, 'id'> &
+  Pick<SelectHTMLAttributes<HTMLSelectElement>, 'id' | 'class' | 'aria-label' | 'aria-describedby'>;
+
+/** The bare element, for a place that names it in another way, such as the unit beside a number. */
+export function SelectInput<Value extends string | number>({
+  options,
+  onChange,
+  ...select
+}: InputProps<Value>) {
+  const all = labelled(options);
+  return (
+    <select
+      class="input"
+      // Or the browser, when one comes back to the page, shows what was chosen then, and the widget does not know it.
+      autocomplete="off"
+      {...select}
+      onChange={(event) => {
+        const chosen = all[event.currentTarget.selectedIndex];
+        if (chosen) onChange(chosen.value);
+      }}
+    >
+      {all.map((option) => (
+        <option key={option.value} value={option.value}>
+          {option.label}
+        </option>
+      ))}
+    </select>
+  );
 }
 
-interface Props<Value extends string> {
-  readonly id: string;
+interface Props<Value extends string | number> extends OptionProps<Value> {
   readonly label: string;
-  readonly options: readonly Option<Value>[];
-  readonly value: Value;
-  readonly onChange: (value: Value) => void;
   readonly hint?: string | undefined;
 }
 
-export function Select<Value extends string>({ id, label, options, value, onChange, hint }: Props<Value>) {
+export function Select<Value extends string | number>({ label, hint, ...select }: Props<Value>) {
+  const hintId = `${select.id}-hint`;
   return (
     <div class="field">
-      <label class="field-label" for={id}>
+      <label class="field-label" for={select.id}>
         {label}
       </label>
-      <select
-        class="input"
-        id={id}
-        value={value}
-        // Or the browser, when one comes back to the page, shows what was chosen then, and the widget does not know it.
-        autocomplete="off"
-        aria-describedby={hint ? `${id}-hint` : undefined}
-        onChange={(event) => {
-          const chosen = options.find((option) => option.value === event.currentTarget.value);
-          if (chosen) onChange(chosen.value);
-        }}
-      >
-        {options.map((option) => (
-          <option key={option.value} value={option.value}>
-            {option.label}
-          </option>
-        ))}
-      </select>
+      <SelectInput {...select} aria-describedby={hint ? hintId : undefined} />
       {hint ? (
-        <p class="field-hint" id={`${id}-hint`}>
+        <p class="field-hint" id={hintId}>
           {hint}
         </p>
       ) : null}

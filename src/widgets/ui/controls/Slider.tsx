@@ -1,13 +1,13 @@
 /** A labelled slider that shows its value. */
-import '../explorable/explorable.css';
+import './steps.css';
+import type { Stops } from './link-fields.ts';
 
 interface Props {
   readonly label: string;
   readonly value: number;
   /** The value with its unit. */
   readonly valueText: string;
-  /** An even range, or the allowed values in ascending order. */
-  readonly range: { readonly min: number; readonly max: number; readonly step?: number } | readonly number[];
+  readonly range: Stops;
   readonly onChange: (value: number) => void;
 }
 

@@ -1,7 +1,8 @@
 /** Moves through a fixed sequence of steps. */
 import { ChevronLeft, ChevronRight } from 'lucide-preact';
 import type { Lang } from '../frame/texts.ts';
-import '../explorable/explorable.css';
+import { Button } from './Button.tsx';
+import './steps.css';
 import { explorableTexts } from '../explorable/texts.ts';
 
 interface Props {
@@ -23,14 +24,14 @@ export function Stepper({ lang, labels, at, onChange }: Props) {
   });
   return (
     <fieldset class="stepper" aria-label={text('steps')}>
-      <button type="button" class="button" {...moveTo(at - 1)}>
+      <Button {...moveTo(at - 1)}>
         <ChevronLeft size={16} aria-hidden="true" />
         {text('back')}
-      </button>
-      <button type="button" class="button button-primary" {...moveTo(at + 1)}>
+      </Button>
+      <Button isPrimary {...moveTo(at + 1)}>
         {text('next')}
         <ChevronRight size={16} aria-hidden="true" />
-      </button>
+      </Button>
       <span class="stepper-steps">
         {labels.map((label, step) => (
           <button

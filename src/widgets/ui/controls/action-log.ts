@@ -1,6 +1,7 @@
 /** For explorables whose state is the list of actions taken so far. The link stores that list. */
 import { useState } from 'preact/hooks';
 import { type SettingsCodec, useLinkedSettings } from '../frame/useLinkedSettings.ts';
+import { list } from './link-fields.ts';
 
 type Action = readonly (string | number)[];
 
@@ -15,16 +16,16 @@ export function actionCodec<One extends Action>(
   allowed: readonly One[],
 ): SettingsCodec<readonly One[]> {
   const byToken = new Map(allowed.map((action) => [tokenOf(action), action]));
+  const actions = list<One>(
+    { read: (token) => byToken.get(token) ?? null, write: tokenOf },
+    '_',
+    ACTIONS_MAX,
+  );
   return {
     id,
     initial,
-    encode: (actions) => ({ do: actions.map(tokenOf).join('_') }),
-    decode: (fields) => {
-      const tokens = fields.do?.split('_');
-      if (!tokens || tokens.length > ACTIONS_MAX) return null;
-      const actions = tokens.map((token) => byToken.get(token)).filter((action) => action !== undefined);
-      return actions.length === tokens.length ? actions : null;
-    },
+    encode: (taken) => ({ do: actions.write(taken) }),
+    decode: (fields) => (fields.do ? actions.read(fields.do) : null),
   };
 }
 

@@ -1,38 +1,151 @@
-/** Settings as short text for the link, and back. What cannot be read gives null: the link is damaged. */
+/** Describes how settings are written into a link and read back. */
 import { type Range, rangeIssue } from '../../../availability/issue.ts';
 import { readDuration } from '../../../availability/notation/duration.ts';
 import { readNumber } from '../../../availability/notation/read-number.ts';
-import type { Duration } from '../../../availability/notation/time-unit.ts';
-import type { Fields } from '../frame/fragment.ts';
+import type { Duration, TimeUnit } from '../../../availability/notation/time-unit.ts';
+import type { SettingsCodec } from '../frame/useLinkedSettings.ts';
 
-/** `8h`, `0.5min`. */
-export function durationToken({ value, unit }: Duration): string {
-  return `${value}${unit}`;
+export interface Format<Value> {
+  /** Returns null for a text that makes the link damaged. */
+  read(text: string): Value | null;
+  write(value: Value): string;
+  /** The link leaves the field out while it has its default value. */
+  readonly isOptional?: boolean;
 }
 
-/** A time in the link's notation; `range` in hours. A missing one is `initial`. */
-export function durationIn(fields: Fields, name: string, initial: Duration, range: Range): Duration | null {
-  const text = fields[name];
-  if (text === undefined) return initial;
-  const read = readDuration(text, 'en', 'h', range);
-  return read.ok ? read.value : null;
+/** An even range, or the allowed values in ascending order. */
+export type Stops =
+  | { readonly min: number; readonly max: number; readonly step?: number }
+  | readonly number[];
+
+export const anyText: Format<string> = { read: String, write: String };
+
+export const oneOf = <const Value extends string | number>(values: readonly Value[]): Format<Value> => ({
+  read: (text) => values.find((value) => String(value) === text) ?? null,
+  write: String,
+});
+
+export const flag = (on: string, off: string): Format<boolean> => ({
+  read: (text) => (text === on || text === off ? text === on : null),
+  write: (isOn) => (isOn ? on : off),
+});
+
+/** A number in plain digits that passes the test. */
+export const numberWhere = (isAllowed: (value: number) => boolean): Format<number> => ({
+  read: (text) => (/^\d+(\.\d+)?$/.test(text) && isAllowed(Number(text)) ? Number(text) : null),
+  write: String,
+});
+
+export const whole = (min: number, max: number, step = 1) =>
+  numberWhere((value) => value >= min && value <= max && Number.isInteger((value - min) / step));
+
+/** The fields of settings that each have a `Slider`. */
+export const sliders = (ranges: Readonly<Record<string, Stops>>) =>
+  Object.fromEntries(
+    Object.entries(ranges).map(([key, stops]) => [
+      key,
+      'min' in stops
+        ? whole(stops.min, stops.max, stops.step)
+        : numberWhere((value) => stops.includes(value)),
+    ]),
+  );
+
+/** A share of one, such as `0.9999` or `1e-7`. */
+export const share = (range: Range): Format<number> => ({
+  read: (text) => {
+    const read = readNumber(text, 'en');
+    return read.ok && rangeIssue(read.value, range) === undefined ? read.value : null;
+  },
+  write: String,
+});
+
+/** `8h`, `0.5min`. The range is in hours. */
+export const duration = (range: Range, defaultUnit: TimeUnit = 'h'): Format<Duration> => ({
+  read: (text) => {
+    const read = readDuration(text, 'en', defaultUnit, range);
+    return read.ok ? read.value : null;
+  },
+  write: ({ value, unit }) => `${value}${unit}`,
+});
+
+export const list = <Item>(
+  item: Format<Item>,
+  separator: string,
+  max = Infinity,
+): Format<readonly Item[]> => ({
+  read: (text) => {
+    const items = text === '' ? [] : text.split(separator).map((part) => item.read(part));
+    return items.length <= max && items.every((one) => one !== null) ? items : null;
+  },
+  write: (items) => items.map((one) => item.write(one)).join(separator),
+});
+
+/** An object as its values in the order of `columns`: `mirror.2.hdd4`. */
+export function row<Row>(
+  separator: string,
+  columns: { readonly [Key in keyof Row]: Format<Row[Key]> },
+): Format<Row> {
+  const keys = Object.keys(columns) as (keyof Row)[];
+  return {
+    read: (text) => {
+      const parts = text.split(separator);
+      const entries = keys.map((key, at) => [key, columns[key].read(parts[at] ?? '')]);
+      const isValid = parts.length === keys.length && entries.every(([, value]) => value !== null);
+      return isValid ? Object.fromEntries(entries) : null;
+    },
+    write: (value) => keys.map((key) => columns[key].write(value[key])).join(separator),
+  };
 }
 
-/** A share written as such, `0.9999`. A missing one is `initial`. */
-export function shareIn(fields: Fields, name: string, initial: number, range: Range): number | null {
-  const text = fields[name];
-  if (text === undefined) return initial;
-  const read = readNumber(text, 'en');
-  return read.ok && rangeIssue(read.value, range) === undefined ? read.value : null;
+export const optional = <Value>(format: Format<Value>): Format<Value> => ({
+  ...format,
+  read: (text) => (text === '' ? null : format.read(text)),
+  isOptional: true,
+});
+
+/** A format for each setting. In the link a field has the setting's name, unless another one is given. */
+export type LinkFields<Settings> = {
+  readonly [Key in keyof Settings]?: Format<Settings[Key]> | readonly [name: string, Format<Settings[Key]>];
+};
+
+interface Options<Settings> {
+  /** The values of fields that a link leaves out; a field without one is required. Defaults to the initial settings. */
+  readonly defaults?: Partial<Settings>;
+  /** Checks the rules between fields, and returns null if one is broken. */
+  readonly check?: (settings: Settings) => Settings | null;
 }
 
-/** One of the given words. A missing one is `initial`. */
-export function wordIn<Word extends string>(
-  fields: Fields,
-  name: string,
-  initial: Word,
-  words: readonly Word[],
-): Word | null {
-  const text = fields[name];
-  return text === undefined ? initial : (words.find((word) => word === text) ?? null);
+export function linkCodec<Settings extends object>(
+  id: string,
+  initial: Settings,
+  fields: NoInfer<LinkFields<Settings>>,
+  { defaults = initial, check = (settings) => settings }: NoInfer<Options<Settings>> = {},
+): SettingsCodec<Settings> {
+  const entries = (Object.keys(fields) as (keyof Settings & string)[]).map((key) => {
+    const field = fields[key] as Format<unknown> | readonly [string, Format<unknown>];
+    const [name, format] = 'read' in field ? [key, field] : field;
+    return { key, name, format };
+  });
+  return {
+    id,
+    initial,
+    encode: (settings) =>
+      Object.fromEntries(
+        entries.flatMap(({ key, name, format }) => {
+          const text = format.write(settings[key]);
+          return format.isOptional && text === format.write(defaults[key]) ? [] : [[name, text]];
+        }),
+      ),
+    decode: (texts) => {
+      const settings = { ...initial, ...defaults };
+      for (const { key, name, format } of entries) {
+        const text = texts[name];
+        if (text === undefined && key in defaults) continue;
+        const value = text === undefined ? null : format.read(text);
+        if (value === null) return null;
+        Object.assign(settings, { [key]: value });
+      }
+      return check(settings);
+    },
+  };
 }

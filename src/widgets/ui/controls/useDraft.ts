@@ -1,16 +1,11 @@
 /** What stands in a field while it is typed. The value in force changes only when the text can be read. */
 import { useState } from 'preact/hooks';
-import type { Issue } from '../../../availability/issue.ts';
-
-/** A value that could be read, or what is wrong with the text. */
-export type Reading<Value, Problem> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly issue: Problem };
+import type { Checked, Issue } from '../../../availability/issue.ts';
 
 export interface DraftOptions<Value, Problem> {
   readonly value: Value;
   readonly format: (value: Value) => string;
-  readonly read: (text: string) => Reading<Value, Problem>;
+  readonly read: (text: string) => Checked<Value, Problem>;
   readonly onChange: (value: Value) => void;
   /** Says how a readable text was understood, where that is not obvious. */
   readonly explain?: (text: string) => string | undefined;

@@ -1,5 +1,6 @@
 /** The frame of a widget whose settings live in the link: notice, reset, link and the settled sentence are the same in all. */
 
+import type { ComponentChildren } from 'preact';
 import type { Texts } from './texts.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
 import { useSettled } from './useSettled.ts';
@@ -8,13 +9,15 @@ import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 interface Props<Settings>
   extends Pick<
     WidgetFrameProps,
-    'lang' | 'stage' | 'controls' | 'happened' | 'terminal' | 'isCompact' | 'presets' | 'headline' | 'details'
+    'lang' | 'controls' | 'happened' | 'terminal' | 'isCompact' | 'presets' | 'headline' | 'details'
   > {
   readonly linked: LinkedSettings<Settings>;
   /** The widget's texts. `noScript` is said below the stage where no script runs. */
   readonly text: Texts<'title' | 'question' | 'noScript'>;
   /** Instead of its usual question. */
   readonly question?: string;
+  /** The stage. */
+  readonly children: ComponentChildren;
   /** Class of the stage's content. */
   readonly stageClass?: string;
   /** What else goes back to its first state. */
@@ -22,7 +25,7 @@ interface Props<Settings>
 }
 
 export function LinkedFrame<Settings>(props: Props<Settings>) {
-  const { linked, text, stageClass, onReset, question = text('question'), ...frame } = props;
+  const { linked, text, stageClass, onReset, children, question = text('question'), ...frame } = props;
   const happened = useSettled(frame.happened);
   return (
     <WidgetFrame
@@ -33,7 +36,7 @@ export function LinkedFrame<Settings>(props: Props<Settings>) {
       isDamaged={linked.isDamaged}
       stage={
         <div class={stageClass}>
-          {frame.stage}
+          {children}
           <noscript>
             <p>{text('noScript')}</p>
           </noscript>

@@ -1,7 +1,7 @@
 /** A widget's settings that live in the link: server-rendered with the first values, then read from the address. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { linkWith, onAddressChange, partInAddress, writePart } from './address.ts';
-import type { Fields } from './fragment.ts';
+import { encodeFields, type Fields } from './fragment.ts';
 
 export interface SettingsCodec<Settings> {
   /** The widget's id on this page: also its key in the fragment and the id of its frame. */
@@ -12,6 +12,12 @@ export interface SettingsCodec<Settings> {
   decode(fields: Fields): Settings | null;
 }
 
+interface BoundField<Value> {
+  readonly id: string;
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}
+
 export interface LinkedSettings<Settings> {
   /** The widget's id on this page. */
   readonly id: string;
@@ -19,6 +25,11 @@ export interface LinkedSettings<Settings> {
   /** The link carried something unreadable. */
   readonly isDamaged: boolean;
   change(settings: Settings): void;
+  update(changes: Partial<Settings>): void;
+  /** The props that bind a control to one setting: `<Checkbox {...linked.field('isForced')} />`. */
+  field<Key extends keyof Settings & string>(key: Key): BoundField<Settings[Key]>;
+  /** Would these settings give the same link as the current ones? */
+  holds(settings: Settings): boolean;
   reset(): void;
   /** The address that brings these settings back. Only in the browser. */
   link(): string;
@@ -58,6 +69,20 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
     isGiven.current = false;
     writePart(codec.id, null);
   };
-  const link = () => linkWith(codec.id, codec.encode(settings));
-  return { id: codec.id, settings, isDamaged, change, reset, link };
+  const linkText = (one: Settings) => encodeFields(codec.encode(one));
+  return {
+    id: codec.id,
+    settings,
+    isDamaged,
+    change,
+    update: (changes) => change({ ...settings, ...changes }),
+    field: (key) => ({
+      id: `${codec.id}-${key}`,
+      value: settings[key],
+      onChange: (value) => change({ ...settings, [key]: value }),
+    }),
+    holds: (other) => linkText(other) === linkText(settings),
+    reset,
+    link: () => linkWith(codec.id, codec.encode(settings)),
+  };
 }

@@ -1,4 +1,5 @@
 /** How far a long computation is, and the ways to begin it, to call it off and to begin again. */
+import { Button } from '../controls/Button.tsx';
 import './job.css';
 import type { Phase } from './useJob.ts';
 
@@ -33,9 +34,7 @@ export function JobBar({ phase, progress, label, words, run, cancel }: Props) {
   if (word === undefined) return null;
   return (
     <p class="job-bar">
-      <button type="button" class="button" onClick={isRunning ? cancel : run}>
-        {word}
-      </button>
+      <Button onClick={isRunning ? cancel : run}>{word}</Button>
       {isRunning ? (
         <>
           <progress value={progress} aria-label={label} />

@@ -21,11 +21,3 @@ export function binaryText(bytes: number, lang: Lang): string {
 export function decimalText(bytes: number, lang: Lang, digits?: number): string {
   return scaled(bytes, lang, 1000, DECIMAL, digits);
 }
-
-/** As ZFS writes property values: `16K`, `1M`. For powers of two. */
-export function zfsSizeWord(bytes: number): string {
-  const units = ['', 'K', 'M', 'G', 'T'];
-  let power = 0;
-  while (power < units.length - 1 && bytes >= 1024 ** (power + 1)) power++;
-  return `${bytes / 1024 ** power}${units[power]}`;
-}

@@ -1,14 +1,14 @@
 /** Set recovery targets, hardware and skills to see which architecture fits, and why the others do not. */
-import { assess, type Needs, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
+import { assess, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Examples } from '../../../ui/explorable/Examples.tsx';
-import '../../../ui/controls/fields.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Card } from './Card.tsx';
 import './chooser.css';
-import { CASES, codecFor, encode, SLIDERS, STOPS, TOPICS, type Topic } from './settings.ts';
+import { CASES, codecFor, SLIDERS, STOPS, TOPICS, type Topic } from './settings.ts';
 import { chooserTexts, describeChoice, minutesText, quantityText } from './texts.ts';
 
 export default function ArchitectureChooser({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
@@ -24,60 +24,47 @@ export default function ArchitectureChooser({ lang, topic }: { readonly lang: La
     gigabits: quantityText(lang, needs.gigabits, 'Gbit/s'),
     skill: text(`skill.${SKILLS[needs.skill] ?? 'basic'}`),
   };
-  const key = (one: Needs) => JSON.stringify(encode(one));
   return (
     <LinkedFrame
       lang={lang}
       linked={linked}
       text={(name) => text(name === 'title' ? `${topic}.title` : name)}
       stageClass="ac"
-      stage={
-        <>
-          <Examples
-            lang={lang}
-            names={cases}
-            label={(name) => text(`case.${name}`)}
-            isCurrent={(name) => key(CASES[name]) === key(needs)}
-            load={(name) => linked.change(CASES[name])}
-          />
-          <div class="ac-controls">
-            {SLIDERS.map(([name]) => (
-              <Slider
-                key={name}
-                label={text(name)}
-                value={needs[name]}
-                valueText={valueTexts[name]}
-                range={STOPS[name]}
-                onChange={(value) => linked.change({ ...needs, [name]: value })}
-              />
-            ))}
-            {candidates.includes('single-node') && (
-              <label class="choice-option">
-                <input
-                  type="checkbox"
-                  autocomplete="off"
-                  checked={needs.hasSpare}
-                  onChange={(event) => linked.change({ ...needs, hasSpare: event.currentTarget.checked })}
-                />
-                {text('spare')}
-              </label>
-            )}
-          </div>
-          <div class="drawing ac-cards">
-            {assessments.map((assessment) => (
-              <Card
-                key={assessment.architecture}
-                lang={lang}
-                needs={needs}
-                assessment={assessment}
-                isRecommended={assessment === recommend(assessments)}
-                showsCapacity={topic === 'storage'}
-              />
-            ))}
-          </div>
-        </>
-      }
       happened={describeChoice(lang, needs, assessments)}
-    />
+    >
+      <Presets
+        lang={lang}
+        linked={linked}
+        presets={CASES}
+        label={(name) => text(`case.${name}`)}
+        names={cases}
+      />
+      <div class="ac-controls">
+        {SLIDERS.map((name) => (
+          <Slider
+            key={name}
+            label={text(name)}
+            {...linked.field(name)}
+            valueText={valueTexts[name]}
+            range={STOPS[name]}
+          />
+        ))}
+        {candidates.includes('single-node') && (
+          <Checkbox label={text('spare')} {...linked.field('hasSpare')} />
+        )}
+      </div>
+      <div class="drawing ac-cards">
+        {assessments.map((assessment) => (
+          <Card
+            key={assessment.architecture}
+            lang={lang}
+            needs={needs}
+            assessment={assessment}
+            isRecommended={assessment === recommend(assessments)}
+            showsCapacity={topic === 'storage'}
+          />
+        ))}
+      </div>
+    </LinkedFrame>
   );
 }

@@ -1,9 +1,7 @@
 /** The stops of the sliders, the example cases, and the link format. */
 import type { Needs } from '../../../../course/models/architecture/choose.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { Fields } from '../../../ui/frame/fragment.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { flag, linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
 export const STOPS = {
   rtoMinutes: [1, 2, 5, 10, 15, 30, 60, 120, 240, 480, 1440],
@@ -13,13 +11,7 @@ export const STOPS = {
   skill: [0, 1, 2],
 } as const;
 
-export const SLIDERS = [
-  ['rtoMinutes', 'rto'],
-  ['rpoMinutes', 'rpo'],
-  ['servers', 'servers'],
-  ['gigabits', 'gbit'],
-  ['skill', 'skill'],
-] as const;
+export const SLIDERS = ['rtoMinutes', 'rpoMinutes', 'servers', 'gigabits', 'skill'] as const;
 
 const FACTORY: Needs = { rtoMinutes: 5, rpoMinutes: 15, servers: 2, gigabits: 1, skill: 1, hasSpare: false };
 const SHOP: Needs = { ...FACTORY, rpoMinutes: 0, servers: 3, gigabits: 25, skill: 2 };
@@ -51,25 +43,13 @@ export const TOPICS: Readonly<Record<Topic, TopicSetup>> = {
   },
 };
 
-export const encode = (needs: Needs): Fields => ({
-  ...Object.fromEntries(SLIDERS.map(([key, name]) => [name, `${needs[key]}`])),
-  spare: needs.hasSpare ? 'on' : 'off',
-});
-
-function decode(initial: Needs, fields: Fields): Needs | null {
-  const spare = wordIn(fields, 'spare', 'off', ['on', 'off']);
-  const needs = { ...initial, hasSpare: spare === 'on' };
-  for (const [key, name] of SLIDERS) {
-    const word = wordIn(fields, name, `${initial[key]}`, STOPS[key].map(String));
-    if (word === null) return null;
-    needs[key] = Number(word);
-  }
-  return spare ? needs : null;
+export function codecFor(topic: Topic) {
+  return linkCodec(`choose-${topic}`, TOPICS[topic].initial, {
+    rtoMinutes: ['rto', oneOf(STOPS.rtoMinutes)],
+    rpoMinutes: ['rpo', oneOf(STOPS.rpoMinutes)],
+    servers: oneOf(STOPS.servers),
+    gigabits: ['gbit', oneOf(STOPS.gigabits)],
+    skill: oneOf(STOPS.skill),
+    hasSpare: ['spare', flag('on', 'off')],
+  });
 }
-
-export const codecFor = (topic: Topic): SettingsCodec<Needs> => ({
-  id: `choose-${topic}`,
-  initial: TOPICS[topic].initial,
-  encode,
-  decode: (fields) => decode(TOPICS[topic].initial, fields),
-});

@@ -1,5 +1,5 @@
 /** Baukasten: a service as blocks in series and side by side, with the formula it uses and the block that gains most. */
-import { useMemo, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
@@ -13,7 +13,7 @@ import { selectable } from '../../../../course/models/block-diagram/tree.ts';
 import { Editor } from './Editor.tsx';
 import { Findings, Total } from './Findings.tsx';
 import { happened, selection } from './happened.ts';
-import { type BuilderPreset, presetDiagram, presetNames } from './presets.ts';
+import { type BuilderPreset, presetDiagrams } from './presets.ts';
 import { Stage } from './Stage.tsx';
 import { builderCodec } from './settings.ts';
 import { builderTexts } from './texts.ts';
@@ -27,8 +27,8 @@ interface BlockBuilderProps {
 
 function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBuilderProps) {
   const text = builderTexts(lang);
-  const codec = useMemo(() => builderCodec(id, presetDiagram(preset, text)), [id, preset, lang]);
-  const linked = useLinkedSettings(codec);
+  const presets = presetDiagrams(text);
+  const linked = useLinkedSettings(builderCodec(id, presets[preset]));
   const { settings: root, change } = linked;
   const [wanted, select] = useState('');
   const selectedId = selectable(root, wanted);
@@ -45,24 +45,12 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
       isCompact
       presets={
         <Presets
-          legend={text('presets')}
-          names={presetNames}
+          lang={lang}
+          linked={linked}
+          presets={presets}
           label={(name) => text(`preset.${name}`)}
-          load={(name) => change(presetDiagram(name, text))}
+          legend={text('presets')}
         />
-      }
-      stage={
-        <>
-          <Total lang={lang} view={view} />
-          <Stage
-            lang={lang}
-            root={root}
-            view={view}
-            selectedId={selectedId}
-            dragging={dragging}
-            select={select}
-          />
-        </>
       }
       controls={<Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} />}
       details={
@@ -71,7 +59,17 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
         </Fold>
       }
       happened={`${selection(lang, root, wanted)} ${happened(lang, view)}`.trim()}
-    />
+    >
+      <Total lang={lang} view={view} />
+      <Stage
+        lang={lang}
+        root={root}
+        view={view}
+        selectedId={selectedId}
+        dragging={dragging}
+        select={select}
+      />
+    </LinkedFrame>
   );
 }
 

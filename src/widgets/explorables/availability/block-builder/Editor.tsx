@@ -18,6 +18,7 @@ import {
   nameOf,
   placeOf,
 } from '../../../../course/models/block-diagram/tree.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { BlockEditor } from './BlockEditor.tsx';
@@ -57,9 +58,9 @@ export function Editor({ lang, id, root, selectedId, change }: Props) {
       </legend>
       <div class="button-row">
         {actions.map(({ label, run, isOff }) => (
-          <button key={label} type="button" class="button" disabled={isOff} onClick={() => change(run())}>
+          <Button key={label} disabled={isOff} onClick={() => change(run())}>
             {label}
-          </button>
+          </Button>
         ))}
       </div>
       <div class="field-grid" key={node.id}>
@@ -83,15 +84,13 @@ export function Editor({ lang, id, root, selectedId, change }: Props) {
       <Fold title={text('add')}>
         <div class="button-row">
           {palette.map((item) => (
-            <button
+            <Button
               key={item}
-              type="button"
-              class="button"
               disabled={isFull}
               onClick={() => change(addInSeries(root, node.id, paletteBlock(item, text)))}
             >
               + {text(`block.${item}`)}
-            </button>
+            </Button>
           ))}
         </div>
       </Fold>

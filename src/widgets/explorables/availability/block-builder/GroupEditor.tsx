@@ -4,6 +4,7 @@ import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { Group } from '../../../../course/models/block-diagram/tree.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { builderTexts } from './texts.ts';
@@ -47,16 +48,12 @@ export function GroupEditor({ lang, id, group, setKind, setRule }: Props) {
             range={{ minimum: 0, maximum: 1 }}
             onChange={(beta) => setRule({ beta })}
           />
-          <input
-            class="field-slider"
-            type="range"
-            min="0"
-            max="0.2"
-            step="0.005"
+          <Slider
+            label={text('betaSlider')}
             value={group.beta}
-            aria-label={text('betaSlider')}
-            aria-valuetext={formatPercent(group.beta, lang)}
-            onInput={(event) => setRule({ beta: event.currentTarget.valueAsNumber })}
+            valueText={formatPercent(group.beta, lang)}
+            range={{ min: 0, max: 0.2, step: 0.005 }}
+            onChange={(beta) => setRule({ beta })}
           />
         </>
       ) : null}

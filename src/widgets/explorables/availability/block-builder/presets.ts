@@ -7,8 +7,7 @@ import type { BuilderText } from './texts.ts';
 export const palette = ['ups', 'switch', 'server', 'hypervisor', 'guest'] as const;
 export type PaletteItem = (typeof palette)[number];
 
-export const presetNames = ['chain', 'second-switch', 'dual-node', 'pair', 'pair-beta', 'quorum'] as const;
-export type BuilderPreset = (typeof presetNames)[number];
+export type BuilderPreset = keyof ReturnType<typeof presetDiagrams>;
 
 /** Values of the lesson's example chain; the server fails every 3 years and is repaired in 8 hours. */
 const ratings: Readonly<Record<PaletteItem, Rating>> = {
@@ -33,29 +32,18 @@ const redundant = (required: number, beta: number, ...members: Diagram[]): Redun
   members,
 });
 
-/** The diagram of a preset. */
-export function presetDiagram(preset: BuilderPreset, text: Texts<BuilderText>): Group {
+export function presetDiagrams(text: Texts<BuilderText>) {
   const block = (item: PaletteItem) => paletteBlock(item, text);
-  return renumbered(membersOf(preset, block), 0);
-}
-
-function membersOf(preset: BuilderPreset, block: (item: PaletteItem) => Block): Group {
+  const diagram = (...members: Diagram[]) => renumbered(series(...members), 0);
   const server = block('server');
   const switches = redundant(1, 0, block('switch'), block('switch'));
-  switch (preset) {
-    case 'chain':
-      return series(...palette.map(block));
-    case 'second-switch':
-      return series(block('ups'), switches, server, block('hypervisor'), block('guest'));
-    case 'dual-node': {
-      const node = series(server, block('hypervisor'));
-      return series(block('ups'), switches, redundant(1, 0.05, node, node), block('guest'));
-    }
-    case 'pair':
-      return series(redundant(1, 0, server, server));
-    case 'pair-beta':
-      return series(redundant(1, 0.05, server, server));
-    case 'quorum':
-      return series(redundant(2, 0, server, server, server));
-  }
+  const node = series(server, block('hypervisor'));
+  return {
+    chain: diagram(...palette.map(block)),
+    'second-switch': diagram(block('ups'), switches, server, block('hypervisor'), block('guest')),
+    'dual-node': diagram(block('ups'), switches, redundant(1, 0.05, node, node), block('guest')),
+    pair: diagram(redundant(1, 0, server, server)),
+    'pair-beta': diagram(redundant(1, 0.05, server, server)),
+    quorum: diagram(redundant(2, 0, server, server, server)),
+  };
 }

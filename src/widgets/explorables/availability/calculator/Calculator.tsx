@@ -1,5 +1,3 @@
-/** Rechner: availability from MTBF and MTTR, or the time that a goal needs. */
-import { useMemo } from 'preact/hooks';
 import { FAILOVER_SECONDS } from '../../../../course/models/cluster/failover-seconds.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
@@ -12,7 +10,7 @@ import './calculator.css';
 import { calculate } from '../../../../course/models/calculator.ts';
 import { happened } from './happened.ts';
 import { Calculation, Headline, Results } from './Results.tsx';
-import { type CalculatorPreset, calculatorCodec, calculatorPresets, presetNames } from './settings.ts';
+import { type CalculatorPreset, calculatorCodec, calculatorPresets } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
 interface CalculatorProps {
@@ -24,9 +22,8 @@ interface CalculatorProps {
 
 function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorProps) {
   const text = calculatorTexts(lang);
-  const codec = useMemo(() => calculatorCodec(id, calculatorPresets[preset]), [id, preset]);
-  const linked = useLinkedSettings(codec);
-  const { settings, change } = linked;
+  const linked = useLinkedSettings(calculatorCodec(id, calculatorPresets[preset]));
+  const { settings } = linked;
   const view = calculate(settings);
   const result = view.kind === 'result' ? { lang, settings, view } : null;
   return (
@@ -40,26 +37,22 @@ function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorPr
       isCompact
       presets={
         <Presets
-          legend={text('presets')}
-          names={presetNames}
+          lang={lang}
+          linked={linked}
+          presets={calculatorPresets}
           label={(name) => text(`preset.${name}`)}
-          load={(name) => change(calculatorPresets[name])}
+          legend={text('presets')}
         />
       }
       headline={result ? <Headline {...result} /> : <p>{text('impossible')}</p>}
-      stage={result && <Results {...result} />}
       details={<Fold title={text('way')}>{result ? <Calculation {...result} /> : text('impossible')}</Fold>}
       controls={
-        <Controls
-          lang={lang}
-          id={id}
-          settings={settings}
-          issues={view.kind === 'impossible' ? view.issues : []}
-          change={change}
-        />
+        <Controls lang={lang} linked={linked} issues={view.kind === 'impossible' ? view.issues : []} />
       }
       happened={happened(lang, settings, view)}
-    />
+    >
+      {result && <Results {...result} />}
+    </LinkedFrame>
   );
 }
 

@@ -5,25 +5,16 @@ import {
   QDEVICE_PLACES,
   singlePointsOf,
 } from '../../../../course/models/architecture/failure-points.ts';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import { Examples } from '../../../ui/explorable/Examples.tsx';
-import '../../../ui/controls/fields.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
-import {
-  changed,
-  codecFor,
-  EXAMPLES,
-  encode,
-  type Settings,
-  TOPICS,
-  type Topic,
-  toggled,
-} from './settings.ts';
+import { changed, codecFor, EXAMPLES, type Settings, TOPICS, type Topic, toggled } from './settings.ts';
 import { describeOutcome, failureTexts } from './texts.ts';
 
 const OPTIONS = {
@@ -55,52 +46,49 @@ export default function FailurePoints({ lang, topic }: { readonly lang: Lang; re
     found: singlePoints.filter((part) => settings.tested.includes(part)),
     toggle: (part) => linked.change(toggled(settings, part)),
   };
-  const key = (one: Settings) =>
-    topic === 'stages' ? one.architecture : JSON.stringify(encode({ ...one, tested: [] }));
+  const isCurrent = (example: Settings) =>
+    topic === 'stages'
+      ? example.architecture === settings.architecture
+      : linked.holds({ ...example, tested: settings.tested });
   return (
     <LinkedFrame
       lang={lang}
       linked={linked}
       text={(name) => text(name === 'noScript' ? name : `${topic}.${name}`)}
       stageClass="fp"
-      stage={
-        <>
-          <Examples
-            lang={lang}
-            names={TOPICS[topic].examples}
-            label={(name) => text(`example.${name}`)}
-            isCurrent={(name) => key(EXAMPLES[name]) === key(settings)}
-            load={(name) => linked.change(EXAMPLES[name])}
-          />
-          <div class="drawing fp-body">
-            <Score view={view} total={singlePoints.length} />
-            <Drawing view={view} />
-            <div class="fp-options">
-              {settings.architecture === 'dual-node' && (
-                <Select
-                  id={`${linked.id}-qdevice`}
-                  label="QDevice"
-                  value={settings.qdevice}
-                  options={QDEVICE_PLACES.map((value) => ({ value, label: text(`qdevice.${value}`) }))}
-                  onChange={(qdevice) => change({ qdevice })}
-                />
-              )}
-              {OPTIONS[topic].map((option) => (
-                <label key={option} class="choice-option">
-                  <input
-                    type="checkbox"
-                    autocomplete="off"
-                    checked={settings[option]}
-                    onChange={(event) => change({ [option]: event.currentTarget.checked })}
-                  />
-                  {text(option)}
-                </label>
-              ))}
-            </div>
-          </div>
-        </>
-      }
       happened={describeOutcome(text, settings, view.outcome)}
-    />
+    >
+      <Presets
+        lang={lang}
+        linked={linked}
+        presets={EXAMPLES}
+        label={(name) => text(`example.${name}`)}
+        names={TOPICS[topic].examples}
+        isCurrent={isCurrent}
+      />
+      <div class="drawing fp-body">
+        <Score view={view} total={singlePoints.length} />
+        <Drawing view={view} />
+        <div class="fp-options">
+          {settings.architecture === 'dual-node' && (
+            <Select
+              id={`${linked.id}-qdevice`}
+              label="QDevice"
+              value={settings.qdevice}
+              options={QDEVICE_PLACES.map((value) => ({ value, label: text(`qdevice.${value}`) }))}
+              onChange={(qdevice) => change({ qdevice })}
+            />
+          )}
+          {OPTIONS[topic].map((option) => (
+            <Checkbox
+              key={option}
+              label={text(option)}
+              value={settings[option]}
+              onChange={(isOn) => change({ [option]: isOn })}
+            />
+          ))}
+        </div>
+      </div>
+    </LinkedFrame>
   );
 }

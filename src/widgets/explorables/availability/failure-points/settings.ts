@@ -6,9 +6,16 @@ import {
   type Setup,
 } from '../../../../course/models/architecture/failure-points.ts';
 import { architectures } from '../../../../course/worlds/architectures.ts';
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { Fields } from '../../../ui/frame/fragment.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  anyText,
+  type Format,
+  flag,
+  type LinkFields,
+  linkCodec,
+  list,
+  oneOf,
+  optional,
+} from '../../../ui/controls/link-fields.ts';
 
 export interface Settings extends Setup {
   readonly failed: readonly Part[];
@@ -67,47 +74,36 @@ export function toggled(settings: Settings, part: Part): Settings {
   });
 }
 
-const FLAGS = [
-  ['hasSecondSwitch', 'switch2'],
-  ['hasSecondUps', 'ups2'],
-  ['hasLinks', 'links'],
-  ['isLanBusy', 'backup'],
-  ['isMultiple', 'multiple'],
-] as const;
-const PART_LISTS = ['failed', 'tested'] as const;
+const onOff = optional(flag('on', 'off'));
+/** Which parts exist depends on the other fields, so `fits` checks them. */
+const parts = optional(list(anyText as Format<Part>, '-'));
 
-export function encode(settings: Settings): Fields {
-  const lists = PART_LISTS.filter((name) => settings[name].length > 0);
-  return {
-    stage: settings.architecture,
-    qdevice: settings.qdevice,
-    ...Object.fromEntries(FLAGS.filter(([key]) => settings[key]).map(([, name]) => [name, 'on'])),
-    ...Object.fromEntries(lists.map((name) => [name, settings[name].join('-')])),
-  };
+function fits(topic: Topic, settings: Settings): boolean {
+  const existing = partsOf(settings);
+  const isValid = (named: readonly Part[]) =>
+    existing.filter((part) => named.includes(part)).length === named.length;
+  if (!isValid(settings.failed) || !isValid(settings.tested)) return false;
+  return topic === 'stages'
+    ? !settings.hasLinks && !settings.isLanBusy
+    : settings.architecture === 'dual-node';
 }
 
-function decode(topic: Topic, fields: Fields): Settings | null {
-  const allowed = topic === 'stages' ? architectures : (['dual-node'] as const);
-  const architecture = wordIn(fields, 'stage', 'dual-node', allowed);
-  const qdevice = wordIn(fields, 'qdevice', TOPICS[topic].initial.qdevice, QDEVICE_PLACES);
-  if (!architecture || !qdevice) return null;
-  const settings = { ...BARE, architecture, qdevice };
-  for (const [key, name] of FLAGS) {
-    const word = wordIn(fields, name, 'off', ['on', 'off']);
-    if (!word) return null;
-    settings[key] = word === 'on';
-  }
-  for (const name of PART_LISTS) {
-    const words = fields[name]?.split('-') ?? [];
-    settings[name] = words.flatMap((word) => partsOf(settings).filter((part) => part === word));
-    if (new Set(settings[name]).size !== words.length) return null;
-  }
-  return topic === 'stages' && (settings.hasLinks || settings.isLanBusy) ? null : settings;
-}
+const FIELDS: LinkFields<Settings> = {
+  architecture: ['stage', oneOf(architectures)],
+  qdevice: oneOf(QDEVICE_PLACES),
+  hasSecondSwitch: ['switch2', onOff],
+  hasSecondUps: ['ups2', onOff],
+  hasLinks: ['links', onOff],
+  isLanBusy: ['backup', onOff],
+  isMultiple: ['multiple', onOff],
+  failed: parts,
+  tested: parts,
+};
 
-export const codecFor = (topic: Topic): SettingsCodec<Settings> => ({
-  id: `spof-${topic}`,
-  initial: TOPICS[topic].initial,
-  encode,
-  decode: (fields) => decode(topic, fields),
-});
+export function codecFor(topic: Topic) {
+  const { initial } = TOPICS[topic];
+  return linkCodec(`spof-${topic}`, initial, FIELDS, {
+    defaults: { ...BARE, qdevice: initial.qdevice },
+    check: (settings) => (fits(topic, settings) ? settings : null),
+  });
+}

@@ -1,5 +1,3 @@
-/** Neunen-Lineal: move A, see how much of a year, a month or a week is down. */
-import { useMemo } from 'preact/hooks';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
@@ -24,11 +22,10 @@ interface NinesRulerProps {
 
 function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerProps) {
   const text = rulerTexts(lang);
-  const codec = useMemo(() => rulerCodec(id, preset), [id, preset]);
-  const linked = useLinkedSettings(codec);
-  const { settings, change } = linked;
+  const linked = useLinkedSettings(rulerCodec(id, preset));
+  const { settings, update, field } = linked;
   const view = measure(settings);
-  const move = (availability: number) => change({ ...settings, availability });
+  const move = (availability: number) => update({ availability });
   return (
     <LinkedFrame
       lang={lang}
@@ -36,37 +33,30 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
       text={text}
       isCompact
       headline={<Headline lang={lang} settings={settings} view={view} />}
-      stage={
-        <>
-          <Fields lang={lang} id={id} settings={settings} view={view} />
-          <Ruler lang={lang} settings={settings} view={view} move={move} />
-        </>
-      }
       controls={
         <div class="ruler-controls">
           <Flags lang={lang} availability={settings.availability} move={move} />
           <div class="field-grid">
             <PercentField
+              {...field('availability')}
               lang={lang}
-              id={`${id}-a`}
               label={text('field')}
-              value={settings.availability}
               range={availabilityRange}
               readsShares
-              onChange={move}
             />
             <Choice
-              id={`${id}-per`}
+              {...field('period')}
               legend={text('period')}
-              value={settings.period}
               options={rulerPeriods.map((value) => ({ value, label: text(`period.${value}`) }))}
-              onChange={(period) => change({ ...settings, period })}
             />
           </div>
         </div>
       }
       happened={happened(lang, settings, view)}
-    />
+    >
+      <Fields lang={lang} id={id} settings={settings} view={view} />
+      <Ruler lang={lang} settings={settings} view={view} move={move} />
+    </LinkedFrame>
   );
 }
 

@@ -23,7 +23,7 @@ interface YearsProps {
 function Years({ lang, id = 'years' }: YearsProps) {
   const text = yearsTexts(lang);
   const { linked, request, job, rows, play } = useYears(id);
-  const { settings, change } = linked;
+  const { field } = linked;
   const { phase, parts } = job;
   const current = rows.findLast(({ simulated }) => simulated) ?? rows[0];
   const done = rows.reduce((sum, { downtimes }) => sum + downtimes.length, 0);
@@ -44,55 +44,46 @@ function Years({ lang, id = 'years' }: YearsProps) {
       linked={linked}
       text={text}
       stageClass="years"
-      stage={
-        <>
-          <MeanTable lang={lang} rows={rows} />
-          {parts.length > 0 ? <Distribution lang={lang} rows={rows} /> : null}
-          <JobBar
-            phase={phase}
-            progress={done / (request.years * architectures.length)}
-            label={text('progress', {
-              architecture: arenaTexts(lang)(`architecture.${current?.architecture ?? 'single-node'}`),
-              years: number(current?.downtimes.length ?? 0),
-              all: number(request.years),
-            })}
-            words={{
-              start: text('start', { years: number(request.years) }),
-              cancel: text('cancel'),
-              again: text('again'),
-            }}
-            cancel={job.cancel}
-            run={play}
-          />
-        </>
-      }
       controls={
         <div class="years-controls">
           <Choice
-            id={`${id}-years`}
+            {...field('years')}
             legend={text('years')}
-            value={settings.years}
             options={lengths.map((value) => ({ value, label: number(Number(value)) }))}
-            onChange={(years) => change({ ...settings, years })}
           />
           <Choice
-            id={`${id}-common`}
+            {...field('common')}
             legend={text('common')}
-            value={settings.common}
             options={commonShares.map((value) => ({ value, label: `${value}\u202f%` }))}
-            onChange={(common) => change({ ...settings, common })}
           />
           <Choice
-            id={`${id}-witness`}
+            {...field('witness')}
             legend={text('witness')}
-            value={settings.witness}
             options={watches.map((value) => ({ value, label: text(`witness.${value}`) }))}
-            onChange={(witness) => change({ ...settings, witness })}
           />
         </div>
       }
       happened={happened}
-    />
+    >
+      <MeanTable lang={lang} rows={rows} />
+      {parts.length > 0 ? <Distribution lang={lang} rows={rows} /> : null}
+      <JobBar
+        phase={phase}
+        progress={done / (request.years * architectures.length)}
+        label={text('progress', {
+          architecture: arenaTexts(lang)(`architecture.${current?.architecture ?? 'single-node'}`),
+          years: number(current?.downtimes.length ?? 0),
+          all: number(request.years),
+        })}
+        words={{
+          start: text('start', { years: number(request.years) }),
+          cancel: text('cancel'),
+          again: text('again'),
+        }}
+        cancel={job.cancel}
+        run={play}
+      />
+    </LinkedFrame>
   );
 }
 

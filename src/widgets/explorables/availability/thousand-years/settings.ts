@@ -1,7 +1,6 @@
 /** What the years are drawn with: the values of the course's examples, and three that the reader changes. */
 import type { Rates } from '../../../../course/worlds/random-faults.ts';
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
 /** Share of the nodes' failures that hits all of them at once, in percent. */
 export const commonShares = ['0', '5', '10'] as const;
@@ -38,17 +37,11 @@ export function requestOf({ years, common, witness }: YearsSettings, seed: numbe
   };
 }
 
-export function yearsCodec(id: string): SettingsCodec<YearsSettings> {
+export function yearsCodec(id: string) {
   const initial: YearsSettings = { years: '1000', common: '5', witness: 'watched' };
-  return {
-    id,
-    initial,
-    encode: ({ years, common, witness }) => ({ years, common, witness }),
-    decode: (fields) => {
-      const years = wordIn(fields, 'years', initial.years, lengths);
-      const common = wordIn(fields, 'common', initial.common, commonShares);
-      const witness = wordIn(fields, 'witness', initial.witness, watches);
-      return years && common && witness ? { years, common, witness } : null;
-    },
-  };
+  return linkCodec(id, initial, {
+    years: oneOf(lengths),
+    common: oneOf(commonShares),
+    witness: oneOf(watches),
+  });
 }

@@ -30,7 +30,7 @@ interface ArenaProps {
 function Arena({ lang, id = 'arena', initial }: ArenaProps) {
   const text = arenaTexts(lang);
   const { linked, timeline, job, play, results, isInitial } = useArena(id, lang, initial);
-  const { settings, change } = linked;
+  const { settings, change, field } = linked;
   const preset = presetOf(settings);
   const wager = usePlacedWager();
   const isWagered = preset === 'F3' || preset === 'F4';
@@ -42,52 +42,47 @@ function Arena({ lang, id = 'arena', initial }: ArenaProps) {
       text={text}
       isCompact
       stageClass="arena"
-      stage={
-        <>
-          <Select
-            id={`${id}-preset`}
-            label={text('preset')}
-            value={preset ?? 'own'}
-            options={[
-              ...presetNames.map((value) => ({ value, label: text(`preset.${value}`) })),
-              ...(preset ? [] : [{ value: 'own' as const, label: text('preset.own') }]),
-            ]}
-            onChange={(name) => name !== 'own' && change(presetSettings(name))}
-          />
-          <Lanes lang={lang} timeline={timeline} results={results} />
-          <ResultTable
-            lang={lang}
-            results={results}
-            isRunning={job.phase === 'running'}
-            wager={isWagered ? wager : undefined}
-          />
-          {job.phase === 'broken' && <p>{text('happened.broken')}</p>}
-          {timeline.faults.length === 0 && <p>{text('empty')}</p>}
-          <JobBar
-            phase={isInitial ? 'idle' : job.phase}
-            progress={job.parts.length / architectures.length}
-            label={text('progress', { done: job.parts.length, all: architectures.length })}
-            words={{ cancel: text('cancel'), again: text('again') }}
-            cancel={job.cancel}
-            run={play}
-          />
-        </>
-      }
       details={
         <Fold title={text('edit')}>
-          <FaultList lang={lang} id={id} settings={settings} change={change} />
+          <FaultList lang={lang} {...field('faults')} />
           <Choice
-            id={`${id}-master`}
+            {...field('master')}
             legend={text('master')}
-            value={settings.master}
             options={masterSeats.map((value) => ({ value, label: text(`master.${value}`) }))}
-            onChange={(master) => change({ ...settings, master })}
           />
           <StepLists lang={lang} results={results} />
         </Fold>
       }
       happened={isDone ? happened(lang, results) : text(`happened.${job.phase}`)}
-    />
+    >
+      <Select
+        id={`${id}-preset`}
+        label={text('preset')}
+        value={preset ?? 'own'}
+        options={[
+          ...presetNames.map((value) => ({ value, label: text(`preset.${value}`) })),
+          ...(preset ? [] : [{ value: 'own' as const, label: text('preset.own') }]),
+        ]}
+        onChange={(name) => name !== 'own' && change(presetSettings(name))}
+      />
+      <Lanes lang={lang} timeline={timeline} results={results} />
+      <ResultTable
+        lang={lang}
+        results={results}
+        isRunning={job.phase === 'running'}
+        wager={isWagered ? wager : undefined}
+      />
+      {job.phase === 'broken' && <p>{text('happened.broken')}</p>}
+      {timeline.faults.length === 0 && <p>{text('empty')}</p>}
+      <JobBar
+        phase={isInitial ? 'idle' : job.phase}
+        progress={job.parts.length / architectures.length}
+        label={text('progress', { done: job.parts.length, all: architectures.length })}
+        words={{ cancel: text('cancel'), again: text('again') }}
+        cancel={job.cancel}
+        run={play}
+      />
+    </LinkedFrame>
   );
 }
 

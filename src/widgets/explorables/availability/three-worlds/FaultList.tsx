@@ -1,11 +1,11 @@
 /** The row of faults as fields: which one, and when. */
-import { useRef } from 'preact/hooks';
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { faultKinds } from '../../../../course/worlds/timeline.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
+import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { type ArenaSettings, faultsMax, momentRange, type PlannedFault } from './settings.ts';
+import { faultsMax, momentRange, type PlannedFault } from './settings.ts';
 import { arenaTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['s', 'min', 'h'];
@@ -14,71 +14,46 @@ const firstFault: PlannedFault = { kind: 'node', at: { value: 4, unit: 'min' } }
 interface Props {
   readonly lang: Lang;
   readonly id: string;
-  readonly settings: ArenaSettings;
-  readonly change: (settings: ArenaSettings) => void;
+  readonly value: readonly PlannedFault[];
+  readonly onChange: (faults: readonly PlannedFault[]) => void;
 }
 
-export function FaultList({ lang, id, settings, change }: Props) {
+export function FaultList({ lang, id, value: faults, onChange }: Props) {
   const text = arenaTexts(lang);
-  const { faults } = settings;
-  /** Has the focus when the button that had it is gone. */
-  const addButton = useRef<HTMLButtonElement>(null);
-  const isFull = faults.length >= faultsMax;
-  const edit = (index: number, next: Partial<PlannedFault>) =>
-    change({
-      ...settings,
-      faults: faults.map((fault, at) => (at === index ? { ...fault, ...next } : fault)),
-    });
-  const remove = (index: number) => {
-    change({ ...settings, faults: faults.filter((_, at) => at !== index) });
-    addButton.current?.focus();
-  };
   return (
-    <fieldset class="choice">
-      <legend class="field-label">{text('faults')}</legend>
-      <ol class="arena-faults">
-        {faults.map(({ kind, at }, index) => {
-          const number = index + 1;
-          return (
-            <li key={String(number)}>
-              <Select
-                id={`${id}-kind-${number}`}
-                label={text('kind', { number })}
-                value={kind}
-                options={faultKinds.map((value) => ({ value, label: text(`kind.${value}`) }))}
-                onChange={(next) => edit(index, { kind: next })}
-              />
-              <DurationField
-                lang={lang}
-                id={`${id}-at-${number}`}
-                label={text('at', { number })}
-                value={at}
-                range={momentRange}
-                units={units}
-                onChange={(next) => edit(index, { at: next })}
-              />
-              <button
-                type="button"
-                class="button"
-                aria-label={text('removeOf', { number })}
-                onClick={() => remove(index)}
-              >
-                {text('remove')}
-              </button>
-            </li>
-          );
-        })}
-      </ol>
-      <button
-        ref={addButton}
-        type="button"
-        class="button"
-        disabled={isFull}
-        onClick={() => change({ ...settings, faults: [...faults, faults.at(-1) ?? firstFault] })}
-      >
-        {text('add')}
-      </button>
-      {isFull ? <p class="field-hint">{text('full', { maximum: faultsMax })}</p> : null}
-    </fieldset>
+    <RowList
+      legend={text('faults')}
+      rows={faults}
+      max={faultsMax}
+      onChange={onChange}
+      onAdd={() => onChange([...faults, faults.at(-1) ?? firstFault])}
+      words={{
+        add: text('add'),
+        remove: text('remove'),
+        removeRow: (number) => text('removeOf', { number }),
+        full: text('full', { maximum: faultsMax }),
+      }}
+    >
+      {(fault, edit, number) => (
+        <>
+          <Select
+            id={`${id}-kind-${number}`}
+            label={text('kind', { number })}
+            value={fault.kind}
+            options={faultKinds.map((value) => ({ value, label: text(`kind.${value}`) }))}
+            onChange={(kind) => edit({ kind })}
+          />
+          <DurationField
+            lang={lang}
+            id={`${id}-at-${number}`}
+            label={text('at', { number })}
+            value={fault.at}
+            range={momentRange}
+            units={units}
+            onChange={(at) => edit({ at })}
+          />
+        </>
+      )}
+    </RowList>
   );
 }

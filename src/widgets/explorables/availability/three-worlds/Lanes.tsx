@@ -4,6 +4,7 @@ import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { clockText } from '../../../workbench/scene/clock-text.ts';
@@ -87,11 +88,7 @@ export function Lanes({ lang, timeline, results }: Props) {
           { swatch: 'arena-fault', label: text('legend.fault') },
         ]}
       />
-      {excerpt ? (
-        <label class="arena-near">
-          <input type="checkbox" checked={isNear} onChange={() => setNear(!isNear)} /> {text('near')}
-        </label>
-      ) : null}
+      {excerpt ? <Checkbox label={text('near')} value={isNear} onChange={setNear} /> : null}
     </figure>
   );
 }

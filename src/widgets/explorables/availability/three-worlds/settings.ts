@@ -1,6 +1,5 @@
 /** The timeline as the reader sets it: faults with times in their own units, and where the CRM master is. */
 import type { Range } from '../../../../availability/issue.ts';
-import { readDuration } from '../../../../availability/notation/duration.ts';
 import { type Duration, hoursOf } from '../../../../availability/notation/time-unit.ts';
 import {
   type FaultKind,
@@ -12,8 +11,7 @@ import {
   presetNames,
   type Timeline,
 } from '../../../../course/worlds/timeline.ts';
-import { durationToken, wordIn } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
 
 export interface PlannedFault {
   readonly kind: FaultKind;
@@ -52,33 +50,8 @@ export function presetOf(settings: ArenaSettings): FaultPreset | undefined {
   return presetNames.find((name) => JSON.stringify(timelineOf(presetSettings(name))) === key);
 }
 
-function readFault(text: string): PlannedFault | null {
-  const [word, moment = '', ...rest] = text.split('~');
-  const kind = faultKinds.find((known) => known === word);
-  const at = readDuration(moment, 'en', 's', momentRange);
-  return kind && at.ok && rest.length === 0 ? { kind, at: at.value } : null;
-}
-
-function readFaults(text: string): readonly PlannedFault[] | null {
-  if (text === '') return [];
-  const read = text.split('_').map(readFault);
-  const sound = read.filter((fault) => fault !== null);
-  return sound.length === read.length && sound.length <= faultsMax ? sound : null;
-}
-
 /** In the link: `faults:node~4min_witness~1h,master:elsewhere`. */
-export function arenaCodec(id: string, initial: ArenaSettings): SettingsCodec<ArenaSettings> {
-  return {
-    id,
-    initial,
-    encode: ({ faults, master }) => ({
-      faults: faults.map(({ kind, at }) => `${kind}~${durationToken(at)}`).join('_'),
-      master,
-    }),
-    decode: (fields) => {
-      const faults = fields.faults === undefined ? initial.faults : readFaults(fields.faults);
-      const master = wordIn(fields, 'master', initial.master, masterSeats);
-      return faults && master ? { faults, master } : null;
-    },
-  };
+export function arenaCodec(id: string, initial: ArenaSettings) {
+  const fault = row('~', { kind: oneOf(faultKinds), at: duration(momentRange, 's') });
+  return linkCodec(id, initial, { faults: list(fault, '_', faultsMax), master: oneOf(masterSeats) });
 }

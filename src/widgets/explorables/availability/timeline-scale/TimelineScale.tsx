@@ -1,5 +1,3 @@
-/** Zeitstrahl-Waage: draw outages on a time line and see A, MTTF, MTTR and both readings of MTBF. */
-import { useMemo } from 'preact/hooks';
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { recordRange, weigh } from '../../../../course/models/outage-record/model.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
@@ -18,7 +16,6 @@ import './timeline-scale.css';
 import { Comparison, Facts } from './Weights.tsx';
 
 const recordUnits: readonly TimeUnit[] = ['h', 'd', 'a'];
-const presetNames = ['tight', 'server'] as const satisfies readonly TimelinePreset[];
 
 interface TimelineScaleProps {
   readonly lang: Lang;
@@ -28,9 +25,8 @@ interface TimelineScaleProps {
 
 function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: TimelineScaleProps) {
   const text = timelineTexts(lang);
-  const codec = useMemo(() => timelineCodec(id, timelinePresets[preset]), [id, preset]);
-  const linked = useLinkedSettings(codec);
-  const { settings, change } = linked;
+  const linked = useLinkedSettings(timelineCodec(id, timelinePresets[preset]));
+  const { settings, change, field } = linked;
   const view = weigh(settings);
   return (
     <LinkedFrame
@@ -40,45 +36,39 @@ function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: Timeli
       isCompact
       presets={
         <Presets
-          legend={text('presets')}
-          names={presetNames}
+          lang={lang}
+          linked={linked}
+          presets={timelinePresets}
           label={(name) => text(`preset.${name}`)}
-          load={(name) => change(timelinePresets[name])}
+          legend={text('presets')}
         />
       }
       headline={<Facts lang={lang} view={view} />}
-      stage={
-        <>
-          <Strips lang={lang} settings={settings} view={view} change={change} />
-          {view.readings ? <Comparison lang={lang} readings={view.readings} /> : null}
-        </>
-      }
       controls={
         <div class="tl-controls">
           <OutageList lang={lang} id={id} settings={settings} change={change} />
           <DurationField
+            {...field('record')}
             lang={lang}
-            id={`${id}-record`}
             label={text('record')}
-            value={settings.record}
             range={recordRange}
             units={recordUnits}
-            onChange={(record) => change({ ...settings, record })}
           />
           <Choice
-            id={`${id}-reading`}
+            {...field('convention')}
             legend={text('convention')}
-            value={settings.convention}
             options={(['uptime', 'cycle'] as const).map((value) => ({
               value,
               label: text(`convention.${value}`),
             }))}
-            onChange={(convention) => change({ ...settings, convention })}
           />
         </div>
       }
       happened={happened(lang, settings, view)}
-    />
+    >
+      <Strips lang={lang} settings={settings} view={view} change={change} />
+      {view.readings ? <Comparison lang={lang} readings={view.readings} /> : null}
+    </LinkedFrame>
   );
 }
 

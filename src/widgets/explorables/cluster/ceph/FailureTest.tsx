@@ -7,15 +7,17 @@ import {
   OUT_SECONDS,
   POOL_SIZE,
 } from '../../../../course/models/architecture/ceph-model.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
 import { CountMeter } from '../../../ui/drawings/Meter.tsx';
 import { GuestPill } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Nodes } from './Nodes.tsx';
-import { codecFor, EXAMPLES, encode, type Settings, stateOf, withEvent } from './settings.ts';
+import { codecFor, EXAMPLES, stateOf, withEvent } from './settings.ts';
 import { type CephTexts, cephTexts, describeState } from './texts.ts';
 
 const IO_TONES = { flows: 'healthy', pauses: 'degraded', blocked: 'blocked' } as const;
@@ -47,7 +49,6 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
   const state = stateOf('failure', settings);
   const monitors = state.cluster.monitors.length;
   const apply = (event: CephEvent) => linked.change(withEvent(settings, event));
-  const key = (one: Settings) => JSON.stringify(encode('failure', one));
   const byState = [...Map.groupBy(state.groups, (group) => group.state)];
   return (
     <LinkedFrame
@@ -55,72 +56,53 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
       linked={linked}
       text={(name) => text(name === 'noScript' ? name : `failure.${name}`)}
       stageClass="cx"
-      stage={
-        <>
-          <Examples
-            lang={lang}
-            names={['one', 'two', 'four', 'single', 'lost']}
-            label={(name) => text(`example.${name}`)}
-            isCurrent={(name) => key(EXAMPLES[name]) === key(settings)}
-            load={(name) => linked.change(EXAMPLES[name])}
-          />
-          <div class="drawing cx-body">
-            <div class="cx-drawing">
-              <GuestPill class="cx-guest" tone={IO_TONES[state.io]}>
-                {text(`io.${state.io}`)}
-              </GuestPill>
-              <div class="cx-network" data-flows={state.io === 'flows'} style={{ '--nodes': nodes }} />
-              <Nodes text={text} nodes={nodes} state={state} toggle={apply} />
-              <p class="cx-states">
-                {state.cluster.quorum.length === 0
-                  ? text('noStatus')
-                  : byState.map(([name, groups]) => (
-                      <span key={name}>
-                        {groups.length} {groups.length === 1 ? 'PG' : 'PGs'} {name}
-                      </span>
-                    ))}
-              </p>
-            </div>
-            <div class="cx-side">
-              <Meter
-                text={text}
-                name="votes"
-                count={state.runningNodes}
-                total={nodes}
-                needed={majorityOf(nodes)}
-              />
-              <Meter
-                text={text}
-                name="monitors"
-                count={state.runningMonitors}
-                total={monitors}
-                needed={majorityOf(monitors)}
-              />
-              <Meter text={text} name="copies" count={state.copies} total={POOL_SIZE} needed={minSize} />
-              <div class="button-row cx-actions">
-                <button type="button" class="button" onClick={() => apply('grace')}>
-                  {text('grace', { seconds: GRACE_SECONDS })}
-                </button>
-                <button type="button" class="button" onClick={() => apply('wait')}>
-                  {text('wait', { minutes: OUT_SECONDS / 60 })}
-                </button>
-                <label class="choice-option">
-                  <input
-                    type="checkbox"
-                    autocomplete="off"
-                    checked={minSize === 1}
-                    onChange={(event) =>
-                      linked.change({ ...settings, minSize: event.currentTarget.checked ? 1 : 2 })
-                    }
-                  />
-                  {text('minSize')}
-                </label>
-              </div>
-            </div>
-          </div>
-        </>
-      }
       happened={describeState(text, settings, state)}
-    />
+    >
+      <Presets lang={lang} linked={linked} presets={EXAMPLES} label={(name) => text(`example.${name}`)} />
+      <div class="drawing cx-body">
+        <div class="cx-drawing">
+          <GuestPill class="cx-guest" tone={IO_TONES[state.io]}>
+            {text(`io.${state.io}`)}
+          </GuestPill>
+          <div class="cx-network" data-flows={state.io === 'flows'} style={{ '--nodes': nodes }} />
+          <Nodes text={text} nodes={nodes} state={state} toggle={apply} />
+          <p class="cx-states">
+            {state.cluster.quorum.length === 0
+              ? text('noStatus')
+              : byState.map(([name, groups]) => (
+                  <span key={name}>
+                    {groups.length} {groups.length === 1 ? 'PG' : 'PGs'} {name}
+                  </span>
+                ))}
+          </p>
+        </div>
+        <div class="cx-side">
+          <Meter
+            text={text}
+            name="votes"
+            count={state.runningNodes}
+            total={nodes}
+            needed={majorityOf(nodes)}
+          />
+          <Meter
+            text={text}
+            name="monitors"
+            count={state.runningMonitors}
+            total={monitors}
+            needed={majorityOf(monitors)}
+          />
+          <Meter text={text} name="copies" count={state.copies} total={POOL_SIZE} needed={minSize} />
+          <div class="button-row cx-actions">
+            <Button onClick={() => apply('grace')}>{text('grace', { seconds: GRACE_SECONDS })}</Button>
+            <Button onClick={() => apply('wait')}>{text('wait', { minutes: OUT_SECONDS / 60 })}</Button>
+            <Checkbox
+              label={text('minSize')}
+              value={minSize === 1}
+              onChange={(isOn) => linked.update({ minSize: isOn ? 1 : 2 })}
+            />
+          </div>
+        </div>
+      </div>
+    </LinkedFrame>
   );
 }

@@ -1,6 +1,7 @@
 /** Follows one write from the VM to three OSDs and back. */
 
 import { groupOfObject } from '../../../../course/models/architecture/ceph-model.ts';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { GuestPill } from '../../../ui/drawings/Node.tsx';
@@ -33,63 +34,53 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `write.${key}`)}
       stageClass="cx"
-      stage={
-        <>
-          <Stepper
-            lang={lang}
-            labels={STEPS.map((one) => text(`step.${one}`))}
-            at={step}
-            onChange={(at) => linked.change({ ...settings, step: at })}
-          />
-          <div class="drawing cx-body">
-            <div class="cx-drawing">
-              <Arrows
-                nodes={nodes}
-                positions={group.acting.map((id) => Math.floor(id / TOPICS.write.osdsPerNode))}
-                leg={LEGS[step]}
-                isReply={step >= STEPS.indexOf('confirm')}
-              >
-                <GuestPill class="cx-guest" tone={isDone ? 'healthy' : 'blocked'}>
-                  {text(isDone ? 'guest.saved' : 'guest.waiting')}
-                </GuestPill>
-              </Arrows>
-              <Nodes
-                text={text}
-                nodes={nodes}
-                state={state}
-                write={{ group, stored: group.acting.slice(0, STORED[step]) }}
-              />
-            </div>
-            <div class="cx-side">
-              <Slider
-                label={text('object')}
-                value={object}
-                valueText={`${object}`}
-                range={{ min: 1, max: OBJECTS }}
-                onChange={(next) => linked.change({ ...settings, object: next })}
-              />
-              <p class="cx-chain">
-                <span>↓ Hash</span>
-                <b>PG {group.id}</b>
-                <span>↓ CRUSH</span>
-                <b>{[primary, first, second].join(', ')}</b>
-              </p>
-              <label class="choice-option">
-                <input
-                  type="checkbox"
-                  autocomplete="off"
-                  checked={nodes === 4}
-                  onChange={(event) =>
-                    linked.change({ ...settings, nodes: event.currentTarget.checked ? 4 : 3 })
-                  }
-                />
-                {text('fourth')}
-              </label>
-            </div>
-          </div>
-        </>
-      }
       happened={text(`say.${name}`, { object, group: group.id, primary, first, second })}
-    />
+    >
+      <Stepper
+        lang={lang}
+        labels={STEPS.map((one) => text(`step.${one}`))}
+        at={step}
+        onChange={(at) => linked.update({ step: at })}
+      />
+      <div class="drawing cx-body">
+        <div class="cx-drawing">
+          <Arrows
+            nodes={nodes}
+            positions={group.acting.map((id) => Math.floor(id / TOPICS.write.osdsPerNode))}
+            leg={LEGS[step]}
+            isReply={step >= STEPS.indexOf('confirm')}
+          >
+            <GuestPill class="cx-guest" tone={isDone ? 'healthy' : 'blocked'}>
+              {text(isDone ? 'guest.saved' : 'guest.waiting')}
+            </GuestPill>
+          </Arrows>
+          <Nodes
+            text={text}
+            nodes={nodes}
+            state={state}
+            write={{ group, stored: group.acting.slice(0, STORED[step]) }}
+          />
+        </div>
+        <div class="cx-side">
+          <Slider
+            label={text('object')}
+            {...linked.field('object')}
+            valueText={`${object}`}
+            range={{ min: 1, max: OBJECTS }}
+          />
+          <p class="cx-chain">
+            <span>↓ Hash</span>
+            <b>PG {group.id}</b>
+            <span>↓ CRUSH</span>
+            <b>{[primary, first, second].join(', ')}</b>
+          </p>
+          <Checkbox
+            label={text('fourth')}
+            value={nodes === 4}
+            onChange={(isOn) => linked.update({ nodes: isOn ? 4 : 3 })}
+          />
+        </div>
+      </div>
+    </LinkedFrame>
   );
 }

@@ -1,8 +1,14 @@
 /** What the learner can change, the examples, and the link format. */
 import { type CephEvent, cephAfter, hostsOf } from '../../../../course/models/architecture/ceph-model.ts';
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { Fields } from '../../../ui/frame/fragment.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  anyText,
+  type Format,
+  type LinkFields,
+  linkCodec,
+  list,
+  optional,
+  whole,
+} from '../../../ui/controls/link-fields.ts';
 
 export const OBJECTS = 16;
 export const STEPS = ['locate', 'send', 'replicate', 'confirm', 'acknowledge'] as const;
@@ -43,37 +49,25 @@ export function withEvent(settings: Settings, event: CephEvent): Settings {
   return failed.length === 0 || next.events.length > EVENTS_MAX ? { ...settings, events: failed } : next;
 }
 
-export function encode(topic: Topic, { nodes, minSize, events, object, step }: Settings): Fields {
-  if (topic === 'write') return { nodes: `${nodes}`, object: `${object}`, step: `${step + 1}` };
-  return { nodes: `${nodes}`, min: `${minSize}`, ...(events.length > 0 ? { events: events.join('-') } : {}) };
+/** The link counts steps from 1. */
+const step: Format<number> = {
+  read: (text) => (whole(1, STEPS.length).read(text) === null ? null : Number(text) - 1),
+  write: (index) => String(index + 1),
+};
+
+const FIELDS: Readonly<Record<Topic, LinkFields<Settings>>> = {
+  write: { nodes: whole(3, 4), object: whole(1, OBJECTS), step },
+  failure: {
+    nodes: whole(3, 4),
+    minSize: ['min', whole(1, 2)],
+    events: optional(list(anyText as Format<CephEvent>, '-', EVENTS_MAX)),
+  },
+};
+
+function checkEvents(settings: Settings): Settings | null {
+  const known = ['grace', 'wait', ...hostsOf(settings.nodes).flatMap((host, at) => [host, `osd${at}`])];
+  return settings.events.every((event) => known.includes(event)) ? settings : null;
 }
 
-function wholeIn(fields: Fields, name: string, initial: number, min: number, max: number): number | null {
-  const words = Array.from({ length: max - min + 1 }, (_, at) => `${min + at}`);
-  const word = wordIn(fields, name, `${initial}`, words);
-  return word === null ? null : Number(word);
-}
-
-function decode(topic: Topic, fields: Fields): Settings | null {
-  const nodes = wholeIn(fields, 'nodes', HEALTHY.nodes, 3, 4);
-  const minSize = wholeIn(fields, 'min', HEALTHY.minSize, 1, 2);
-  const object = wholeIn(fields, 'object', HEALTHY.object, 1, OBJECTS);
-  const step = wholeIn(fields, 'step', 1, 1, STEPS.length);
-  const words = fields.events?.split('-') ?? [];
-  if (!nodes || !minSize || !object || !step || words.length > (topic === 'write' ? 0 : EVENTS_MAX))
-    return null;
-  const known: CephEvent[] = [
-    'grace',
-    'wait',
-    ...hostsOf(nodes).flatMap((host, at): CephEvent[] => [host, `osd${at}`]),
-  ];
-  const events = words.flatMap((word) => known.filter((event) => event === word));
-  return events.length === words.length ? { nodes, minSize, events, object, step: step - 1 } : null;
-}
-
-export const codecFor = (topic: Topic): SettingsCodec<Settings> => ({
-  id: `ceph-${topic}`,
-  initial: TOPICS[topic].initial,
-  encode: (settings) => encode(topic, settings),
-  decode: (fields) => decode(topic, fields),
-});
+export const codecFor = (topic: Topic) =>
+  linkCodec(`ceph-${topic}`, TOPICS[topic].initial, FIELDS[topic], { defaults: HEALTHY, check: checkEvents });

@@ -1,6 +1,6 @@
 /** What the learner can change, the presets, and the link format. All times are seconds. */
 import type { HaTimeouts } from '../../../../course/models/cluster/failover-timeline.ts';
-import { numberCodec, type Range, SWITCH } from '../../../ui/timed/settings.ts';
+import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
 /** `fencing`: PMX1 is isolated and the timeouts can be changed. `mttr`: PMX1 loses power and the boot time counts. */
 export const TOPICS = ['fencing', 'mttr'] as const;
@@ -15,7 +15,7 @@ export interface Setup {
 export const RANGES = {
   /** When PMX1 fails. Its LRM runs a round at 0, 10 and 20. */
   loss: { min: 0, max: 29 },
-  master: SWITCH,
+  master: [0, 1],
   watchdog: { min: 30, max: 200, step: 10 },
   lock: { min: 20, max: 120, step: 10 },
   boot: { min: 10, max: 80, step: 5 },
@@ -51,9 +51,9 @@ export function presetsFor({ timeouts, bootS }: Setup) {
 
 export function codecFor(setup: Setup) {
   const initial = presetsFor(setup).isolated;
-  const fixed: Partial<Record<keyof Settings, Range>> =
+  const fixed =
     setup.topic === 'mttr'
       ? { watchdog: [initial.watchdog], lock: [initial.lock] }
       : { boot: [initial.boot] };
-  return numberCodec(`failover-${setup.topic}`, initial, { ...RANGES, ...fixed });
+  return linkCodec(`failover-${setup.topic}`, initial, sliders({ ...RANGES, ...fixed }));
 }

@@ -5,19 +5,19 @@ import type { MigrationPlan } from '../../../../course/models/cluster/migration-
 import { gibPerSecond } from '../../../../course/models/cluster/precopy.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Examples } from '../../../ui/explorable/Examples.tsx';
+import '../../../ui/timed/timed.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { withUnit } from '../../../ui/text/units.ts';
-import { Checkbox } from '../../../ui/timed/parts.tsx';
-import { matches } from '../../../ui/timed/settings.ts';
 import { Memory } from './Memory.tsx';
 import './migration.css';
 import { momentAt, planOf, positionAt } from './model.ts';
-import { codec, PRESET_NAMES, PRESETS, RANGES, type Settings } from './settings.ts';
+import { codec, PRESETS, RANGES } from './settings.ts';
 import { describeMigration, migrationTexts } from './texts.ts';
 
 /** Each round is a bar as wide as its duration and as high as its data. */
@@ -69,15 +69,8 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
   const text = migrationTexts(lang);
   const linked = useLinkedSettings(codec);
   const { settings } = linked;
-  const set = (key: keyof Settings) => (value: number) => linked.change({ ...settings, [key]: value });
   const slider = (key: 'ram' | 'network' | 'dirty', valueText: string) => (
-    <Slider
-      label={text(key)}
-      value={settings[key]}
-      valueText={valueText}
-      range={RANGES[key]}
-      onChange={set(key)}
-    />
+    <Slider label={text(key)} {...linked.field(key)} valueText={valueText} range={RANGES[key]} />
   );
   const plan = planOf(settings);
   const moment = momentAt(plan, settings.ram, settings.at);
@@ -90,61 +83,57 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
       text={text}
       stageClass="drawing timed"
       happened={describeMigration(lang, plan)}
-      stage={
-        <>
-          <Examples
-            lang={lang}
-            names={PRESET_NAMES}
-            label={(name) => text(`preset.${name}`)}
-            isCurrent={(name) => matches(PRESETS[name], settings)}
-            load={(name) => linked.change(PRESETS[name])}
+    >
+      <Presets
+        lang={lang}
+        linked={linked}
+        presets={PRESETS}
+        label={(name) => text(`preset.${name}`)}
+        isCurrent={(preset) => linked.holds({ ...preset, at: settings.at })}
+      />
+      <Memory lang={lang} moment={moment} />
+      <div class="mx-bottom">
+        <div class="mx-rounds">
+          <Chart
+            description={text('chart.description', {
+              first: format(settings.ram),
+              rest: format(plan.restGiB),
+            })}
+            x={{ domain: [0, plan.copyS * 1.05], label: text('chart.x'), format }}
+            y={{
+              domain: [0, settings.ram * 1.2],
+              ticks: [0, settings.ram / 2, settings.ram],
+              label: text('chart.y'),
+              format,
+            }}
+            height={160}
+            onPick={(seconds) => linked.update({ at: positionAt(plan, seconds) })}
+          >
+            {(plot) => (
+              <>
+                <Cursor x={plot.x(moment.seconds)} top={plot.top + 4} bottom={plot.bottom} />
+                <Rounds lang={lang} plan={plan} plot={plot} />
+              </>
+            )}
+          </Chart>
+          <Player
+            text={text}
+            {...linked.field('at')}
+            valueText={`${text(`phase.${moment.phase}`, { round: moment.round + 1 })}, ${withUnit(lang, moment.seconds, 's')}`}
+            max={RANGES.at.max}
           />
-          <Memory lang={lang} moment={moment} />
-          <div class="mx-bottom">
-            <div class="mx-rounds">
-              <Chart
-                description={text('chart.description', {
-                  first: format(settings.ram),
-                  rest: format(plan.restGiB),
-                })}
-                x={{ domain: [0, plan.copyS * 1.05], label: text('chart.x'), format }}
-                y={{
-                  domain: [0, settings.ram * 1.2],
-                  ticks: [0, settings.ram / 2, settings.ram],
-                  label: text('chart.y'),
-                  format,
-                }}
-                height={160}
-                onPick={(seconds) => set('at')(positionAt(plan, seconds))}
-              >
-                {(plot) => (
-                  <>
-                    <Cursor x={plot.x(moment.seconds)} top={plot.top + 4} bottom={plot.bottom} />
-                    <Rounds lang={lang} plan={plan} plot={plot} />
-                  </>
-                )}
-              </Chart>
-              <Player
-                text={text}
-                value={settings.at}
-                valueText={`${text(`phase.${moment.phase}`, { round: moment.round + 1 })}, ${withUnit(lang, moment.seconds, 's')}`}
-                max={RANGES.at.max}
-                onChange={set('at')}
-              />
-            </div>
-            <div class="timed-controls">
-              {slider('dirty', withUnit(lang, settings.dirty, 'GiB/s'))}
-              {slider('network', `${withUnit(lang, settings.network, 'Gbit/s')} (${bandwidth})`)}
-              {slider('ram', withUnit(lang, settings.ram, 'GiB'))}
-              <Checkbox
-                label={text('throttle')}
-                isOn={settings.throttle === 1}
-                onChange={(isOn) => set('throttle')(Number(isOn))}
-              />
-            </div>
-          </div>
-        </>
-      }
-    />
+        </div>
+        <div class="timed-controls">
+          {slider('dirty', withUnit(lang, settings.dirty, 'GiB/s'))}
+          {slider('network', `${withUnit(lang, settings.network, 'Gbit/s')} (${bandwidth})`)}
+          {slider('ram', withUnit(lang, settings.ram, 'GiB'))}
+          <Checkbox
+            label={text('throttle')}
+            value={settings.throttle === 1}
+            onChange={(isOn) => linked.update({ throttle: Number(isOn) })}
+          />
+        </div>
+      </div>
+    </LinkedFrame>
   );
 }

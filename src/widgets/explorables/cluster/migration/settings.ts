@@ -1,5 +1,5 @@
 /** What the learner can change, the presets, and the link format. */
-import { numberCodec, SWITCH } from '../../../ui/timed/settings.ts';
+import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
 export const RANGES = {
   /** GiB. */
@@ -8,7 +8,7 @@ export const RANGES = {
   network: [1, 2.5, 5, 10, 25],
   /** GiB/s. */
   dirty: [0, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.8, 1, 1.2, 1.5, 2, 3],
-  throttle: SWITCH,
+  throttle: [0, 1],
   /** Progress in per cent. Every round takes an equal share, so that the short ones can be seen. */
   at: { min: 0, max: 100 },
 } as const;
@@ -25,6 +25,4 @@ export const PRESETS = {
   throttled: { ...slow, throttle: 1, at: 50 },
 } as const;
 
-export const PRESET_NAMES = ['busy', 'idle', 'slow', 'throttled'] as const;
-
-export const codec = numberCodec('migration', busy, RANGES);
+export const codec = linkCodec('migration', busy, sliders(RANGES));

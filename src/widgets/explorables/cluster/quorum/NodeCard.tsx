@@ -1,5 +1,6 @@
 /** One node: its power button, what it may do, and the control that the topic adds. */
 
+import { Button } from '../../../ui/controls/Button.tsx';
 import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import { type NodeTone, nodeName, toggled, upTo } from './model.ts';
@@ -41,15 +42,13 @@ function Votes({ view: { text, settings, change }, id, tone }: Props) {
 function Override({ view: { settings, change }, id, tone }: Props) {
   const canRun = tone === 'blocked';
   return (
-    <button
-      type="button"
-      class="button"
+    <Button
       aria-label={`pvecm expected 1: ${nodeName(id)}`}
       aria-disabled={!canRun}
       onClick={() => canRun && change({ forced: toggled(settings.forced, id) })}
     >
       <code>pvecm expected 1</code>
-    </button>
+    </Button>
   );
 }
 
@@ -62,15 +61,13 @@ function FileCopy({ view: { text, settings, write, refused }, id, tone }: Props)
         <code>{refused === id ? 'Permission denied' : 'probe.txt'}</code>
         <b>{text(isStale ? 'file.stale' : 'file.version', { version })}</b>
       </span>
-      <button
-        type="button"
-        class="button"
+      <Button
         aria-label={`${text('file.write')}: ${nodeName(id)}`}
         disabled={tone === 'failed'}
         onClick={() => write(id)}
       >
         {text('file.write')}
-      </button>
+      </Button>
     </>
   );
 }

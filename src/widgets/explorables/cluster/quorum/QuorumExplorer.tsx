@@ -1,7 +1,9 @@
 /** Cut links and power off nodes to see who keeps quorum, who may write and who fences. */
 import { useState } from 'preact/hooks';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
 import '../../../workbench/picture/picture.css';
-import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -10,7 +12,7 @@ import './explorer.css';
 import './layout.css';
 import { changed, nodeName, outcomeOf, resized, written } from './model.ts';
 import type { View } from './parts.tsx';
-import { codecFor, encode, NODES_MAX, PRESETS, type Settings, TOPICS, type Topic } from './settings.ts';
+import { codecFor, NODES_MAX, PRESETS, type Settings, TOPICS, type Topic } from './settings.ts';
 import { describeFile, describeOutcome, quorumTexts } from './texts.ts';
 
 interface ControlProps {
@@ -22,37 +24,20 @@ function Setup({ view: { text, settings, outcome, change }, load }: ControlProps
   const count = settings.votes.length;
   return (
     <div class="qx-setup">
-      <label>
-        {text('nodes')}
-        <input
-          type="range"
-          autocomplete="off"
-          min={1}
-          max={NODES_MAX}
-          value={count}
-          onInput={(event) => load(resized(settings, event.currentTarget.valueAsNumber))}
-        />
-        <b aria-hidden="true">{count}</b>
-      </label>
-      <label>
-        <input
-          type="checkbox"
-          autocomplete="off"
-          disabled={count === 1}
-          checked={settings.device !== 'none'}
-          onChange={(event) => change({ device: event.currentTarget.checked ? 'on' : 'none', unlinked: [] })}
-        />
-        {count === 1 ? text('device.needsTwo') : 'QDevice'}
-      </label>
-      <label>
-        <input
-          type="checkbox"
-          autocomplete="off"
-          checked={settings.hasHa}
-          onChange={(event) => change({ hasHa: event.currentTarget.checked })}
-        />
-        {text('ha')}
-      </label>
+      <Slider
+        label={text('nodes')}
+        value={count}
+        valueText={String(count)}
+        range={{ min: 1, max: NODES_MAX }}
+        onChange={(nodes) => load(resized(settings, nodes))}
+      />
+      <Checkbox
+        label={count === 1 ? text('device.needsTwo') : 'QDevice'}
+        disabled={count === 1}
+        value={settings.device !== 'none'}
+        onChange={(isOn) => change({ device: isOn ? 'on' : 'none', unlinked: [] })}
+      />
+      <Checkbox label={text('ha')} value={settings.hasHa} onChange={(hasHa) => change({ hasHa })} />
       <b class="qx-rule">
         {text('rule', {
           quorum: outcome.quorum,
@@ -92,22 +77,19 @@ export default function QuorumExplorer({ lang, topic }: { readonly lang: Lang; r
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
       stageClass="qx"
-      stage={
-        <>
-          {isEditable && (
-            <Examples
-              lang={lang}
-              names={presets}
-              label={(name) => text(`preset.${name}`)}
-              isCurrent={(name) => JSON.stringify(encode(PRESETS[name])) === JSON.stringify(encode(settings))}
-              load={(name) => linked.change(PRESETS[name])}
-            />
-          )}
-          {isEditable && <Setup view={view} load={linked.change} />}
-          <Drawing view={view} />
-        </>
-      }
       happened={topic === 'files' ? `${describeFile(lang, settings)} ${sentence}` : sentence}
-    />
+    >
+      {isEditable && (
+        <Presets
+          lang={lang}
+          linked={linked}
+          presets={PRESETS}
+          label={(name) => text(`preset.${name}`)}
+          names={presets}
+        />
+      )}
+      {isEditable && <Setup view={view} load={linked.change} />}
+      <Drawing view={view} />
+    </LinkedFrame>
   );
 }

@@ -1,7 +1,13 @@
 /** What the learner can change, the presets, and the link format. Lists of nodes hold node IDs, starting at 1. */
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { Fields } from '../../../ui/frame/fragment.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  flag,
+  type LinkFields,
+  linkCodec,
+  list,
+  oneOf,
+  optional,
+  whole,
+} from '../../../ui/controls/link-fields.ts';
 
 export const NODES_MAX = 7;
 export const VOTES_MAX = 3;
@@ -76,54 +82,38 @@ export const TOPICS: Readonly<Record<Topic, TopicSetup>> = {
   files: { initial: cluster(3), presets: [], isEditable: false },
 };
 
-const NODE_LISTS = ['off', 'cuts', 'unlinked', 'previous', 'forced'] as const;
+const nodeIds = optional(list(whole(1, NODES_MAX), '-'));
+const versions = optional(list(whole(1, Number.MAX_SAFE_INTEGER), '-'));
 
-export function encode(settings: Settings): Fields {
-  const lists = NODE_LISTS.filter((name) => settings[name].length > 0);
-  return {
-    votes: settings.votes.join('-'),
-    ...Object.fromEntries(lists.map((name) => [name, settings[name].join('-')])),
-    ...(settings.versions.some((version) => version > 1) ? { versions: settings.versions.join('-') } : {}),
-    ...(settings.device === 'none' ? {} : { device: settings.device }),
-    ...(settings.hasHa ? { ha: 'on' } : {}),
-  };
-}
-
-function numbersIn(text: string | undefined, max: number): number[] | null {
-  const numbers = text?.split('-').map(Number) ?? [];
-  return numbers.every((one) => Number.isInteger(one) && one >= 1 && one <= max) ? numbers : null;
-}
+const FIELDS: LinkFields<Settings> = {
+  votes: list(whole(1, VOTES_MAX), '-'),
+  off: nodeIds,
+  cuts: nodeIds,
+  unlinked: nodeIds,
+  previous: nodeIds,
+  forced: nodeIds,
+  versions: { ...versions, write: (all) => (all.some((version) => version > 1) ? versions.write(all) : '') },
+  device: optional(oneOf(DEVICE_STATES)),
+  hasHa: ['ha', optional(flag('on', 'off'))],
+};
 
 /** Can the controls of this topic produce these settings? */
-function fits(topic: Topic, { votes, versions, device, hasHa, forced, cuts, off }: Settings): boolean {
+function fits(topic: Topic, settings: Settings): boolean {
+  const { votes, versions, device, hasHa, forced, cuts, off, unlinked, previous } = settings;
   const { initial, isEditable } = TOPICS[topic];
   if (votes.length < 1 || votes.length > NODES_MAX || versions.length !== votes.length) return false;
+  if ([off, cuts, unlinked, previous, forced].flat().some((id) => id > votes.length)) return false;
   if (cuts.includes(votes.length) || (votes.length === 1 && device !== 'none')) return false;
   if (forced.length > 0 && (topic !== 'override' || cuts.length + off.length === 0)) return false;
   return isEditable || (votes.join() === initial.votes.join() && device === 'none' && !hasHa);
 }
 
-function decode(topic: Topic, fields: Fields): Settings | null {
-  const votes = numbersIn(fields.votes, VOTES_MAX);
-  const versions = numbersIn(fields.versions, Number.MAX_SAFE_INTEGER);
-  const device = wordIn(fields, 'device', 'none', DEVICE_STATES);
-  const ha = wordIn(fields, 'ha', 'off', ['on', 'off']);
-  if (!votes || !versions || !device || !ha) return null;
-  const settings = { ...cluster(votes.length), votes, device, hasHa: ha === 'on' };
-  if (versions.length > 0) settings.versions = versions;
-  for (const name of NODE_LISTS) {
-    const ids = numbersIn(fields[name], votes.length);
-    if (!ids) return null;
-    settings[name] = ids;
-  }
-  return fits(topic, settings) ? settings : null;
-}
-
-export function codecFor(topic: Topic): SettingsCodec<Settings> {
-  return {
-    id: `votes-${topic}`,
-    initial: TOPICS[topic].initial,
-    encode,
-    decode: (fields) => decode(topic, fields),
-  };
+export function codecFor(topic: Topic) {
+  return linkCodec(`votes-${topic}`, TOPICS[topic].initial, FIELDS, {
+    defaults: cluster(0),
+    check: (read) => {
+      const settings = read.versions.length > 0 ? read : { ...read, versions: read.votes.map(() => 1) };
+      return fits(topic, settings) ? settings : null;
+    },
+  });
 }

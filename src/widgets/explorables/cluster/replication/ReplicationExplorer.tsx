@@ -4,17 +4,16 @@ import '../../../ui/drawings/drawing.css';
 import '../../../ui/timed/timed.css';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Examples } from '../../../ui/explorable/Examples.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { durationText, withUnit } from '../../../ui/text/units.ts';
-import { matches } from '../../../ui/timed/settings.ts';
 import { Marks } from './Marks.tsx';
 import { clockText, type Hour, hourOf } from './model.ts';
 import './replication.css';
-import { codec, HOUR_S, PRESET_NAMES, PRESETS, RANGES, type Settings } from './settings.ts';
+import { codec, HOUR_S, PRESETS, RANGES, type Settings } from './settings.ts';
 import { describeLoss, replicationTexts } from './texts.ts';
 
 const TICKS = [0, 1 / 3, 2 / 3, 1].map((share) => share * HOUR_S);
@@ -41,15 +40,8 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
   const text = replicationTexts(lang);
   const linked = useLinkedSettings(codec);
   const { settings } = linked;
-  const set = (key: keyof Settings) => (value: number) => linked.change({ ...settings, [key]: value });
   const slider = (key: keyof Settings, valueText: string) => (
-    <Slider
-      label={text(key)}
-      value={settings[key]}
-      valueText={valueText}
-      range={RANGES[key]}
-      onChange={set(key)}
-    />
+    <Slider label={text(key)} {...linked.field(key)} valueText={valueText} range={RANGES[key]} />
   );
   const hour = hourOf(settings);
   const { step } = RANGES.crash;
@@ -60,38 +52,29 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
       text={text}
       stageClass="drawing timed"
       happened={describeLoss(lang, hour)}
-      stage={
-        <>
-          <Examples
-            lang={lang}
-            names={PRESET_NAMES}
-            label={(name) => text(`preset.${name}`)}
-            isCurrent={(name) => matches(PRESETS[name], settings)}
-            load={(name) => linked.change(PRESETS[name])}
-          />
-          <Loss lang={lang} hour={hour} />
-          <Chart
-            description={text('description')}
-            x={{
-              domain: [0, HOUR_S],
-              ticks: TICKS,
-              label: text('axis'),
-              format: (at) => clockText(at).slice(0, 5),
-            }}
-            y={NO_SCALE}
-            height={272}
-            onPick={(seconds) => set('crash')(Math.round(seconds / step) * step)}
-          >
-            {(plot) => <Marks text={text} hour={hour} settings={settings} plot={plot} />}
-          </Chart>
-          <div class="timed-controls">
-            {slider('crash', clockText(settings.crash))}
-            {slider('interval', durationText(settings.interval * 60))}
-            {slider('load', withUnit(lang, settings.load, 'MB/s'))}
-            {slider('failures', String(settings.failures))}
-          </div>
-        </>
-      }
-    />
+    >
+      <Presets lang={lang} linked={linked} presets={PRESETS} label={(name) => text(`preset.${name}`)} />
+      <Loss lang={lang} hour={hour} />
+      <Chart
+        description={text('description')}
+        x={{
+          domain: [0, HOUR_S],
+          ticks: TICKS,
+          label: text('axis'),
+          format: (at) => clockText(at).slice(0, 5),
+        }}
+        y={NO_SCALE}
+        height={272}
+        onPick={(seconds) => linked.update({ crash: Math.round(seconds / step) * step })}
+      >
+        {(plot) => <Marks text={text} hour={hour} settings={settings} plot={plot} />}
+      </Chart>
+      <div class="timed-controls">
+        {slider('crash', clockText(settings.crash))}
+        {slider('interval', durationText(settings.interval * 60))}
+        {slider('load', withUnit(lang, settings.load, 'MB/s'))}
+        {slider('failures', String(settings.failures))}
+      </div>
+    </LinkedFrame>
   );
 }

@@ -1,5 +1,5 @@
 /** What the learner can change, the presets, and the link format. */
-import { numberCodec } from '../../../ui/timed/settings.ts';
+import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
 export const HOUR_S = 3600;
 
@@ -21,11 +21,9 @@ const usual: Settings = { crash: 2640, interval: 5, load: 7.5, failures: 0 };
 export const PRESETS = {
   usual,
   midRun: { ...usual, crash: 2710 },
-  failing: { ...usual, crash: 2460, failures: 3 },
   heavy: { ...usual, crash: 2620, load: 100 },
+  failing: { ...usual, crash: 2460, failures: 3 },
   minutely: { ...usual, crash: 2680, interval: 1 },
 } as const;
 
-export const PRESET_NAMES = ['usual', 'midRun', 'heavy', 'failing', 'minutely'] as const;
-
-export const codec = numberCodec('replication', usual, RANGES);
+export const codec = linkCodec('replication', usual, sliders(RANGES));

@@ -11,6 +11,7 @@ import {
 } from '../../../../course/models/storage/mirrors.ts';
 import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { BitGrid, printable } from './BitGrid.tsx';
@@ -153,12 +154,10 @@ export default function MirrorFlip({ lang }: { readonly lang: Lang }) {
       sentence={describe(view)}
     >
       <div class="blk-controls blk-secondary">
-        <button type="button" class="button button-primary" onClick={() => run(['read'])}>
+        <Button isPrimary onClick={() => run(['read'])}>
           {text('read')}
-        </button>
-        <button type="button" class="button" onClick={() => run(['scrub'])}>
-          {text('repairAndScrub')}
-        </button>
+        </Button>
+        <Button onClick={() => run(['scrub'])}>{text('repairAndScrub')}</Button>
       </div>
       <div class="drawing blk-lanes flip">
         <RaidLane view={view} />

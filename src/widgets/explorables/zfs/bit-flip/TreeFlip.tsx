@@ -18,6 +18,7 @@ import {
 } from '../../../../course/models/storage/checksum-tree.ts';
 import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -99,14 +100,9 @@ function DataNode({ view, block }: { readonly view: View; readonly block: DataBl
           {outcome && (
             <Status tone={outcome === 'correct' ? 'healthy' : 'failed'}>{text(`outcome.${outcome}`)}</Status>
           )}
-          <button
-            type="button"
-            class="button"
-            aria-label={text('readBlock', { block })}
-            onClick={() => run(['read', block])}
-          >
+          <Button aria-label={text('readBlock', { block })} onClick={() => run(['read', block])}>
             {text('readShort')}
-          </button>
+          </Button>
         </p>
         <Copies view={view} block={block} />
       </div>
@@ -181,9 +177,7 @@ export default function TreeFlip({ lang }: { readonly lang: Lang }) {
           value={tree.place}
           onChange={(place) => run(['place', place])}
         />
-        <button type="button" class="button" onClick={() => run(['scrub'])}>
-          {text('scrub')}
-        </button>
+        <Button onClick={() => run(['scrub'])}>{text('scrub')}</Button>
       </div>
       <Drawing view={view} />
     </BlockFrame>

@@ -9,8 +9,8 @@ import {
   type TreeAction,
 } from '../../../../course/models/storage/checksum-tree.ts';
 import { type MirrorAction, WRITTEN } from '../../../../course/models/storage/mirrors.ts';
-import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { actionCodec } from '../../../ui/controls/action-log.ts';
+import { indices } from '../../../ui/controls/indices.ts';
 
 /** Setting bit 4 turns the digit 1 into a 9. */
 export const MIRROR_PRESETS = {

@@ -1,5 +1,7 @@
 /** Selects a zpool command, previews it and runs it. */
 import { formatMove, VDEV_TYPES, VERBS } from '../../../../course/models/expansion/move.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -23,7 +25,7 @@ export function CommandForm({ lang, id, draft, onDraft, onRun }: Props) {
         id={`${id}-verb`}
         legend={text('command')}
         value={draft.verb}
-        options={VERBS.map((value) => ({ value, label: value }))}
+        options={VERBS}
         onChange={(verb) => onDraft(withVerb(draft, verb))}
       />
       <div class="game-options">
@@ -42,14 +44,11 @@ export function CommandForm({ lang, id, draft, onDraft, onRun }: Props) {
               }))}
               onChange={(type) => onDraft({ ...draft, type })}
             />
-            <label class="choice-option">
-              <input
-                type="checkbox"
-                checked={draft.isForced}
-                onChange={(event) => onDraft({ ...draft, isForced: event.currentTarget.checked })}
-              />
-              <span>{text('force')}</span>
-            </label>
+            <Checkbox
+              label={text('force')}
+              value={draft.isForced}
+              onChange={(isForced) => onDraft({ ...draft, isForced })}
+            />
           </div>
         ) : null}
       </div>
@@ -58,15 +57,14 @@ export function CommandForm({ lang, id, draft, onDraft, onRun }: Props) {
           {formatMove(toMove(draft))}
         </code>
         {/* aria-disabled keeps the keyboard focus here after a move clears the selection. */}
-        <button
-          type="button"
-          class={canRun ? 'button button-primary' : 'button'}
+        <Button
+          isPrimary={canRun}
           aria-disabled={!canRun}
           aria-describedby={canRun ? `${id}-preview` : `${id}-help`}
           onClick={canRun ? onRun : undefined}
         >
           {text('run')}
-        </button>
+        </Button>
       </div>
     </div>
   );

@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import { GAME_VERSIONS, positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
 import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../course/models/expansion/levels.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
@@ -26,7 +27,7 @@ interface Props {
 
 function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-game' }: Props) {
   const text = gameTexts(lang);
-  const linked = useLinkedSettings(useMemo(() => gameCodec(id, firstLevel), [id, firstLevel]));
+  const linked = useLinkedSettings(gameCodec(id, firstLevel));
   const { settings: game, change } = linked;
   const position = useMemo(() => positionOf(game), [game]);
   const { accepted, hint, last, status } = position;
@@ -66,17 +67,17 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
       happened={`${last || hints > 0 ? '' : task} ${feedback.title} ${feedback.body} ${score}`}
       actions={
         <>
-          <button type="button" class="button" aria-disabled={!last} onClick={undo}>
+          <Button aria-disabled={!last} onClick={undo}>
             {text('undo')}
-          </button>
+          </Button>
           {status === 'solved' && nextLevel ? (
-            <button type="button" class="button button-primary" onClick={() => openLevel(nextLevel)}>
+            <Button isPrimary onClick={() => openLevel(nextLevel)}>
               {text('next')}
-            </button>
+            </Button>
           ) : (
-            <button type="button" class="button" aria-disabled={!hint} onClick={showHint}>
+            <Button aria-disabled={!hint} onClick={showHint}>
               {text(hint && hints > 0 ? 'showMove' : 'hint')}
-            </button>
+            </Button>
           )}
         </>
       }
@@ -94,14 +95,12 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
               onChange={openLevel}
             />
             <Choice
-              id={`${id}-version`}
+              {...linked.field('version')}
               legend="OpenZFS"
-              value={game.version}
               options={GAME_VERSIONS.map((value) => ({
                 value,
                 label: text(`version.${value}`, { version: value }),
               }))}
-              onChange={(version) => change({ ...game, version })}
             />
             <p class="game-score">{score}</p>
           </div>

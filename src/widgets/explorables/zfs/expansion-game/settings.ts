@@ -2,27 +2,18 @@
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../course/models/expansion/game.ts';
 import { LEVEL_IDS, type LevelId } from '../../../../course/models/expansion/levels.ts';
 import { formatMove, parseMove } from '../../../../course/models/expansion/move.ts';
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { type Format, linkCodec, list, oneOf } from '../../../ui/controls/link-fields.ts';
 
-export function gameCodec(id: string, firstLevel: LevelId): SettingsCodec<Game> {
-  const initial: Game = { level: firstLevel, version: '2.4', moves: [] };
-  return {
+const move: Format<Game['moves'][number]> = {
+  read: (text) => parseMove(`zpool ${text.replaceAll('.', ' ')}`) ?? null,
+  write: (one) => formatMove(one).split(' ').slice(1).join('.'),
+};
+
+export function gameCodec(id: string, firstLevel: LevelId) {
+  return linkCodec<Game>(
     id,
-    initial,
-    encode: ({ level, version, moves }) => ({
-      level,
-      zfs: version,
-      moves: moves.map((move) => formatMove(move).split(' ').slice(1).join('.')).join('~'),
-    }),
-    decode: (fields) => {
-      const level = wordIn(fields, 'level', initial.level, LEVEL_IDS);
-      const version = wordIn(fields, 'zfs', initial.version, GAME_VERSIONS);
-      const tokens = fields.moves ? fields.moves.split('~') : [];
-      const moves = tokens.map((token) => parseMove(`zpool ${token.replaceAll('.', ' ')}`));
-      if (!level || !version || !moves.every((move) => move !== undefined)) return null;
-      const game = { level, version, moves };
-      return replayGame(game).isValid ? game : null;
-    },
-  };
+    { level: firstLevel, version: '2.4', moves: [] },
+    { level: oneOf(LEVEL_IDS), version: ['zfs', oneOf(GAME_VERSIONS)], moves: list(move, '~') },
+    { check: (game) => (replayGame(game).isValid ? game : null) },
+  );
 }

@@ -26,9 +26,8 @@ interface FillLevelProps {
 
 function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
   const text = fillTexts(lang);
-  const codec = useMemo(() => fillCodec(id), [id]);
-  const linked = useLinkedSettings(codec);
-  const { settings, change } = linked;
+  const linked = useLinkedSettings(fillCodec(id));
+  const { settings } = linked;
   const { files, seed, search } = settings;
   const run = useMemo(() => runOf({ files, seed, search }), [files, seed, search]);
   const view = useMemo(() => fillView(run, settings), [run, settings]);
@@ -42,14 +41,7 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
       isCompact
       headline={<Headline lang={lang} view={view} />}
       stageClass="fl"
-      stage={
-        <>
-          <LevelBar lang={lang} view={view} />
-          <MetaslabMap lang={lang} view={view} chosen={chosen} />
-          <Listings lang={lang} view={view} />
-        </>
-      }
-      controls={<Controls lang={lang} id={id} settings={settings} change={change} />}
+      controls={<Controls lang={lang} linked={linked} />}
       details={
         <Fold title={text('one')}>
           <OneMetaslab lang={lang} id={id} view={view} chosen={chosen} choose={choose} />
@@ -58,7 +50,11 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
       happened={happened(lang, view)}
       onReset={() => choose(undefined)}
       terminal={terminalLink(lang, fillStart)}
-    />
+    >
+      <LevelBar lang={lang} view={view} />
+      <MetaslabMap lang={lang} view={view} chosen={chosen} />
+      <Listings lang={lang} view={view} />
+    </LinkedFrame>
   );
 }
 

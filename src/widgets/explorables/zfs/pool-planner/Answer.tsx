@@ -1,6 +1,7 @@
 /** The list of commands, or why there is none and what a rebuild would be. */
 import { useState } from 'preact/hooks';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import { copyText } from '../../../ui/frame/copy-text.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -82,9 +83,7 @@ function Copy({ lang, commands }: { readonly lang: Lang; readonly commands: read
   };
   return (
     <p class="ab-copy">
-      <button type="button" class="button" onClick={copy}>
-        {journeyTexts(lang)('copy')}
-      </button>{' '}
+      <Button onClick={copy}>{journeyTexts(lang)('copy')}</Button>{' '}
       <span role="status" class="ab-soft">
         {answer === 'copied' ? text('copied') : answer ? journeyTexts(lang)('copyRefused') : null}
       </span>

@@ -1,5 +1,3 @@
-/** Von A nach B: the shortest list of commands from one pool to another, or why there is none. */
-import { useMemo } from 'preact/hooks';
 import { versions } from '../../../../course/models/pool-design/design.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
@@ -14,15 +12,9 @@ import { Answer } from './Answer.tsx';
 import { happened } from './answer-text.ts';
 import { journeyStart } from './terminal-start.ts';
 import './from-a-to-b.css';
-import {
-  type Journey,
-  limits,
-  type PuzzleName,
-  puzzleNames,
-  puzzles,
-} from '../../../../course/models/pool-planner/journey.ts';
+import { limits, type PuzzleName, puzzles } from '../../../../course/models/pool-planner/journey.ts';
 import { Pools } from './Pools.tsx';
-import { DiskRows, VdevRows } from './RowsEditor.tsx';
+import { RowsEditor } from './RowsEditor.tsx';
 import { journeyCodec } from './settings.ts';
 import { journeyTexts } from './texts.ts';
 import { useJourneyView } from './useJourneyView.ts';
@@ -33,15 +25,14 @@ interface FromAToBProps {
   readonly id?: string;
 }
 
-const oneMirror = { kind: 'mirror', count: 2, disk: 'hdd4' } as const;
+const twoDisks = { count: 2, disk: 'hdd4' } as const;
+const oneMirror = { kind: 'mirror', ...twoDisks } as const;
 
 function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps) {
   const text = journeyTexts(lang);
-  const codec = useMemo(() => journeyCodec(id, puzzles[puzzle]), [id, puzzle]);
-  const linked = useLinkedSettings(codec);
-  const { settings: journey, change } = linked;
+  const linked = useLinkedSettings(journeyCodec(id, puzzles[puzzle]));
+  const { settings: journey, field } = linked;
   const view = useJourneyView(journey);
-  const set = (part: Partial<Journey>) => change({ ...journey, ...part });
   const problems = view?.kind === 'unclear' ? view.problems : [];
   return (
     <LinkedFrame
@@ -51,82 +42,52 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
       isCompact
       presets={
         <Presets
-          legend={text('puzzles')}
-          names={puzzleNames}
+          lang={lang}
+          linked={linked}
+          presets={puzzles}
           label={(name) => text(`puzzle.${name}`)}
-          load={(name) => change(puzzles[name])}
+          legend={text('puzzles')}
         />
       }
       stageClass="ab"
       headline={<Pools lang={lang} journey={journey} problems={problems} />}
-      stage={
-        view?.kind === 'answer' ? (
-          <div class="ab-answer">
-            <Answer lang={lang} answer={view.answer} />
-          </div>
-        ) : (
-          <p class="ab-unclear">
-            {view?.isTooLarge
-              ? text('tooLarge', { limit: limits.disks })
-              : text(view ? 'happened.unclear' : 'searching')}
-          </p>
-        )
-      }
       controls={
         <div class="ab-controls">
           <div class="ab-row">
-            <Select
-              id={`${id}-version`}
-              label={text('version')}
-              options={versions.map((value) => ({ value, label: value }))}
-              value={journey.version}
-              onChange={(version) => set({ version })}
-            />
+            <Select {...field('version')} label={text('version')} options={versions} />
             <WholeNumberField
+              {...field('used')}
               lang={lang}
-              id={`${id}-used`}
               label={text('used')}
               unit="%"
-              value={journey.used}
               minimum={0}
               maximum={limits.used}
-              onChange={(used) => set({ used })}
             />
-          </div>{' '}
+          </div>
           <Fold title={text('edit')}>
             <div class="ab-editors">
-              {' '}
-              <VdevRows
-                lang={lang}
-                id={`${id}-start`}
-                legend="start"
-                rows={journey.start}
-                added={oneMirror}
-                change={(start) => set({ start })}
-              />
-              <DiskRows
-                lang={lang}
-                id={`${id}-free`}
-                legend="free"
-                rows={journey.free}
-                added={oneMirror}
-                change={(free) => set({ free })}
-              />
-              <VdevRows
-                lang={lang}
-                id={`${id}-wanted`}
-                legend="wanted"
-                rows={journey.wanted}
-                added={oneMirror}
-                change={(wanted) => set({ wanted })}
-              />
+              <RowsEditor lang={lang} legend="start" {...field('start')} added={oneMirror} />
+              <RowsEditor lang={lang} legend="free" {...field('free')} added={twoDisks} />
+              <RowsEditor lang={lang} legend="wanted" {...field('wanted')} added={oneMirror} />
             </div>
           </Fold>
         </div>
       }
       happened={view ? happened(lang, journey, view) : text('searching')}
       terminal={view?.kind === 'answer' ? terminalLink(lang, journeyStart(journey)) : undefined}
-    />
+    >
+      {view?.kind === 'answer' ? (
+        <div class="ab-answer">
+          <Answer lang={lang} answer={view.answer} />
+        </div>
+      ) : (
+        <p class="ab-unclear">
+          {view?.isTooLarge
+            ? text('tooLarge', { limit: limits.disks })
+            : text(view ? 'happened.unclear' : 'searching')}
+        </p>
+      )}
+    </LinkedFrame>
   );
 }
 

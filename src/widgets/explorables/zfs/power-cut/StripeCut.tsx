@@ -14,7 +14,8 @@ import {
   type StripeRead,
 } from '../../../../course/models/storage/interrupted-write.ts';
 import { xor } from '../../../../course/models/storage/stripe.ts';
-import { BlockFrame, Lane, Result, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -154,7 +155,7 @@ export default function StripeCut({ lang }: { readonly lang: Lang }) {
   const text = powerCutTexts(lang);
   const linked = useLinkedSettings(stripeCodec);
   const failure = linked.settings;
-  const view: View = { text, failure, change: (changes) => linked.change({ ...failure, ...changes }) };
+  const view: View = { text, failure, change: linked.update };
   return (
     <BlockFrame
       {...{ lang, linked }}
@@ -177,12 +178,8 @@ export default function StripeCut({ lang }: { readonly lang: Lang }) {
       </div>
       <Lanes view={view} />
       <div class="blk-controls blk-secondary">
-        <Toggle
-          label={text('parityFirst')}
-          isOn={failure.isParityFirst}
-          onChange={(isParityFirst) => view.change({ isParityFirst })}
-        />
-        <Toggle label={text('ppl')} isOn={failure.hasPpl} onChange={(hasPpl) => view.change({ hasPpl })} />
+        <Checkbox {...linked.field('isParityFirst')} label={text('parityFirst')} />
+        <Checkbox {...linked.field('hasPpl')} label={text('ppl')} />
       </div>
     </BlockFrame>
   );

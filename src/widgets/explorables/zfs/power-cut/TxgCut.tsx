@@ -117,11 +117,9 @@ export default function TxgCut({ lang }: { readonly lang: Lang }) {
       </div>
       <div class="blk-controls blk-secondary">
         <Choice
-          id={`${linked.id}-mode`}
+          {...linked.field('mode')}
           legend={text('mode')}
           options={WRITE_MODES.map((value) => ({ value, label: text(`mode.${value}`) }))}
-          value={mode}
-          onChange={(next) => linked.change({ step, mode: next })}
         />
       </div>
     </BlockFrame>

@@ -7,9 +7,14 @@ import {
   WRITE_MODES,
   type WriteMode,
 } from '../../../../course/models/storage/interrupted-write.ts';
-import { flagIn, flagToken, indices, numberIn } from '../../../ui/block-parts/link-numbers.ts';
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  type Format,
+  flag,
+  type LinkFields,
+  linkCodec,
+  oneOf,
+  whole,
+} from '../../../ui/controls/link-fields.ts';
 
 const hole: StripeFailure = { step: 2, failedDisk: 1, isParityFirst: false, hasPpl: false };
 
@@ -20,23 +25,23 @@ export const STRIPE_PRESETS = {
   ppl: { ...hole, hasPpl: true },
 } satisfies Record<string, StripeFailure>;
 
-export const stripeCodec: SettingsCodec<StripeFailure> = {
-  id: 'power-cut-stripe',
-  initial: hole,
-  encode: ({ step, failedDisk, isParityFirst, hasPpl }) => ({
-    step: String(step),
-    failed: String((failedDisk ?? -1) + 1),
-    parity: flagToken(isParityFirst),
-    ppl: flagToken(hasPpl),
-  }),
-  decode: (fields) => {
-    const step = numberIn(fields, 'step', indices(STRIPE_STEPS.length));
-    const failed = numberIn(fields, 'failed', indices(OLD_STRIPE.length + 1));
-    const [isParityFirst, hasPpl] = [flagIn(fields, 'parity'), flagIn(fields, 'ppl')];
-    if (step === null || failed === null || isParityFirst === null || hasPpl === null) return null;
-    return { step, failedDisk: failed === 0 ? undefined : failed - 1, isParityFirst, hasPpl };
+/** The link counts disks from 1, and has 0 for none. */
+const failedDisk: Format<number | undefined> = {
+  read: (text) => {
+    const disk = whole(0, OLD_STRIPE.length).read(text);
+    return disk === 0 ? undefined : disk && disk - 1;
   },
+  write: (disk) => String((disk ?? -1) + 1),
 };
+
+const STRIPE_FIELDS: LinkFields<StripeFailure> = {
+  step: whole(0, STRIPE_STEPS.length - 1),
+  failedDisk: ['failed', failedDisk],
+  isParityFirst: ['parity', flag('1', '0')],
+  hasPpl: ['ppl', flag('1', '0')],
+};
+
+export const stripeCodec = linkCodec('power-cut-stripe', hole, STRIPE_FIELDS, { defaults: {} });
 
 interface TxgSettings {
   readonly step: number;
@@ -50,13 +55,9 @@ export const TXG_PRESETS = {
   done: { step: 5, mode: 'async' },
 } satisfies Record<string, TxgSettings>;
 
-export const txgCodec: SettingsCodec<TxgSettings> = {
-  id: 'power-cut-txg',
-  initial: TXG_PRESETS.midway,
-  encode: ({ step, mode }) => ({ step: String(step), mode }),
-  decode: (fields) => {
-    const step = numberIn(fields, 'step', indices(TXG_STEPS.length));
-    const mode = wordIn(fields, 'mode', 'async', WRITE_MODES);
-    return step === null || mode === null ? null : { step, mode };
-  },
-};
+export const txgCodec = linkCodec<TxgSettings>(
+  'power-cut-txg',
+  TXG_PRESETS.midway,
+  { step: whole(0, TXG_STEPS.length - 1), mode: oneOf(WRITE_MODES) },
+  { defaults: { mode: 'async' } },
+);

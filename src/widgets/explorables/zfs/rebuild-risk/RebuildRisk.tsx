@@ -18,10 +18,11 @@ import {
   type RebuildSetup,
   rebuildOf,
 } from '../../../../course/models/storage/rebuild.ts';
-import { indices } from '../../../ui/block-parts/link-numbers.ts';
-import { BlockFrame, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
 import { Chart } from '../../../ui/chart/Chart.tsx';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
+import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
@@ -127,14 +128,12 @@ export default function RebuildRisk({ lang }: { readonly lang: Lang }) {
   const setup = linked.settings;
   const view = viewOf(lang, setup);
   const { text, rebuild, values } = view;
-  const change = (changes: Partial<RebuildSetup>) => linked.change({ ...setup, ...changes });
   const slider = (name: keyof typeof STOPS, valueText: string) => (
     <Slider
       label={text(`slider.${name}`)}
-      value={setup[name]}
+      {...linked.field(name)}
       valueText={valueText}
       range={STOPS[name]}
-      onChange={(value) => change({ [name]: value })}
     />
   );
   return (
@@ -148,17 +147,11 @@ export default function RebuildRisk({ lang }: { readonly lang: Lang }) {
     >
       <div class="blk-controls blk-secondary">
         <Choice
-          id="rebuild-risk-layout"
+          {...linked.field('layout')}
           legend={text('layout')}
           options={ARRAY_LAYOUTS.map((value) => ({ value, label: text(`layout.${value}`) }))}
-          value={setup.layout}
-          onChange={(layout) => change({ layout })}
         />
-        <Toggle
-          label={text('clustered', { count: ERRORS_PER_CLUSTER })}
-          isOn={setup.isClustered}
-          onChange={(isClustered) => change({ isClustered })}
-        />
+        <Checkbox {...linked.field('isClustered')} label={text('clustered', { count: ERRORS_PER_CLUSTER })} />
       </div>
       <div class="blk-sliders">
         {slider('disks', String(setup.disks))}

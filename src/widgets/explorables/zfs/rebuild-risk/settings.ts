@@ -1,8 +1,6 @@
 /** Presets, slider stops and link format of the rebuild explorable. */
 import { ARRAY_LAYOUTS, type RebuildSetup } from '../../../../course/models/storage/rebuild.ts';
-import { flagIn, flagToken, numberIn } from '../../../ui/block-parts/link-numbers.ts';
-import { wordIn } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { flag, type LinkFields, linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
 /** Every layout can be built from each of these disk counts. */
 export const STOPS = {
@@ -29,25 +27,13 @@ export const PRESETS = {
   large: { ...desktop, layout: 'raidz2', disks: 8, terabytes: 20, usedPercent: 70, exponent: 15 },
 } satisfies Record<string, RebuildSetup>;
 
-export const codec: SettingsCodec<RebuildSetup> = {
-  id: 'rebuild-risk',
-  initial: desktop,
-  encode: (setup) => ({
-    layout: setup.layout,
-    disks: String(setup.disks),
-    tb: String(setup.terabytes),
-    used: String(setup.usedPercent),
-    ure: String(setup.exponent),
-    clustered: flagToken(setup.isClustered),
-  }),
-  decode: (fields) => {
-    const layout = wordIn(fields, 'layout', 'raid5', ARRAY_LAYOUTS);
-    const disks = numberIn(fields, 'disks', STOPS.disks);
-    const terabytes = numberIn(fields, 'tb', STOPS.terabytes);
-    const usedPercent = numberIn(fields, 'used', STOPS.usedPercent);
-    const exponent = numberIn(fields, 'ure', STOPS.exponent);
-    const isClustered = flagIn(fields, 'clustered');
-    if (!layout || !disks || !terabytes || !usedPercent || !exponent || isClustered === null) return null;
-    return { layout, disks, terabytes, usedPercent, exponent, isClustered };
-  },
+const FIELDS: LinkFields<RebuildSetup> = {
+  layout: oneOf(ARRAY_LAYOUTS),
+  disks: oneOf(STOPS.disks),
+  terabytes: ['tb', oneOf(STOPS.terabytes)],
+  usedPercent: ['used', oneOf(STOPS.usedPercent)],
+  exponent: ['ure', oneOf(STOPS.exponent)],
+  isClustered: ['clustered', flag('1', '0')],
 };
+
+export const codec = linkCodec('rebuild-risk', desktop, FIELDS, { defaults: { layout: 'raid5' } });

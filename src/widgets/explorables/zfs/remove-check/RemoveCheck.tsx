@@ -1,14 +1,7 @@
 /** Entfernen-Prüfer: click something in a pool and see whether it may go, and by which rule not. */
 import { useMemo } from 'preact/hooks';
 import { versions } from '../../../../course/models/pool-design/design.ts';
-import {
-  limits,
-  presetNames,
-  presets,
-  type RemoveCase,
-  type RemovePreset,
-  troubles,
-} from '../../../../course/models/remove-check/case.ts';
+import { limits, presets, type RemovePreset, troubles } from '../../../../course/models/remove-check/case.ts';
 import { removeView } from '../../../../course/models/remove-check/model.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
@@ -38,11 +31,9 @@ interface RemoveCheckProps {
 
 function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCheckProps) {
   const text = removeTexts(lang);
-  const codec = useMemo(() => removeCodec(id, presets[preset]), [id, preset]);
-  const linked = useLinkedSettings(codec);
-  const { settings, change } = linked;
+  const linked = useLinkedSettings(removeCodec(id, presets[preset]));
+  const { settings, update, field } = linked;
   const view = useMemo(() => removeView(settings), [settings]);
-  const set = (part: Partial<RemoveCase>) => change({ ...settings, ...part });
   return (
     <LinkedFrame
       lang={lang}
@@ -51,67 +42,57 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
       isCompact
       presets={
         <Presets
-          legend={text('presets')}
-          names={presetNames}
+          lang={lang}
+          linked={linked}
+          presets={presets}
           label={(name) => text(`preset.${name}`)}
-          load={(name) => change(presets[name])}
+          legend={text('presets')}
         />
       }
       stageClass="rc"
-      stage={
-        view.kind === 'pool' ? (
-          <div class="rc-pool">
-            <PoolTree
-              lang={lang}
-              vdevs={view.vdevs}
-              chosen={view.chosen}
-              choose={(chosen) => set({ chosen })}
-            />
-            <VerdictBox lang={lang} name={view.chosen} verdict={view.verdict} />
-          </div>
-        ) : (
-          <Verdict tone="failed">
-            {happened(lang, view)}{' '}
-            {view.kind === 'unclear' && view.refusals.map((refusal) => refusalText(lang, refusal)).join(' ')}
-          </Verdict>
-        )
-      }
       controls={
         <div class="field-grid rc-controls">
           <WholeNumberField
+            {...field('used')}
             lang={lang}
-            id={`${id}-used`}
             label={text('used')}
             unit="%"
-            value={settings.used}
             minimum={0}
             maximum={limits.used}
-            onChange={(used) => set({ used })}
           />
+          <Select {...field('version')} label={text('version')} options={versions} />
           <Select
-            id={`${id}-version`}
-            label={text('version')}
-            options={versions.map((value) => ({ value, label: value }))}
-            value={settings.version}
-            onChange={(version) => set({ version })}
-          />
-          <Select
-            id={`${id}-trouble`}
+            {...field('trouble')}
             label={text('trouble')}
-            value={settings.trouble}
             options={troubles.map((value) => ({ value, label: text(`trouble.${value}`) }))}
-            onChange={(trouble) => set({ trouble })}
           />
         </div>
       }
       details={
         <Fold title={text('edit')}>
-          <CaseRows lang={lang} id={id} rows={settings.rows} change={(rows) => set({ rows })} />
+          <CaseRows lang={lang} {...field('rows')} />
         </Fold>
       }
       happened={happened(lang, view)}
       terminal={view.kind === 'pool' ? terminalLink(lang, removeStart(settings)) : undefined}
-    />
+    >
+      {view.kind === 'pool' ? (
+        <div class="rc-pool">
+          <PoolTree
+            lang={lang}
+            vdevs={view.vdevs}
+            chosen={view.chosen}
+            choose={(chosen) => update({ chosen })}
+          />
+          <VerdictBox lang={lang} name={view.chosen} verdict={view.verdict} />
+        </div>
+      ) : (
+        <Verdict tone="failed">
+          {happened(lang, view)}{' '}
+          {view.kind === 'unclear' && view.refusals.map((refusal) => refusalText(lang, refusal)).join(' ')}
+        </Verdict>
+      )}
+    </LinkedFrame>
   );
 }
 

@@ -12,8 +12,9 @@ import {
   TOTAL_BLOCKS,
   VAR_QUOTA,
 } from '../../../../course/models/storage/shared-space.ts';
-import { indices } from '../../../ui/block-parts/link-numbers.ts';
-import { BlockFrame, Lane, Toggle } from '../../../ui/block-parts/parts.tsx';
+import { BlockFrame, Lane } from '../../../ui/block-parts/parts.tsx';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -70,7 +71,6 @@ export default function PoolSpace({ lang }: { readonly lang: Lang }) {
   const text = sharedBlockTexts(lang);
   const linked = useLinkedSettings(poolCodec);
   const demand = linked.settings;
-  const change = (changes: Partial<SpaceDemand>) => linked.change({ ...demand, ...changes });
   const [partitions, pool] = [onPartitions(demand), inPool(demand)];
   const poolOwners = [
     ...FILE_SYSTEMS.flatMap((name) => repeat(name, pool[name])),
@@ -96,10 +96,9 @@ export default function PoolSpace({ lang }: { readonly lang: Lang }) {
           <Slider
             key={name}
             label={text('demand', { name })}
-            value={demand[name]}
+            {...linked.field(name)}
             valueText={`${demand[name]}\u00a0GiB`}
             range={{ min: 0, max: TOTAL_BLOCKS }}
-            onChange={(value) => change({ [name]: value })}
           />
         ))}
       </div>
@@ -118,16 +117,8 @@ export default function PoolSpace({ lang }: { readonly lang: Lang }) {
         />
       </div>
       <div class="blk-controls blk-secondary">
-        <Toggle
-          label={text('quota', { size: VAR_QUOTA })}
-          isOn={demand.hasQuota}
-          onChange={(hasQuota) => change({ hasQuota })}
-        />
-        <Toggle
-          label={text('reservation', { size: DB_RESERVATION })}
-          isOn={demand.hasReservation}
-          onChange={(hasReservation) => change({ hasReservation })}
-        />
+        <Checkbox {...linked.field('hasQuota')} label={text('quota', { size: VAR_QUOTA })} />
+        <Checkbox {...linked.field('hasReservation')} label={text('reservation', { size: DB_RESERVATION })} />
       </div>
     </BlockFrame>
   );

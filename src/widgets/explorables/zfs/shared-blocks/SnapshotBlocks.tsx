@@ -7,9 +7,10 @@ import {
   POOL_BLOCKS,
   spaceOf,
 } from '../../../../course/models/storage/shared-blocks.ts';
-import { indices } from '../../../ui/block-parts/link-numbers.ts';
 import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { indices } from '../../../ui/controls/indices.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec } from './settings.ts';
@@ -46,14 +47,9 @@ export default function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
     >
       <div class="blk-controls blk-secondary" ref={commands}>
         {COMMANDS.map((name) => (
-          <button
-            key={name}
-            type="button"
-            class={name === 'snapshot' ? 'button button-primary' : 'button'}
-            onClick={() => run([name])}
-          >
+          <Button key={name} isPrimary={name === 'snapshot'} onClick={() => run([name])}>
             {text(`command.${name}`)}
-          </button>
+          </Button>
         ))}
       </div>
       <div class="drawing share">

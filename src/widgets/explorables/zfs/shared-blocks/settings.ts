@@ -5,9 +5,9 @@ import {
   SNAPSHOTS_MAX,
 } from '../../../../course/models/storage/shared-blocks.ts';
 import { type SpaceDemand, TOTAL_BLOCKS } from '../../../../course/models/storage/shared-space.ts';
-import { flagIn, flagToken, indices, numberIn } from '../../../ui/block-parts/link-numbers.ts';
 import { actionCodec } from '../../../ui/controls/action-log.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { indices } from '../../../ui/controls/indices.ts';
+import { flag, type LinkFields, linkCodec, whole } from '../../../ui/controls/link-fields.ts';
 
 const write = (...positions: readonly number[]) => positions.map((at) => ['write', at] as const);
 
@@ -35,22 +35,12 @@ export const POOL_PRESETS = {
   quota: { ...logs, var: TOTAL_BLOCKS, hasQuota: true },
 } satisfies Record<string, SpaceDemand>;
 
-export const poolCodec: SettingsCodec<SpaceDemand> = {
-  id: 'shared-blocks-pool',
-  initial: logs,
-  encode: (demand) => ({
-    home: String(demand.home),
-    var: String(demand.var),
-    db: String(demand.db),
-    quota: flagToken(demand.hasQuota),
-    reserve: flagToken(demand.hasReservation),
-  }),
-  decode: (fields) => {
-    const size = (name: string) => numberIn(fields, name, indices(TOTAL_BLOCKS + 1));
-    const [home, varSize, db] = [size('home'), size('var'), size('db')];
-    const [hasQuota, hasReservation] = [flagIn(fields, 'quota'), flagIn(fields, 'reserve')];
-    if (home === null || varSize === null || db === null || hasQuota === null || hasReservation === null)
-      return null;
-    return { home, var: varSize, db, hasQuota, hasReservation };
-  },
+const POOL_FIELDS: LinkFields<SpaceDemand> = {
+  home: whole(0, TOTAL_BLOCKS),
+  var: whole(0, TOTAL_BLOCKS),
+  db: whole(0, TOTAL_BLOCKS),
+  hasQuota: ['quota', flag('1', '0')],
+  hasReservation: ['reserve', flag('1', '0')],
 };
+
+export const poolCodec = linkCodec('shared-blocks-pool', logs, POOL_FIELDS, { defaults: {} });

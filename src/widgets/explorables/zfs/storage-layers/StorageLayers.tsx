@@ -84,33 +84,26 @@ export default function StorageLayers({ lang }: { readonly lang: Lang }) {
   const linked = useLinkedSettings(codec);
   const fault = linked.settings;
   return (
-    <LinkedFrame
-      lang={lang}
-      linked={linked}
-      text={text}
-      stageClass="sy"
-      stage={
-        <div class="drawing sy-body">
-          <fieldset class="sy-faults" aria-label={text('faults')}>
-            <b aria-hidden="true">{text('faults')}</b>
-            {FAULTS.map((one) => (
-              <label key={one} data-origin={ORIGINS[one]}>
-                <input
-                  type="radio"
-                  name={linked.id}
-                  checked={one === fault}
-                  onChange={() => linked.change(one)}
-                />
-                {text(`fault.${one}`)}
-              </label>
-            ))}
-          </fieldset>
-          {STACKS.map((stack) => (
-            <Column key={stack} lang={lang} stack={stack} fault={fault} />
+    <LinkedFrame lang={lang} linked={linked} text={text} stageClass="sy" happened={text(`say.${fault}`)}>
+      <div class="drawing sy-body">
+        <fieldset class="sy-faults" aria-label={text('faults')}>
+          <b aria-hidden="true">{text('faults')}</b>
+          {FAULTS.map((one) => (
+            <label key={one} data-origin={ORIGINS[one]}>
+              <input
+                type="radio"
+                name={linked.id}
+                checked={one === fault}
+                onChange={() => linked.change(one)}
+              />
+              {text(`fault.${one}`)}
+            </label>
           ))}
-        </div>
-      }
-      happened={text(`say.${fault}`)}
-    />
+        </fieldset>
+        {STACKS.map((stack) => (
+          <Column key={stack} lang={lang} stack={stack} fault={fault} />
+        ))}
+      </div>
+    </LinkedFrame>
   );
 }

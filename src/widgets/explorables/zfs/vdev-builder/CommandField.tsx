@@ -7,20 +7,15 @@ import {
 } from '../../../../course/models/pool-design/command-line.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { copyText } from '../../../ui/frame/copy-text.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { EditorProps } from './props.ts';
 import { issueSentence } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 
-interface Props {
-  readonly lang: Lang;
-  readonly id: string;
-  readonly design: Design;
-  readonly change: (design: Design) => void;
-}
-
-export function CommandField({ lang, id, design, change }: Props) {
+export function CommandField({ lang, linked }: EditorProps) {
+  const { id, settings: design, change } = linked;
   const text = builderTexts(lang);
   const [answer, setAnswer] = useState<'copied' | 'copyRefused'>();
   const written = writeCommand(design);
@@ -76,9 +71,7 @@ export function CommandField({ lang, id, design, change }: Props) {
         <div aria-live="polite">{draft.note && <p class="field-hint field-note">{draft.note}</p>}</div>
       </div>
       <div class="vb-line-actions">
-        <button type="button" class="button" onClick={copy}>
-          {text('copy')}
-        </button>
+        <Button onClick={copy}>{text('copy')}</Button>
         <span role="status" class="vb-soft">
           {answer ? text(answer) : null}
         </span>

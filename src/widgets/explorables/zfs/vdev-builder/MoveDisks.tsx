@@ -4,30 +4,27 @@ import { useState } from 'preact/hooks';
 import { type Design, freePlaces } from '../../../../course/models/pool-design/design.ts';
 import { moveDisks, removeDisks, type Target } from '../../../../course/models/pool-design/edit.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { vdevName } from './labels.ts';
+import type { EditorProps } from './props.ts';
 import { builderTexts } from './texts.ts';
 
-interface Props {
-  readonly lang: Lang;
-  readonly id: string;
-  readonly design: Design;
+interface Props extends EditorProps {
   readonly selected: readonly number[];
   readonly select: (places: readonly number[]) => void;
-  readonly change: (design: Design) => void;
 }
 
-export function MoveDisks({ lang, id, design, selected, select, change }: Props) {
+export function MoveDisks({ lang, linked, selected, select }: Props) {
+  const { id, settings: design, change } = linked;
   const text = builderTexts(lang);
-  const [wanted, setWanted] = useState('new');
-  const options = [
+  const [wanted, setWanted] = useState<Target>('new');
+  const options: { value: Target; label: string }[] = [
     { value: 'new', label: text('target.new') },
-    ...design.vdevs.map((_, at) => ({ value: String(at), label: vdevName(lang, design, at) })),
+    ...design.vdevs.map((_, at) => ({ value: at, label: vdevName(lang, design, at) })),
     { value: 'rack', label: text('target.rack') },
   ];
-  const value = options.some((option) => option.value === wanted) ? wanted : 'new';
-  const target: Target = value === 'new' || value === 'rack' ? value : Number(value);
+  const target = options.some((option) => option.value === wanted) ? wanted : 'new';
   const free = freePlaces(design);
   const areAllFree = selected.every((place) => free.includes(place));
   const run = (next: Design) => {
@@ -45,23 +42,14 @@ export function MoveDisks({ lang, id, design, selected, select, change }: Props)
           id={`${id}-target`}
           label={text('moveTo')}
           options={options}
-          value={value}
+          value={target}
           onChange={setWanted}
         />
-        <button type="button" class="button" onClick={() => run(moveDisks(design, selected, target))}>
-          {text('move')}
-        </button>
-        <button
-          type="button"
-          class="button"
-          disabled={!areAllFree}
-          onClick={() => run(removeDisks(design, selected))}
-        >
+        <Button onClick={() => run(moveDisks(design, selected, target))}>{text('move')}</Button>
+        <Button disabled={!areAllFree} onClick={() => run(removeDisks(design, selected))}>
           {text('takeOut')}
-        </button>
-        <button type="button" class="button" onClick={() => select([])}>
-          {text('clearSelection')}
-        </button>
+        </Button>
+        <Button onClick={() => select([])}>{text('clearSelection')}</Button>
       </div>
       {isOff || areAllFree ? null : <p class="field-hint">{text('takeOutHint')}</p>}
     </div>

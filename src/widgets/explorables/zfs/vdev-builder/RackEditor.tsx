@@ -4,31 +4,25 @@ import {
   type CatalogueDisk,
   catalogue,
   catalogueDisks,
-  type Design,
   diskRange,
   freePlaces,
   rackLimit,
 } from '../../../../course/models/pool-design/design.ts';
 import { addDisks, removeDisks } from '../../../../course/models/pool-design/edit.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { NumberField } from '../../../ui/controls/NumberField.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
+import { Select, SelectInput } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { countText } from './labels.ts';
+import type { EditorProps } from './props.ts';
 import { builderTexts } from './texts.ts';
 
 /** Decimal units, as disks are sold, and the binary ones of virtual disks. */
 const units = { GB: 1e9, TB: 1e12, GiB: 2 ** 30, TiB: 2 ** 40 } as const;
 const unitNames = ['GB', 'TB', 'GiB', 'TiB'] as const satisfies readonly (keyof typeof units)[];
 
-interface Props {
-  readonly lang: Lang;
-  readonly id: string;
-  readonly design: Design;
-  readonly change: (design: Design) => void;
-}
-
-export function RackEditor({ lang, id, design, change }: Props) {
+export function RackEditor({ lang, linked }: EditorProps) {
+  const { id, settings: design, change } = linked;
   const text = builderTexts(lang);
   const [count, setCount] = useState(1);
   const [kind, setKind] = useState<CatalogueDisk | 'own'>('hdd4');
@@ -71,41 +65,23 @@ export function RackEditor({ lang, id, design, change }: Props) {
             range={range}
             onChange={setAmount}
           >
-            <select
+            <SelectInput
               class="input field-unit"
               aria-label={text('ownUnit')}
+              options={unitNames}
               value={unit}
-              onChange={(event) => {
-                const chosen = unitNames.find((name) => name === event.currentTarget.value);
-                if (chosen) setUnit(chosen);
-              }}
-            >
-              {unitNames.map((name) => (
-                <option key={name} value={name}>
-                  {name}
-                </option>
-              ))}
-            </select>
+              onChange={setUnit}
+            />
           </NumberField>
         ) : null}
       </div>
       <div class="button-row">
-        <button
-          type="button"
-          class="button"
-          disabled={room === 0}
-          onClick={() => change(addDisks(design, bytes, wanted))}
-        >
+        <Button disabled={room === 0} onClick={() => change(addDisks(design, bytes, wanted))}>
           {countText(lang, 'addButton', wanted)}
-        </button>
-        <button
-          type="button"
-          class="button"
-          disabled={free.length === 0}
-          onClick={() => change(removeDisks(design, free))}
-        >
+        </Button>
+        <Button disabled={free.length === 0} onClick={() => change(removeDisks(design, free))}>
           {text('removeFree')}
-        </button>
+        </Button>
       </div>
     </fieldset>
   );

@@ -1,11 +1,7 @@
 /** vdev-Baukasten: a pool from a rack of disks, with its space, its chances and what it may become. */
 import { useMemo, useState } from 'preact/hooks';
 import { view } from '../../../../course/models/pool-design/model.ts';
-import {
-  type BuilderPreset,
-  presetDesign,
-  presetNames,
-} from '../../../../course/models/pool-design/presets.ts';
+import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
@@ -36,8 +32,7 @@ interface VdevBuilderProps {
 
 function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevBuilderProps) {
   const text = builderTexts(lang);
-  const codec = useMemo(() => builderCodec(id, presetDesign(preset)), [id, preset]);
-  const linked = useLinkedSettings(codec);
+  const linked = useLinkedSettings(builderCodec(id, presetDesigns[preset]));
   const { settings: design, change } = linked;
   const [wantedVdev, selectVdev] = useState(0);
   const [wantedDisks, selectDisks] = useState<readonly number[]>([]);
@@ -45,7 +40,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
   const selectedVdev = Math.max(0, Math.min(wantedVdev, design.vdevs.length - 1));
   const selectedDisks = wantedDisks.filter((place) => (design.rack[place] ?? 0) > 0);
   const start = builderStart(design);
-  const common = { lang, id, design, change };
+  const common = { lang, linked };
   const disks = { selected: selectedDisks, select: selectDisks };
   const noResult = <p>{text(shown.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
   return (
@@ -56,10 +51,11 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       isCompact
       presets={
         <Presets
-          legend={text('presets')}
-          names={presetNames}
+          lang={lang}
+          linked={linked}
+          presets={presetDesigns}
           label={(name) => text(`preset.${name}`)}
-          load={(name) => change(presetDesign(name))}
+          legend={text('presets')}
         />
       }
       headline={shown.kind === 'result' ? <Headline lang={lang} view={shown} /> : noResult}
@@ -69,23 +65,6 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
         </Fold>
       }
       stageClass="vb"
-      stage={
-        <>
-          {shown.kind === 'result' ? <FillMarks lang={lang} view={shown} /> : null}
-          <Refusals lang={lang} design={design} problems={shown.problems} />
-          <PoolDrawing
-            lang={lang}
-            design={design}
-            problems={shown.problems}
-            selectedVdev={selectedVdev}
-            selectVdev={selectVdev}
-            selectedDisks={selectedDisks}
-            selectDisks={selectDisks}
-            change={change}
-          />
-          <MoveDisks {...common} {...disks} />
-        </>
-      }
       controls={
         <div class="vb-controls">
           <VdevEditor {...common} selected={selectedVdev} select={selectVdev} />
@@ -108,7 +87,21 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       }
       happened={happened(lang, design, shown)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
-    />
+    >
+      {shown.kind === 'result' ? <FillMarks lang={lang} view={shown} /> : null}
+      <Refusals lang={lang} design={design} problems={shown.problems} />
+      <PoolDrawing
+        lang={lang}
+        design={design}
+        problems={shown.problems}
+        selectedVdev={selectedVdev}
+        selectVdev={selectVdev}
+        selectedDisks={selectedDisks}
+        selectDisks={selectDisks}
+        change={change}
+      />
+      <MoveDisks {...common} {...disks} />
+    </LinkedFrame>
   );
 }
 

@@ -1,6 +1,6 @@
 /** Kind and width of one vdev, and making and dissolving vdevs. */
 
-import { type Design, freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { freePlaces } from '../../../../course/models/pool-design/design.ts';
 import {
   addVdev,
   kindOf,
@@ -10,22 +10,20 @@ import {
   setKind,
   vdevKinds,
 } from '../../../../course/models/pool-design/edit.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { vdevName } from './labels.ts';
+import type { EditorProps } from './props.ts';
 import { builderTexts } from './texts.ts';
 
-interface Props {
-  readonly lang: Lang;
-  readonly id: string;
-  readonly design: Design;
+interface Props extends EditorProps {
   readonly selected: number;
   readonly select: (at: number) => void;
-  readonly change: (design: Design) => void;
 }
 
-export function VdevEditor({ lang, id, design, selected, select, change }: Props) {
+export function VdevEditor({ lang, linked, selected, select }: Props) {
+  const { id, settings: design, change } = linked;
   const text = builderTexts(lang);
   const vdev = design.vdevs[selected];
   const free = freePlaces(design).length;
@@ -42,9 +40,9 @@ export function VdevEditor({ lang, id, design, selected, select, change }: Props
           <Select
             id={`${id}-vdev`}
             label={text('vdev')}
-            options={design.vdevs.map((_, at) => ({ value: String(at), label: vdevName(lang, design, at) }))}
-            value={String(selected)}
-            onChange={(at) => select(Number(at))}
+            options={design.vdevs.map((_, at) => ({ value: at, label: vdevName(lang, design, at) }))}
+            value={selected}
+            onChange={select}
           />
           <Select
             id={`${id}-kind`}
@@ -90,13 +88,11 @@ export function VdevEditor({ lang, id, design, selected, select, change }: Props
         </div>
       ) : null}
       <div class="button-row">
-        <button type="button" class="button" disabled={free === 0} onClick={add}>
+        <Button disabled={free === 0} onClick={add}>
           {text(vdev ? 'addVdev' : 'firstVdev')}
-        </button>
+        </Button>
         {vdev ? (
-          <button type="button" class="button" onClick={() => change(removeVdev(design, selected))}>
-            {text('removeVdev')}
-          </button>
+          <Button onClick={() => change(removeVdev(design, selected))}>{text('removeVdev')}</Button>
         ) : null}
       </div>
       {free === 0 ? <p class="field-hint">{text('noFree')}</p> : null}

@@ -4,7 +4,7 @@ import { risksOf } from '../../../../../src/course/inspect/report/risks.ts';
 import { assumedSentences } from '../../../../../src/course/inspect/sentences/assumed-text.ts';
 import { refusalText } from '../../../../../src/course/inspect/sentences/input-text.ts';
 import { rowText } from '../../../../../src/course/inspect/sentences/row-text.ts';
-import { presetDesign } from '../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
@@ -64,7 +64,7 @@ it('opens a lone zpool status in the vdev tools', () => {
     'data ONLINE 0 0 0\n raidz1-0 ONLINE 0 0 0\n  a ONLINE 0 0 0\n  b ONLINE 0 0 0\n  c ONLINE 0 0 0\n d ONLINE 0 0 0\ncache\n e ONLINE 0 0 0';
   const [pool] = clusterOf(status).inventory.pools;
   if (!pool) throw new Error('The pool was not read.');
-  expect(builderCodec('id', presetDesign('six-raidz2')).decode(builderFields(pool, 4000))).toMatchObject({
+  expect(builderCodec('id', presetDesigns['six-raidz2']).decode(builderFields(pool, 4000))).toMatchObject({
     pool: 'data',
     rack: Array(4).fill(4e12),
     vdevs: [

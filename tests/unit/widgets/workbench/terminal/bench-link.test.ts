@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isPoolHealthy } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { writeCommand } from '../../../../../src/course/models/pool-design/command-line.ts';
-import { presetDesign, presetNames } from '../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { OPENZFS_VERSIONS } from '../../../../../src/simulator/zfs/features.ts';
 import { fragmentTo, parseFragment, readPart } from '../../../../../src/widgets/ui/frame/fragment.ts';
 import {
@@ -38,8 +38,8 @@ describe('the start state of a terminal in the link', () => {
     );
   });
 
-  it.each(presetNames)('takes the line of the builder’s example %s', (name) => {
-    const line = writeCommand(presetDesign(name));
+  it.each(Object.keys(presetDesigns))('takes the line of the builder’s example %s', (name) => {
+    const line = writeCommand(presetDesigns[name]);
     const { ok } = decodeBenchStart(encodeBenchStart({ bench, lines: [line] }));
     expect(ok).toBe(true);
   });

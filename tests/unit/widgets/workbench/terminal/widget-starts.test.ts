@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { versions } from '../../../../../src/course/models/pool-design/design.ts';
-import { presetDesign, presetNames } from '../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { problemsOf } from '../../../../../src/course/models/pool-design/problems.ts';
 import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
@@ -47,22 +47,25 @@ function begun(start: BenchStart | undefined) {
 }
 
 describe('the terminal that a widget leads to', () => {
-  it.each(presetNames.filter((name) => name !== 'empty'))('has the pool of the builder’s %s', (name) => {
-    const design = presetDesign(name);
-    const { pool, said, disks } = begun(builderStart(design));
-    expect(disks.map(({ sizeBytes }) => sizeBytes)).toEqual(design.rack.filter((bytes) => bytes > 0));
-    if (problemsOf(design).overridable.length > 0 && !design.isForced) {
-      expect(pool).toBeUndefined();
-      expect(said).toContain('mismatched replication level');
-      return;
-    }
-    expect(pool?.name).toBe(design.pool);
-    const used = design.vdevs.flatMap((vdev) => vdev.disks).length;
-    expect(pool && liveTopLevels(pool).flatMap(({ vdev }) => leavesOf(vdev))).toHaveLength(used);
-  });
+  it.each(Object.keys(presetDesigns).filter((name) => name !== 'empty'))(
+    'has the pool of the builder’s %s',
+    (name) => {
+      const design = presetDesigns[name];
+      const { pool, said, disks } = begun(builderStart(design));
+      expect(disks.map(({ sizeBytes }) => sizeBytes)).toEqual(design.rack.filter((bytes) => bytes > 0));
+      if (problemsOf(design).overridable.length > 0 && !design.isForced) {
+        expect(pool).toBeUndefined();
+        expect(said).toContain('mismatched replication level');
+        return;
+      }
+      expect(pool?.name).toBe(design.pool);
+      const used = design.vdevs.flatMap((vdev) => vdev.disks).length;
+      expect(pool && liveTopLevels(pool).flatMap(({ vdev }) => leavesOf(vdev))).toHaveLength(used);
+    },
+  );
 
   it('does not begin with an empty design', () => {
-    expect(builderStart(presetDesign('empty'))).toBeUndefined();
+    expect(builderStart(presetDesigns.empty)).toBeUndefined();
   });
 
   it.each(puzzleNames)('has pool A of %s, and the free disks beside it', (name) => {

@@ -4,7 +4,6 @@ import {
   addInLongestUptime,
   addOutage,
   changeOutage,
-  removeOutage,
   splitLongest,
 } from '../../../../../../src/course/models/outage-record/edit.ts';
 import {
@@ -88,7 +87,6 @@ describe('drawing', () => {
     const added = addOutage(tight, { startHours: 5, lengthHours: 2 });
     const changed = changeOutage(added, 1, { length: { value: 30, unit: 'min' } });
     expect(changed.outages[1]).toEqual({ start: hours(5), length: { value: 30, unit: 'min' } });
-    expect(removeOutage(changed, 0).outages).toEqual([changed.outages[1]]);
   });
 
   it.each([

@@ -9,7 +9,6 @@ import {
 import {
   cluster,
   codecFor,
-  encode,
   PRESETS,
   type Settings,
 } from '../../../../../../src/widgets/explorables/cluster/quorum/settings.ts';
@@ -116,7 +115,7 @@ describe('links', () => {
     for (const preset of Object.values(PRESETS))
       for (const nodes of upTo(7)) {
         const settings = changed(resized(preset, nodes), {});
-        expect(codecFor('majority').decode(encode(settings))).toEqual(settings);
+        expect(codecFor('majority').decode(codecFor('majority').encode(settings))).toEqual(settings);
       }
   });
 

@@ -10,13 +10,12 @@ import {
 import {
   type BuilderPreset,
   paletteBlock,
-  presetDiagram,
-  presetNames,
+  presetDiagrams,
 } from '../../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
 
 const text = builderTexts('de');
-const preset = (name: BuilderPreset) => presetDiagram(name, text);
+const preset = (name: BuilderPreset) => presetDiagrams(text)[name];
 const plain = (sentence: string) => sentence.replace(/[\u00a0\u202f]/g, ' ');
 
 describe('presets are the worked examples', () => {
@@ -91,7 +90,7 @@ describe('two ways to rate a block', () => {
 });
 
 describe('the link', () => {
-  it.each(presetNames)('brings %s back', (name) => {
+  it.each(Object.keys(presetDiagrams(text)))('brings %s back', (name) => {
     const diagram = preset(name);
     expect(readDiagram(writeDiagram(diagram))).toEqual(diagram);
   });

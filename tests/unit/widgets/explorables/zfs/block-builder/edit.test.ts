@@ -18,13 +18,12 @@ import { type Group, selectable } from '../../../../../../src/course/models/bloc
 import {
   palette,
   paletteBlock,
-  presetDiagram,
-  presetNames,
+  presetDiagrams,
 } from '../../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
 
 const text = builderTexts('en');
-const chain = presetDiagram('chain', text);
+const chain = presetDiagrams(text).chain;
 const names = (root: Group) => blocksOf(root).map(({ name }) => name);
 const written = (root: Group) => writeDiagram(root).replaceAll(/\*[\d.-]+(?=[~)])/gu, '');
 
@@ -103,8 +102,8 @@ describe('any sequence of changes', () => {
   it('leaves a sound diagram with unique ids that its link brings back', () => {
     const run = fc.array(fc.tuple(change, fc.nat(100), fc.nat(100)), { maxLength: 30 });
     fc.assert(
-      fc.property(fc.constantFrom(...presetNames), run, (preset, changes) => {
-        let root = presetDiagram(preset, text);
+      fc.property(fc.constantFrom(...Object.keys(presetDiagrams(text))), run, (preset, changes) => {
+        let root = presetDiagrams(text)[preset];
         for (const [apply, a, b] of changes) {
           const ids = nodesOf(root).map(({ id }) => id);
           root = apply(root, ids[a % ids.length] ?? '', ids[b % ids.length] ?? '');

@@ -5,13 +5,13 @@ import {
   readCommand,
   writeCommand,
 } from '../../../../../../src/course/models/pool-design/command-line.ts';
-import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { problemsOf } from '../../../../../../src/course/models/pool-design/problems.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 import { anyDesign } from './designs.ts';
 
-const six = presetDesign('six-raidz2');
+const six = presetDesigns['six-raidz2'];
 const issue = (line: string) => {
   const read = readCommand(line, six);
   return read.ok ? 'none' : read.issue.code;
@@ -20,13 +20,13 @@ const issue = (line: string) => {
 describe('the line', () => {
   it('is what one would type', () => {
     expect(writeCommand(six)).toBe('zpool create -o ashift=12 tank raidz2 sda sdb sdc sdd sde sdf');
-    expect(writeCommand(presetDesign('accident'))).toBe(
+    expect(writeCommand(presetDesigns.accident)).toBe(
       'zpool create -o ashift=12 tank sdd raidz1 sda sdb sdc',
     );
     expect(writeCommand({ ...six, isForced: true, recordBytes: 2 ** 20 })).toMatch(
       /^zpool create -f -o ashift=12 -O recordsize=1M tank /,
     );
-    expect(writeCommand(presetDesign('draid'))).toContain('tank draid2:8d:24c:2s sda');
+    expect(writeCommand(presetDesigns.draid)).toContain('tank draid2:8d:24c:2s sda');
   });
 
   it('is read in all its forms', () => {
@@ -41,7 +41,7 @@ describe('the line', () => {
         { layout: { type: 'mirror' }, disks: [2, 3] },
       ],
     });
-    const file = readCommand('zpool create -O recordsize=1M tank sdh sdg', presetDesign('six-mirrors'));
+    const file = readCommand('zpool create -O recordsize=1M tank sdh sdg', presetDesigns['six-mirrors']);
     expect(file.ok && file.value).toMatchObject({
       owner: 'file',
       recordBytes: 2 ** 20,

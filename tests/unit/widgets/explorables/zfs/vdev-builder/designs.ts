@@ -16,7 +16,7 @@ import {
   setKind,
   vdevKinds,
 } from '../../../../../../src/course/models/pool-design/edit.ts';
-import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 
 type Change = (design: Design) => Design;
 
@@ -70,4 +70,4 @@ const anyChange: fc.Arbitrary<Change> = fc.oneof(
 /** Whatever some changes make of an empty pool. */
 export const anyDesign: fc.Arbitrary<Design> = fc
   .array(anyChange, { maxLength: 14 })
-  .map((changes) => changes.reduce((design, change) => change(design), presetDesign('empty')));
+  .map((changes) => changes.reduce((design, change) => change(design), presetDesigns.empty));

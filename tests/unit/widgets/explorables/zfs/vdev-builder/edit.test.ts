@@ -10,11 +10,11 @@ import {
   setDiskCount,
   setKind,
 } from '../../../../../../src/course/models/pool-design/edit.ts';
-import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { diskName } from '../../../../../../src/simulator/hardware/disk-name.ts';
 import { anyDesign } from './designs.ts';
 
-const six = presetDesign('six-raidz2');
+const six = presetDesigns['six-raidz2'];
 
 describe('changes', () => {
   it('a count takes free disks of the vdev’s size and gives the last ones back', () => {
@@ -24,7 +24,7 @@ describe('changes', () => {
   });
 
   it('one more vdev is like the last one, as far as there are disks', () => {
-    expect(addVdev(presetDesign('six-mirrors')).vdevs).toHaveLength(4);
+    expect(addVdev(presetDesigns['six-mirrors']).vdevs).toHaveLength(4);
     expect(addVdev(six).vdevs[1]).toEqual({ layout: { type: 'raidz', parity: 2 }, disks: [6, 7] });
     expect(addVdev(addVdev(six)).vdevs).toHaveLength(2);
   });

@@ -2,17 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { capacityOf } from '../../../../../../src/course/models/pool-design/capacity.ts';
 import { view } from '../../../../../../src/course/models/pool-design/model.ts';
-import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { anyDesign } from './designs.ts';
 
 const TIB = 2 ** 40;
-const six = presetDesign('six-raidz2');
+const six = presetDesigns['six-raidz2'];
 
 describe('the lesson’s designs', () => {
   it('six disks of 4 TB: 14.4 TiB as raidz2, 10.8 as mirrors, 7.2 with volumes of 8 KiB blocks', () => {
     expect(capacityOf(six).space.usableBytes / TIB).toBeCloseTo(14.4, 1);
     expect(capacityOf(six).dataBytes / capacityOf(six).space.usableBytes).toBeCloseTo(1, 2);
-    expect(capacityOf(presetDesign('six-mirrors')).space.usableBytes / TIB).toBeCloseTo(10.75, 1);
+    expect(capacityOf(presetDesigns['six-mirrors']).space.usableBytes / TIB).toBeCloseTo(10.75, 1);
     const small = { ...six, owner: 'volume' as const, volumeBlockBytes: 8192 };
     expect(capacityOf(small).dataBytes / TIB).toBeCloseTo(7.21, 1);
     expect(capacityOf(small).blocks[0]).toMatchObject({ allocatedBytes: 24_576, physicalBytes: 8192 });
@@ -26,15 +26,15 @@ describe('the lesson’s designs', () => {
   });
 
   it('three mirrors survive two of three failures by luck, the accident none for sure', () => {
-    const mirrors = view(presetDesign('six-mirrors'));
+    const mirrors = view(presetDesigns['six-mirrors']);
     expect(mirrors.kind === 'result' && mirrors.survival).toEqual({ guaranteed: 1, best: 3 });
-    const accident = view(presetDesign('accident'));
+    const accident = view(presetDesigns.accident);
     expect(accident.problems.overridable).toEqual([{ rule: 'replication.types', types: ['disk', 'raidz'] }]);
     expect(accident.kind === 'result' && accident.survival).toEqual({ guaranteed: 0, best: 1 });
   });
 
   it('twins are told once', () => {
-    const mirrors = view(presetDesign('six-mirrors'));
+    const mirrors = view(presetDesigns['six-mirrors']);
     expect(mirrors.kind === 'result' && mirrors.moves.map(({ kind }) => kind)).toEqual([
       'attach',
       'detach',
@@ -45,8 +45,8 @@ describe('the lesson’s designs', () => {
   });
 
   it('without vdevs there is nothing to count, and dRAID needs its version', () => {
-    expect(view(presetDesign('empty')).kind).toBe('empty');
-    expect(view({ ...presetDesign('draid'), version: '0.8' }).kind).toBe('impossible');
+    expect(view(presetDesigns.empty).kind).toBe('empty');
+    expect(view({ ...presetDesigns.draid, version: '0.8' }).kind).toBe('impossible');
   });
 });
 

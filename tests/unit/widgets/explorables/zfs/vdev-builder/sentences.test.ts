@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
 import { view } from '../../../../../../src/course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../../../src/course/models/pool-design/move-command.ts';
-import { type BuilderPreset, presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import {
+  type BuilderPreset,
+  presetDesigns,
+} from '../../../../../../src/course/models/pool-design/presets.ts';
 import { happened } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/happened.ts';
 import { shareText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/labels.ts';
 import {
@@ -17,9 +20,9 @@ import type { Lang } from '../../../../../../src/widgets/ui/frame/texts.ts';
 import { anyDesign } from './designs.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
-const six = presetDesign('six-raidz2');
+const six = presetDesigns['six-raidz2'];
 const said = (lang: Lang, preset: BuilderPreset) => {
-  const design = presetDesign(preset);
+  const design = presetDesigns[preset];
   return plain(happened(lang, design, view(design)));
 };
 
@@ -88,7 +91,7 @@ describe('what the builder says', () => {
 
 describe('the next step as a command', () => {
   const commands = (preset: BuilderPreset) => {
-    const design = presetDesign(preset);
+    const design = presetDesigns[preset];
     const shown = view(design);
     return shown.kind === 'result' ? shown.moves.map((move) => moveCommand(design, move, 'NEW')) : [];
   };

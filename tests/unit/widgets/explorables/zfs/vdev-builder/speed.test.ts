@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
 import { view } from '../../../../../../src/course/models/pool-design/model.ts';
-import { presetDesign } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { poolSpeed, speedKinds, vdevSpeed } from '../../../../../../src/course/models/pool-design/speed.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { anyDesign } from './designs.ts';
 
 describe('the estimate of a pool’s speed', () => {
   it('gives a raidz the random work of one disk and the streams of its data disks', () => {
-    expect(poolSpeed(presetDesign('six-raidz2'))).toEqual({
+    expect(poolSpeed(presetDesigns['six-raidz2'])).toEqual({
       randomRead: 1,
       randomWrite: 1,
       streamRead: 4,
@@ -18,7 +18,7 @@ describe('the estimate of a pool’s speed', () => {
   });
 
   it('lets mirrors read from all sides and write like one disk each', () => {
-    expect(poolSpeed(presetDesign('six-mirrors'))).toEqual({
+    expect(poolSpeed(presetDesigns['six-mirrors'])).toEqual({
       randomRead: 6,
       randomWrite: 3,
       streamRead: 6,
@@ -52,7 +52,7 @@ describe('the estimate of a pool’s speed', () => {
 
 describe('a link that names a single disk behind a mirror', () => {
   it('is read with the single disk in front, where a command can have it', () => {
-    const { decode } = builderCodec('b', presetDesign('empty'));
+    const { decode } = builderCodec('b', presetDesigns.empty);
     const design = decode({ disks: '3*hdd4', vdevs: 'mirror.0.1~stripe.2' });
     expect(design && writeCommand(design)).toMatch(/ sdc mirror sda sdb$/);
   });

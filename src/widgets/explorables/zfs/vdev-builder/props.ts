@@ -1,0 +1,9 @@
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+
+/** What every editor of the pool is given. */
+export interface EditorProps {
+  readonly lang: Lang;
+  readonly linked: LinkedSettings<Design>;
+}

@@ -1,0 +1,65 @@
+/** A list that the reader edits: one row of fields for each item, with buttons to remove and add rows. */
+import type { ComponentChildren } from 'preact';
+import { useRef } from 'preact/hooks';
+import { Button } from './Button.tsx';
+import './fields.css';
+
+interface Props<Row> {
+  readonly legend: string;
+  readonly rows: readonly Row[];
+  readonly max: number;
+  readonly onChange: (rows: readonly Row[]) => void;
+  readonly onAdd: () => void;
+  readonly words: {
+    readonly add: string;
+    readonly remove: string;
+    /** The accessible name of a row's remove button. */
+    readonly removeRow: (number: number) => string;
+    /** Shown when no more rows fit. */
+    readonly full?: string;
+  };
+  /** Further buttons. */
+  readonly actions?: ComponentChildren;
+  /** The fields of one row. Rows are numbered from 1. */
+  readonly children: (row: Row, edit: (changes: Partial<Row>) => void, number: number) => ComponentChildren;
+}
+
+export function RowList<Row>({ legend, rows, max, onChange, onAdd, words, actions, children }: Props<Row>) {
+  const addButton = useRef<HTMLButtonElement>(null);
+  const isFull = rows.length >= max;
+  const remove = (at: number) => {
+    onChange(rows.filter((_, index) => index !== at));
+    addButton.current?.focus();
+  };
+  const edit = (at: number, changes: Partial<Row>) =>
+    onChange(rows.map((row, index) => (index === at ? { ...row, ...changes } : row)));
+  return (
+    <fieldset class="choice">
+      <legend class="field-label">{legend}</legend>
+      <ol class="field-rows">
+        {rows.map((row, at) => (
+          <li key={at}>
+            {children(row, (changes) => edit(at, changes), at + 1)}
+            <Button aria-label={words.removeRow(at + 1)} onClick={() => remove(at)}>
+              {words.remove}
+            </Button>
+          </li>
+        ))}
+      </ol>
+      <div class="button-row">
+        {/* `aria-disabled`, so that it can take the focus from a removed row of a full list. */}
+        <button
+          ref={addButton}
+          type="button"
+          class="button"
+          aria-disabled={isFull}
+          onClick={() => isFull || onAdd()}
+        >
+          {words.add}
+        </button>
+        {actions}
+      </div>
+      {isFull && words.full && <p class="field-hint">{words.full}</p>}
+    </fieldset>
+  );
+}

@@ -1,0 +1,12 @@
+/** An option of a `Select` or a `Choice`. A plain value is its own label. */
+export type Option<Value extends string | number> = Value | { readonly value: Value; readonly label: string };
+
+export interface OptionProps<Value extends string | number> {
+  readonly id: string;
+  readonly options: readonly Option<Value>[];
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}
+
+export const labelled = <Value extends string | number>(options: readonly Option<Value>[]) =>
+  options.map((option) => (typeof option === 'object' ? option : { value: option, label: String(option) }));
