@@ -1,9 +1,9 @@
 /** Buttons that load ready-made settings. The one in use is marked. */
 
-import { explorableTexts } from '../explorable/texts.ts';
 import type { Lang } from '../frame/texts.ts';
 import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
 import { Button } from './Button.tsx';
+import { explorableTexts } from './step-texts.ts';
 import './fields.css';
 import './steps.css';
 

@@ -3,7 +3,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-preact';
 import type { Lang } from '../frame/texts.ts';
 import { Button } from './Button.tsx';
 import './steps.css';
-import { explorableTexts } from '../explorable/texts.ts';
+import { explorableTexts } from './step-texts.ts';
 
 interface Props {
   readonly lang: Lang;

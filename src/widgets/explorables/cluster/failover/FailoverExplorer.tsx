@@ -5,7 +5,7 @@ import { Player } from '../../../ui/controls/Player.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
-import '../../../ui/timed/timed.css';
+import '../timed.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';

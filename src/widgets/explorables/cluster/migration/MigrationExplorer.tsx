@@ -9,7 +9,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
-import '../../../ui/timed/timed.css';
+import '../timed.css';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

@@ -1,7 +1,7 @@
 /** Drag the crash along an hour of replication runs and see what is lost. */
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
-import '../../../ui/timed/timed.css';
+import '../timed.css';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';

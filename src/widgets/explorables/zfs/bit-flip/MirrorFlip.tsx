@@ -9,11 +9,11 @@ import {
   type Mirrors,
   WRITTEN,
 } from '../../../../course/models/storage/mirrors.ts';
-import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { BlockFrame, Lane, Result } from '../parts/parts.tsx';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';
 import { MIRROR_PRESETS, mirrorCodec } from './settings.ts';

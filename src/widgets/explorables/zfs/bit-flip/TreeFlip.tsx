@@ -16,12 +16,12 @@ import {
   type TreeAction,
   type TreeBlock,
 } from '../../../../course/models/storage/checksum-tree.ts';
-import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { BlockFrame } from '../parts/parts.tsx';
 import { TREE_PRESETS, treeCodec } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
 import './tree.css';

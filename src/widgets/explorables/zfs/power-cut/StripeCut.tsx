@@ -14,12 +14,12 @@ import {
   type StripeRead,
 } from '../../../../course/models/storage/interrupted-write.ts';
 import { xor } from '../../../../course/models/storage/stripe.ts';
-import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { BlockFrame, Lane, Result } from '../parts/parts.tsx';
 import './power-cut.css';
 import { STRIPE_PRESETS, stripeCodec } from './settings.ts';
 import { type PowerCutTexts, powerCutTexts } from './texts.ts';

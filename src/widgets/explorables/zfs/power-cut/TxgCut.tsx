@@ -2,12 +2,12 @@
 import { Zap } from 'lucide-preact';
 import '../../../ui/drawings/wires.css';
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
-import { BlockFrame, Lane, Result } from '../../../ui/block-parts/parts.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { BlockFrame, Lane, Result } from '../parts/parts.tsx';
 import './power-cut.css';
 import { TXG_PRESETS, txgCodec } from './settings.ts';
 import { type PowerCutTexts, powerCutTexts } from './texts.ts';

@@ -18,7 +18,6 @@ import {
   type RebuildSetup,
   rebuildOf,
 } from '../../../../course/models/storage/rebuild.ts';
-import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
@@ -27,6 +26,7 @@ import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
 import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { BlockFrame } from '../parts/parts.tsx';
 import './rebuild-risk.css';
 import { codec, PRESETS, STOPS } from './settings.ts';
 

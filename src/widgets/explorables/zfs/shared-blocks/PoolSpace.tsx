@@ -12,13 +12,13 @@ import {
   TOTAL_BLOCKS,
   VAR_QUOTA,
 } from '../../../../course/models/storage/shared-space.ts';
-import { BlockFrame, Lane } from '../../../ui/block-parts/parts.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { BlockFrame, Lane } from '../parts/parts.tsx';
 import './pool-space.css';
 import { POOL_PRESETS, poolCodec } from './settings.ts';
 import { type SharedBlockTexts, sharedBlockTexts } from './texts.ts';

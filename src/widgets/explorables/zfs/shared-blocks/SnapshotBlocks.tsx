@@ -7,11 +7,11 @@ import {
   POOL_BLOCKS,
   spaceOf,
 } from '../../../../course/models/storage/shared-blocks.ts';
-import { BlockFrame } from '../../../ui/block-parts/parts.tsx';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { BlockFrame } from '../parts/parts.tsx';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec } from './settings.ts';
 import './shared-blocks.css';

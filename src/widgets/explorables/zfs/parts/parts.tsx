@@ -1,14 +1,14 @@
 /** Parts that the RAID and ZFS explorables share. */
 
 import type { ComponentChildren } from 'preact';
-import de from '../../../../content/i18n/block-parts.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/block-parts.en.json' with { type: 'json' };
-import { ACTIONS_MAX } from '../controls/action-log.ts';
-import { Presets } from '../controls/Presets.tsx';
-import { Status, type Tone } from '../drawings/Sign.tsx';
-import { LinkedFrame } from '../frame/LinkedFrame.tsx';
-import { type Lang, textsFor } from '../frame/texts.ts';
-import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
+import de from '../../../../../content/i18n/block-parts.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/block-parts.en.json' with { type: 'json' };
+import { ACTIONS_MAX } from '../../../ui/controls/action-log.ts';
+import { Presets } from '../../../ui/controls/Presets.tsx';
+import { Status, type Tone } from '../../../ui/drawings/Sign.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './parts.css';
 
 interface FrameProps<Settings, Name extends string> {
