@@ -176,7 +176,7 @@ test.describe('check questions', () => {
     }
     await field.fill('viel');
     await field.press('Enter');
-    await expect(check.getByRole('status')).toContainText('nicht als Zahl lesen');
+    await expect(check.getByRole('status')).toContainText('Das ist keine Zahl');
     await field.fill('0');
     await field.press('Enter');
     await expect(check.getByRole('status')).toContainText('Ihr Wert ist zu niedrig.');

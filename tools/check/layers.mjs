@@ -27,12 +27,24 @@ const shell = '^src/shell/';
 const course = '^src/course/';
 const labs = '^labs/';
 const widgets = '^src/widgets/';
+/** Each group of widgets may import those before it. */
+const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'activities'];
+const group = (/** @type {string} */ name) => `${widgets}${name}/`;
+const compat = '^src/compat/';
+/** The files that released labs and drills import. They may re-export from `src/compat/`. */
+const releasedPaths =
+  '^src/course/(demo/(\\w+-checks|checks|screenplay)|lab/(lab|question)|drill/(drill|goals|harms|tickets))\\.ts$';
 const presenter = '^src/presenter/';
 const site = '^src/site/';
 const texts = '^content/i18n/';
 const packages = 'node_modules/|^[a-z@]';
 
-/** Part → what it may import besides itself. */
+const belowWidgets = [course, labs, shell, simulator, availability, texts];
+
+/**
+ * Part → what it may import besides itself. `src/compat/` is not listed: it may import anything.
+ * @type {{ name: string, from: string, except?: string | string[], to: string[] }[]}
+ */
 const LAYERS = [
   { name: 'kernel', from: kernel, to: [] },
   { name: 'hardware', from: hardware, to: [kernel] },
@@ -63,22 +75,32 @@ const LAYERS = [
   { name: 'story', from: story, to: [simulator] },
   { name: 'availability', from: availability, to: [] },
   { name: 'shell', from: shell, to: [simulator] },
-  { name: 'course', from: course, to: [shell, simulator, availability] },
-  { name: 'labs', from: labs, to: [course, shell, simulator, availability] },
-  { name: 'widgets', from: widgets, to: [course, labs, shell, simulator, availability, texts] },
+  { name: 'course', from: course, except: releasedPaths, to: [shell, simulator, availability] },
+  { name: 'released-paths', from: releasedPaths, to: [compat, course, shell, simulator, availability] },
+  { name: 'labs', from: labs, to: [compat, course, shell, simulator, availability] },
+  { name: 'widgets', from: widgets, except: WIDGET_GROUPS.map(group), to: belowWidgets },
+  ...WIDGET_GROUPS.map((name, at) => ({
+    name,
+    from: group(name),
+    to: [...WIDGET_GROUPS.slice(0, at).map(group), ...belowWidgets],
+  })),
   { name: 'presenter', from: presenter, to: [widgets, course, labs, shell, simulator, availability, texts] },
-  { name: 'site', from: site, to: [presenter, widgets, course, labs, shell, simulator, availability, texts] },
+  {
+    name: 'site',
+    from: site,
+    to: [compat, presenter, widgets, course, labs, shell, simulator, availability, texts],
+  },
 ];
 
 /** The pure parts reach neither Node nor the browser's libraries. */
 const PURE = [simulator, availability, shell, course];
 const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs'];
 
-const arrows = LAYERS.map(({ name, from, to }) => ({
+const arrows = LAYERS.map(({ name, from, except, to }) => ({
   name: `arrow-up-from-${name}`,
   comment: `${name} may import only itself and what lies below it.`,
   severity: 'error',
-  from: { path: from },
+  from: { path: from, ...(except && { pathNot: except }) },
   to: { path: '^(src|labs|content|tools|tests)/', pathNot: [from, ...to, languages] },
 }));
 

@@ -1,6 +1,7 @@
 /** Lessons are prose: the components they use are imported for them, so that none starts with a list of imports. */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { withCurrentPaths } from '../../compat/lesson-paths.ts';
 
 const FOLDERS = ['../components/', '../figures/', '../../compat/components/'].map(
   (folder) => new URL(folder, import.meta.url),
@@ -29,16 +30,7 @@ export function withImports(text: string, components: ReadonlyMap<string, string
   return `${head}\n${imports.join('')}\n${text.slice(head.length)}`;
 }
 
-/** Released lessons import components by their path, and some of those have moved to `src/compat/`. */
-function withCurrentPaths(text: string, components: ReadonlyMap<string, string>): string {
-  return text.replace(
-    /^(import \w+ from )['"][./]+src\/site\/(?:components|figures)\/(\w+)\.astro['"]/gm,
-    (line, start: string, name: string) =>
-      components.has(name) ? `${start}${JSON.stringify(components.get(name))}` : line,
-  );
-}
-
-/** Both as a step of the bundler, before MDX is compiled. */
+/** A step of the bundler that updates released imports and adds missing ones, before MDX is compiled. */
 export function lessonImports() {
   return {
     name: 'quorate-lesson-imports',

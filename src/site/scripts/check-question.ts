@@ -9,6 +9,7 @@ import { isObject } from '../../course/record/sections.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
+import { mapCode } from '../../widgets/ui/text/backticks.ts';
 
 class CheckQuestion extends HTMLElement {
   connectedCallback() {
@@ -79,20 +80,13 @@ function answerOf(question: LocalQuestion, form: HTMLFormElement): Answer {
   }
 }
 
-const REASONS = {
-  nothing: 'nothing',
-  incomplete: 'incomplete',
-  'not-a-number': 'notANumber',
-  'other-unit': 'otherUnit',
-  'ambiguous-unit': 'ambiguousUnit',
-} as const;
-
 /**
  * A sentence and what is right about each part. A wrong choice does not give the right one away; of an order or a match
  * it says which places are right, not what belongs there.
  */
 function feedbackOf(graded: Grade, form: HTMLFormElement, messages: DOMStringMap): readonly HTMLElement[] {
-  if (graded.verdict === 'unclear') return [paragraph(messages[REASONS[graded.reason]] ?? '')];
+  const unclear: Record<string, string> = JSON.parse(messages.unclear ?? '{}');
+  if (graded.verdict === 'unclear') return [paragraph(unclear[graded.reason] ?? '')];
   const { verdict, why, notes } = graded;
   const places = [...form.querySelectorAll('.check-select > span')].map(({ textContent }) => textContent);
   const checked = [...form.querySelectorAll<HTMLInputElement>('[type="checkbox"]:checked')];
@@ -105,18 +99,12 @@ function feedbackOf(graded: Grade, form: HTMLFormElement, messages: DOMStringMap
   const shown = places.length > 0 ? parts : verdict === 'right' ? notes : ticked;
   const isMissing = verdict === 'wrong' && ticked.length > 0 && ticked.every(({ isRight }) => isRight);
   const reason = shown.length === 0 || (verdict === 'right' && places.length > 0) ? why : '';
-  const head = paragraph(`${messages[verdict] ?? ''} ${isMissing ? messages.incomplete : reason}`);
+  const head = paragraph(`${messages[verdict] ?? ''} ${isMissing ? unclear.incomplete : reason}`);
   return shown.length === 0 ? [head] : [head, list(shown, messages)];
 }
 
-/** Text between backticks is shown as code. */
-function withCode(text: string): readonly (Node | string)[] {
-  return text
-    .split(/`([^`]*)`/)
-    .map((piece, at) =>
-      at % 2 ? Object.assign(document.createElement('code'), { textContent: piece }) : piece,
-    );
-}
+const withCode = (text: string) =>
+  mapCode(text, (textContent) => Object.assign(document.createElement('code'), { textContent }));
 
 function paragraph(text: string): HTMLElement {
   const element = document.createElement('p');

@@ -1,3 +1,5 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
   lessonComponents,
@@ -40,6 +42,28 @@ describe('imports for lessons', () => {
       }
     },
   );
+
+  it.each(readFileSync('tests/released/lesson-imports.txt', 'utf8').trim().split('\n'))(
+    'keep the released %s',
+    (line) => {
+      const name = line.split(' ')[1];
+      const { code } = lessonImports().transform.handler(`${line}\n\n<${name} />\n`);
+      const files = [...code.matchAll(/^import \w+ from ['"](.*)['"]/gm)].map(([, file]) =>
+        resolve('content/docs/module', file),
+      );
+      expect(files).toEqual([expect.stringContaining(`${name}${line.includes('.tsx') ? '.tsx' : '.astro'}`)]);
+      expect(existsSync(files[0])).toBe(true);
+    },
+  );
+
+  it('are not written by hand in any page of the course', () => {
+    const pages = readdirSync('content/docs', { recursive: true, encoding: 'utf8' }).filter((name) =>
+      name.endsWith('.mdx'),
+    );
+    const hasImport = (name: string) =>
+      /^import .* from /m.test(readFileSync(`content/docs/${name}`, 'utf8'));
+    expect(pages.filter(hasImport)).toEqual([]);
+  });
 
   it('know the pieces a lesson is made of', () => {
     for (const name of [

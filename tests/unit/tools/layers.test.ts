@@ -1,5 +1,5 @@
 /** The check of the layers must be able to fail: small trees with one wrong arrow each. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { cruise } from 'dependency-cruiser';
@@ -20,7 +20,12 @@ async function broken(files: Record<string, string>): Promise<string[]> {
   }
   const { options, ...ruleSet } = rules;
   const { tsConfig: _, ...rest } = options ?? {};
-  const result = await cruise(['src'], { ...rest, baseDir, ruleSet, validate: true });
+  const result = await cruise([...new Set(Object.keys(files).map((name) => name.split('/')[0]))], {
+    ...rest,
+    baseDir,
+    ruleSet,
+    validate: true,
+  });
   if (typeof result.output === 'string') throw new Error(result.output);
   return result.output.summary.violations.map((violation) => violation.rule.name);
 }
@@ -73,4 +78,54 @@ test('a circle is found', async () => {
 
 test('an import that leads nowhere is found', async () => {
   expect(await broken({ 'src/shell/a.ts': "export { x } from './gone.ts';\n" })).toEqual(['not-found']);
+});
+
+const arrow = (from: string, to: string) =>
+  broken({
+    [from]: `export { x } from './${path.posix.relative(path.posix.dirname(from), to)}';\n`,
+    [to]: leaf,
+  });
+
+const GROUPS = ['ui', 'workbench', 'study', 'explorables', 'activities'];
+
+test.each(GROUPS.slice(1).map((upper, at) => [upper, GROUPS[at]]))(
+  'the widgets of %s may import %s, but not the other way round',
+  async (upper, lower) => {
+    const [high, low] = [upper, lower].map((group) => `src/widgets/${group}/a.ts`);
+    expect(await arrow(high, low)).toEqual([]);
+    expect(await arrow(low, high)).toEqual([`arrow-up-from-${lower}`]);
+  },
+);
+
+test.each([
+  ['labs/a.ts', []],
+  ['src/site/a.ts', []],
+  ['tools/a.ts', []],
+  ['src/course/lab/lab.ts', []],
+  ['src/course/lab/a.ts', ['arrow-up-from-course']],
+  ['src/widgets/activities/a.ts', ['arrow-up-from-activities']],
+  ['src/presenter/a.ts', ['arrow-up-from-presenter']],
+])('an import of src/compat from %s breaks %j', async (from, rules) => {
+  expect(await arrow(from, 'src/compat/b.ts')).toEqual(rules);
+});
+
+test('src/compat may import any part', async () => {
+  expect(await arrow('src/compat/a.ts', 'src/site/b.ts')).toEqual([]);
+});
+
+test('no two widget folders import each other, unless one contains the other', () => {
+  const files = readdirSync('src/widgets', { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /\.tsx?$/.test(name),
+  );
+  const edges = files.flatMap((file) => {
+    const from = path.dirname(file);
+    const imports = readFileSync(`src/widgets/${file}`, 'utf8').matchAll(/(?:from |import )'(\.[^']+)'/g);
+    return [...imports].map(([, target]) => [from, path.dirname(path.join(from, target))]);
+  });
+  const contains = (outer: string, inner: string) => `${inner}${path.sep}`.startsWith(`${outer}${path.sep}`);
+  const names = new Set(edges.map((edge) => edge.join(' → ')));
+  const mutual = edges.filter(
+    ([from, to]) => !contains(from, to) && !contains(to, from) && names.has(`${to} → ${from}`),
+  );
+  expect([...new Set(mutual.map((edge) => edge.join(' → ')))]).toEqual([]);
 });

@@ -1,9 +1,10 @@
 /** Pairs to be matched: each left side has a list to choose from, and the right sides can be dragged there. */
 import { useState } from 'preact/hooks';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import { plain } from '../../ui/text/backticks.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';
-import { plain, withPair } from './model.ts';
+import { withPair } from './model.ts';
 import { RightParts } from './RightParts.tsx';
 import { quizTexts } from './texts.ts';
 

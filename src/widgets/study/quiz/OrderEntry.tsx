@@ -1,9 +1,10 @@
 /** Steps to be put in order: dragged, or moved by buttons; afterwards the right order with its reasons. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
+import { plain } from '../../ui/text/backticks.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { EntryProps } from './entry.ts';
-import { plain, withMove } from './model.ts';
+import { withMove } from './model.ts';
 import { RightParts } from './RightParts.tsx';
 import { quizTexts } from './texts.ts';
 

@@ -52,27 +52,24 @@ export function valueText(value: number, unit: string, lang: Lang): string {
   return `${number}${unit === '%' ? narrowNoBreakSpace : noBreakSpace}${unit}`;
 }
 
-/** What the live region says to a grade. */
-export function verdictSentence(question: LocalQuestion, graded: Grade, lang: Lang): string {
+type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
+
+/** Why an answer cannot be graded yet, for quizzes and for the questions in lessons. */
+export function unclearSentences(question: LocalQuestion, lang: Lang): Record<Reason, string> {
   const text = quizTexts(lang);
-  if (graded.verdict !== 'unclear') return text(graded.verdict);
-  switch (graded.reason) {
-    case 'nothing':
-      return text(question.type === 'numeric' ? 'nothing.number' : 'nothing.choice');
-    case 'incomplete':
-      return text('incomplete');
-    case 'not-a-number':
-      return text('notNumber');
-    case 'ambiguous-unit':
-      return unitQuestion(lang, question.type === 'numeric' ? question.unit : '');
-    case 'other-unit': {
-      const unit = question.type === 'numeric' ? question.unit : '';
-      return unit === '' ? text('noUnit') : text('otherUnit', { unit });
-    }
-  }
+  const unit = question.type === 'numeric' ? question.unit : '';
+  return {
+    nothing: text(question.type === 'numeric' ? 'nothing.number' : 'nothing.choice'),
+    incomplete: text('incomplete'),
+    'not-a-number': text('notNumber'),
+    'ambiguous-unit': unit && unitQuestion(lang, unit),
+    'other-unit': unit === '' ? text('noUnit') : text('otherUnit', { unit }),
+  };
 }
 
-/** The words without the marks of code, for names that are read aloud. */
-export function plain(words: string): string {
-  return words.replaceAll('`', '');
+/** What the live region says to a grade. */
+export function verdictSentence(question: LocalQuestion, graded: Grade, lang: Lang): string {
+  return graded.verdict === 'unclear'
+    ? unclearSentences(question, lang)[graded.reason]
+    : quizTexts(lang)(graded.verdict);
 }

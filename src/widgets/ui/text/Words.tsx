@@ -1,3 +1,5 @@
+import { mapCode } from './backticks.ts';
+
 /** An element around each short hyphenated word lets a style sheet keep options from breaking at their dashes. */
 function Code({ text }: { readonly text: string }) {
   return (
@@ -12,6 +14,10 @@ function Code({ text }: { readonly text: string }) {
 /** A sentence of the question bank: what stands between backticks is typed or printed by programs. */
 export function Words({ text }: { readonly text: string }) {
   return (
-    <>{text.split(/`([^`]*)`/).map((piece, at) => (at % 2 ? <Code key={piece} text={piece} /> : piece))}</>
+    <>
+      {mapCode(text, (piece) => (
+        <Code key={piece} text={piece} />
+      ))}
+    </>
   );
 }

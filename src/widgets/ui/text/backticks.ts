@@ -1,0 +1,7 @@
+/** In questions and exercises, what stands between backticks is code. */
+export function mapCode<Code>(text: string, code: (piece: string) => Code): (string | Code)[] {
+  return text.split(/`([^`]*)`/).map((piece, at) => (at % 2 ? code(piece) : piece));
+}
+
+/** The text without its backticks, for names that are read aloud. */
+export const plain = (text: string): string => text.replaceAll('`', '');
