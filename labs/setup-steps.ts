@@ -1,5 +1,6 @@
 /** Resolves the references to labs and to the demo in a Start's setup. */
-import type { DemoStep } from '../src/course/demo/screenplay.ts';
+import { setupOf } from '../src/compat/lab-adapter.ts';
+import type { ScriptLine } from '../src/course/script/script.ts';
 import type { StepsReference } from '../src/course/start/start.ts';
 import { labIds, loadLab } from './index.ts';
 
@@ -10,15 +11,15 @@ type Loader = <T>(load: () => Promise<T>) => Promise<T>;
 export async function loadSteps(
   reference: StepsReference,
   download: Loader = (load) => load(),
-): Promise<readonly DemoStep[]> {
+): Promise<readonly ScriptLine[]> {
   if ('lab' in reference) {
     const id = labIds.find((known) => known === reference.lab);
     const lab = id && (await download(() => loadLab(id)));
     if (!lab || !('before' in lab)) throw new RangeError(`There is no cluster lab '${reference.lab}'.`);
-    return lab.before;
+    return setupOf(lab.before);
   }
   const { liveDemo } = await download(() => import('./live-demo/screenplay.ts'));
   const index = liveDemo.steps.findIndex(({ id }) => id === reference.demo);
   if (index < 0) throw new RangeError(`The demo has no step '${reference.demo}'.`);
-  return liveDemo.steps.slice(0, index);
+  return setupOf(liveDemo.steps.slice(0, index));
 }

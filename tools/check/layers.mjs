@@ -77,7 +77,7 @@ const LAYERS = [
   { name: 'shell', from: shell, to: [simulator] },
   { name: 'course', from: course, except: releasedPaths, to: [shell, simulator, availability] },
   { name: 'released-paths', from: releasedPaths, to: [compat, course, shell, simulator, availability] },
-  { name: 'labs', from: labs, to: [compat, course, shell, simulator, availability] },
+  { name: 'labs', from: labs, to: [texts, compat, course, shell, simulator, availability] },
   { name: 'widgets', from: widgets, except: WIDGET_GROUPS.map(group), to: belowWidgets },
   ...WIDGET_GROUPS.map((name, at) => ({
     name,
@@ -94,7 +94,7 @@ const LAYERS = [
 
 /** The pure parts reach neither Node nor the browser's libraries. */
 const PURE = [simulator, availability, shell, course];
-const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs'];
+const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs', 'yaml'];
 
 const arrows = LAYERS.map(({ name, from, except, to }) => ({
   name: `arrow-up-from-${name}`,

@@ -1,9 +1,10 @@
 /** The simulated cluster in the user's own terminal, or a script played to a transcript. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { decodeScript } from '../../src/course/script/decode.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { converse } from './conversation.ts';
-import { decodeScript, playScript } from './script.ts';
+import { playScript } from './script.ts';
 
 /** A lab names its scenario in its steps or in the demo script. The bundler needs both paths spelt out. */
 async function loadLabModule(lab: string): Promise<unknown> {

@@ -1,9 +1,8 @@
 /** What a script says besides commands: faults, time, keys. The keyboard of `npm run shell` uses the same words. */
 
-import type { ShellWorld } from '../../shell/types.ts';
 import { faultSchema } from '../../simulator/hardware/faults.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { Stage } from './stage.ts';
 
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000 };
 
@@ -11,7 +10,7 @@ const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, min
  * Milliseconds of `10s`, `500ms`, `2m`.
  * @throws RangeError when it is no span of time.
  */
-function parseSpan(text: string): number {
+export function parseSpan(text: string): number {
   const [, digits, unit] = /^(\d+(?:\.\d+)?)\s*([a-z]+)$/.exec(text.trim()) ?? [];
   const factor = UNITS[unit ?? ''];
   if (digits === undefined || factor === undefined)
@@ -49,7 +48,7 @@ const NUMBERS: ReadonlySet<string> = new Set(['ms', 'readPercent', 'writePercent
  * The fault of a line such as `unplug PMX1 eno2`.
  * @throws RangeError when it is none.
  */
-function parseFault(text: string): Fault {
+export function parseFault(text: string): Fault {
   const [kind = '', ...words] = text.trim().split(/\s+/);
   const fields = Object.entries(FIELDS).find(([name]) => name === kind)?.[1] ?? [];
   const values = fields.map((field, index) => [
@@ -93,14 +92,18 @@ export function parseDirective(text: string): Directive {
 }
 
 /** Carries it out; a key goes to the session named. */
-export function carryOut(simulation: Simulation<ShellWorld>, session: string, directive: Directive): void {
+export function carryOut(
+  simulation: Pick<Stage, 'world' | 'apply'>,
+  session: string,
+  directive: Directive,
+): void {
   if (directive.kind === 'fault') simulation.apply({ kind: 'hardware.fault', fault: directive.fault });
   else if (directive.kind === 'advance') simulation.apply({ kind: 'advance', ms: directive.ms });
   else simulation.apply({ kind: 'shell.key', session, key: directive.key });
 }
 
 /** Opens a session on a host if there is none. */
-export function ensureSession(simulation: Simulation<ShellWorld>, host: string): void {
+export function ensureSession(simulation: Pick<Stage, 'world' | 'apply'>, host: string): void {
   if (!Object.hasOwn(simulation.world.hardware.hosts, host)) {
     throw new RangeError(
       `There is no host '${host}': ${Object.keys(simulation.world.hardware.hosts).join(', ')}.`,

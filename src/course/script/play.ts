@@ -1,36 +1,11 @@
 /** Plays a script on a simulation, line by line: what `npm run shell -- --script` prints and what lessons show. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { carryOut, type Directive, ensureSession, parseDirective } from './directives.ts';
+import { ensureSession } from './directives.ts';
+import { runScript, timeToPass } from './run.ts';
+import type { ScriptLine } from './script.ts';
 
-/** A command that has not ended after this much virtual time is left running. */
-export const PATIENCE_MS = 120_000;
-
-export type ScriptLine =
-  /** `PMX1# command`: typed, then waited for. */
-  | { readonly kind: 'command'; readonly host: string; readonly text: string }
-  /** `PMX1< answer`: typed into what runs there, without waiting. */
-  | { readonly kind: 'answer'; readonly host: string; readonly text: string }
-  /** `@ node PMX2`: what follows is shown from there. */
-  | { readonly kind: 'node'; readonly host: string }
-  /** `@ fault power-off PMX2`, `@ advance 10s`, `@ key ctrl-c`. */
-  | Directive;
-
-/**
- * The meaning of one line; undefined for an empty one and for a remark (`// …`).
- * @throws RangeError when it is none of the kinds above.
- */
-export function parseScriptLine(line: string): ScriptLine | undefined {
-  if (line.trim() === '' || line.startsWith('//')) return undefined;
-  if (line.startsWith('@')) {
-    const [name, host] = line.slice(1).trim().split(/\s+/);
-    return name === 'node' && host !== undefined ? { kind: 'node', host } : parseDirective(line.slice(1));
-  }
-  const match = /^(\w[\w.-]*)([#<])\s?(.*)$/s.exec(line);
-  if (!match?.[1]) throw new RangeError(`'${line}' is neither 'NODE# command' nor '@ directive'.`);
-  const [, host, mark, text = ''] = match;
-  return { kind: mark === '#' ? 'command' : 'answer', host, text };
-}
+export { parseScriptLine, type ScriptLine } from './script.ts';
 
 /** Whose terminal is looked at. */
 export interface Viewpoint {
@@ -50,14 +25,6 @@ function promptOf(simulation: Simulation<ShellWorld>, session: string): string {
   return simulation.world.shell.sessions[session]?.promptText ?? '';
 }
 
-/** Lets time pass until the session waits for its user. */
-function settle(simulation: Simulation<ShellWorld>, session: string): void {
-  const end = simulation.nowMs + PATIENCE_MS;
-  while (simulation.world.shell.sessions[session]?.mode === 'busy' && simulation.nowMs < end) {
-    simulation.advanceToNextTimer(end - simulation.nowMs);
-  }
-}
-
 /** The output alone: neither the echo of what was typed nor the prompt that waits for more. */
 function withoutEcho(shown: string, text: string, prompt: string): string {
   const body = text !== '' && shown.startsWith(`${text}\n`) ? shown.slice(text.length + 1) : shown;
@@ -68,22 +35,23 @@ function withoutEcho(shown: string, text: string, prompt: string): string {
 
 /** Carries out one line and gives what the terminal in view showed then: empty, or lines that end with a line feed. */
 export function playLine(simulation: Simulation<ShellWorld>, line: ScriptLine, view: Viewpoint): string {
-  const from = simulation.world.output.length;
-  if (line.kind === 'node') {
-    view.session = line.host;
-    return '';
+  if ('host' in line) view.session = line.host;
+  const { session } = view;
+  const isTyped = line.kind === 'command' || line.kind === 'answer';
+  let from = simulation.world.output.length;
+  if (isTyped) {
+    ensureSession(simulation, session);
+    // The login banner is left out, but not the reason why a login failed.
+    if (simulation.world.shell.sessions[session]?.mode !== 'closed') from = simulation.world.output.length;
   }
-  if (line.kind !== 'command' && line.kind !== 'answer') {
-    carryOut(simulation, view.session, line);
-    const shown = shownSince(simulation, from, view.session);
-    return withoutEcho(shown, '', promptOf(simulation, view.session));
+  for (const next of runScript([line], simulation, { host: session })) {
+    if (next.kind !== 'wait') continue;
+    const ms = next.for === 'time' ? next.maxMs : timeToPass(next, simulation.world, 'exact');
+    simulation.apply({ kind: 'advance', ms });
   }
-  const { kind, host, text } = line;
-  view.session = host;
-  ensureSession(simulation, host);
-  const isRefused = simulation.world.shell.sessions[host]?.mode === 'closed';
-  const before = isRefused ? from : simulation.world.output.length;
-  simulation.apply({ kind: 'shell.line', session: host, text });
-  if (kind === 'command') settle(simulation, host);
-  return withoutEcho(shownSince(simulation, before, host), text, promptOf(simulation, host));
+  return withoutEcho(
+    shownSince(simulation, from, session),
+    isTyped ? line.text : '',
+    promptOf(simulation, session),
+  );
 }

@@ -9,7 +9,7 @@ const LEAVE_EDITOR = '\u0003\u0018n';
  * Brings a session to the prompt of its own host in root's home: opens it, ends what runs, leaves `ssh`. False when
  * the host gives no terminal.
  */
-export function tidySession(stage: Stage, session: string): boolean {
+export function tidySession(stage: Pick<Stage, 'world' | 'apply'>, session: string): boolean {
   for (let round = 0; round < ROUNDS_MAX; round++) {
     const state = stage.world.shell.sessions[session];
     if (!state || state.mode === 'closed') {

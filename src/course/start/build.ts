@@ -4,19 +4,17 @@ import type { ShellWorld } from '../../shell/types.ts';
 import { type Definition, Simulation } from '../../simulator/kernel/simulation.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { atRelease } from '../../simulator/scenarios/releases.ts';
-import type { DemoStep } from '../demo/screenplay.ts';
-import { type Task, waitFor } from '../task.ts';
+import type { Task } from '../task.ts';
 import { hideSetup } from './hide-setup.ts';
 import { parseStart } from './schema.ts';
-import { Setup, type SetupAction } from './setup.ts';
-import { DEFAULT_SEED, hasSetup, type Start, type StepsReference, scenarioName } from './start.ts';
-import { workloadPlan } from './workload.ts';
+import { playSetup, type SetupLoader } from './setup.ts';
+import { DEFAULT_SEED, hasSetup, type Start, scenarioName } from './start.ts';
 
 export interface BuildTools {
   /** The cluster before any setup. */
   readonly define: (cluster: string | ClusterSpec, seed: number) => Definition<ShellWorld>;
   /** Needed for Starts that refer to a lab or to the demo. */
-  readonly loadSteps?: (reference: StepsReference) => Promise<readonly DemoStep[]>;
+  readonly loadSetup?: SetupLoader;
 }
 
 const CACHE_SIZE = 12;
@@ -29,27 +27,11 @@ function clusterOf(start: Start): string | ClusterSpec {
   return release === '9.1' ? cluster : atRelease(cluster, release);
 }
 
-function* setupActions({ setup = [] }: Start, { loadSteps }: BuildTools): Task<SetupAction[]> {
-  const actions: SetupAction[] = [];
-  for (const entry of setup) {
-    if (typeof entry === 'string' || 'line' in entry) actions.push(entry);
-    else if (loadSteps) actions.push(...(yield* waitFor(loadSteps(entry))));
-    else throw new Error(`The setup entry ${JSON.stringify(entry)} needs a step loader.`);
-  }
-  return actions;
-}
-
 function* buildWorld(start: Start, bare: Definition<ShellWorld>, tools: BuildTools): Task<ShellWorld> {
   for (const progress of bare.prepare?.() ?? []) yield hasSetup(start) ? 0 : progress;
   if (!hasSetup(start)) return bare.start();
-  const own = yield* setupActions(start, tools);
   const simulation = new Simulation(bare, { keepsCheckpoints: false });
-  const actions = [...workloadPlan(simulation.world, start.workload ?? {}), ...own];
-  const setup = new Setup(simulation);
-  for (const [index, action] of actions.entries()) {
-    for (const _ of setup.play(action)) yield index / actions.length;
-  }
-  for (const _ of setup.finish()) yield 1;
+  yield* playSetup(simulation, start, tools.loadSetup);
   const world = simulation.snapshot();
   if (!world) throw new Error('The setup ends while a command is running that cannot be resumed.');
   hideSetup(world, start);

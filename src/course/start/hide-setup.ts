@@ -12,6 +12,7 @@ function loginOutput(world: ShellWorld, { id, openedAtMs, promptText }: SessionS
 
 export function hideSetup(world: ShellWorld, { showSetup, explainSetup }: Start): void {
   if (!explainSetup) world.firstRunSeq = world.kernel.nextEventSeq;
+  world.firstRunAtMs = world.kernel.nowMs;
   const open = Object.values(world.shell.sessions).filter(({ mode }) => mode !== 'closed');
   world.shell.sessions = Object.fromEntries(open.map((session) => [session.id, session]));
   for (const session of open) session.history = [];

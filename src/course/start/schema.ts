@@ -30,11 +30,11 @@ const line = text(10_000);
 const setupEntry = z.union([
   line,
   z.strictObject({ line, exit: z.union([integer(0, 255), z.literal('any')]) }),
-  z.strictObject({ lab: name }),
+  z.strictObject({ lab: name, revision: z.optional(integer(2, 1000)) }),
   z.strictObject({ demo: name }),
 ]);
 
-const startSchema = z.strictObject({
+export const startSchema = z.strictObject({
   // The longest name is that of a bench with a hundred different disks.
   cluster: z.union([text(2500), clusterSchema]),
   release: z.optional(z.enum(RELEASES)),

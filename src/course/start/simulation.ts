@@ -11,10 +11,10 @@ export function simulationOf(start: Start): Simulation<ShellWorld> {
   return runSync(buildStart(start, { define: shellDefinition }));
 }
 
-/** For a Start that may refer to a lab or the demo; `loadSteps` is in `labs/setup-steps.ts`. */
+/** For a Start that may refer to a lab or the demo; `loadSetup` is in `labs/index.ts`. */
 export function loadSimulation(
   start: Start,
-  loadSteps: BuildTools['loadSteps'],
+  loadSetup: BuildTools['loadSetup'],
 ): Promise<Simulation<ShellWorld>> {
-  return runAsync(buildStart(start, { define: shellDefinition, loadSteps }));
+  return runAsync(buildStart(start, { define: shellDefinition, loadSetup }));
 }

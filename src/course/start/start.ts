@@ -42,8 +42,8 @@ export interface SetupLine {
   readonly exit: number | 'any';
 }
 
-/** Steps that contain functions are referenced: a lab's `before`, or the demo up to, but without, a step. */
-export type StepsReference = { readonly lab: string } | { readonly demo: string };
+/** The setup of a built-in lab (revision 1 by default), or the demo up to, but without, a step. */
+export type StepsReference = { readonly lab: string; readonly revision?: number } | { readonly demo: string };
 
 /** A string is a script line (`PMX1# …`, `PMX1< …`, `@ …`) that must succeed. */
 export type SetupEntry = string | SetupLine | StepsReference;

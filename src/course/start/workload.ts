@@ -1,15 +1,11 @@
 /** Turns pools and guests into the commands that create them, for any host names. */
 import type { ShellWorld } from '../../shell/types.ts';
 import { answersOn, isReplicated, isStartedByHa, memberCount } from '../exercise/facts/cluster.ts';
+import type { Condition, ScriptLine } from '../script/script.ts';
+import { parseSetup } from '../script/script.ts';
 import type { GuestSpec, PoolSpec, Workload } from './start.ts';
 
 type World = Readonly<ShellWorld>;
-
-/** The setup waits until this is true. */
-export interface Condition {
-  readonly description: string;
-  readonly isMet: (world: World) => boolean;
-}
 
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 
@@ -51,15 +47,15 @@ function guestPlan(guest: GuestSpec, nodes: readonly string[]) {
     ...(ha ? [`ha-manager add ${sid} --state started`] : []),
   ];
   const conditions: Condition[] = [
-    { description: `${sid} is running`, isMet: (world) => answersOn(world, host, String(id)) },
-    { description: `${sid} is replicated`, isMet: (world) => isReplicated(world, host, ...jobs) },
-    { description: `HA manages ${sid}`, isMet: (world) => !ha || isStartedByHa(world, host, host, sid) },
+    { text: `${sid} is running`, isMet: (world) => answersOn(world, host, String(id)) },
+    { text: `${sid} is replicated`, isMet: (world) => isReplicated(world, host, ...jobs) },
+    { text: `HA manages ${sid}`, isMet: (world) => !ha || isStartedByHa(world, host, host, sid) },
   ];
   return { lines: commands.map((command) => `${host}# ${command}`), conditions };
 }
 
 /** Script lines for this cluster, followed by the conditions under which the workload is up. */
-export function workloadPlan(world: World, { pools = [], guests = [] }: Workload): (string | Condition)[] {
+export function workloadPlan(world: World, { pools = [], guests = [] }: Workload): readonly ScriptLine[] {
   const nodes = Object.values(world.hardware.hosts)
     .filter(({ role, power }) => role === 'pve' && power === 'on')
     .map(({ name }) => name);
@@ -67,8 +63,12 @@ export function workloadPlan(world: World, { pools = [], guests = [] }: Workload
     guestPlan(guest, pools.find(({ storage }) => storage === guest.storage)?.hosts ?? nodes),
   );
   return [
-    ...pools.flatMap((pool) => poolLines(world, pool, nodes)),
-    ...plans.flatMap(({ lines }) => lines),
-    ...plans.flatMap(({ conditions }) => conditions),
+    ...parseSetup([
+      ...pools.flatMap((pool) => poolLines(world, pool, nodes)),
+      ...plans.flatMap(({ lines }) => lines),
+    ]),
+    ...plans.flatMap(({ conditions }) =>
+      conditions.map((condition) => ({ kind: 'until', conditions: [condition] }) as const),
+    ),
   ];
 }

@@ -75,6 +75,8 @@ export interface KernelWorld {
   events: SimEvent[];
   /** `seq` of the first event after the setup; absent when there was no setup. */
   firstRunSeq?: number;
+  /** When the setup ended; absent when there was none. */
+  firstRunAtMs?: number;
 }
 
 /** What a rule may do. Rooms receive it as the first argument of every operation that changes the World. */

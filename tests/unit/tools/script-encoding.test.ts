@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { decodeScript } from '../../../src/course/script/decode.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
-import { decodeScript, playScript } from '../../../tools/shell/script.ts';
+import { playScript } from '../../../tools/shell/script.ts';
 
 const SCRIPT = '// remark\nPMX1# echo Größe\n@ advance 1s\nPMX2# hostname\n';
 const windows = SCRIPT.replaceAll('\n', '\r\n');

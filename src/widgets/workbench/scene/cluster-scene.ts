@@ -24,7 +24,7 @@ export function openSessions(simulation: Simulation<ShellWorld>, lang: Lang): vo
   }
 }
 
-async function loadSteps(reference: StepsReference) {
+async function loadSetup(reference: StepsReference) {
   const steps = await download(() => import('../../../../labs/setup-steps.ts'));
   return steps.loadSteps(reference, download);
 }
@@ -41,7 +41,7 @@ function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
 export function buildCluster(start: Start): Task<Simulation<ShellWorld>> {
   return withDownloads(() => {
     registry.getAll(setupPrograms(start));
-    return buildStart(start, { define: shellDefinition, loadSteps });
+    return buildStart(start, { define: shellDefinition, loadSetup });
   }, download);
 }
 

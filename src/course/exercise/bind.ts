@@ -1,0 +1,159 @@
+/** Makes a compiled exercise playable: fills its placeholders, parses its scripts and connects its checks. */
+import { isObject } from '../record/sections.ts';
+import { faultWords, parseFault, parseSpan } from '../script/directives.ts';
+import {
+  type FindCondition,
+  parseSetup,
+  parseSolution,
+  type ScriptLine,
+  scriptEntries,
+} from '../script/script.ts';
+import type { Start } from '../start/start.ts';
+import { bindPrediction, bindQuestion } from './bind-question.ts';
+import { elsewhereOf, predicateOf, readCheck, type WrittenCheck } from './check.ts';
+import type { CompiledExercise } from './compile.ts';
+import type { Exercise, ExerciseCode, Goal, Step, Values } from './exercise.ts';
+import { at, type Path } from './problem.ts';
+import type { StepFile } from './schema.ts';
+import { faultLabel, fill, sentenceOf, type Wording } from './sentence.ts';
+import type { StepTexts } from './texts-schema.ts';
+
+const DEFAULT_TIMEOUT = '5m';
+const TIMEOUT_MS_MAX = 3_600_000;
+
+interface Scope extends Wording {
+  readonly code: ExerciseCode;
+  readonly conditions: readonly Goal[];
+}
+
+function filled<T>(data: T, values: Values): T {
+  if (typeof data === 'string') return fill(data, values) as T;
+  if (Array.isArray(data)) return data.map((item: unknown) => filled(item, values)) as T;
+  if (!isObject(data)) return data;
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, filled(value, values)])) as T;
+}
+
+/** `texts` replace the checks' own sentences. */
+function bindGoals(
+  files: readonly (WrittenCheck & { readonly id: string })[],
+  texts: StepTexts['goals'],
+  scope: Scope,
+): readonly Goal[] {
+  const checks = files.map((file) => ({ id: file.id, check: readCheck(file) }));
+  return checks.map(({ id, check }) => ({
+    id,
+    text: texts?.[id] ?? sentenceOf(check, scope),
+    isMet: predicateOf(check, scope.code),
+    elsewhere: elsewhereOf(
+      check,
+      checks.map((other) => other.check),
+    ),
+  }));
+}
+
+const finder =
+  (goals: readonly Goal[]): FindCondition =>
+  (name) =>
+    goals.find(({ id }) => id === name);
+
+function patternOf(text: string): RegExp {
+  const literal = (part: string) => part.replace(/[$()+.?[\\\]^{|}]/g, '\\$&').replace(/\s+/g, '\\s+');
+  return new RegExp(text.split('*').map(literal).join('.*'));
+}
+
+function limitedSpan(text: string): number {
+  const ms = parseSpan(text);
+  if (ms > TIMEOUT_MS_MAX) throw new RangeError('The longest time allowed here is 1h.');
+  return ms;
+}
+
+function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Path): Step {
+  const { id, wait, timeout = DEFAULT_TIMEOUT, predict, advice = [] } = file;
+  const { code, lang } = scope;
+  const goals = at([...path, 'goals'], () => bindGoals(file.goals ?? [], texts.goals, scope));
+  const solution = at([...path, 'solution'], () =>
+    parseSolution(file.solution ?? '', finder([...goals, ...scope.conditions])),
+  );
+  const faults =
+    file.buttons ?? solution.flatMap((line) => (line.kind === 'fault' ? [faultWords(line.fault)] : []));
+  return {
+    ...{ id, goals, solution, clock: file.clock },
+    ...{ title: texts.title ?? id, task: texts.task ?? '', done: texts.done ?? '', notes: texts.notes ?? '' },
+    hints: texts.hints ?? [],
+    guards: at([...path, 'guards'], () => bindGoals(file.guards ?? [], texts.warnings, scope)),
+    advice: at([...path, 'advice'], () => bindGoals(advice, texts.warnings, scope)).map((one, index) => ({
+      ...one,
+      goal: advice[index]?.goal,
+    })),
+    buttons: [...new Set(faults)].map((words, index) => {
+      const fault = at([...path, 'buttons', index], () => parseFault(words));
+      return { fault, label: texts.buttons?.[words] ?? faultLabel(fault, scope) };
+    }),
+    prediction: predict && bindPrediction(predict, texts.predict ?? {}, code, lang),
+    questions: (file.questions ?? []).map((one) =>
+      bindQuestion(one, texts.questions?.[one.id] ?? {}, code, lang),
+    ),
+    show: (file.show ?? []).map(patternOf),
+    timeoutMs: at([...path, 'timeout'], () => limitedSpan(timeout)),
+    waitMs: wait === undefined ? undefined : at([...path, 'wait'], () => limitedSpan(wait)),
+  };
+}
+
+/** The Start of a built-in lab refers to its setup, which keeps links short. Any other carries its lines. */
+function startOf({ id, kind, folder, revision = 1, start }: CompiledExercise): Start | undefined {
+  if (!start) return undefined;
+  const { setup, ...rest } = start;
+  if (setup === undefined) return rest;
+  if (folder === undefined || kind !== 'lab') return { ...rest, setup: scriptEntries(setup.trimEnd()) };
+  return { ...rest, setup: [revision > 1 ? { lab: id, revision } : { lab: id }] };
+}
+
+function bindSetups(
+  { start, earlierSetups = {}, revision = 1 }: CompiledExercise,
+  scope: Scope,
+): Exercise['setups'] {
+  const parse = (script: string, path: Path): readonly ScriptLine[] =>
+    at(path, () => parseSetup(scriptEntries(script), finder(scope.conditions)));
+  const earlier = Object.entries(earlierSetups).map(([number, script]) => [
+    number,
+    parse(script, ['earlierSetups', number]),
+  ]);
+  return { ...Object.fromEntries(earlier), [revision]: parse(start?.setup ?? '', ['start', 'setup']) };
+}
+
+/**
+ * `values` are placeholders that are known only now, such as the names of a drill's case.
+ * @throws ExerciseError for a script that cannot be read or a name that does not exist.
+ */
+export function bindExercise(
+  compiled: CompiledExercise,
+  code: ExerciseCode = {},
+  values: Values = {},
+): Exercise {
+  const data = { ...filled(compiled, { ...compiled.values, ...values }), sentences: compiled.sentences };
+  const { id, kind, lesson, minutes, view, needsNewest, tool, lang, texts, mistake } = data;
+  const own = Object.entries(texts.checks ?? {}).map(([name, sentence]) => [`own.${name}`, sentence]);
+  const bare: Scope = {
+    lang,
+    code,
+    conditions: [],
+    sentences: { ...data.sentences, ...Object.fromEntries(own) },
+  };
+  const conditions = Object.entries(data.conditions ?? {}).map(([name, check]) => ({ ...check, id: name }));
+  const scope = { ...bare, conditions: at(['conditions'], () => bindGoals(conditions, {}, bare)) };
+  const steps = data.steps.map((step, index) =>
+    bindStep(step, texts.steps?.[step.id], scope, ['steps', index]),
+  );
+  return {
+    ...{ id, kind, lesson, minutes, view, needsNewest, tool, steps },
+    ...{ title: texts.title ?? id, intro: texts.intro ?? '', onHardware: texts.onHardware },
+    start: startOf(data),
+    setups: bindSetups(data, scope),
+    releasedSteps: data.releasedSteps ?? steps.map((step) => step.id),
+    mistake: mistake && {
+      at: mistake.at,
+      step: bindStep({ ...mistake, id: 'mistake' }, texts.mistake, scope, ['mistake']),
+      wayBack: bindStep({ ...mistake.wayBack, id: 'way-back' }, texts.wayBack, scope, ['mistake', 'wayBack']),
+    },
+  };
+}

@@ -1,0 +1,13 @@
+/** All named checks. Each has a sentence, and one for its negation, in `content/i18n/checks.<lang>.json`. */
+import { CLUSTER_CHECKS } from './cluster.ts';
+import type { CheckDefinition } from './define.ts';
+import { GUEST_CHECKS } from './guests.ts';
+import { HOST_CHECKS } from './hosts.ts';
+import { POOL_CHECKS } from './pools.ts';
+
+export const CHECKS: Readonly<Record<string, CheckDefinition>> = {
+  ...HOST_CHECKS,
+  ...CLUSTER_CHECKS,
+  ...GUEST_CHECKS,
+  ...POOL_CHECKS,
+};

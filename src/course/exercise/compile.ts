@@ -1,0 +1,53 @@
+/** Reduces a valid file to what a page needs: plain data in one language. */
+import { inLanguage, type Lang } from '../../availability/notation/language.ts';
+import { isObject } from '../record/sections.ts';
+import type { ExerciseCode, Values } from './exercise.ts';
+import type { ExerciseFile } from './schema.ts';
+import type { Wording } from './sentence.ts';
+import type { Texts } from './texts-schema.ts';
+
+export interface CompiledExercise extends Omit<ExerciseFile, 'texts'>, Wording {
+  readonly texts: Texts;
+  readonly values: Values;
+  /** Below `labs/`. A file that is passed around has none. */
+  readonly folder?: string | undefined;
+}
+
+interface Surroundings {
+  /** All templates of this language. */
+  readonly sentences: Wording['sentences'];
+  readonly folder?: string | undefined;
+  readonly code?: ExerciseCode | undefined;
+}
+
+function withFallback(own: unknown, fallback: unknown): unknown {
+  if (!isObject(own) || !isObject(fallback)) return own ?? fallback;
+  const keys = new Set([...Object.keys(fallback), ...Object.keys(own)]);
+  return Object.fromEntries([...keys].map((key) => [key, withFallback(own[key], fallback[key])]));
+}
+
+/** A text that this language lacks comes from the fallback language, and then from any other. */
+export function textsIn({ texts = {} }: ExerciseFile, lang: Lang): Texts {
+  const { [lang]: own, ...others } = texts;
+  return [own, inLanguage(others, lang), ...Object.values(others)].reduce<unknown>(withFallback, {}) as Texts;
+}
+
+export function compileExercise(
+  file: ExerciseFile,
+  lang: Lang,
+  { sentences, folder, code }: Surroundings,
+): CompiledExercise {
+  const { texts: _, ...logic } = file;
+  const source = JSON.stringify(logic);
+  const isUsed = (key: string) =>
+    key === 'not' || key.startsWith('guest.') || source.includes(key.replace(/^(not|fault)\./, ''));
+  const used = Object.entries(sentences).filter(([key]) => isUsed(key));
+  return {
+    ...logic,
+    lang,
+    folder,
+    texts: textsIn(file, lang),
+    sentences: Object.fromEntries(used),
+    values: code?.values?.(lang) ?? {},
+  };
+}

@@ -1,0 +1,76 @@
+/** Finds hosts and guests that an exercise names but that never exist when it is played. */
+import { whyRefused } from '../../simulator/hardware/faults.ts';
+import type { Fault } from '../../simulator/hardware/types.ts';
+import type { ScriptLine } from '../script/script.ts';
+import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
+import { kindOf, listOf, vmidOf } from './checks/define.ts';
+import type { Values, World } from './exercise.ts';
+import type { Path, Problem } from './problem.ts';
+import { fill } from './sentence.ts';
+
+export interface PlacedCheck {
+  readonly check: WrittenCheck;
+  readonly path: Path;
+}
+
+function* named(checks: readonly PlacedCheck[], wanted: 'host' | 'guest', values: Values) {
+  for (const { check, path } of checks)
+    for (const leaf of leavesOf(readCheck(check))) {
+      if (leaf.kind === 'own') continue;
+      for (const [parameter, kind] of Object.entries(leaf.definition.parameters))
+        if (kindOf(kind).startsWith(wanted) && leaf.args[parameter] !== undefined)
+          for (const name of listOf(leaf.args[parameter]))
+            yield { name: fill(name, values), path: [...path, leaf.name] };
+    }
+}
+
+function whyNoHost({ hardware }: World, host: string): string | undefined {
+  const hosts = Object.keys(hardware.hosts);
+  return hosts.includes(host)
+    ? undefined
+    : `There is no host '${host}'. The cluster has ${hosts.join(', ')}.`;
+}
+
+export function unknownHosts(
+  checks: readonly PlacedCheck[],
+  world: World,
+  values: Values,
+): readonly Problem[] {
+  return [...named(checks, 'host', values)].flatMap(({ name, path }) => {
+    const message = whyNoHost(world, name);
+    return message ? [{ path, message }] : [];
+  });
+}
+
+/** `existing` has the service ids, such as `vm:100`, of all guests that were seen. */
+export function unknownGuests(
+  checks: readonly PlacedCheck[],
+  existing: ReadonlySet<string>,
+  values: Values,
+): readonly Problem[] {
+  const known = [...existing, ...[...existing].map(vmidOf)];
+  const others = existing.size > 0 ? `They create ${[...existing].join(', ')}.` : 'They create no guest.';
+  return [...named(checks, 'guest', values)]
+    .filter(({ name }) => !known.includes(name))
+    .map(({ name, path }) => ({
+      path,
+      message: `There is no guest ${name} after the setup or any solution. ${others}`,
+    }));
+}
+
+export function whyNoFault(world: World, fault: Fault): string | undefined {
+  return ('host' in fault ? whyNoHost(world, fault.host) : undefined) ?? whyRefused(world, fault);
+}
+
+/** Hosts, cards, switches and disks in a script. */
+export function unknownParts(lines: readonly ScriptLine[], world: World, path: Path): readonly Problem[] {
+  return lines.flatMap((line) => {
+    const message =
+      line.kind === 'fault'
+        ? whyNoFault(world, line.fault)
+        : 'host' in line
+          ? whyNoHost(world, line.host)
+          : undefined;
+    return message ? [{ path, row: line.row, message }] : [];
+  });
+}

@@ -1,0 +1,44 @@
+/** Plays the scripts of an exercise. */
+import { type Failure, runAtOnce } from '../script/run.ts';
+import type { ScriptLine } from '../script/script.ts';
+import type { Stage } from '../script/stage.ts';
+import type { StepsReference } from '../start/start.ts';
+import type { Exercise, Step } from './exercise.ts';
+
+export const DEMO_ID = 'live-demo';
+
+/** Plays the step's solution and waits for its goals. */
+export function playStep(
+  { solution, goals, guards, timeoutMs }: Step,
+  stage: Pick<Stage, 'world' | 'apply'>,
+): Failure | undefined {
+  return runAtOnce(solution, stage, { goals: [...goals, ...guards], timeoutMs });
+}
+
+/** The id of the exercise that a Start refers to. */
+export const referencedId = (reference: StepsReference): string =>
+  'lab' in reference ? reference.lab : DEMO_ID;
+
+/**
+ * The script that a reference in a Start stands for.
+ * @throws RangeError when the exercise has no such revision or step.
+ */
+export function referencedSetup(
+  { id, start, setups, steps }: Exercise,
+  reference: StepsReference,
+): readonly ScriptLine[] {
+  if ('lab' in reference) {
+    const { revision = 1 } = reference;
+    const setup = start && setups[revision];
+    if (!setup)
+      throw new RangeError(
+        start ? `The lab '${id}' has no revision ${revision}.` : `There is no cluster lab '${id}'.`,
+      );
+    return setup;
+  }
+  const index = steps.findIndex((step) => step.id === reference.demo);
+  if (index < 0) throw new RangeError(`The demo has no step '${reference.demo}'.`);
+  return steps
+    .slice(0, index)
+    .flatMap(({ solution, goals }) => [...solution, { kind: 'until', conditions: goals }]);
+}

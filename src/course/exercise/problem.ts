@@ -1,0 +1,39 @@
+/** What is wrong with an exercise, and where. */
+import { ScriptError } from '../script/script.ts';
+
+/** Keys and list positions from the top of the file. Texts are below `texts.<lang>`, also for a folder. */
+export type Path = readonly (string | number)[];
+
+export interface Problem {
+  readonly path: Path;
+  /** The line within a script, from 0. */
+  readonly row?: number | undefined;
+  readonly message: string;
+}
+
+export class ExerciseError extends Error implements Problem {
+  readonly path: Path;
+  readonly row: number | undefined;
+
+  constructor({ path, row, message }: Problem) {
+    super(message);
+    this.path = path;
+    this.row = row;
+  }
+}
+
+/** An error that already knows its place keeps it. */
+export function problemOf(error: unknown, path: Path): Problem {
+  if (error instanceof ExerciseError) return { path: error.path, row: error.row, message: error.message };
+  const row = error instanceof ScriptError ? error.row : undefined;
+  return { path, row, message: error instanceof Error ? error.message : String(error) };
+}
+
+/** Gives an error of `work` this place. */
+export function at<T>(path: Path, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw new ExerciseError(problemOf(error, path));
+  }
+}

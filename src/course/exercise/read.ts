@@ -1,0 +1,104 @@
+/** Reads one YAML file of an exercise within fixed limits, and finds the line of a place in it. */
+import { isMap, isNode, isScalar, isSeq, Lexer, LineCounter, Parser, parseDocument } from 'yaml';
+import { isObject } from '../record/sections.ts';
+import type { Path } from './problem.ts';
+
+export const BYTES_MAX = 1_000_000;
+const TOKENS_MAX = 50_000;
+const DEPTH_MAX = 32;
+const VALUES_MAX = 50_000;
+const ALIASES_MAX = 200;
+
+const TOO_DEEP = `The file is nested more than ${DEPTH_MAX} levels deep.`;
+const TOO_MANY_ALIASES = 'The aliases of the file expand to too many values.';
+
+export class YamlError extends Error {
+  readonly line: number;
+
+  constructor(message: string, line = 1) {
+    super(message);
+    this.line = line;
+  }
+}
+
+export interface YamlFile {
+  readonly data: unknown;
+  /** The line, from 1, of the place or of the nearest parent that exists. `row` counts within a block of text. */
+  readonly lineOf: (path: Path, row?: number) => number;
+}
+
+/** Runs before the document is built, which takes quadratic time for many keys and recurses for deep nesting. */
+function checkShape(source: string): void {
+  const lines = new LineCounter();
+  const parser = new Parser(lines.addNewLine);
+  let tokens = 0;
+  for (const token of new Lexer().lex(source)) {
+    Array.from(parser.next(token));
+    const line = lines.lineStarts.length + 1;
+    if (parser.stack.length > DEPTH_MAX + 2) throw new YamlError(TOO_DEEP, line);
+    if (++tokens > TOKENS_MAX)
+      throw new YamlError('The file has too many entries. Split it into several exercises.', line);
+  }
+}
+
+/** An alias may repeat a value any number of times, or even contain itself. */
+function checkExpansion(data: unknown): void {
+  let level = [data];
+  for (let depth = 0, count = 0; level.length > 0; depth++) {
+    if (depth > DEPTH_MAX) throw new YamlError(TOO_DEEP);
+    level = level.flatMap((value) => {
+      const inner: unknown[] = isObject(value) || Array.isArray(value) ? Object.values(value) : [];
+      count += inner.length;
+      if (count > VALUES_MAX) throw new YamlError(TOO_MANY_ALIASES);
+      return inner;
+    });
+  }
+}
+
+function offsetOf(
+  node: unknown,
+  [key, ...rest]: Path,
+): { readonly offset: number; readonly isBlock: boolean } | undefined {
+  const pair = isMap(node)
+    ? node.items.find((item) => isScalar(item.key) && String(item.key.value) === String(key))
+    : undefined;
+  const child = isSeq(node) ? node.items[Number(key)] : pair?.value;
+  const head = pair?.key ?? child;
+  if (!isNode(head) || !head.range) return undefined;
+  const isBlock = rest.length === 0 && isScalar(child) && child.type === 'BLOCK_LITERAL';
+  return (rest.length > 0 && offsetOf(child, rest)) || { offset: head.range[0], isBlock };
+}
+
+/** @throws YamlError that names the line. */
+export function readYaml(text: string): YamlFile {
+  if (text.length > BYTES_MAX) throw new YamlError('The file is larger than 1 MB.');
+  const source = text.replace(/^\ufeff+/, '').replace(/\r*\n|\r/g, '\n');
+  checkShape(source);
+  const lineCounter = new LineCounter();
+  const document = parseDocument(source, {
+    lineCounter,
+    prettyErrors: false,
+    logLevel: 'error',
+    resolveKnownTags: false,
+  });
+  const [error] = [...document.errors, ...document.warnings];
+  if (error) {
+    const message = error.code === 'MULTIPLE_DOCS' ? 'The file holds more than one document' : error.message;
+    throw new YamlError(`This is not valid YAML: ${message}.`, lineCounter.linePos(error.pos[0]).line);
+  }
+  let data: unknown;
+  try {
+    data = document.toJS({ maxAliasCount: ALIASES_MAX });
+  } catch (cause) {
+    const message = cause instanceof Error ? cause.message : '';
+    throw new YamlError(
+      message.includes('Excessive alias') ? TOO_MANY_ALIASES : `This is not valid YAML: ${message}.`,
+    );
+  }
+  checkExpansion(data);
+  const lineOf = (path: Path, row?: number) => {
+    const { offset = 0, isBlock = false } = offsetOf(document.contents, path) ?? {};
+    return lineCounter.linePos(offset).line + (isBlock && row !== undefined ? row + 1 : 0);
+  };
+  return { data, lineOf };
+}

@@ -1,0 +1,191 @@
+/** Plays an exercise as its author wrote it and reports what a learner would run into. */
+import { shellDefinition } from '../../shell/simulation.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import { clusterGuests } from '../../simulator/guests/config.ts';
+import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { LocalQuestion } from '../quiz/local-question.ts';
+import { describeFailure } from '../script/run.ts';
+import type { ScriptLine } from '../script/script.ts';
+import { buildStart } from '../start/build.ts';
+import type { Start } from '../start/start.ts';
+import { runAsync } from '../task.ts';
+import type { Exercise, Question, Step, Values, World } from './exercise.ts';
+import { checksOf } from './lint.ts';
+import { unknownGuests, unknownHosts, unknownParts, whyNoFault } from './names.ts';
+import { playStep, referencedSetup } from './play.ts';
+import { type Path, type Problem, problemOf } from './problem.ts';
+import type { ExerciseFile } from './schema.ts';
+
+type Run = Simulation<ShellWorld>;
+
+const WAIT_POLL_MS = 1000;
+const SCRIPT_MS_MAX = 86_400_000;
+
+const isDone = ({ goals, guards }: Step, world: World) =>
+  [...goals, ...guards].every(({ isMet }) => isMet(world));
+
+function whyUnsound(asked: LocalQuestion): string | undefined {
+  const unfilled = /\{\w+\}/.exec(JSON.stringify(asked).replace(/`[^`]*`/g, ''));
+  if (unfilled) return `The placeholder ${unfilled[0]} has no value.`;
+  if (asked.type === 'numeric') {
+    if (asked.typical.some(({ why }) => why === '')) return 'A typical error has no text.';
+    return Number.isFinite(asked.value) ? undefined : 'The answer is not a number.';
+  }
+  if (!('options' in asked)) return undefined;
+  const right = asked.options.filter((option) => option.right).length;
+  if (right === asked.options.length) return 'No option is wrong after the solution.';
+  return right === 0 || (right > 1 && asked.type !== 'multiple')
+    ? `${right} options are right after the solution.`
+    : undefined;
+}
+
+function* questionProblems(
+  { questions, prediction }: Step,
+  world: World | undefined,
+  path: Path,
+): Generator<Problem> {
+  const all: (readonly [Question, Path])[] = questions.map((question, index) => [
+    question,
+    [...path, 'questions', index],
+  ]);
+  if (prediction) all.push([prediction, [...path, 'predict']]);
+  for (const [question, place] of all) {
+    try {
+      const message = whyUnsound(question.ask(world));
+      if (message) yield { path: place, message };
+    } catch (error) {
+      yield problemOf(error, place);
+    }
+  }
+}
+
+function whyTooEasy(step: Step, run: Run, mayWait: boolean): string | undefined {
+  if (step.goals.length === 0) return undefined;
+  if (isDone(step, run.world))
+    return step.questions.length > 0 && mayWait ? undefined : 'All goals hold before the solution is played.';
+  if (mayWait) return undefined;
+  const waiting = run.fork();
+  for (let waitedMs = 0; waitedMs < step.timeoutMs; waitedMs += WAIT_POLL_MS) {
+    waiting.apply({ kind: 'advance', ms: WAIT_POLL_MS });
+    if (isDone(step, waiting.world))
+      return `All goals hold after ${(waitedMs + WAIT_POLL_MS) / 1000} s of waiting alone. If waiting is the task, add 'waiting: true'.`;
+  }
+  return undefined;
+}
+
+function totalWait(lines: readonly ScriptLine[]): number {
+  return lines.reduce((sum, line) => sum + (line.kind === 'advance' ? line.ms : 0), 0);
+}
+
+/** Plays a step's solution on the run. */
+function solve(step: Step, run: Run, path: Path): Problem | undefined {
+  const place = [...path, 'solution'];
+  if (totalWait(step.solution) > SCRIPT_MS_MAX)
+    return { path: place, message: 'A solution may wait for at most 24 hours.' };
+  try {
+    const failure = playStep(step, run);
+    if (!failure) return undefined;
+    const isAtEnd = failure.kind === 'check' && failure.row === undefined;
+    const message = isAtEnd
+      ? `The solution does not reach its goals. Not met: ${failure.reasons.join('; ')}.`
+      : describeFailure(failure);
+    return { path: place, row: failure.row, message };
+  } catch (error) {
+    return problemOf(error, place);
+  }
+}
+
+function* mistakeProblems({ mistake }: Exercise, run: Run): Generator<Problem> {
+  if (!mistake) return;
+  if (isDone(mistake.step, run.world))
+    yield { path: ['mistake'], message: 'The harm is there before the mistake is made.' };
+  const failed = solve(mistake.step, run, ['mistake']);
+  if (!failed && isDone(mistake.wayBack, run.world))
+    yield { path: ['mistake', 'wayBack'], message: 'All goals hold before the solution is played.' };
+  const problem = failed ?? solve(mistake.wayBack, run, ['mistake', 'wayBack']);
+  if (problem) yield problem;
+}
+
+function guestsIn(world: World): readonly string[] {
+  return Object.keys(world.hardware.hosts)
+    .flatMap((host) => clusterGuests(world, host))
+    .map(({ type, vmid }) => `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`);
+}
+
+function* stepProblems(exercise: Exercise, file: ExerciseFile, run: Run, values: Values): Generator<Problem> {
+  const guests = new Set(guestsIn(run.world));
+  for (const [index, step] of exercise.steps.entries()) {
+    const path = ['steps', index];
+    const { waiting = false, solution } = file.steps[index] ?? {};
+    if (exercise.mistake?.at === step.id) {
+      const copy = run.fork();
+      yield* mistakeProblems(exercise, copy);
+      for (const guest of guestsIn(copy.world)) guests.add(guest);
+    }
+    const onlyAsks = step.questions.length > 0 && solution === undefined;
+    const message = exercise.kind === 'demo' ? undefined : whyTooEasy(step, run, waiting || onlyAsks);
+    if (message) yield { path, message };
+    const failed = solve(step, run, path);
+    for (const guest of guestsIn(run.world)) guests.add(guest);
+    if (failed) {
+      const own = checksOf(file).filter((check) => check.path[0] === 'steps' && check.path[1] === index);
+      yield* [...unknownGuests(own, guests, values), failed];
+      return;
+    }
+    yield* questionProblems(step, run.world, path);
+  }
+  yield* unknownGuests(checksOf(file), guests, values);
+}
+
+function nameProblems(
+  exercise: Exercise,
+  file: ExerciseFile,
+  world: World,
+  values: Values,
+): readonly Problem[] {
+  const { steps, mistake, setups } = exercise;
+  return [
+    ...unknownParts(setups[file.revision ?? 1] ?? [], world, ['start', 'setup']),
+    ...unknownHosts(checksOf(file), world, values),
+    ...steps.flatMap(({ solution, buttons }, index) => [
+      ...unknownParts(solution, world, ['steps', index, 'solution']),
+      ...(file.steps[index]?.buttons ? buttons : []).flatMap(({ fault }, button) => {
+        const message = whyNoFault(world, fault);
+        return message ? [{ path: ['steps', index, 'buttons', button], message }] : [];
+      }),
+    ]),
+    ...unknownParts(mistake?.step.solution ?? [], world, ['mistake', 'solution']),
+    ...unknownParts(mistake?.wayBack.solution ?? [], world, ['mistake', 'wayBack', 'solution']),
+  ];
+}
+
+function build(exercise: Exercise, start: Start): Promise<Run> {
+  const loadSetup = async (reference: Parameters<typeof referencedSetup>[1]) =>
+    referencedSetup(exercise, reference);
+  return runAsync(buildStart(start, { define: shellDefinition, loadSetup }));
+}
+
+/** `exercise` is `file` bound with `values`. */
+export async function rehearse(
+  exercise: Exercise,
+  file: ExerciseFile,
+  values: Values = {},
+): Promise<readonly Problem[]> {
+  const { start, steps } = exercise;
+  if (!start) return steps.flatMap((step, index) => [...questionProblems(step, undefined, ['steps', index])]);
+  let place: Path = ['start', 'cluster'];
+  let run: Run;
+  try {
+    const { workload: _, setup: __, ...bare } = start;
+    const misnamed = nameProblems(exercise, file, (await build(exercise, bare)).world, values);
+    if (misnamed.length > 0) return misnamed;
+    place = ['start'];
+    run = await build(exercise, start);
+  } catch (error) {
+    const { row, message } = problemOf(error, place);
+    return [
+      { path: row === undefined ? place : ['start', 'setup'], row, message: `The setup fails: ${message}` },
+    ];
+  }
+  return [...stepProblems(exercise, file, run, values)];
+}

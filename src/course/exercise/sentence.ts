@@ -1,0 +1,97 @@
+/** Puts checks and faults into words, from the templates in `content/i18n/checks.<lang>.json`. */
+import type { Lang } from '../../availability/notation/language.ts';
+import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Check, NamedCheck } from './check.ts';
+import { type ArgumentKind, kindOf, listOf, vmidOf } from './checks/define.ts';
+import type { Values } from './exercise.ts';
+
+export interface Wording {
+  readonly lang: Lang;
+  /** Written as in the middle of a sentence. A part in square brackets is left out when its argument is. */
+  readonly sentences: Readonly<Record<string, string>>;
+}
+
+/** Fills `{name}`. Other braces stay, because scripts need them. */
+export function fill(template: string, values: Values): string {
+  return template.replace(/(?<!\$)\{(\w+)\}/g, (place, name: string) =>
+    Object.hasOwn(values, name) ? String(values[name]) : place,
+  );
+}
+
+const joined = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
+  new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang, { type }).format(parts);
+
+function argumentText(kind: ArgumentKind, value: unknown, { lang, sentences }: Wording): string {
+  if (kind === 'hosts') return joined(listOf(value), lang);
+  if (kind === 'guest' || kind === 'guests') {
+    const name = (guest: string) =>
+      fill(sentences[`guest.${/^(vm|ct):/.exec(guest)?.[1] ?? 'any'}`] ?? '', { id: vmidOf(guest) });
+    return joined(listOf(value).map(name), lang);
+  }
+  if (kind === 'text' || kind === 'host') return String(value);
+  const [, amount = '', unit] = /^([\d.]+)\s*(.*)$/.exec(String(value)) ?? [];
+  if (amount === '') return String(value);
+  const number = Number(amount).toLocaleString(lang, { useGrouping: false, maximumFractionDigits: 9 });
+  return unit ? `${number}\u00a0${unit === 'm' ? 'min' : unit}` : number;
+}
+
+function namedSentence(
+  { name, definition, args }: NamedCheck,
+  isNegated: boolean,
+  isFirst: boolean,
+  wording: Wording,
+): string {
+  const given = Object.entries(definition.parameters).filter(([parameter]) => args[parameter] !== undefined);
+  const values = Object.fromEntries(
+    given.map(([parameter, kind]) => [parameter, argumentText(kindOf(kind), args[parameter], wording)]),
+  );
+  const template = (wording.sentences[isNegated ? `not.${name}` : name] ?? name).replace(
+    /\[(.*?\{(\w+)\}.*?)\]/g,
+    (_, part: string, parameter: string) => (parameter in values ? part : ''),
+  );
+  // A host name keeps its case.
+  const beginsWithHost = given.some(
+    ([parameter, kind]) => kind.startsWith('host') && template.startsWith(`{${parameter}}`),
+  );
+  const sentence = fill(template, values);
+  return isFirst && !beginsWithHost ? sentence.charAt(0).toUpperCase() + sentence.slice(1) : sentence;
+}
+
+function clause(
+  check: Check,
+  isNegated: boolean,
+  isFirst: boolean,
+  wording: Wording,
+  isNested = false,
+): string {
+  if (check.kind === 'named') return namedSentence(check, isNegated, isFirst, wording);
+  if (check.kind === 'not') return clause(check.check, !isNegated, isFirst, wording, isNested);
+  if (check.kind === 'own') {
+    const sentence = wording.sentences[`own.${check.name}`] ?? check.name;
+    return isNegated ? fill(wording.sentences.not ?? '', { sentence }) : sentence;
+  }
+  const parts = check.checks.map((part, index) =>
+    clause(part, isNegated, isFirst && index === 0, wording, true),
+  );
+  const list = joined(
+    parts,
+    wording.lang,
+    (check.kind === 'all') !== isNegated ? 'conjunction' : 'disjunction',
+  );
+  return isNested && parts.length > 1 ? `(${list})` : list;
+}
+
+/** What the checklist shows. */
+export function sentenceOf(check: Check, wording: Wording): string {
+  return clause(check, false, true, wording);
+}
+
+/** The label of a button that causes this fault. */
+export function faultLabel(fault: Fault, { lang, sentences }: Wording): string {
+  const values = Object.fromEntries(Object.entries(fault).map(([field, value]) => [field, String(value)]));
+  if (fault.kind === 'partition') {
+    const [first = '', ...others] = fault.groups.map((group) => joined(group, lang));
+    Object.assign(values, { first, others: joined(others, lang) });
+  }
+  return fill(sentences[`fault.${fault.kind}`] ?? fault.kind, values);
+}

@@ -1,0 +1,54 @@
+/** The texts of an exercise in one language. All are optional here, because a language may fall back to another. */
+import { z } from 'zod';
+import { fields, id } from './schema-parts.ts';
+
+const text = z
+  .string('Expected a text. Put it in quotes if it contains ": " or is a number.')
+  .trim()
+  .min(1)
+  .max(10_000);
+const byId = <Value extends z.ZodType>(value: Value) => z.record(id, value);
+
+const question = fields({
+  question: text,
+  /** Follows the right answer. For a choice, it follows every option that has no `why` of its own. */
+  why: text,
+  options: byId(z.union([text, fields({ text, why: text.optional() })])),
+  errors: byId(text),
+  pairs: byId(fields({ left: text, right: text, why: text })),
+})
+  .partial()
+  .meta({ id: 'question-texts' });
+
+const step = fields({
+  title: text,
+  task: text,
+  done: text,
+  notes: text,
+  hints: z.array(text).max(20),
+  /** Replaces a check's sentence that would give an answer away. */
+  goals: byId(text),
+  /** For guards and advice. */
+  warnings: byId(text),
+  /** By fault, as a script writes it. */
+  buttons: z.record(z.string(), text),
+  predict: question,
+  questions: byId(question),
+})
+  .partial()
+  .meta({ id: 'step-texts' });
+
+export const textsSchema = fields({
+  title: text,
+  intro: text,
+  onHardware: text,
+  /** The sentences of the checks in `checks.ts`. */
+  checks: byId(text),
+  steps: byId(step),
+  mistake: step,
+  wayBack: step,
+}).partial();
+
+export type Texts = z.infer<typeof textsSchema>;
+export type StepTexts = z.infer<typeof step>;
+export type QuestionTexts = z.infer<typeof question>;

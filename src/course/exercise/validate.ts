@@ -1,0 +1,37 @@
+/** Checks data against the exercise schema and names the place of each problem. */
+import type { z } from 'zod';
+import type { Path, Problem } from './problem.ts';
+import { type ExerciseFile, exerciseSchema } from './schema.ts';
+
+function problemsOf(issue: z.core.$ZodIssue, parent: Path): readonly Problem[] {
+  const path = [...parent, ...issue.path.map((key) => (typeof key === 'number' ? key : String(key)))];
+  if (issue.code === 'unrecognized_keys')
+    return [{ path: [...path, ...issue.keys.slice(0, 1)], message: issue.message }];
+  if (issue.code === 'invalid_key') return issue.issues.flatMap((inner) => problemsOf(inner, path));
+  // Of the alternatives, the one that has the value's type knows best what is wrong.
+  const fitting =
+    issue.code === 'invalid_union'
+      ? issue.errors.find((issues) =>
+          issues.some(
+            (inner) => inner.path.length > 0 || !['invalid_type', 'invalid_union'].includes(inner.code),
+          ),
+        )
+      : undefined;
+  if (fitting) return fitting.flatMap((inner) => problemsOf(inner, path));
+  const isMissing = path.length > 0 && issue.input === undefined && issue.code.startsWith('invalid_');
+  const name = path.findLast((key) => typeof key === 'string');
+  if (name === undefined && issue.code === 'invalid_type')
+    return [{ path, message: "This is not an exercise. One begins with 'format: quorate-exercise'." }];
+  return [
+    { path, message: isMissing ? `'${name}' is missing.` : `${name ? `${name}: ` : ''}${issue.message}` },
+  ];
+}
+
+export function validateExercise(
+  data: unknown,
+): { readonly file: ExerciseFile } | { readonly problems: readonly Problem[] } {
+  const parsed = exerciseSchema.safeParse(data, { reportInput: true });
+  return parsed.success
+    ? { file: parsed.data }
+    : { problems: parsed.error.issues.flatMap((issue) => problemsOf(issue, [])) };
+}

@@ -1,0 +1,156 @@
+/** The lines of a script and their parser. Setups, solutions, transcripts and `npm run shell` share this syntax. */
+import type { ShellWorld } from '../../shell/types.ts';
+import type { Input } from '../../simulator/kernel/types.ts';
+import type { SetupLine } from '../start/start.ts';
+import { type Directive, parseDirective } from './directives.ts';
+
+/** A statement about the World. */
+export interface Condition {
+  readonly text: string;
+  readonly isMet: (world: Readonly<ShellWorld>) => boolean;
+}
+
+/** `PMX1# command`: typed, then waited for. */
+export interface Command {
+  readonly kind: 'command';
+  readonly host: string;
+  readonly text: string;
+  /** The exit code that it must end with. `ends` accepts every code; `any`, the default, also lets it keep running. */
+  readonly exit?: number | 'ends' | 'any';
+  /** `@ answer "password" secret`: typed if the command asks a question that contains `to`. */
+  readonly answers?: readonly { readonly to: string; readonly line: string }[];
+  /** `@ stop-when NAME`: the command is watched until this is true, then Ctrl-C is pressed. */
+  readonly stopWhen?: Condition;
+  /** The terminal is first brought back to its own prompt, from wherever the learner left it. */
+  readonly isFresh?: boolean;
+}
+
+export type ScriptLine = (
+  | Command
+  /** `PMX1< answer`: typed into what runs there, without waiting. */
+  | { readonly kind: 'answer'; readonly host: string; readonly text: string }
+  /** `@ node PMX2`: what follows is shown from there. */
+  | { readonly kind: 'node'; readonly host: string }
+  /** `@ until NAME…`: time passes until all are true. */
+  | { readonly kind: 'until'; readonly conditions: readonly Condition[] }
+  /** A recorded input that has no line of its own. */
+  | { readonly kind: 'input'; readonly input: Input }
+  /** `@ fault power-off PMX2`, `@ advance 10s`, `@ key ctrl-c`. */
+  | Directive
+) & {
+  /** Its place in the script, from 0. */
+  readonly row?: number;
+};
+
+export type FindCondition = (name: string) => Condition | undefined;
+
+export class ScriptError extends RangeError {
+  readonly row: number | undefined;
+
+  constructor(message: string, row: number | undefined) {
+    super(message);
+    this.row = row;
+  }
+}
+
+/**
+ * The meaning of one line; undefined for an empty one and for a remark (`// …`).
+ * @throws RangeError when it is none of the kinds above.
+ */
+export function parseScriptLine(line: string): ScriptLine | undefined {
+  if (line.trim() === '' || line.startsWith('//')) return undefined;
+  if (line.startsWith('@')) {
+    const [name, host] = line.slice(1).trim().split(/\s+/);
+    return name === 'node' && host !== undefined ? { kind: 'node', host } : parseDirective(line.slice(1));
+  }
+  const match = /^(\w[\w.-]*)([#<])\s?(.*)$/s.exec(line);
+  if (!match?.[1]) throw new RangeError(`'${line}' is neither 'NODE# command' nor '@ directive'.`);
+  const [, host, mark, text = ''] = match;
+  return { kind: mark === '#' ? 'command' : 'answer', host, text };
+}
+
+function conditionNamed(name: string, find: FindCondition): Condition {
+  const condition = find(name);
+  if (!condition) throw new RangeError(`There is no goal or condition '${name}'.`);
+  return condition;
+}
+
+/** `@ answer` and `@ stop-when` belong to the command above them. */
+function withDirective(
+  command: ScriptLine | undefined,
+  name: string,
+  rest: string,
+  find: FindCondition,
+): ScriptLine {
+  if (command?.kind !== 'command') throw new RangeError(`'@ ${name}' must follow a command.`);
+  if (name === 'stop-when') return { ...command, stopWhen: conditionNamed(rest, find) };
+  const [, to, line = ''] = /^"([^"]+)"\s?(.*)$/.exec(rest) ?? [];
+  if (to === undefined) throw new RangeError(`Write '@ answer "PART OF THE QUESTION" ANSWER'.`);
+  return { ...command, answers: [...(command.answers ?? []), { to, line }] };
+}
+
+type Entry = string | { readonly line: string; readonly exit: Command['exit'] };
+
+function parseEntries(entries: readonly Entry[], exit: Command['exit'], find: FindCondition): ScriptLine[] {
+  const lines: ScriptLine[] = [];
+  for (const [row, entry] of entries.entries()) {
+    const text = typeof entry === 'string' ? entry : entry.line;
+    const [, name = '', rest = ''] = /^@\s*(answer|stop-when|until)\s+(.*)$/.exec(text.trimEnd()) ?? [];
+    try {
+      if (name === 'until') {
+        lines.push({
+          kind: 'until',
+          row,
+          conditions: rest.split(/\s+/).map((one) => conditionNamed(one, find)),
+        });
+      } else if (name !== '') lines.push(withDirective(lines.pop(), name, rest, find));
+      else {
+        const line = parseScriptLine(text);
+        if (line?.kind === 'command')
+          lines.push({ ...line, row, exit: typeof entry === 'string' ? exit : entry.exit });
+        else if (line) lines.push({ ...line, row });
+      }
+    } catch (error) {
+      throw new ScriptError(error instanceof Error ? error.message : String(error), row);
+    }
+  }
+  return lines;
+}
+
+/** One entry for each line of a script. A line that begins with `?` may fail or keep running. */
+export function scriptEntries(script: string): (string | SetupLine)[] {
+  return script
+    .split(/\r*\n|\r/)
+    .map((line) => line.trim())
+    .map((line) => (line.startsWith('?') ? { line: line.slice(1).trim(), exit: 'any' } : line));
+}
+
+/**
+ * Its commands must exit with 0 unless their entry says otherwise.
+ * @throws ScriptError
+ */
+export function parseSetup(
+  entries: readonly Entry[],
+  find: FindCondition = () => undefined,
+): readonly ScriptLine[] {
+  return parseEntries(entries, 0, find);
+}
+
+/**
+ * Its commands may fail, since showing an error can be the point, but they must end.
+ * @throws ScriptError
+ */
+export function parseSolution(script: string, find: FindCondition = () => undefined): readonly ScriptLine[] {
+  const used = new Set<string>();
+  return parseEntries(scriptEntries(script), 'ends', find).map((line) => {
+    if (line.kind !== 'command') return line;
+    const isFresh = !used.has(line.host);
+    if (line.stopWhen) used.delete(line.host);
+    else used.add(line.host);
+    return { ...line, isFresh };
+  });
+}
+
+export function commandsOf(lines: readonly ScriptLine[]): readonly Command[] {
+  return lines.filter((line) => line.kind === 'command');
+}
