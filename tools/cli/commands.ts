@@ -1,4 +1,5 @@
 /** The subcommands of `quorate`. Help and dispatch come from this table; each command is loaded when it runs. */
+import { CHECK_OPTIONS, CHECK_USAGE } from '../exercise/usage.ts';
 import { INSPECT_OPTIONS, INSPECT_USAGE } from '../inspect/usage.ts';
 import { SHELL_OPTIONS, SHELL_USAGE } from '../shell/usage.ts';
 
@@ -34,6 +35,12 @@ ${SITE_OPTIONS}`,
     summary: 'Open a shell on the simulated cluster.',
     options: SHELL_OPTIONS,
     load: async () => (await import('../shell/command.ts')).runShell,
+  },
+  exercise: {
+    usage: CHECK_USAGE,
+    summary: 'Validate exercise files and play their solutions.',
+    options: CHECK_OPTIONS,
+    load: async () => (await import('../exercise/command.ts')).exercise,
   },
   inspect: {
     usage: INSPECT_USAGE,

@@ -1,0 +1,98 @@
+/** Reads an exercise from disk: a single file, or a folder with `exercise.yaml` and one file for each language. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import de from '../content/i18n/checks.de.json' with { type: 'json' };
+import en from '../content/i18n/checks.en.json' with { type: 'json' };
+import { inLanguage, type Lang } from '../src/availability/notation/language.ts';
+import { type CompiledExercise, compileExercise } from '../src/course/exercise/compile.ts';
+import type { ExerciseCode } from '../src/course/exercise/exercise.ts';
+import { lintExercise } from '../src/course/exercise/lint.ts';
+import type { Problem } from '../src/course/exercise/problem.ts';
+import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../src/course/exercise/read.ts';
+import type { ExerciseFile } from '../src/course/exercise/schema.ts';
+import { validateExercise } from '../src/course/exercise/validate.ts';
+import { isObject } from '../src/course/record/sections.ts';
+import { decodeScript } from '../src/course/script/decode.ts';
+import { loadCode } from './code.ts';
+
+export const LABS_FOLDER = 'labs';
+export const MAIN_FILE = 'exercise.yaml';
+const TEXTS_FILE = /^([a-z]{2,3})\.yaml$/;
+
+export interface ExerciseSource {
+  readonly file: ExerciseFile;
+  /** Below `labs/`, if the exercise is built in. */
+  readonly folder: string | undefined;
+  readonly hasCode: boolean;
+  /** `file:line: step 'id': cause` */
+  readonly describe: (problem: Problem) => string;
+}
+
+function readFile(path: string): YamlFile {
+  try {
+    const stat = statSync(path, { throwIfNoEntry: false });
+    if (!stat?.isFile()) throw new Error('There is no such file.');
+    if (stat.size > BYTES_MAX) throw new Error('The file is larger than 1 MB.');
+    return readYaml(decodeScript(readFileSync(path)));
+  } catch (cause) {
+    const line = cause instanceof YamlError ? `:${cause.line}` : '';
+    throw new Error(`${path}${line}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+  }
+}
+
+/** The installed package is bundled and has no `labs/`, so it never runs code from a folder. */
+function builtInFolder(folder: string): string | undefined {
+  const below = relative(resolve(LABS_FOLDER), resolve(folder)).replaceAll('\\', '/');
+  return existsSync(join(LABS_FOLDER, 'files.ts')) && /^(drills\/)?[\w-]+$/.test(below) ? below : undefined;
+}
+
+function stepName(data: unknown, { path }: Problem): string {
+  const [top, index, , textStep] = path;
+  const step: unknown =
+    top === 'steps' && isObject(data) && Array.isArray(data.steps) ? data.steps[Number(index)] : undefined;
+  if (isObject(step))
+    return typeof step.id === 'string' ? `step '${step.id}': ` : `step ${Number(index) + 1}: `;
+  return top === 'texts' && path[2] === 'steps' && textStep !== undefined ? `step '${textStep}': ` : '';
+}
+
+/** @throws Error with one line for each problem that can be found without playing. */
+export function readExercise(path: string): ExerciseSource {
+  const mainPath = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, MAIN_FILE) : path;
+  const main = readFile(mainPath);
+  const directory = basename(mainPath) === MAIN_FILE ? dirname(mainPath) : undefined;
+  const languages = new Map(
+    (directory ? readdirSync(directory).sort() : []).flatMap((name) => {
+      const lang = TEXTS_FILE.exec(name)?.[1];
+      const textsPath = join(dirname(mainPath), name);
+      return lang ? [[lang, { path: textsPath, ...readFile(textsPath) }] as const] : [];
+    }),
+  );
+  const texts = Object.fromEntries([...languages].map(([lang, { data }]) => [lang, data ?? {}]));
+  const data =
+    isObject(main.data) && languages.size > 0
+      ? { ...main.data, texts: { ...Object(main.data.texts), ...texts } }
+      : main.data;
+  const describe = (problem: Problem) => {
+    const [top, lang, ...rest] = problem.path;
+    const own = top === 'texts' ? languages.get(String(lang)) : undefined;
+    const place = own
+      ? `${own.path}:${own.lineOf(rest)}`
+      : `${mainPath}:${main.lineOf(problem.path, problem.row)}`;
+    return `${place}: ${stepName(data, problem)}${problem.message}`;
+  };
+  const folder = directory && builtInFolder(directory);
+  const result = validateExercise(data);
+  const problems = 'problems' in result ? result.problems : lintExercise(result.file, folder !== undefined);
+  if ('problems' in result || problems.length > 0) throw new Error(problems.map(describe).join('\n'));
+  const hasCode = folder !== undefined && existsSync(join(LABS_FOLDER, folder, 'checks.ts'));
+  return { file: result.file, folder, hasCode, describe };
+}
+
+export async function codeOf({ folder, hasCode }: ExerciseSource): Promise<ExerciseCode> {
+  return folder !== undefined && hasCode ? loadCode(folder) : {};
+}
+
+export async function compileSource(source: ExerciseSource, lang: Lang): Promise<CompiledExercise> {
+  const sentences = { ...en, ...inLanguage({ de, en }, lang) };
+  return compileExercise(source.file, lang, { sentences, folder: source.folder, code: await codeOf(source) });
+}

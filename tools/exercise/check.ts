@@ -1,0 +1,41 @@
+/** Validates an exercise and plays it. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { codeOf, compileSource, type ExerciseSource, MAIN_FILE, readExercise } from '../../labs/files.ts';
+import { FALLBACK_LANGUAGE } from '../../src/availability/notation/language.ts';
+import { bindExercise } from '../../src/course/exercise/bind.ts';
+import { type Problem, problemOf } from '../../src/course/exercise/problem.ts';
+import { rehearse } from '../../src/course/exercise/rehearse.ts';
+
+const DEPTH_MAX = 3;
+
+/** The path itself, or the exercise folders and `*.exercise.yaml` files below it. */
+export function exercisesAt(path: string, depth = 0): readonly string[] {
+  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory() || existsSync(join(path, MAIN_FILE)))
+    return [path];
+  return readdirSync(path, { withFileTypes: true }).flatMap((entry) => {
+    if (!entry.isDirectory()) return /\.exercise\.ya?ml$/.test(entry.name) ? [join(path, entry.name)] : [];
+    return depth < DEPTH_MAX && !/^(\.|node_modules$)/.test(entry.name)
+      ? exercisesAt(join(path, entry.name), depth + 1)
+      : [];
+  });
+}
+
+async function play(source: ExerciseSource): Promise<readonly Problem[]> {
+  try {
+    const compiled = await compileSource(source, FALLBACK_LANGUAGE);
+    return await rehearse(bindExercise(compiled, await codeOf(source)), source.file, compiled.values);
+  } catch (error) {
+    return [problemOf(error, [])];
+  }
+}
+
+/** One line for each problem. */
+export async function checkExercise(path: string): Promise<readonly string[]> {
+  try {
+    const source = readExercise(path);
+    return (await play(source)).map(source.describe);
+  } catch (error) {
+    return (error instanceof Error ? error.message : String(error)).split('\n');
+  }
+}
