@@ -1,0 +1,49 @@
+/** The manual's example widget runs, and its list of explorables is complete. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { render } from 'preact-render-to-string';
+import { expect, onTestFinished, test } from 'vitest';
+import { lessonComponents } from '../../../src/site/integrations/lesson-imports.ts';
+import { docExample } from '../support/doc-examples.ts';
+
+const MANUAL = 'docs/code/widgets.md';
+const WRAPPER = 'src/site/components/Redundancy.astro';
+const IMPORT = /from '(\.[^']+)'/g;
+
+/** Writes the widget that the wrapper names into a folder of its own, with its texts beside it, and loads it. */
+async function loadExample() {
+  const [file] = [...docExample(MANUAL, WRAPPER).matchAll(IMPORT)].map(([, target]) =>
+    path.posix.join(WRAPPER, '..', target),
+  );
+  mkdirSync('build', { recursive: true });
+  const folder = mkdtempSync(path.resolve('build/widget-example-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const source = docExample(MANUAL, file).replace(IMPORT, (_, target: string) => {
+    const imported = path.posix.join(file, '..', target);
+    if (!imported.endsWith('.json')) return `from '../../${imported}'`;
+    writeFileSync(path.join(folder, path.basename(imported)), docExample(MANUAL, imported));
+    return `from './${path.basename(imported)}'`;
+  });
+  writeFileSync(path.join(folder, 'Example.tsx'), source);
+  return (await import(path.join(folder, 'Example.tsx'))).default;
+}
+
+test('the example widget shows its controls and its result in both languages', async () => {
+  const Example = await loadExample();
+  const html = render(<Example lang="en" />);
+  expect(html).toMatch(/The service is down for 8\.76\sh per year/);
+  expect(html).toMatch(/aria-current="true"[^>]*>One server/);
+  expect(html).toMatch(/type="range".*type="checkbox".*Shared power supply/);
+  expect(render(<Example lang="de" />)).toMatch(/pro Jahr 8,76\sh aus/);
+});
+
+test('the manual describes every explorable, and its example names two of them', () => {
+  const manual = 'docs/authoring/explorables.md';
+  const described = [...readFileSync(manual, 'utf8').matchAll(/^### `(\w+)`/gm)].map(([, name]) => name);
+  const wrappers = [...lessonComponents()]
+    .filter(([, file]) => /widgets\/(explorables|study\/bet)\/\S+\.tsx/.test(readFileSync(file, 'utf8')))
+    .map(([name]) => name);
+  expect(described.toSorted()).toEqual(wrappers.toSorted());
+  const used = [...docExample(manual, 'explorables.mdx').matchAll(/<(\w+)/g)].map(([, name]) => name);
+  expect(used.filter((name) => wrappers.includes(name))).toHaveLength(2);
+});
