@@ -58,7 +58,8 @@ const finder =
 
 function patternOf(text: string): RegExp {
   const literal = (part: string) => part.replace(/[$()+.?[\\\]^{|}]/g, '\\$&').replace(/\s+/g, '\\s+');
-  return new RegExp(text.split('*').map(literal).join('.*'));
+  const [, start = '', middle = '', end = ''] = /^(\^?)(.*?)(\$?)$/s.exec(text) ?? [];
+  return new RegExp(start + middle.split('*').map(literal).join('.*') + end);
 }
 
 function limitedSpan(text: string): number {
@@ -79,6 +80,8 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
   return {
     ...{ id, goals, solution, clock: file.clock },
     ...{ title: texts.title ?? id, task: texts.task ?? '', done: texts.done ?? '', notes: texts.notes ?? '' },
+    ...{ view: file.view, isMilestone: file.milestone, showsOutage: file.outage },
+    verify: at([...path, 'verify'], () => parseSolution(file.verify ?? '', finder(scope.conditions))),
     hints: texts.hints ?? [],
     guards: at([...path, 'guards'], () => bindGoals(file.guards ?? [], texts.warnings, scope)),
     advice: at([...path, 'advice'], () => bindGoals(advice, texts.warnings, scope)).map((one, index) => ({

@@ -59,6 +59,12 @@ export interface Step {
   /** How long the clock runs on after a command, if that is not the default. */
   readonly waitMs?: number | undefined;
   readonly clock?: 'manual' | undefined;
+  /** A demo plays it once the goals are met, to show the outcome. */
+  readonly verify?: readonly ScriptLine[] | undefined;
+  readonly view?: ExerciseFile['view'];
+  /** The step changes the cluster, so its goals tell whether it has been played. */
+  readonly isMilestone?: boolean | undefined;
+  readonly showsOutage?: boolean | undefined;
   /** Only labs written in TypeScript hide the picture's details. */
   readonly conceal?: boolean | 'while-asking' | 'guests' | undefined;
 }

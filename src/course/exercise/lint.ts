@@ -185,6 +185,9 @@ function* misfits(file: ExerciseFile, isBuiltIn: boolean): Generator<Problem> {
       if (asked.question.computed && !isBuiltIn) yield { path: asked.path, message: noCode };
     if (file.kind !== 'demo' && !step.goals?.length && !step.questions?.length)
       yield { path, message: 'A step needs goals or questions.' };
+    for (const field of ['verify', 'view', 'milestone', 'outage'] as const)
+      if (file.kind !== 'demo' && step[field] !== undefined)
+        yield { path: [...path, field], message: `Only the steps of a demo have '${field}'.` };
     if (!file.start && (step.goals || step.solution || step.predict))
       yield { path, message: "Goals, solutions and predictions need a cluster. Add 'start'." };
   }

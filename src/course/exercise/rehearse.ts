@@ -4,7 +4,7 @@ import type { ShellWorld } from '../../shell/types.ts';
 import { clusterGuests } from '../../simulator/guests/config.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
-import { describeFailure } from '../script/run.ts';
+import { describeFailure, runAtOnce } from '../script/run.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { buildStart } from '../start/build.ts';
 import type { Start } from '../start/start.ts';
@@ -77,6 +77,12 @@ function totalWait(lines: readonly ScriptLine[]): number {
   return lines.reduce((sum, line) => sum + (line.kind === 'advance' ? line.ms : 0), 0);
 }
 
+function verify({ verify: lines = [], timeoutMs }: Step, run: Run, path: Path): Problem | undefined {
+  if (totalWait(lines) > SCRIPT_MS_MAX) return { path, message: 'A script may wait for at most 24 hours.' };
+  const failure = runAtOnce(lines, run, { timeoutMs });
+  return failure && { path, row: failure.row, message: describeFailure(failure) };
+}
+
 /** Plays a step's solution on the run. */
 function solve(step: Step, run: Run, path: Path): Problem | undefined {
   const place = [...path, 'solution'];
@@ -84,7 +90,7 @@ function solve(step: Step, run: Run, path: Path): Problem | undefined {
     return { path: place, message: 'A solution may wait for at most 24 hours.' };
   try {
     const failure = playStep(step, run);
-    if (!failure) return undefined;
+    if (!failure) return verify(step, run, [...path, 'verify']);
     const isAtEnd = failure.kind === 'check' && failure.row === undefined;
     const message = isAtEnd
       ? `The solution does not reach its goals. Not met: ${failure.reasons.join('; ')}.`
@@ -147,8 +153,9 @@ function nameProblems(
   return [
     ...unknownParts(setups[file.revision ?? 1] ?? [], world, ['start', 'setup']),
     ...unknownHosts(checksOf(file), world, values),
-    ...steps.flatMap(({ solution, buttons }, index) => [
+    ...steps.flatMap(({ solution, verify: lines = [], buttons }, index) => [
       ...unknownParts(solution, world, ['steps', index, 'solution']),
+      ...unknownParts(lines, world, ['steps', index, 'verify']),
       ...(file.steps[index]?.buttons ? buttons : []).flatMap(({ fault }, button) => {
         const message = whyNoFault(world, fault);
         return message ? [{ path: ['steps', index, 'buttons', button], message }] : [];

@@ -50,13 +50,21 @@ const step = fields({
   buttons: z.array(z.string()).max(20).optional(),
   predict: fields({ options, computed: id.optional() }).optional(),
   questions: listById(question).optional(),
-  /** Parts of the terminal lines that the step is about; `*` stands for any text. */
+  /** Parts of the terminal lines that the step is about; `*` stands for any text, `^` and `$` for a line's ends. */
   show: z.array(pattern).max(20).optional(),
   /** Waiting is the task, so the goals may be reached without doing anything. */
   waiting: z.boolean().optional(),
   clock: z.literal('manual').optional(),
   wait: span.optional(),
   timeout,
+  /** In a demo: a script that shows the outcome once the goals are met. */
+  verify: script.optional(),
+  /** In a demo: the picture during this step. */
+  view: z.enum(['cluster', 'pool']).optional(),
+  /** In a demo: the step changes the cluster, so its goals tell whether it was done by hand. */
+  milestone: z.boolean().optional(),
+  /** In a demo: the measured downtime and data loss are shown with the result. */
+  outage: z.boolean().optional(),
 });
 
 const demonstration = { solution: script.optional(), goals, timeout };

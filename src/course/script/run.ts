@@ -59,6 +59,7 @@ class Runner {
   readonly #timeoutMs: number;
   /** By host: commands whose end is still to be checked. One may be waiting for a `HOST< answer` line. */
   readonly #running = new Map<string, Running>();
+  readonly #recorded: Command[] = [];
   #host: string;
 
   constructor(target: Target, { host, timeoutMs = DEFAULT_TIMEOUT_MS }: RunOptions) {
@@ -69,7 +70,7 @@ class Runner {
 
   *play(line: ScriptLine): ScriptRun {
     if ('host' in line) this.#host = line.host;
-    if (line.kind === 'command') return yield* this.#command(line);
+    if (line.kind === 'command') return yield* line.isRecorded ? this.#replay(line) : this.#command(line);
     if (line.kind === 'until') return yield* this.until(line.conditions, line.row);
     if (line.kind === 'answer') yield* this.#type(line.text);
     else if (line.kind === 'advance') yield* this.#advance(line.ms);
@@ -80,6 +81,11 @@ class Runner {
 
   /** Waits for commands that are still running after their last answer. */
   *finish(): ScriptRun {
+    for (const command of this.#recorded) {
+      const { host } = command;
+      const hasEnded = { text: '', isMet: () => this.#session(host)?.mode !== 'busy' };
+      if (yield* this.until([hasEnded])) return { kind: 'timeout', session: host, ...placeOf(command) };
+    }
     for (const [session, command] of this.#running) {
       const failure = yield* this.#settle(command);
       if (failure) return failure;
@@ -115,6 +121,16 @@ class Runner {
     ensureSession(this.#target, session);
     yield { kind: 'typing', session, line, isSecret: this.#session(session)?.mode === 'secret' };
     this.#target.apply({ kind: 'shell.line', session, text: line });
+  }
+
+  *#replay(command: Command): ScriptRun {
+    const { host, text, exit = 'any' } = command;
+    if (Object.hasOwn(this.#target.world.hardware.hosts, host)) ensureSession(this.#target, host);
+    if ((this.#session(host)?.mode ?? 'closed') === 'closed')
+      return { kind: 'no-terminal', session: host, ...placeOf(command) };
+    if (exit !== 'any') this.#recorded.push(command);
+    yield* this.#type(text);
+    return undefined;
   }
 
   *#command(command: Command): ScriptRun {

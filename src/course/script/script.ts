@@ -23,6 +23,8 @@ export interface Command {
   readonly stopWhen?: Condition;
   /** The terminal is first brought back to its own prompt, from wherever the learner left it. */
   readonly isFresh?: boolean;
+  /** A recording has its own answers and delays as further lines, so the command is waited for only at the end. */
+  readonly isRecorded?: boolean;
 }
 
 export type ScriptLine = (
