@@ -2,10 +2,14 @@
 import { CLUSTER_CHECKS } from './cluster.ts';
 import type { CheckDefinition } from './define.ts';
 import { GUEST_CHECKS } from './guests.ts';
+import { HARM_CHECKS } from './harms.ts';
 import { HOST_CHECKS } from './hosts.ts';
 import { POOL_CHECKS } from './pools.ts';
+import { SERVICE_CHECKS } from './service.ts';
 
 export const CHECKS: Readonly<Record<string, CheckDefinition>> = {
+  ...SERVICE_CHECKS,
+  ...HARM_CHECKS,
   ...HOST_CHECKS,
   ...CLUSTER_CHECKS,
   ...GUEST_CHECKS,

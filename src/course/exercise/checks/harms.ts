@@ -1,0 +1,153 @@
+/** Checks for harm. They look at the World and at its events since the learner took over, never at what was typed. */
+import { locateGuest } from '../../../simulator/guests/config.ts';
+import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
+import { findEsps } from '../../../simulator/os/esp.ts';
+import { corosyncConfig } from '../../../simulator/quorum/views.ts';
+import { localJobs } from '../../../simulator/replication/due.ts';
+import { isOf } from '../../../simulator/story/readings.ts';
+import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
+import type { World } from '../exercise.ts';
+import { hasDeviceVote, isQuorate, isRunning } from '../facts/cluster.ts';
+import { hasFile, hasPool, survivesAnyDisk } from '../facts/pools.ts';
+import {
+  eventsSinceStart,
+  hasDiskOn,
+  hasHappened,
+  isDiskLost,
+  lossesOf,
+  nodesOf,
+  outagesOf,
+  takeoverMs,
+} from '../facts/since-start.ts';
+import { defineCheck } from './define.ts';
+import { disksOf } from './service.ts';
+
+/** The pause of a live migration is shorter. */
+const NOTICEABLE_MS = 5000;
+const SSH_CONFIGS = ['/root/.ssh/config', '/etc/ssh/ssh_config'];
+const VDEV_CHANGES = ['zfs.vdevs-added', 'zfs.device-detached', 'zfs.pool-created'] as const;
+
+const ofGuest = (holds: (world: World, vmid: string) => boolean) =>
+  defineCheck({
+    parameters: { guest: 'guest' },
+    holds: (world, { guest }) => holds(world, guest),
+    evidence: [],
+  });
+
+const ofNode = (holds: (world: World, node: string) => boolean) =>
+  defineCheck({ parameters: { node: 'host' }, holds: (world, { node }) => holds(world, node), evidence: [] });
+
+const quorateNodes = (world: World) => nodesOf(world).filter((node) => isQuorate(world, node));
+
+function ranTwice(world: World, vmid: string): boolean {
+  const hosts = new Set<string | undefined>();
+  return world.events.some((event) => {
+    if (isOf(event, 'guests.ended') && event.data.vmid === vmid) hosts.delete(event.host);
+    return isOf(event, 'guests.started') && event.data.vmid === vmid && hosts.add(event.host).size > 1;
+  });
+}
+
+function forcedQuorum(world: World, node: string): boolean {
+  const wasOn = (other: string, seq: number) =>
+    world.events.findLast(
+      (event) => event.seq < seq && event.host === other && event.type.startsWith('hardware.power-'),
+    )?.type !== 'hardware.power-off';
+  return eventsSinceStart(world).some(
+    (event) =>
+      isOf(event, 'quorum.expected-votes') &&
+      event.host === node &&
+      event.data.quorum === 1 &&
+      nodesOf(world).some((other) => other !== node && wasOn(other, event.seq)),
+  );
+}
+
+function isRemoved(world: World, node: string): boolean {
+  return quorateNodes(world).some(
+    (other) =>
+      hasHappened(world, 'quorum.reloaded', other) &&
+      !corosyncConfig(world, other)?.nodes.some(({ name }) => name === node),
+  );
+}
+
+function isStranded(world: World, vmid: string): boolean {
+  const node = locateGuest(world, vmid)?.node;
+  const paths = eventsSinceStart(world).flatMap((event) =>
+    isOf(event, 'pmxcfs.changed') ? [event.data.path] : [],
+  );
+  const hasMoved = new Set(paths.filter((path) => path.endsWith(`/${vmid}.conf`))).size > 1;
+  return node !== undefined && hasMoved && !hasDiskOn(world, node, vmid);
+}
+
+export const HARM_CHECKS = {
+  'guest-went-down': ofGuest((world, vmid) =>
+    outagesOf(world, vmid).some(
+      ({ sinceMs, untilAtMs }) => sinceMs >= takeoverMs(world) && untilAtMs - sinceMs > NOTICEABLE_MS,
+    ),
+  ),
+  'guest-lost-data': ofGuest((world, vmid) => lossesOf(world, vmid).length > 0 || isDiskLost(world, vmid)),
+  'guest-ran-twice': ofGuest(ranTwice),
+  'guest-config-lost': ofGuest(
+    (world, vmid) => nodesOf(world).every((node) => isQuorate(world, node)) && !locateGuest(world, vmid),
+  ),
+  'guest-stranded': ofGuest(isStranded),
+  'guest-disk-destroyed': ofGuest((world, vmid) => {
+    const host = world.guests.answering[vmid]?.at(-1)?.host;
+    return host !== undefined && locateGuest(world, vmid)?.node === host && !hasDiskOn(world, host, vmid);
+  }),
+  'replication-off': ofGuest((world, vmid) => {
+    const node = locateGuest(world, vmid)?.node;
+    if (node === undefined || !isQuorate(world, node)) return false;
+    return !localJobs(world, node).some(({ job }) => job.guest === vmid && !job.isDisabled);
+  }),
+  'ha-off': ofGuest((world, vmid) =>
+    quorateNodes(world).some(
+      (node) =>
+        isRunning(world, node, 'pve-cluster') &&
+        !resourcesOf(world, node).some(
+          ({ sid, properties }) => sid.endsWith(`:${vmid}`) && properties.state !== 'ignored',
+        ),
+    ),
+  ),
+  'quorum-was-forced': ofNode(forcedQuorum),
+  'quorum-was-lost': ofNode((world, node) => hasHappened(world, 'quorum.lost', node)),
+  'watchdog-fired': ofNode((world, node) => hasHappened(world, 'ha.watchdog-expired', node)),
+  'node-was-removed': ofNode(isRemoved),
+  'corosync-differs': defineCheck({
+    parameters: { nodes: 'hosts' },
+    holds(world, { nodes }) {
+      const configs = nodes
+        .filter((node) => isQuorate(world, node))
+        .map((node) => corosyncConfig(world, node));
+      return new Set(configs.map((config) => JSON.stringify(config))).size > 1;
+    },
+    evidence: [],
+  }),
+  'mount-point-blocked': ofNode((world, node) =>
+    Object.keys(world.os[node]?.files ?? {}).some((path) => path.startsWith('/etc/pve/')),
+  ),
+  'qdevice-silent': ofNode(
+    (world, node) => corosyncConfig(world, node)?.device !== undefined && !hasDeviceVote(world, node),
+  ),
+  'key-checks-off': ofNode((world, node) =>
+    SSH_CONFIGS.some((path) =>
+      /^\s*StrictHostKeyChecking[\s=]+(no|off)/im.test(world.os[node]?.files[path]?.content ?? ''),
+    ),
+  ),
+  'pool-was-suspended': ofNode((world, node) => hasHappened(world, 'zfs.pool-suspended', node)),
+  'single-disk-left': ofNode(
+    (world, node) =>
+      VDEV_CHANGES.some((type) => hasHappened(world, type, node)) &&
+      importedPools(world, node).some(({ name }) => !survivesAnyDisk(world, node, name)),
+  ),
+  'boot-loader-missing': ofNode((world, node) => {
+    const pool = poolByName(world, node, 'rpool');
+    const disks = pool ? disksOf(world, node, pool) : [];
+    return disks.some((disk) => !disk.isPulled && !findEsps([disk]).some(({ loader }) => loader));
+  }),
+  'file-gone': defineCheck({
+    parameters: { node: 'host', dataset: 'text', file: 'text' },
+    holds: (world, { node, dataset, file }) =>
+      hasPool(world, node, dataset.replace(/\/.*/, '')) && !hasFile(world, node, dataset, file),
+    evidence: [],
+  }),
+};

@@ -1,0 +1,52 @@
+/** What has happened since the learner took over, and what it has cost the guests. */
+import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
+import { downtimes } from '../../../simulator/guests/heartbeat.ts';
+import type { EventType, SimEvent } from '../../../simulator/kernel/types.ts';
+import type { Pool } from '../../../simulator/zfs/types.ts';
+import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
+import type { World } from '../exercise.ts';
+
+export const takeoverMs = (world: World): number => world.firstRunAtMs ?? 0;
+
+export function eventsSinceStart({ events, firstRunSeq = 0 }: World): readonly SimEvent[] {
+  return events.slice(events.findLastIndex(({ seq }) => seq < firstRunSeq) + 1);
+}
+
+export function hasHappened(world: World, type: EventType, host: string): boolean {
+  return eventsSinceStart(world).some((event) => event.type === type && event.host === host);
+}
+
+/** The hosts that run Proxmox VE. */
+export function nodesOf(world: World): readonly string[] {
+  return Object.values(world.hardware.hosts).flatMap(({ name, role }) => (role === 'pve' ? [name] : []));
+}
+
+/** The outages that had not ended when the learner took over. One that goes on ends now. */
+export function outagesOf(world: World, vmid: string) {
+  return downtimes(answeredSpans(world, vmid))
+    .map(({ sinceMs, untilAtMs = world.kernel.nowMs }) => ({ sinceMs, untilAtMs }))
+    .filter(({ untilAtMs }) => untilAtMs >= takeoverMs(world));
+}
+
+export function lossesOf(world: World, vmid: string) {
+  return (world.guests.lostData[vmid] ?? []).filter(({ foundAtMs }) => foundAtMs >= takeoverMs(world));
+}
+
+/** Is a disk of the guest in a pool of this host that is imported, or still has a label on a data disk? */
+export function hasDiskOn(world: World, host: string, vmid: string): boolean {
+  const { pools = {}, labels = {} } = world.zfs[host] ?? {};
+  const labelled = new Set(Object.values(labels).map((written) => written.at(-1)?.vdevGuid));
+  const exists = (pool: Pool) =>
+    pool.isLoaded ||
+    liveTopLevels(pool, 'normal').some(({ vdev }) => leavesOf(vdev).some(({ guid }) => labelled.has(guid)));
+  return Object.values(pools).some(
+    (pool) =>
+      pool.state !== 'destroyed' &&
+      exists(pool) &&
+      Object.keys(pool.content.datasets).some((name) => name.includes(`/vm-${vmid}-disk-`)),
+  );
+}
+
+export function isDiskLost(world: World, vmid: string): boolean {
+  return !nodesOf(world).some((node) => hasDiskOn(world, node, vmid));
+}
