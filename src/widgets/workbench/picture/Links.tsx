@@ -67,7 +67,7 @@ export function Links({ controls, view }: { readonly controls: Controls; readonl
       </div>
       {replication && (
         <div
-          class="pic-replication"
+          class="draw-replication pic-replication"
           data-tone={replication.tone}
           data-to-first={replication.toFirst}
           data-to-second={replication.toSecond}

@@ -29,7 +29,7 @@ export default function ArchitectureChooser({ lang, topic }: { readonly lang: La
       lang={lang}
       linked={linked}
       text={(name) => text(name === 'title' ? `${topic}.title` : name)}
-      stageClass="ac"
+      stageClass="widget-stack widget-pinned ac"
       happened={describeChoice(lang, needs, assessments)}
     >
       <Presets

@@ -36,7 +36,7 @@ export function Findings({ lang, root, view }: Props) {
   return (
     <div class="bb-findings">
       <div class="bb-way">
-        <p class="bb-subtitle">{text('way')}</p>
+        <p class="widget-note">{text('way')}</p>
         {view.steps.map(({ step, name }) => (
           <FormulaStep
             key={step.symbol}
@@ -45,7 +45,7 @@ export function Findings({ lang, root, view }: Props) {
             subject={quantity('A', step.value, 'ratio', name ?? text('service'))}
           />
         ))}
-        <p class="bb-note">{text('assumption')}</p>
+        <p class="widget-note bb-note">{text('assumption')}</p>
       </div>
       <Worth lang={lang} root={root} view={view} />
     </div>
@@ -72,7 +72,7 @@ function Worth({ lang, root, view }: Props) {
           ) : null;
         })}
       </Table>
-      <p class="bb-note">{text('importanceNote')}</p>
+      <p class="widget-note bb-note">{text('importanceNote')}</p>
     </div>
   );
 }

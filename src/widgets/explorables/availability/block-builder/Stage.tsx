@@ -4,6 +4,7 @@ import type { Diagram } from '../../../../availability/diagram.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
 import { type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
+import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { groupRule } from './group-rule.ts';
 import { builderTexts } from './texts.ts';
@@ -46,7 +47,7 @@ function Node({
       <li class={`bb-node ${side ? `bb-drop-${side}` : ''}`} draggable {...handlers}>
         <button
           type="button"
-          class="bb-block"
+          class="draw-choice bb-block"
           aria-pressed={stage.selectedId === node.id}
           onClick={() => stage.select(node.id)}
         >
@@ -59,7 +60,7 @@ function Node({
     <li class={`bb-node bb-group ${side ? `bb-drop-${side}` : ''}`} draggable {...handlers}>
       <button
         type="button"
-        class="bb-rule"
+        class="draw-choice bb-rule"
         aria-pressed={stage.selectedId === node.id}
         onClick={() => stage.select(node.id)}
       >
@@ -78,8 +79,7 @@ function Node({
 function Gain({ lang }: { readonly lang: Lang }) {
   return (
     <span class="bb-gain">
-      <span aria-hidden="true">▲ </span>
-      {builderTexts(lang)('gain')}
+      <Status tone="degraded">{builderTexts(lang)('gain')}</Status>
     </span>
   );
 }

@@ -34,7 +34,7 @@ export function Controls({ lang, linked: { settings, update, field }, issues }: 
   const { sought, convention, mtbf, mttr } = settings;
   const issueOf = (field: string) => issues.find((issue) => issue.field === field)?.issue;
   return (
-    <div class="calc-controls">
+    <div class="widget-stack calc-controls">
       <Choice
         {...field('sought')}
         legend={text('sought')}

@@ -39,7 +39,7 @@ export function Results({ lang, settings, view }: Props) {
     [text('class'), shared(`class.${view.slideClass?.id ?? 'none'}`)],
   ];
   return (
-    <div class="calc">
+    <div class="widget-stack calc">
       <Figures
         class="calc-facts"
         figures={found === undefined ? figures : [[text('goal'), availability], ...figures]}

@@ -142,7 +142,12 @@ function Between({ view }: { readonly view: View }) {
           Corosync {index + 1}
         </PartButton>
       ))}
-      <span class="fp-replication" data-live={isReplicating} style={at(50, ROWS.replication)}>
+      <span
+        class="draw-replication fp-replication"
+        data-to-first={isReplicating}
+        data-to-second={isReplicating}
+        style={at(50, ROWS.replication)}
+      >
         {text(isReplicating ? 'replication' : 'replication.stopped')}
       </span>
     </>

@@ -55,7 +55,7 @@ export default function FailurePoints({ lang, topic }: { readonly lang: Lang; re
       lang={lang}
       linked={linked}
       text={(name) => text(name === 'noScript' ? name : `${topic}.${name}`)}
-      stageClass="fp"
+      stageClass="widget-stack widget-pinned"
       happened={describeOutcome(text, settings, view.outcome)}
     >
       <Presets
@@ -66,7 +66,7 @@ export default function FailurePoints({ lang, topic }: { readonly lang: Lang; re
         names={TOPICS[topic].examples}
         isCurrent={isCurrent}
       />
-      <div class="drawing fp-body">
+      <div class="drawing widget-stack fp-body">
         <Score view={view} total={singlePoints.length} />
         <Drawing view={view} />
         <div class="fp-options">

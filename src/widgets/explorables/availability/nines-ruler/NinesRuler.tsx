@@ -34,7 +34,7 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
       isCompact
       headline={<Headline lang={lang} settings={settings} view={view} />}
       controls={
-        <div class="ruler-controls">
+        <div class="widget-stack ruler-controls">
           <Flags lang={lang} availability={settings.availability} move={move} />
           <div class="field-grid">
             <PercentField

@@ -64,7 +64,7 @@ export function Ruler({ lang, settings, view, move }: Props) {
           </span>
         ))}
       </div>
-      <p class="ruler-unit" aria-hidden="true">
+      <p class="widget-note ruler-unit" aria-hidden="true">
         {text('nines')}
       </p>
     </div>

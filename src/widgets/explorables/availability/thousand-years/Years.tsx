@@ -43,7 +43,7 @@ function Years({ lang, id = 'years' }: YearsProps) {
       lang={lang}
       linked={linked}
       text={text}
-      stageClass="years"
+      stageClass="widget-stack years"
       controls={
         <div class="years-controls">
           <Choice

@@ -41,7 +41,7 @@ function Arena({ lang, id = 'arena', initial }: ArenaProps) {
       linked={linked}
       text={text}
       isCompact
-      stageClass="arena"
+      stageClass="widget-stack arena"
       details={
         <Fold title={text('edit')}>
           <FaultList lang={lang} {...field('faults')} />

@@ -41,7 +41,7 @@ export function Strips({ lang, settings, view, change }: Props) {
   });
   return (
     <div class="tl-strips">
-      <p class="tl-hint">{text('drawHint')}</p>
+      <p class="widget-note tl-hint">{text('drawHint')}</p>
       <Strip
         class="tl-draw"
         recordHours={recordHours}
@@ -49,7 +49,7 @@ export function Strips({ lang, settings, view, change }: Props) {
         alt={timelineAlt(lang, settings, view)}
         handlers={handlers}
       />
-      <p class="tl-ends" aria-hidden="true">
+      <p class="widget-note tl-ends" aria-hidden="true">
         <span>0</span>
         <span>{formatDuration(settings.record, lang)}</span>
       </p>
@@ -59,7 +59,7 @@ export function Strips({ lang, settings, view, change }: Props) {
         outages={[{ startHours: observed.uptimeHours, lengthHours: observed.downtimeHours }]}
         alt={weighed}
       />
-      <p class="tl-ends" aria-hidden="true">
+      <p class="widget-note tl-ends" aria-hidden="true">
         <span>{weighed}</span>
       </p>
     </div>

@@ -45,7 +45,7 @@ function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: Timeli
       }
       headline={<Facts lang={lang} view={view} />}
       controls={
-        <div class="tl-controls">
+        <div class="widget-stack tl-controls">
           <OutageList lang={lang} id={id} settings={settings} change={change} />
           <DurationField
             {...field('record')}

@@ -43,7 +43,7 @@ export function Comparison({ lang, readings }: { readonly lang: Lang; readonly r
       <Last lang={lang} result={asMeant} />
       <p>{text('misread', { mtbf })}</p>
       <Last lang={lang} result={misread} />
-      <p class="tl-difference">{text('difference', { difference: formatHours(difference, lang) })}</p>
+      <p class="widget-subtitle">{text('difference', { difference: formatHours(difference, lang) })}</p>
     </div>
   );
 }

@@ -55,11 +55,11 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
       lang={lang}
       linked={linked}
       text={(name) => text(name === 'noScript' ? name : `failure.${name}`)}
-      stageClass="cx"
+      stageClass="widget-stack widget-pinned"
       happened={describeState(text, settings, state)}
     >
       <Presets lang={lang} linked={linked} presets={EXAMPLES} label={(name) => text(`example.${name}`)} />
-      <div class="drawing cx-body">
+      <div class="drawing widget-stack cx-body">
         <div class="cx-drawing">
           <GuestPill class="cx-guest" tone={IO_TONES[state.io]}>
             {text(`io.${state.io}`)}
@@ -76,7 +76,7 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
                 ))}
           </p>
         </div>
-        <div class="cx-side">
+        <div class="widget-stack cx-side">
           <Meter
             text={text}
             name="votes"

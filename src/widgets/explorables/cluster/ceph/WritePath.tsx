@@ -33,7 +33,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
       lang={lang}
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `write.${key}`)}
-      stageClass="cx"
+      stageClass="widget-stack widget-pinned"
       happened={text(`say.${name}`, { object, group: group.id, primary, first, second })}
     >
       <Stepper
@@ -42,7 +42,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
         at={step}
         onChange={(at) => linked.update({ step: at })}
       />
-      <div class="drawing cx-body">
+      <div class="drawing widget-stack cx-body">
         <div class="cx-drawing">
           <Arrows
             nodes={nodes}
@@ -61,7 +61,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
             write={{ group, stored: group.acting.slice(0, STORED[step]) }}
           />
         </div>
-        <div class="cx-side">
+        <div class="widget-stack cx-side">
           <Slider
             label={text('object')}
             {...linked.field('object')}

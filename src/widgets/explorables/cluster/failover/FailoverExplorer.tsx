@@ -34,7 +34,7 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
       lang={lang}
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
-      stageClass="drawing timed"
+      stageClass="drawing widget-stack widget-pinned timed"
       happened={describeFailover(lang, topic, story)}
     >
       <Presets

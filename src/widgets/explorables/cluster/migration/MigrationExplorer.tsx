@@ -81,7 +81,7 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
       lang={lang}
       linked={linked}
       text={text}
-      stageClass="drawing timed"
+      stageClass="drawing widget-stack widget-pinned timed"
       happened={describeMigration(lang, plan)}
     >
       <Presets

@@ -76,7 +76,7 @@ export default function QuorumExplorer({ lang, topic }: { readonly lang: Lang; r
       lang={lang}
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
-      stageClass="qx"
+      stageClass="widget-stack widget-pinned qx"
       happened={topic === 'files' ? `${describeFile(lang, settings)} ${sentence}` : sentence}
     >
       {isEditable && (

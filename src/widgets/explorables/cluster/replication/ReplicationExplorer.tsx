@@ -50,7 +50,7 @@ export default function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
       lang={lang}
       linked={linked}
       text={text}
-      stageClass="drawing timed"
+      stageClass="drawing widget-stack widget-pinned timed"
       happened={describeLoss(lang, hour)}
     >
       <Presets lang={lang} linked={linked} presets={PRESETS} label={(name) => text(`preset.${name}`)} />

@@ -1,5 +1,6 @@
 /** Damage copies in a checksum tree and follow a read from the uberblock down. */
 
+import '../../../ui/drawings/disk.css';
 import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';
 import {
   applyToTree,
@@ -72,6 +73,7 @@ function Copies({ view: { text, tree, run }, block }: { readonly view: View; rea
           <button
             key={copy}
             type="button"
+            class="draw-disk"
             aria-pressed={isDamaged}
             data-tone={isHidden ? 'failed' : COPY_TONES[status]}
             onClick={() => run(['damage', block, copy])}
@@ -94,7 +96,7 @@ function DataNode({ view, block }: { readonly view: View; readonly block: DataBl
   const outcome = tree.outcomes.get(block);
   return (
     <li data-read={wasRead(tree, block)}>
-      <div class="merkle-block">
+      <div class="draw-panel merkle-block">
         <p>
           <b>{block}</b>
           {outcome && (
@@ -114,7 +116,7 @@ function Drawing({ view }: { readonly view: View }) {
   const { text, tree } = view;
   return (
     <div class="drawing merkle" data-read={tree.outcomes.size > 0}>
-      <div class="merkle-block">
+      <div class="draw-panel merkle-block">
         <p>
           <b>Uberblock</b> <Pointers view={view} blocks={POINTER_BLOCKS} />
         </p>
@@ -122,7 +124,7 @@ function Drawing({ view }: { readonly view: View }) {
       <ul>
         {POINTER_BLOCKS.map((parent) => (
           <li key={parent} data-read={wasRead(tree, parent)}>
-            <div class="merkle-block">
+            <div class="draw-panel merkle-block">
               <p>
                 <b>{text('pointerBlock', { block: parent })}</b>
                 <Pointers view={view} blocks={CHILDREN[parent]} />

@@ -47,7 +47,7 @@ export function Board({ lang, level, pool, draft, onDraft }: Props) {
     );
   };
   return (
-    <div class="drawing game-board">
+    <div class="drawing widget-stack draw-panel game-board">
       <div class="game-goal">
         <p class="field-label">{text('goal')}</p>
         <Vdevs>

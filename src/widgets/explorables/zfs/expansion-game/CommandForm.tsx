@@ -29,7 +29,7 @@ export function CommandForm({ lang, id, draft, onDraft, onRun }: Props) {
         onChange={(verb) => onDraft(withVerb(draft, verb))}
       />
       <div class="game-options">
-        <p class="game-help" id={`${id}-help`}>
+        <p class="widget-note game-help" id={`${id}-help`}>
           {text(`help.${draft.verb}`)}
         </p>
         {draft.verb === 'add' ? (

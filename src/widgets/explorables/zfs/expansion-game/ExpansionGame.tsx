@@ -82,7 +82,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
         </>
       }
       stage={
-        <div class="game">
+        <div class="widget-stack game">
           <div class="game-bar">
             <Select
               id={`${id}-level`}
@@ -112,7 +112,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
             draft={draft}
             onDraft={setDraft}
           />
-          <div class="game-console">
+          <div class="widget-stack game-console">
             <CommandForm lang={lang} id={id} draft={draft} onDraft={setDraft} onRun={run} />
             <div>
               <p class="draw-panel game-feedback" data-tone={feedback.tone}>

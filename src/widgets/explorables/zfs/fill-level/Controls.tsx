@@ -22,7 +22,7 @@ export function Controls({ lang, linked: { settings, update, field } }: Props) {
   const text = fillTexts(lang);
   const { level, deleted } = settings;
   return (
-    <div class="fl-controls">
+    <div class="widget-stack fl-controls">
       <div class="field-grid">
         <Slider
           {...field('level')}

@@ -40,7 +40,7 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
       text={text}
       isCompact
       headline={<Headline lang={lang} view={view} />}
-      stageClass="fl"
+      stageClass="widget-stack fl"
       controls={<Controls lang={lang} linked={linked} />}
       details={
         <Fold title={text('one')}>

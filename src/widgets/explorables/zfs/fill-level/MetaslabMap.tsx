@@ -35,7 +35,7 @@ export function MetaslabMap({ lang, view, chosen }: Props) {
   const { metaslabs, metaslabBytes } = view;
   return (
     <div>
-      <p class="fl-title">
+      <p class="widget-subtitle fl-title">
         {text('mapTitle', { count: metaslabs.length, size: binaryText(metaslabBytes, lang) })}
       </p>
       <div class="fl-map" role="img" aria-label={mapSentence(lang, view)}>

@@ -33,7 +33,7 @@ export function BlockFrame<Settings, Name extends string>(props: FrameProps<Sett
       lang={lang}
       linked={linked}
       text={(key) => frameTexts[key]}
-      stageClass="blk"
+      stageClass="widget-stack widget-pinned blk"
       happened={props.isFull ? text('tooManyActions', { max: ACTIONS_MAX }) : props.sentence}
     >
       <Presets lang={lang} linked={linked} presets={presets} label={props.presetLabel} />
@@ -45,7 +45,7 @@ export function BlockFrame<Settings, Name extends string>(props: FrameProps<Sett
 /** One side of a comparison. */
 export function Lane({ name, children }: { readonly name: string; readonly children: ComponentChildren }) {
   return (
-    <fieldset class="blk-lane">
+    <fieldset class="draw-panel blk-lane">
       <legend>{name}</legend>
       {children}
     </fieldset>

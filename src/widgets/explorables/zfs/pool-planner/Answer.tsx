@@ -35,7 +35,7 @@ export function Answer({ lang, answer }: { readonly lang: Lang; readonly answer:
           <li key={obstacle.rule}>{obstacleText(lang, obstacle)}</li>
         ))}
       </ul>
-      <p class="ab-title">{text('rebuild')}</p>
+      <p class="widget-subtitle ab-title">{text('rebuild')}</p>
       <ol class="ab-steps">
         {rebuild.commands.map((command) => (
           <li key={command}>
@@ -84,7 +84,7 @@ function Copy({ lang, commands }: { readonly lang: Lang; readonly commands: read
   return (
     <p class="ab-copy">
       <Button onClick={copy}>{journeyTexts(lang)('copy')}</Button>{' '}
-      <span role="status" class="ab-soft">
+      <span role="status" class="widget-note">
         {answer === 'copied' ? text('copied') : answer ? journeyTexts(lang)('copyRefused') : null}
       </span>
     </p>

@@ -49,10 +49,10 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
           legend={text('puzzles')}
         />
       }
-      stageClass="ab"
+      stageClass="widget-stack ab"
       headline={<Pools lang={lang} journey={journey} problems={problems} />}
       controls={
-        <div class="ab-controls">
+        <div class="widget-stack ab-controls">
           <div class="ab-row">
             <Select {...field('version')} label={text('version')} options={versions} />
             <WholeNumberField
@@ -65,7 +65,7 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
             />
           </div>
           <Fold title={text('edit')}>
-            <div class="ab-editors">
+            <div class="widget-stack">
               <RowsEditor lang={lang} legend="start" {...field('start')} added={oneMirror} />
               <RowsEditor lang={lang} legend="free" {...field('free')} added={twoDisks} />
               <RowsEditor lang={lang} legend="wanted" {...field('wanted')} added={oneMirror} />

@@ -20,18 +20,18 @@ export function Pools({ lang, journey, problems }: Props) {
   return (
     <div class="drawing ab-pools">
       <section aria-label={text('start')}>
-        <p class="ab-title">{text('start')}</p>
+        <p class="widget-subtitle ab-title">{text('start')}</p>
         <Rows lang={lang} rows={journey.start} problems={of('start')} />
       </section>
       <section aria-label={text('free')}>
-        <p class="ab-title">{text('free')}</p>
-        {journey.free.length === 0 ? <p class="ab-soft">{text('noFree')}</p> : null}
+        <p class="widget-subtitle ab-title">{text('free')}</p>
+        {journey.free.length === 0 ? <p class="widget-note">{text('noFree')}</p> : null}
         {journey.free.map((row, at) => (
           <Slabs key={at} lang={lang} row={row} />
         ))}
       </section>
       <section aria-label={text('wanted')}>
-        <p class="ab-title">{text('wanted')}</p>
+        <p class="widget-subtitle ab-title">{text('wanted')}</p>
         <Rows lang={lang} rows={journey.wanted} problems={of('wanted')} />
       </section>
     </div>
@@ -45,7 +45,7 @@ interface RowsProps {
 }
 
 function Rows({ lang, rows, problems }: RowsProps) {
-  if (rows.length === 0) return <p class="ab-soft">{journeyTexts(lang)('empty')}</p>;
+  if (rows.length === 0) return <p class="widget-note">{journeyTexts(lang)('empty')}</p>;
   return (
     <Vdevs>
       {rows.map((row, at) => {

@@ -55,7 +55,7 @@ type Props = { readonly view: ReturnType<typeof viewOf> };
 
 function Disks({ view: { text, setup, rebuild, values } }: Props) {
   return (
-    <div class="drawing risk-panel">
+    <div class="drawing draw-panel risk-panel">
       <p>
         <b>{values.time}</b> {text('time', values)}
       </p>
@@ -82,7 +82,7 @@ function Disks({ view: { text, setup, rebuild, values } }: Props) {
 function Rebuilds({ view: { text, rebuild, values } }: Props) {
   const hit = Math.round(100 * rebuild.chance);
   return (
-    <div class="drawing risk-panel">
+    <div class="drawing draw-panel risk-panel">
       <p>
         <b>{values.chance}</b> {text('chance')}
       </p>

@@ -49,7 +49,7 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
           legend={text('presets')}
         />
       }
-      stageClass="rc"
+      stageClass="widget-stack"
       controls={
         <div class="field-grid rc-controls">
           <WholeNumberField

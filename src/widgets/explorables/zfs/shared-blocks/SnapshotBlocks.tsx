@@ -54,7 +54,7 @@ export default function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
       </div>
       <div class="drawing share">
         <BlockTable text={text} pool={pool} run={runInTable} />
-        <div class="share-pool">
+        <div class="draw-panel share-pool">
           <p>
             <b>{text('poolUse', { used: space.total, total: POOL_BLOCKS })}</b>
           </p>

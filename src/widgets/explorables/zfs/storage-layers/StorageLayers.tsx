@@ -84,7 +84,13 @@ export default function StorageLayers({ lang }: { readonly lang: Lang }) {
   const linked = useLinkedSettings(codec);
   const fault = linked.settings;
   return (
-    <LinkedFrame lang={lang} linked={linked} text={text} stageClass="sy" happened={text(`say.${fault}`)}>
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      stageClass="widget-pinned"
+      happened={text(`say.${fault}`)}
+    >
       <div class="drawing sy-body">
         <fieldset class="sy-faults" aria-label={text('faults')}>
           <b aria-hidden="true">{text('faults')}</b>

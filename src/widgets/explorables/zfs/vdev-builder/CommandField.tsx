@@ -72,7 +72,7 @@ export function CommandField({ lang, linked }: EditorProps) {
       </div>
       <div class="vb-line-actions">
         <Button onClick={copy}>{text('copy')}</Button>
-        <span role="status" class="vb-soft">
+        <span role="status" class="widget-note">
           {answer ? text(answer) : null}
         </span>
       </div>

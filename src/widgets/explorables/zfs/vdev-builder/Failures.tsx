@@ -50,7 +50,7 @@ export function Failures({ lang, view, hasDraid }: Props) {
           })}
         </p>
       ) : null}
-      <p class="vb-soft">
+      <p class="widget-note">
         {text('failuresNote')} {hasDraid ? text('failuresDraid') : null}
       </p>
     </>

@@ -40,7 +40,9 @@ export function FillMarks({ lang, view }: Props) {
   const sizes = marks.map(({ share }) => binaryText(bytes * share, lang));
   return (
     <>
-      {bytes === listed ? null : <p class="vb-soft">{text('listed', { size: binaryText(listed, lang) })}</p>}
+      {bytes === listed ? null : (
+        <p class="widget-note">{text('listed', { size: binaryText(listed, lang) })}</p>
+      )}
       <div class="vb-bar" role="img" aria-label={text('bar', { plan: sizes[0] ?? '', act: sizes[1] ?? '' })}>
         <span class="vb-zone vb-zone-calm" />
         <span class="vb-zone vb-zone-plan" />
@@ -52,7 +54,7 @@ export function FillMarks({ lang, view }: Props) {
           tone,
           label: (
             <span>
-              {text(name, { size: sizes[at] ?? '' })} <span class="vb-soft">{text(`${name}Note`)}</span>
+              {text(name, { size: sizes[at] ?? '' })} <span class="widget-note">{text(`${name}Note`)}</span>
             </span>
           ),
         }))}

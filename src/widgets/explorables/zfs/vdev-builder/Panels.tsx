@@ -89,7 +89,7 @@ function Panel({
   return (
     <details class="vb-panel" open={isOpen}>
       <summary>
-        <strong>{title}</strong> <span class="vb-soft">{note}</span>
+        <strong>{title}</strong> <span class="widget-note">{note}</span>
       </summary>
       {children}
     </details>

@@ -73,7 +73,7 @@ export function PoolDrawing(props: Props) {
   const free = freePlaces(design);
   return (
     <div class="drawing vb-drawing">
-      <p class="vb-pool-name">{text('pool', { name: design.pool })}</p>
+      <p class="widget-subtitle vb-pool-name">{text('pool', { name: design.pool })}</p>
       <Vdevs>
         {design.vdevs.map((vdev, at) => {
           const name = vdevName(lang, design, at);
@@ -94,14 +94,18 @@ export function PoolDrawing(props: Props) {
             </Vdev>
           );
         })}
-        {design.vdevs.length === 0 ? <li class="vb-none">{text('poolEmpty')}</li> : null}
+        {design.vdevs.length === 0 ? <li class="widget-note">{text('poolEmpty')}</li> : null}
         {dragged === undefined ? null : <Vdev {...dropPlace('new')}>{text('newVdev')}</Vdev>}
       </Vdevs>
       <div class="vb-spares">
-        <p class="vb-pool-name">{text('rack')}</p>
+        <p class="widget-subtitle vb-pool-name">{text('rack')}</p>
         <Vdevs>
           <Vdev {...dropPlace('rack')}>
-            {free.length === 0 ? <span class="vb-none">{text('rackEmpty')}</span> : disks(free, text('rack'))}
+            {free.length === 0 ? (
+              <span class="widget-note">{text('rackEmpty')}</span>
+            ) : (
+              disks(free, text('rack'))
+            )}
           </Vdev>
         </Vdevs>
       </div>

@@ -57,7 +57,7 @@ export function SectorGrid({ lang, block }: Props) {
   };
   return (
     <div class="vb-block">
-      <p class="vb-block-title">
+      <p class="widget-subtitle">
         {text(physicalBytes < logicalBytes ? 'blockCompressed' : 'blockOf', sizes)}
       </p>
       <div
@@ -84,8 +84,8 @@ export function SectorGrid({ lang, block }: Props) {
           </span>
         ))}
       </div>
-      {rows > rowLimit ? <p class="vb-soft">{text('moreRows', { count: rows - rowLimit })}</p> : null}
-      {vdev.layout.type === 'draid' ? <p class="vb-soft">{text('draidColumns')}</p> : null}
+      {rows > rowLimit ? <p class="widget-note">{text('moreRows', { count: rows - rowLimit })}</p> : null}
+      {vdev.layout.type === 'draid' ? <p class="widget-note">{text('draidColumns')}</p> : null}
       <p>
         {sentence} {text('charged', { charged: binaryText(chargedBytes, lang) })}
       </p>

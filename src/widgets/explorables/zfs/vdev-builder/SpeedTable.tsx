@@ -28,7 +28,7 @@ export function SpeedTable({ lang, design }: { readonly lang: Lang; readonly des
           </tr>
         ))}
       </Table>
-      <p class="vb-soft">
+      <p class="widget-note">
         {text('speedNote')} {hasParity ? text('speedParity') : null}
       </p>
     </>

@@ -64,9 +64,9 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
           {shown.kind === 'result' ? <Panels lang={lang} design={design} view={shown} /> : noResult}
         </Fold>
       }
-      stageClass="vb"
+      stageClass="widget-stack vb"
       controls={
-        <div class="vb-controls">
+        <div class="widget-stack">
           <VdevEditor {...common} selected={selectedVdev} select={selectVdev} />
           <BlockSize {...common} />
           <div>

@@ -19,13 +19,13 @@ export function Way({ lang, steps }: { readonly lang: Lang; readonly steps: read
             {how === '' ? null : (
               <>
                 {' '}
-                <span class="vb-soft">{how}</span>
+                <span class="widget-note">{how}</span>
               </>
             )}
           </span>{' '}
           <span class="vb-way-size">
             {signed(bytes, (size) => binaryText(size, lang))}{' '}
-            <span class="vb-soft">{signed(bytes, (size) => decimalText(size, lang))}</span>
+            <span class="widget-note">{signed(bytes, (size) => decimalText(size, lang))}</span>
           </span>
         </li>
       ))}
