@@ -1,9 +1,11 @@
 /** Checks of one host: power, services, packages and files. */
+
 import { readText } from '../../../simulator/ha/live/files.ts';
 import { printable } from '../../../simulator/os/content-text.ts';
 import { normalise } from '../../../simulator/os/paths.ts';
 import { unitName } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
+import { isOf } from '../../../simulator/story/readings.ts';
 import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
@@ -14,7 +16,12 @@ const CLUSTER_MOUNT = '/etc/pve/';
 const LINKS_MAX = 8;
 
 /** Reads without the side effects of a real read, such as ZFS repairing a block. */
-function fileContent(world: World, host: string, path: string, linksLeft = LINKS_MAX): string | undefined {
+export function fileContent(
+  world: World,
+  host: string,
+  path: string,
+  linksLeft = LINKS_MAX,
+): string | undefined {
   if (path.startsWith(CLUSTER_MOUNT)) return readText(world, host, path.slice(CLUSTER_MOUNT.length));
   const mounted = mountAt(world, host, path);
   if (mounted) {
@@ -35,6 +42,16 @@ export const HOST_CHECKS = {
     holds: (world, { host }) => isOff(world, host),
     evidence: [],
     part: 'host',
+    isLocal: true,
+  }),
+  'lost-power': defineCheck({
+    parameters: { host: 'host' },
+    holds: (world, { host }) =>
+      world.events.some(
+        (event) =>
+          isOf(event, 'hardware.power-off') && event.host === host && event.data.reason !== 'shutdown',
+      ),
+    evidence: [],
     isLocal: true,
   }),
   'host-up': defineCheck({

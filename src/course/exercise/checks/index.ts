@@ -1,9 +1,12 @@
 /** All named checks. Each has a sentence, and one for its negation, in `content/i18n/checks.<lang>.json`. */
 import { CLUSTER_CHECKS } from './cluster.ts';
+import { DATASET_CHECKS } from './datasets.ts';
 import type { CheckDefinition } from './define.ts';
+import { FILE_CHECKS } from './files.ts';
 import { GUEST_CHECKS } from './guests.ts';
 import { HARM_CHECKS } from './harms.ts';
 import { HOST_CHECKS } from './hosts.ts';
+import { INTEGRITY_CHECKS } from './integrity.ts';
 import { POOL_CHECKS } from './pools.ts';
 import { SERVICE_CHECKS } from './service.ts';
 
@@ -14,4 +17,7 @@ export const CHECKS: Readonly<Record<string, CheckDefinition>> = {
   ...CLUSTER_CHECKS,
   ...GUEST_CHECKS,
   ...POOL_CHECKS,
+  ...INTEGRITY_CHECKS,
+  ...DATASET_CHECKS,
+  ...FILE_CHECKS,
 };

@@ -1,7 +1,20 @@
 /** Checks of ZFS pools and of Proxmox VE storages. */
+import { storageStatuses } from '../../../simulator/storage/status.ts';
+import type { Layout } from '../../../simulator/zfs/layout.ts';
+import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import { isPoolHealthy, isStorageActive } from '../facts/cluster.ts';
-import { hasPool, survivesAnyDisk } from '../facts/pools.ts';
+import {
+  dataVdevs,
+  hasMember,
+  hasPool,
+  missingMembers,
+  poolStateOf,
+  survivesAnyDisk,
+} from '../facts/pools.ts';
 import { defineCheck } from './define.ts';
+
+/** As `zpool create` spells it: `mirror`, `raidz2`. */
+const typeOf = (layout: Layout): string => ('parity' in layout ? layout.type + layout.parity : layout.type);
 
 export const POOL_CHECKS = {
   'pool-healthy': defineCheck({
@@ -24,6 +37,70 @@ export const POOL_CHECKS = {
     evidence: ['zpool status'],
     part: 'pool',
     isLocal: true,
+  }),
+  'pool-state': defineCheck({
+    parameters: { node: 'host', pool: 'text', state: 'text' },
+    holds: (world, { node, pool, state }) => poolStateOf(world, node, pool) === state,
+    evidence: ['zpool status'],
+    part: 'pool',
+  }),
+  'has-pools': defineCheck({
+    parameters: { node: 'host' },
+    holds: (world, { node }) => importedPools(world, node).length > 0,
+    evidence: ['zpool list'],
+  }),
+  'pool-destroyed': defineCheck({
+    parameters: { node: 'host', pool: 'text' },
+    holds: (world, { node, pool }) =>
+      !hasPool(world, node, pool) &&
+      Object.values(world.zfs[node]?.pools ?? {}).some(
+        ({ name, state }) => name === pool && state === 'destroyed',
+      ),
+    evidence: ['zpool import -D'],
+    isLocal: true,
+  }),
+  'pool-layout': defineCheck({
+    parameters: { node: 'host', pool: 'text', type: 'text', disks: 'number' },
+    holds: (world, { node, pool, type, disks }) => {
+      const [vdev, ...others] = dataVdevs(world, node, pool);
+      return vdev?.disks === disks && typeOf(vdev.layout) === type && others.length === 0;
+    },
+    evidence: ['zpool status'],
+    part: 'pool',
+    isLocal: true,
+  }),
+  'pool-vdevs': defineCheck({
+    parameters: { node: 'host', pool: 'text', count: 'number' },
+    holds: (world, { node, pool, count }) => dataVdevs(world, node, pool).length === count,
+    evidence: ['zpool status'],
+    part: 'pool',
+  }),
+  'pool-ashift': defineCheck({
+    parameters: { node: 'host', pool: 'text', ashift: 'number' },
+    holds: (world, { node, pool, ashift }) => {
+      const vdevs = dataVdevs(world, node, pool);
+      return vdevs.length > 0 && vdevs.every(({ sectorBytes }) => sectorBytes === 2 ** ashift);
+    },
+    evidence: ['zdb -C'],
+    part: 'pool',
+    isLocal: true,
+  }),
+  'disk-online': defineCheck({
+    parameters: { node: 'host', pool: 'text', disk: 'text' },
+    holds: (world, { node, pool, disk }) =>
+      hasMember(world, node, pool, disk) && !missingMembers(world, node, pool).includes(disk),
+    evidence: ['zpool status'],
+    part: 'disk',
+    isLocal: true,
+  }),
+  'storage-pool': defineCheck({
+    parameters: { node: 'host', storage: 'text', pool: 'text' },
+    holds: (world, { node, storage, pool }) =>
+      storageStatuses(world, node).some(
+        ({ storage: { id, type, properties } }) =>
+          id === storage && type === 'zfspool' && properties.pool === pool,
+      ),
+    evidence: ['cat /etc/pve/storage.cfg'],
   }),
   'storage-active': defineCheck({
     parameters: { node: 'host', storage: 'text' },

@@ -1,0 +1,145 @@
+/** Checks of ZFS datasets, volumes and snapshots, and of the ARC. */
+import { reservationFor } from '../../../simulator/zfs/dataset/create.ts';
+import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
+import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import type { World } from '../exercise.ts';
+import { hasRoomKept, usedBytes } from '../facts/datasets.ts';
+import {
+  arcLimitBytes,
+  commonSnapshots,
+  isInPresentWidth,
+  referencedBytes,
+  snapshotBytes,
+} from '../facts/pools.ts';
+import { bytesSinceFirstSend, snapshotsOf } from '../facts/snapshots.ts';
+import { defineCheck } from './define.ts';
+
+/** Undefined when the dataset does not exist. */
+function propertyOf(world: World, node: string, dataset: string, property: string): string | undefined {
+  const pool = poolByName(world, node, poolNameOf(dataset));
+  return pool?.content.datasets[dataset] && propertyValue(pool, dataset, property);
+}
+
+const exists = (world: World, node: string, dataset: string): boolean =>
+  poolByName(world, node, poolNameOf(dataset))?.content.datasets[dataset] !== undefined;
+
+/** In bytes. `needed` is what the volume takes when it is full, with parity and padding. */
+function volumeOf(world: World, node: string, volume: string) {
+  const pool = poolByName(world, node, poolNameOf(volume));
+  if (pool?.content.datasets[volume]?.type !== 'volume') return undefined;
+  const bytes = (property: string) => sizeProperty(pool, volume, property);
+  const [size, block] = [bytes('volsize'), bytes('volblocksize')];
+  return {
+    size,
+    block,
+    reserved: bytes('refreservation'),
+    needed: reservationFor(pool, size, block, bytes('copies')),
+  };
+}
+
+export const DATASET_CHECKS = {
+  'dataset-exists': defineCheck({
+    parameters: { node: 'host', dataset: 'text' },
+    holds: (world, { node, dataset }) => exists(world, node, dataset),
+    evidence: ['zfs list'],
+    isLocal: true,
+  }),
+  'dataset-property': defineCheck({
+    parameters: { node: 'host', dataset: 'text', property: 'text', value: 'text' },
+    holds: (world, { node, dataset, property, value }) =>
+      propertyOf(world, node, dataset, property) === value,
+    evidence: ['zfs get'],
+    isLocal: true,
+  }),
+  'dataset-holds': defineCheck({
+    parameters: { node: 'host', dataset: 'text', size: 'size' },
+    holds: (world, { node, dataset, size }) => referencedBytes(world, node, dataset) >= size,
+    evidence: ['zfs list'],
+    isLocal: true,
+  }),
+  'dataset-uses-less': defineCheck({
+    parameters: { node: 'host', dataset: 'text', size: 'size' },
+    holds: (world, { node, dataset, size }) =>
+      exists(world, node, dataset) && usedBytes(world, node, dataset) < size,
+    evidence: ['zfs list'],
+  }),
+  'space-guaranteed': defineCheck({
+    parameters: { node: 'host', dataset: 'text', size: 'size', against: 'text' },
+    holds: (world, { node, dataset, size, against }) => hasRoomKept(world, node, dataset, against, size),
+    evidence: ['zfs get'],
+  }),
+  'current-width': defineCheck({
+    parameters: { node: 'host', dataset: 'text' },
+    holds: (world, { node, dataset }) => isInPresentWidth(world, node, dataset),
+    evidence: [],
+  }),
+  'volume-size': defineCheck({
+    parameters: { node: 'host', volume: 'text', size: 'size', block: 'size?' },
+    holds: (world, { node, volume, size, block }) => {
+      const found = volumeOf(world, node, volume);
+      return found?.size === size && found.block === (block ?? found.block);
+    },
+    evidence: ['zfs get'],
+    isLocal: true,
+  }),
+  'volume-thick': defineCheck({
+    parameters: { node: 'host', volume: 'text' },
+    holds: (world, { node, volume }) => {
+      const found = volumeOf(world, node, volume);
+      return found !== undefined && found.reserved >= found.needed;
+    },
+    evidence: ['zfs get'],
+  }),
+  'volume-thin': defineCheck({
+    parameters: { node: 'host', volume: 'text' },
+    holds: (world, { node, volume }) => volumeOf(world, node, volume)?.reserved === 0,
+    evidence: ['zfs get'],
+  }),
+  'volume-overhead': defineCheck({
+    parameters: { node: 'host', volume: 'text', percent: 'number' },
+    holds: (world, { node, volume, percent }) => {
+      const found = volumeOf(world, node, volume);
+      return found !== undefined && found.needed <= found.size * (1 + percent / 100);
+    },
+    evidence: ['zfs get'],
+  }),
+  'has-snapshot': defineCheck({
+    parameters: { node: 'host', dataset: 'text', size: 'size?' },
+    holds: (world, { node, dataset, size }) =>
+      snapshotBytes(world, node, dataset).some((bytes) => bytes >= (size ?? 0)),
+    evidence: ['zfs list -t snapshot -o name,guid,refer'],
+    isLocal: true,
+  }),
+  'snapshot-shared': defineCheck({
+    parameters: { node: 'host', dataset: 'text', copy: 'text' },
+    holds: (world, { node, dataset, copy }) => commonSnapshots(world, node, dataset, copy) > 0,
+    evidence: ['zfs list -t snapshot -o name,guid,refer'],
+  }),
+  'snapshot-adds': defineCheck({
+    parameters: { node: 'host', dataset: 'text', copy: 'text', size: 'size' },
+    holds: (world, { node, dataset, copy, size }) => bytesSinceFirstSend(world, node, dataset, copy) >= size,
+    evidence: ['zfs list -t snapshot -o name,guid,refer'],
+  }),
+  'copy-current': defineCheck({
+    parameters: { node: 'host', dataset: 'text', copy: 'text' },
+    holds: (world, { node, dataset, copy }) => {
+      const newest = snapshotsOf(world, node, dataset).at(-1);
+      return snapshotsOf(world, node, copy).some(({ guid }) => guid === newest?.guid);
+    },
+    evidence: ['zfs list -t snapshot -o name,guid,refer'],
+  }),
+  'arc-limit': defineCheck({
+    parameters: { node: 'host', size: 'size' },
+    holds: (world, { node, size }) => arcLimitBytes(world, node, 'now') <= size,
+    evidence: ['cat /proc/spl/kstat/zfs/arcstats'],
+    part: 'host',
+    isLocal: true,
+  }),
+  'arc-limit-configured': defineCheck({
+    parameters: { node: 'host', size: 'size' },
+    holds: (world, { node, size }) => arcLimitBytes(world, node, 'next-boot') <= size,
+    evidence: ['cat /etc/modprobe.d/zfs.conf'],
+    part: 'host',
+    isLocal: true,
+  }),
+};
