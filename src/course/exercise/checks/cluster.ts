@@ -1,5 +1,16 @@
 /** Checks of membership, votes and links. */
-import { hasDeviceVote, isQuorate, isUp, memberCount, votes } from '../facts/cluster.ts';
+import { CERTIFICATES } from '../../../simulator/quorum/qdevice-requirements.ts';
+import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';
+import {
+  areInOneCluster,
+  connectedLinks,
+  hasDeviceVote,
+  isQuorate,
+  isUp,
+  linkAddresses,
+  memberCount,
+  votes,
+} from '../facts/cluster.ts';
 import { defineCheck } from './define.ts';
 
 export const CLUSTER_CHECKS = {
@@ -32,5 +43,46 @@ export const CLUSTER_CHECKS = {
     holds: (world, { node, count }) => memberCount(world, node) === count,
     evidence: ['pvecm status'],
     part: 'host',
+  }),
+  'in-cluster': defineCheck({
+    parameters: { node: 'host' },
+    holds: (world, { node }) => areInOneCluster(world, node),
+    evidence: ['pvecm status'],
+    part: 'host',
+    isLocal: true,
+  }),
+  'node-missing': defineCheck({
+    parameters: { node: 'host', peer: 'host' },
+    holds: (world, { node, peer }) => {
+      const peerId = corosyncConfig(world, node)?.nodes.find(({ name }) => name === peer)?.nodeId;
+      const members = quorumView(world, node)?.members;
+      return peerId !== undefined && members?.every(({ nodeId }) => nodeId !== peerId) === true;
+    },
+    evidence: ['pvecm nodes'],
+    part: 'host',
+  }),
+  'link-addresses': defineCheck({
+    parameters: { node: 'host', first: 'text', second: 'text' },
+    holds: (world, { node, first, second }) => {
+      const addresses = linkAddresses(world, node);
+      return addresses.length === 2 && addresses.includes(first) && addresses.includes(second);
+    },
+    evidence: ['cat /etc/pve/corosync.conf'],
+    part: 'link',
+  }),
+  'links-connected': defineCheck({
+    parameters: { node: 'host', count: 'number' },
+    holds: (world, { node, count }) => connectedLinks(world, node) === count,
+    evidence: ['corosync-cfgtool -s'],
+    part: 'link',
+  }),
+  'qdevice-setup-aborted': defineCheck({
+    parameters: { node: 'host' },
+    // A setup that is still running has also written certificates and no configuration yet.
+    holds: (world, { node }) =>
+      world.os[node]?.files[CERTIFICATES.trusted] !== undefined &&
+      corosyncConfig(world, node)?.device === undefined &&
+      Object.values(world.shell.sessions).every(({ mode }) => mode !== 'busy'),
+    evidence: [],
   }),
 };

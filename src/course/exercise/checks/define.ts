@@ -66,3 +66,7 @@ export function readArgument(kind: ArgumentKind, value: unknown): Kinds[Argument
   const [, amount, unit = ''] = SIZE.exec(text) ?? [];
   return Number(amount) * 1024 ** SIZE_UNITS.indexOf(unit);
 }
+
+/** The host that an optional argument names, or else all hosts. */
+export const hostsOf = (world: World, host?: string): readonly string[] =>
+  host ? [host] : Object.keys(world.hardware.hosts);

@@ -1,19 +1,7 @@
-/** Checks of guests, their replication and HA. */
-import { locateGuest } from '../../../simulator/guests/config.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
-import type { World } from '../exercise.ts';
-import { answersOn, isLrmActive, isQuorate, isStartedByHa, prefersNode, runsOn } from '../facts/cluster.ts';
-import { defineCheck } from './define.ts';
-
-const hostsOf = (world: World, node?: string): readonly string[] =>
-  node ? [node] : Object.keys(world.hardware.hosts);
-
-/** The nodes whose view of HA is current. */
-const quorateNodes = (world: World): readonly string[] =>
-  hostsOf(world).filter((node) => isQuorate(world, node));
-
-const serviceId = (world: World, guest: string): string =>
-  `${locateGuest(world, guest)?.type === 'lxc' ? 'ct' : 'vm'}:${guest}`;
+/** Checks of guests and of what their clients noticed. */
+import { answersOn, runsOn } from '../facts/cluster.ts';
+import { lostDataMs, outageMs } from '../facts/outages.ts';
+import { defineCheck, hostsOf } from './define.ts';
 
 export const GUEST_CHECKS = {
   'guest-runs': defineCheck({
@@ -28,41 +16,16 @@ export const GUEST_CHECKS = {
     evidence: ['qm list', 'pct list'],
     part: 'guest',
   }),
-  replicated: defineCheck({
-    parameters: { guest: 'guest', to: 'host?' },
-    holds: (world, { guest, to }) =>
-      hostsOf(world)
-        .flatMap((host) => localJobs(world, host))
-        .some(
-          ({ job, state }) =>
-            job.guest === guest &&
-            job.target === (to ?? job.target) &&
-            state.fail_count === 0 &&
-            state.last_sync > 0,
-        ),
-    evidence: ['pvesr status'],
+  interrupted: defineCheck({
+    parameters: { guest: 'guest', over: 'span' },
+    holds: (world, { guest, over }) => outageMs(world, guest) > over,
+    evidence: [],
     part: 'guest',
   }),
-  'ha-started': defineCheck({
-    parameters: { guest: 'guest', node: 'host?' },
-    holds: (world, { guest, node }) =>
-      quorateNodes(world).some((seenBy) =>
-        hostsOf(world, node).some((host) => isStartedByHa(world, seenBy, host, serviceId(world, guest))),
-      ),
-    evidence: ['ha-manager status'],
-    part: 'guest',
-  }),
-  'ha-active': defineCheck({
-    parameters: { node: 'host' },
-    holds: (world, { node }) => isLrmActive(world, node),
-    evidence: ['ha-manager status'],
-    part: 'host',
-  }),
-  'ha-prefers': defineCheck({
-    parameters: { guest: 'guest', node: 'host' },
-    holds: (world, { guest, node }) =>
-      quorateNodes(world).some((seenBy) => prefersNode(world, seenBy, serviceId(world, guest), node)),
-    evidence: ['ha-manager rules config'],
+  'guest-lost-writes': defineCheck({
+    parameters: { guest: 'guest' },
+    holds: (world, { guest }) => lostDataMs(world, guest) > 0,
+    evidence: [],
     part: 'guest',
   }),
 };

@@ -1,13 +1,16 @@
 /** All named checks. Each has a sentence, and one for its negation, in `content/i18n/checks.<lang>.json`. */
+import { CEPH_CHECKS } from './ceph.ts';
 import { CLUSTER_CHECKS } from './cluster.ts';
 import { DATASET_CHECKS } from './datasets.ts';
 import type { CheckDefinition } from './define.ts';
 import { FILE_CHECKS } from './files.ts';
 import { GUEST_CHECKS } from './guests.ts';
+import { HA_CHECKS } from './ha.ts';
 import { HARM_CHECKS } from './harms.ts';
 import { HOST_CHECKS } from './hosts.ts';
 import { INTEGRITY_CHECKS } from './integrity.ts';
 import { POOL_CHECKS } from './pools.ts';
+import { REPLICATION_CHECKS } from './replication.ts';
 import { SERVICE_CHECKS } from './service.ts';
 
 export const CHECKS: Readonly<Record<string, CheckDefinition>> = {
@@ -16,6 +19,9 @@ export const CHECKS: Readonly<Record<string, CheckDefinition>> = {
   ...HOST_CHECKS,
   ...CLUSTER_CHECKS,
   ...GUEST_CHECKS,
+  ...REPLICATION_CHECKS,
+  ...HA_CHECKS,
+  ...CEPH_CHECKS,
   ...POOL_CHECKS,
   ...INTEGRITY_CHECKS,
   ...DATASET_CHECKS,

@@ -1,0 +1,66 @@
+/** Checks of HA resources, rules and fencing. */
+import { locateGuest } from '../../../simulator/guests/config.ts';
+import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
+import type { World } from '../exercise.ts';
+import { isLrmActive, isQuorate, isStartedByHa, prefersNode, staysAway } from '../facts/cluster.ts';
+import { defineCheck, hostsOf } from './define.ts';
+
+/** The nodes whose view of HA is current. */
+const quorateNodes = (world: World): readonly string[] =>
+  hostsOf(world).filter((node) => isQuorate(world, node));
+
+const serviceId = (world: World, guest: string): string =>
+  `${locateGuest(world, guest)?.type === 'lxc' ? 'ct' : 'vm'}:${guest}`;
+
+export const HA_CHECKS = {
+  'ha-started': defineCheck({
+    parameters: { guest: 'guest', node: 'host?' },
+    holds: (world, { guest, node }) =>
+      quorateNodes(world).some((seenBy) =>
+        hostsOf(world, node).some((host) => isStartedByHa(world, seenBy, host, serviceId(world, guest))),
+      ),
+    evidence: ['ha-manager status'],
+    part: 'guest',
+  }),
+  'ha-resource': defineCheck({
+    parameters: { guest: 'guest', state: 'text?' },
+    holds: (world, { guest, state }) =>
+      quorateNodes(world)
+        .flatMap((seenBy) => resourcesOf(world, seenBy))
+        .some(
+          ({ sid, properties: { state: requested = 'started' } }) =>
+            sid === serviceId(world, guest) && requested === (state ?? requested),
+        ),
+    evidence: ['ha-manager config'],
+    part: 'guest',
+  }),
+  'ha-active': defineCheck({
+    parameters: { node: 'host' },
+    holds: (world, { node }) => isLrmActive(world, node),
+    evidence: ['ha-manager status'],
+    part: 'host',
+  }),
+  'ha-prefers': defineCheck({
+    parameters: { guest: 'guest', node: 'host' },
+    holds: (world, { guest, node }) =>
+      quorateNodes(world).some((seenBy) => prefersNode(world, seenBy, serviceId(world, guest), node)),
+    evidence: ['ha-manager rules config'],
+    part: 'guest',
+  }),
+  'failback-off': defineCheck({
+    parameters: { guests: 'guests' },
+    holds: (world, { guests }) =>
+      quorateNodes(world).some((seenBy) =>
+        staysAway(world, seenBy, ...guests.map((guest) => serviceId(world, guest))),
+      ),
+    evidence: ['ha-manager config'],
+    part: 'guest',
+  }),
+  'watchdog-expired': defineCheck({
+    parameters: { node: 'host' },
+    holds: (world, { node }) =>
+      world.events.some(({ type, host }) => type === 'ha.watchdog-expired' && host === node),
+    evidence: [],
+    part: 'host',
+  }),
+};
