@@ -1,11 +1,10 @@
 /** A row of the failure report in words. */
 
+import type { Tone } from '../../tone.ts';
 import type { Inventory } from '../inventory.ts';
 import type { Outcome } from '../report/outcome.ts';
 import type { Result, Row } from '../report/simulate.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
-
-export type Tone = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';
 
 export interface Statement {
   readonly tone: Tone;

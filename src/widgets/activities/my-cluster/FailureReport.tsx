@@ -8,6 +8,7 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { type Job, useJob } from '../../ui/job/useJob.ts';
+import { Table } from '../../ui/readouts/Table.tsx';
 import { Statements } from './Statements.tsx';
 import { myClusterTexts } from './texts.ts';
 
@@ -104,26 +105,15 @@ export function FailureReport({ lang, cluster }: Props) {
       </p>
       {rows.length > 0 ? (
         <>
-          <table aria-label={text('report.title')}>
-            <thead>
-              <tr>
-                {COLUMNS.map((column) => (
-                  <th key={column} scope="col" class={column === 'open' ? 'mc-screen' : undefined}>
-                    {text(`column.${column}`)}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {rows.map((row) => (
-                <TableRow
-                  key={JSON.stringify(row.failure.faults)}
-                  {...{ lang, cluster, row }}
-                  onOpen={() => setOpened(row)}
-                />
-              ))}
-            </tbody>
-          </table>
+          <Table label={text('report.title')} headings={COLUMNS.map((column) => text(`column.${column}`))}>
+            {rows.map((row) => (
+              <TableRow
+                key={JSON.stringify(row.failure.faults)}
+                {...{ lang, cluster, row }}
+                onOpen={() => setOpened(row)}
+              />
+            ))}
+          </Table>
           <p class="mc-muted">{text('report.footnote')}</p>
         </>
       ) : null}

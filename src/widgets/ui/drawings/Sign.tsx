@@ -1,8 +1,9 @@
-/** The states that drawings show, and the shape that accompanies each state's colour. */
+/** The shape that accompanies each state's colour. */
 import type { ComponentChildren } from 'preact';
+import type { Tone } from '../../../course/tone.ts';
 import './drawing.css';
 
-export type Tone = 'healthy' | 'degraded' | 'failed' | 'blocked' | 'fenced' | 'unknown';
+export type { Tone };
 
 /** Without `tone`, it takes its shape and colour from the nearest `data-tone`. */
 export function Sign({ tone }: { readonly tone?: Tone }) {

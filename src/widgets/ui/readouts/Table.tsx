@@ -4,14 +4,16 @@ import './table.css';
 
 export interface TableProps {
   readonly caption?: string;
+  /** Names a table that has no caption. */
+  readonly label?: string;
   readonly headings?: readonly ComponentChildren[];
   readonly class?: string;
   readonly children: ComponentChildren;
 }
 
-export function Table({ caption, headings, class: name = '', children }: TableProps) {
+export function Table({ caption, label, headings, class: name = '', children }: TableProps) {
   return (
-    <table class={`readout-table ${name}`}>
+    <table class={`readout-table ${name}`} aria-label={label}>
       {caption && <caption>{caption}</caption>}
       {headings && (
         <thead>

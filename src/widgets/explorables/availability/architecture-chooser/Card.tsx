@@ -63,7 +63,9 @@ export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: 
       </p>
       <div class="ac-rack" data-architecture={architecture} aria-hidden="true">
         {Array.from({ length: count }, (_, at) => (
-          <i key={at} class="ac-server" data-missing={at >= needs.servers} />
+          <i key={at} class="draw-node ac-server" data-power={at < needs.servers ? 'on' : 'off'}>
+            {at < needs.servers && <i class="draw-guest" data-tone="healthy" />}
+          </i>
         ))}
         {architecture === 'dual-node' && <QDeviceMark />}
       </div>

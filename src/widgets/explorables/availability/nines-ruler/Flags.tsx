@@ -1,4 +1,5 @@
 /** The slide's classes with the printed and the computed value; a flag puts the ruler there. */
+import '../../../ui/drawings/drawing.css';
 import { slideClasses } from '../../../../availability/classes.ts';
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { significant } from '../../../../availability/notation/format-number.ts';
@@ -25,7 +26,7 @@ export function Flags({ lang, availability, move }: Props) {
           <li key={row.id}>
             <button
               type="button"
-              class="button ruler-flag"
+              class="button draw-choice ruler-flag"
               aria-pressed={row.availability === availability}
               onClick={() => move(row.availability)}
             >

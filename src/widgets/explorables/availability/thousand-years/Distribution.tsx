@@ -1,5 +1,6 @@
 /** How many years had which downtime: a bar to scale for each architecture, and the numbers below it. */
 import { Fragment } from 'preact';
+import '../../../ui/drawings/meter.css';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -37,7 +38,7 @@ export function Distribution({ lang, rows }: Props) {
         {played.map(({ architecture, simulated: { counts, years }, name }) => (
           <div key={architecture}>
             <span>{name}</span>
-            <div>
+            <div class="draw-track">
               {bins.map(({ id }, at) => (
                 <i
                   key={id}

@@ -1,4 +1,6 @@
 /** A strip of time: up is plain, down is red and hatched. */
+import '../../../ui/drawings/tones.css';
+import '../../../ui/drawings/meter.css';
 import type { Outage } from '../../../../availability/observed.ts';
 
 interface Props {
@@ -12,7 +14,7 @@ interface Props {
 export function Strip({ recordHours, outages, alt, class: name, handlers = {} }: Props) {
   const percent = (hours: number) => `${(100 * hours) / recordHours}%`;
   return (
-    <div class={`strip ${name}`} role="img" aria-label={alt} {...handlers}>
+    <div class={`draw-track ${name}`} data-tone="healthy" role="img" aria-label={alt} {...handlers}>
       {outages.map(({ startHours, lengthHours }) => (
         <span
           key={startHours}

@@ -2,7 +2,9 @@
 
 import {
   type CephEvent,
+  type CephState,
   GRACE_SECONDS,
+  hostsOf,
   majorityOf,
   OUT_SECONDS,
   POOL_SIZE,
@@ -13,6 +15,7 @@ import { Presets } from '../../../ui/controls/Presets.tsx';
 import { CountMeter } from '../../../ui/drawings/Meter.tsx';
 import { GuestPill } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
+import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -41,6 +44,21 @@ function Meter({ text, name, count, total, needed }: MeterProps) {
   );
 }
 
+/** The storage network: a line down from the VM, a bus, and a line into each node. */
+function Network({ nodes, state }: { readonly nodes: number; readonly state: CephState }) {
+  const x = (at: number) => (100 * (at + 0.5)) / nodes;
+  const wires = [
+    { path: 'M50 0V50', isDown: state.io !== 'flows' },
+    { path: `M${x(0)} 50H${x(nodes - 1)}` },
+    ...hostsOf(nodes).map((host, at) => ({ path: `M${x(at)} 50V100`, isDown: state.failed.includes(host) })),
+  ];
+  return (
+    <div class="cx-network">
+      <Wires wires={wires} />
+    </div>
+  );
+}
+
 export function FailureTest({ lang }: { readonly lang: Lang }) {
   const text = cephTexts(lang);
   const linked = useLinkedSettings(codecFor('failure'));
@@ -64,7 +82,7 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
           <GuestPill class="cx-guest" tone={IO_TONES[state.io]}>
             {text(`io.${state.io}`)}
           </GuestPill>
-          <div class="cx-network" data-flows={state.io === 'flows'} style={{ '--nodes': nodes }} />
+          <Network nodes={nodes} state={state} />
           <Nodes text={text} nodes={nodes} state={state} toggle={apply} />
           <p class="cx-states">
             {state.cluster.quorum.length === 0

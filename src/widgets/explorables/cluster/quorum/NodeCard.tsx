@@ -57,7 +57,7 @@ function FileCopy({ view: { text, settings, write, refused }, id, tone }: Props)
   const isStale = version < Math.max(...settings.versions);
   return (
     <>
-      <span class="qx-file" key={version} data-tone={isStale ? 'degraded' : 'healthy'}>
+      <span class="draw-panel qx-file" key={version} data-tone={isStale ? 'degraded' : 'healthy'}>
         <code>{refused === id ? 'Permission denied' : 'probe.txt'}</code>
         <b>{text(isStale ? 'file.stale' : 'file.version', { version })}</b>
       </span>

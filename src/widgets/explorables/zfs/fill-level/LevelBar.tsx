@@ -1,5 +1,6 @@
 /** How much of the pool is taken, with the marks that people and ZFS go by. */
 
+import '../../../ui/drawings/meter.css';
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -17,7 +18,11 @@ export function LevelBar({ lang, view }: { readonly lang: Lang; readonly view: F
   const lines = marks.map((mark) => ({ swatch: `fl-mark fl-mark-${mark}`, label: text(`mark.${mark}`) }));
   return (
     <>
-      <div class="fl-bar" role="img" aria-label={text('bar', { capacity: view.capacity, size, end })}>
+      <div
+        class="draw-track fl-bar"
+        role="img"
+        aria-label={text('bar', { capacity: view.capacity, size, end })}
+      >
         <span class="fl-part fl-live" style={{ width: share(view.datasetBytes) }} />
         <span class="fl-part fl-held" style={{ width: share(view.snapshotBytes) }} />
         {marks.map((mark) => (

@@ -24,7 +24,12 @@ export function OneMetaslab({ lang, id, view, chosen, choose }: Props) {
   const scale = (bytes: number) => (bytes * width) / view.metaslabBytes;
   return (
     <div class="fl-one">
-      <svg class="fl-strip" viewBox={`0 0 ${width} 40`} preserveAspectRatio="none" aria-hidden="true">
+      <svg
+        class="draw-track fl-strip"
+        viewBox={`0 0 ${width} 40`}
+        preserveAspectRatio="none"
+        aria-hidden="true"
+      >
         <defs>
           <pattern id={`${id}-hatch`} width="8" height="8" patternUnits="userSpaceOnUse">
             <rect class="fl-strip-free" width="8" height="8" />

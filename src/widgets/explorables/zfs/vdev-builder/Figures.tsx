@@ -1,5 +1,6 @@
 /** Capacity and fault tolerance, and the bar with its marks. */
 
+import '../../../ui/drawings/meter.css';
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -43,10 +44,15 @@ export function FillMarks({ lang, view }: Props) {
       {bytes === listed ? null : (
         <p class="widget-note">{text('listed', { size: binaryText(listed, lang) })}</p>
       )}
-      <div class="vb-bar" role="img" aria-label={text('bar', { plan: sizes[0] ?? '', act: sizes[1] ?? '' })}>
-        <span class="vb-zone vb-zone-calm" />
-        <span class="vb-zone vb-zone-plan" />
-        <span class="vb-zone vb-zone-act" />
+      <div
+        class="draw-track vb-bar"
+        data-tone="healthy"
+        role="img"
+        aria-label={text('bar', { plan: sizes[0] ?? '', act: sizes[1] ?? '' })}
+      >
+        {marks.map(({ name, tone }) => (
+          <span key={name} data-tone={tone} />
+        ))}
       </div>
       <Legend
         entries={marks.map(({ name, tone }, at) => ({
