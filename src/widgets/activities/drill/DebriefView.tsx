@@ -9,6 +9,7 @@ import { fill, scriptLines } from '../../../course/drill/names.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { Figures } from '../../ui/readouts/Figures.tsx';
 import { recordStore } from '../../ui/record/store.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { Attempt } from './attempt.ts';
@@ -34,7 +35,7 @@ function resultOf({ isRestored, harms }: Debrief): keyof typeof ICONS {
   return harms.length > 0 ? 'harmed' : 'solved';
 }
 
-function Figures({ lang, debrief, attempt }: Pick<Props, 'lang' | 'debrief' | 'attempt'>) {
+function Outcome({ lang, debrief, attempt }: Pick<Props, 'lang' | 'debrief' | 'attempt'>) {
   const text = drillTexts(lang);
   const { elapsedMs, downtimeMs, lostMs } = debrief;
   const span = (ms: number) => (ms === 0 ? text('none') : spanText(ms, lang));
@@ -43,17 +44,8 @@ function Figures({ lang, debrief, attempt }: Pick<Props, 'lang' | 'debrief' | 'a
     [text('downtime'), downtimeMs === 0 ? text('noDowntime') : span(downtimeMs)],
     [text('lost'), lostMs === 'all' ? text('wholeDisk') : span(lostMs)],
     [text('hintsUsed'), String(attempt.hints.value)],
-  ];
-  return (
-    <dl class="drill-figures">
-      {figures.map(([label, value]) => (
-        <div key={label}>
-          <dt>{label}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+  ] as const;
+  return <Figures class="drill-figures" figures={figures} />;
 }
 
 /** A script line as the learner would carry it out. Waits are left out. */
@@ -81,7 +73,7 @@ export function DebriefView({ lang, drillCase, incident, attempt, debrief, lesso
         <h2 ref={heading} tabIndex={-1} data-result={result}>
           <Icon /> {text(`result.${result}`)}
         </h2>
-        <Figures {...{ lang, debrief, attempt }} />
+        <Outcome {...{ lang, debrief, attempt }} />
         {debrief.harms.length > 0 ? (
           <ul class="drill-harms" aria-label={text('harm')}>
             {debrief.harms.map((harm) => (

@@ -1,9 +1,10 @@
 /** The form: two guesses for each architecture. */
+
 import { architectures } from '../../../course/worlds/architectures.ts';
+import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { GuessField } from './GuessField.tsx';
 import { guessKinds, type Slip as SlipState, withGuess } from './model.ts';
-import { Picture } from './Picture.tsx';
 import { wagerTexts } from './texts.ts';
 
 interface Props {
@@ -32,7 +33,7 @@ export function Slip({ lang, id, slip, marksMissing, change, submit }: Props) {
         {architectures.map((place) => (
           <fieldset key={place} class="wager-place">
             <legend>{text(`place.${place}`)}</legend>
-            <Picture architecture={place} />
+            <ArchitecturePicture architecture={place} />
             <p>{text(`about.${place}`)}</p>
             {guessKinds.map((kind) => (
               <GuessField

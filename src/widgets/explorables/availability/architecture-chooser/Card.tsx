@@ -1,8 +1,8 @@
 /** One architecture: its picture, its downtime and data loss against the targets, and what speaks against it. */
 
-import { type Assessment, MINIMUMS, type Needs } from '../../../../course/models/architecture/choose.ts';
+import type { Assessment, Needs } from '../../../../course/models/architecture/choose.ts';
+import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
-import { QDeviceMark } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { chooserTexts, minutesText, missingText, quantityText } from './texts.ts';
@@ -48,8 +48,6 @@ function Bar({
 export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: Props) {
   const text = chooserTexts(lang);
   const { architecture, obstacles } = assessment;
-  const count =
-    architecture === 'ceph' ? Math.max(needs.servers, MINIMUMS.ceph.servers) : MINIMUMS[architecture].servers;
   const missing = missingText(lang, assessment);
   const fit = isRecommended ? 'recommended' : 'oversized';
   const verdict = obstacles.length > 0 ? 'unsuitable' : fit;
@@ -61,14 +59,7 @@ export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: 
         <b>{text(architecture)}</b>
         <Status>{text(`verdict.${verdict}`)}</Status>
       </p>
-      <div class="ac-rack" data-architecture={architecture} aria-hidden="true">
-        {Array.from({ length: count }, (_, at) => (
-          <i key={at} class="draw-node ac-server" data-power={at < needs.servers ? 'on' : 'off'}>
-            {at < needs.servers && <i class="draw-guest" data-tone="healthy" />}
-          </i>
-        ))}
-        {architecture === 'dual-node' && <QDeviceMark />}
-      </div>
+      <ArchitecturePicture architecture={architecture} servers={needs.servers} />
       <Bar lang={lang} kind="downtime" value={assessment.downtimeMinutes} limit={needs.rtoMinutes} />
       <Bar lang={lang} kind="loss" value={assessment.lossMinutes} limit={needs.rpoMinutes} />
       {showsCapacity && (

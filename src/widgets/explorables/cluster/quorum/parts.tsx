@@ -36,7 +36,7 @@ export function LinkToggle({ text, name, isOn, onToggle }: ToggleProps) {
   return (
     <button
       type="button"
-      class="qx-cut"
+      class="draw-power qx-cut"
       data-tone={isOn ? undefined : 'failed'}
       aria-label={label}
       title={label}
