@@ -81,3 +81,19 @@ test('a failed download of the script can be retried', async ({ page, network })
   await notice.getByRole('button').click();
   await expectStep(page, 'look-around', 'ready');
 });
+
+test('a low terminal scrolls back to the deciding line', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto('/live-demo/setting-up/#live-demo');
+  await expectStep(page, 'look-around', 'ready');
+  await button(page, 'Schritt starten').focus();
+  for (const id of ['look-around', 'create', 'alone']) {
+    await finishStep(page, 'Enter');
+    await expectStep(page, id, 'done');
+  }
+  await demo(page)
+    .locator('[data-pane="terminal"]')
+    .evaluate((pane) => pane.style.setProperty('flex', '0 0 100px'));
+  await expect(button(page, 'Zurück zum Prompt')).toBeVisible();
+  await expect(demo(page).locator('.term-log mark').last()).toBeInViewport({ ratio: 0.9 });
+});

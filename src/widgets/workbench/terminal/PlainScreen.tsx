@@ -37,7 +37,7 @@ function sizeOf(element: HTMLElement): { readonly columns: number; readonly rows
       20,
       Math.floor((element.clientWidth - 2 * px(paddingLeft)) / (px(fontSize) * CHARACTER_EM)),
     ),
-    rows: Math.max(4, Math.floor((height - 2 * px(paddingTop)) / px(lineHeight))),
+    rows: Math.max(1, Math.floor((height - 2 * px(paddingTop)) / px(lineHeight))),
   };
 }
 

@@ -19,6 +19,9 @@ import { useOutputScroll } from './useOutputScroll.ts';
 import type { ScreenChoice } from './useScreenChoice.ts';
 import { useSessionView } from './useSessionView.ts';
 
+/** Full-screen programs need this many rows, even if fewer are visible. */
+const ROWS_MIN = 4;
+
 interface Props extends OutputOptions {
   readonly lang: Lang;
   readonly scene: ClusterScene;
@@ -52,7 +55,7 @@ export function SessionWindow({
   const isRich = screen.kind === 'rich';
   const onResize = useCallback(
     (next: ScreenSize) => {
-      desk.resize(next.columns, next.rows);
+      desk.resize(next.columns, Math.max(ROWS_MIN, next.rows));
       // The plain log scrolls sideways instead of wrapping.
       setSize(isRich ? next : { ...next, columns: Number.POSITIVE_INFINITY });
     },

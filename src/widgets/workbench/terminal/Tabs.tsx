@@ -1,10 +1,11 @@
 /** One tab per machine, with the keys that tabs have everywhere: arrows, Home, End. */
 import { useComputed } from '@preact/signals';
 import { useRef } from 'preact/hooks';
+import '../../ui/drawings/tones.css';
 import type { Texts } from '../../ui/frame/texts.ts';
 import { isSelected, useTabStops } from '../../ui/frame/useTabStops.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { hostState } from './host-state.ts';
+import { HOST_TONES, hostState } from './host-state.ts';
 import type { TerminalText } from './texts.ts';
 
 interface Props {
@@ -42,8 +43,8 @@ function StateMark({
   }).value;
   return (
     <span
-      class="term-state"
-      data-state={state}
+      class="term-state sign"
+      data-tone={state ? HOST_TONES[state] : 'unknown'}
       aria-hidden="true"
       id={id}
       aria-label={state && text(`state.${state}`)}

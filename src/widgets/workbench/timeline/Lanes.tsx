@@ -1,9 +1,15 @@
-/** A story drawn to scale: what each node was, and how long guests were away. The lists beside it say the same in words. */
+/** A story drawn to scale: the state of each node, and how long guests were down. The lists beside it say the same in words. */
+import { Chart } from '../../ui/chart/Chart.tsx';
+import { Lane } from '../../ui/chart/Lanes.tsx';
 import type { Texts } from '../../ui/frame/texts.ts';
 import { clockText } from '../scene/clock-text.ts';
-import { type Block, lanesOf, placeOf, type Stretch, ticksOf } from './lanes.ts';
+import { lanesOf, type Stretch, ticksOf } from './lanes.ts';
 import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
+
+/** A lane has its name above it. */
+const ROW = 40;
+const BAR = 22;
 
 interface Props {
   readonly text: Texts<TimelineText>;
@@ -13,50 +19,43 @@ interface Props {
   readonly shownMs?: number;
 }
 
-function LaneBlock({ text, block }: { readonly text: Texts<TimelineText>; readonly block: Block }) {
-  const { state, left, width } = block;
-  return (
-    <span class={`lane-block lane-${state}`} style={{ left: `${left}%`, width: `${width}%` }}>
-      <span>{text(state)}</span>
-    </span>
-  );
-}
-
-export function Lanes({ text, story, stretch, shownMs }: Props) {
+export function Lanes({ text, story, stretch: { fromMs, toMs }, shownMs }: Props) {
   const { originMs, startMs, steps, outages } = story;
   const words = outages.map(({ label, span }) => `${label}: ${span}`).join('; ');
+  const lanes = lanesOf(story, text);
   return (
-    <div
-      class="lanes"
-      role="img"
-      aria-label={words === '' ? text('lanesQuiet') : text('lanes', { outages: words })}
+    <Chart
+      description={words === '' ? text('lanesQuiet') : text('lanes', { outages: words })}
+      x={{
+        domain: [fromMs, toMs],
+        ticks: ticksOf(toMs - startMs).map((ms) => startMs + ms),
+        label: '',
+        format: (atMs) => `+${clockText(atMs - originMs)}`,
+      }}
+      height={lanes.length * ROW + 34}
     >
-      {lanesOf(story, stretch).map(({ name, blocks }) => (
-        <div key={name} class="lane">
-          <span class="lane-name">{name}</span>
-          <span class="lane-track">
-            {blocks.map((block) => (
-              <LaneBlock key={`${block.state}${block.left}`} text={text} block={block} />
+      {(plot) => {
+        const x = (atMs: number) => plot.x(Math.min(Math.max(atMs, fromMs), toMs));
+        return (
+          <>
+            {lanes.map(({ name, spans }, row) => (
+              <g key={name} transform={`translate(0 ${(row + 1) * ROW - BAR})`}>
+                <text class="lane-strong lane-halo" x={plot.left} y={-4}>
+                  {name}
+                </text>
+                <Lane plot={plot} y={0} height={BAR} spans={spans} />
+              </g>
             ))}
-            {steps.map(({ key, atMs }) => (
-              <i key={key} class="lane-step" style={{ left: `${placeOf(atMs, stretch)}%` }} />
-            ))}
-            {shownMs === undefined ? null : (
-              <i class="lane-shown" style={{ left: `${placeOf(shownMs, stretch)}%` }} />
+            <path
+              stroke="var(--muted)"
+              d={steps.map(({ atMs }) => `M${x(atMs)} ${plot.bottom}v-7`).join('')}
+            />
+            {shownMs !== undefined && (
+              <path stroke="var(--accent)" stroke-width={2} d={`M${x(shownMs)} ${plot.top}V${plot.bottom}`} />
             )}
-          </span>
-        </div>
-      ))}
-      <div class="lane lane-ticks">
-        <span />
-        <span class="lane-track">
-          {ticksOf(stretch.toMs - startMs).map((ms) => (
-            <small key={ms} style={{ left: `${placeOf(startMs + ms, stretch)}%` }}>
-              {`+${clockText(startMs - originMs + ms)}`}
-            </small>
-          ))}
-        </span>
-      </div>
-    </div>
+          </>
+        );
+      }}
+    </Chart>
   );
 }

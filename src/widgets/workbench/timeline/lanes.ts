@@ -1,18 +1,14 @@
-/** Where the spans of a story lie on a picture's width: numbers between 0 and 100. */
-import type { NodeState } from '../../../simulator/story/node-spans.ts';
-import type { StoryView } from './story-view.ts';
+/** The time axis and the lanes of a story's chart. */
+import type { Span } from '../../ui/chart/Lanes.tsx';
+import type { Texts } from '../../ui/frame/texts.ts';
+import { HOST_TONES } from '../terminal/host-state.ts';
+import type { ShownOutage, StoryView } from './story-view.ts';
+import type { TimelineText } from './texts.ts';
 
 /** The stretch of virtual time that a picture shows, in milliseconds. */
 export interface Stretch {
   readonly fromMs: number;
   readonly toMs: number;
-}
-
-/** `away`: a guest without answer. */
-export interface Block {
-  readonly state: NodeState | 'away';
-  readonly left: number;
-  readonly width: number;
 }
 
 /** A part of the width lies before the fault, so that one sees what was there. */
@@ -34,10 +30,6 @@ export function sameLength(stretch: Stretch, ...others: readonly Stretch[]): Str
   return { fromMs: faultMs - before, toMs: faultMs - before + lengthMs };
 }
 
-export function placeOf(atMs: number, { fromMs, toMs }: Stretch): number {
-  return (100 * (Math.min(Math.max(atMs, fromMs), toMs) - fromMs)) / (toMs - fromMs);
-}
-
 const TICK_STEPS_S = [5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600];
 const TICKS_MAX = 5;
 
@@ -47,46 +39,29 @@ export function ticksOf(lengthMs: number): readonly number[] {
   return Array.from({ length: Math.ceil((lengthMs * 0.9) / stepMs) }, (_, tick) => tick * stepMs);
 }
 
-interface Span {
-  readonly sinceMs: number;
-  readonly untilAtMs?: number;
-}
-
-function blocksOf<S extends Span>(
-  spans: readonly S[],
-  stateOf: (span: S) => Block['state'],
-  stretch: Stretch,
-  nowMs: number,
-): readonly Block[] {
-  return spans
-    .filter(({ sinceMs, untilAtMs = nowMs }) => sinceMs < stretch.toMs && untilAtMs > stretch.fromMs)
-    .map((span) => {
-      const left = placeOf(span.sinceMs, stretch);
-      return { state: stateOf(span), left, width: placeOf(span.untilAtMs ?? nowMs, stretch) - left };
-    });
-}
-
-export interface Lane {
-  readonly name: string;
-  readonly blocks: readonly Block[];
-}
-
-/** A lane for each node, then one for each guest that was away. */
-export function lanesOf({ nodes, outages, nowMs }: StoryView, stretch: Stretch): readonly Lane[] {
-  const guests = [...new Set(outages.map(({ label }) => label))];
+/** A lane for each node, then one for each guest that was down. */
+export function lanesOf(
+  { nodes, outages, nowMs }: StoryView,
+  text: Texts<TimelineText>,
+): readonly { readonly name: string; readonly spans: readonly Span[] }[] {
+  const times = (span: Pick<ShownOutage, 'sinceMs' | 'untilAtMs'>) => ({
+    from: span.sinceMs,
+    to: span.untilAtMs ?? nowMs,
+  });
   return [
     ...nodes.map(({ name, spans }) => ({
       name,
-      blocks: blocksOf(spans, ({ state }) => state, stretch, nowMs),
+      spans: spans.map((span) => ({
+        ...times(span),
+        tone: HOST_TONES[span.state],
+        labels: [text(span.state)],
+      })),
     })),
-    ...guests.map((name) => ({
+    ...[...new Set(outages.map(({ label }) => label))].map((name) => ({
       name,
-      blocks: blocksOf(
-        outages.filter(({ label }) => label === name),
-        () => 'away',
-        stretch,
-        nowMs,
-      ),
+      spans: outages
+        .filter(({ label }) => label === name)
+        .map((outage): Span => ({ ...times(outage), tone: 'failed', labels: [text('away')] })),
     })),
   ];
 }

@@ -1,4 +1,5 @@
 /** One field of a window, with its label. */
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';
 import type { Field } from './panel.ts';
 
@@ -58,14 +59,7 @@ export function FieldView(props: Props) {
   const { id, field, value, onChange } = props;
   if (field.kind === 'switch') {
     return (
-      <label class="choice-option">
-        <input
-          type="checkbox"
-          checked={value === '1'}
-          onChange={({ currentTarget }) => onChange(currentTarget.checked ? '1' : '0')}
-        />
-        <span>{field.label}</span>
-      </label>
+      <Checkbox label={field.label} value={value === '1'} onChange={(isOn) => onChange(isOn ? '1' : '0')} />
     );
   }
   return (

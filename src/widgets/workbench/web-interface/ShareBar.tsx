@@ -1,17 +1,17 @@
 /** A part of a whole as a bar; the number stands beside it. */
+import { LevelMeter } from '../../ui/drawings/Meter.tsx';
 
 /** From these shares on the web interface colours a bar. */
 const LEVELS = [
-  [0.9, 'high'],
-  [0.8, 'raised'],
+  [0.9, 'failed'],
+  [0.8, 'degraded'],
 ] as const;
 
 export function ShareBar({ share }: { readonly share: number }) {
-  const level = LEVELS.find(([from]) => share >= from)?.[1];
+  const colour = LEVELS.find(([from]) => share >= from)?.[1] ?? 'accent';
   return (
-    <svg class="cv-bar" data-level={level} viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true">
-      <rect class="cv-bar-all" width="100" height="8" />
-      <rect class="cv-bar-used" width={100 * Math.min(1, share)} height="8" />
-    </svg>
+    <span class="cv-bar" style={{ '--tone': `var(--${colour})` }}>
+      <LevelMeter share={Math.min(1, share)} />
+    </span>
   );
 }

@@ -2,12 +2,15 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   lanesOf,
-  placeOf,
+  type Stretch,
   sameLength,
   stretchOf,
   ticksOf,
 } from '../../../../../src/widgets/workbench/timeline/lanes.ts';
 import type { StoryView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
+import { timelineTexts } from '../../../../../src/widgets/workbench/timeline/texts.ts';
+
+const placeOf = (atMs: number, { fromMs, toMs }: Stretch) => (atMs - fromMs) / (toMs - fromMs);
 
 const story = fc
   .record({
@@ -21,9 +24,18 @@ const story = fc
     return {
       originMs: 0,
       phases: [],
+      events: [],
+      headline: '',
       startMs,
       nowMs,
-      steps: steps.map((ms, key) => ({ key, atMs: startMs + ms, text: '' })),
+      steps: steps.map((ms, key) => ({
+        key,
+        atMs: startMs + ms,
+        text: '',
+        kind: 'booted',
+        about: [],
+        isConsequence: true,
+      })),
       nodes: [
         {
           name: 'PMX1',
@@ -48,18 +60,16 @@ const story = fc
   });
 
 describe('a story drawn to scale', () => {
-  it('keeps every block within the picture and in the order of time', () => {
+  it('has a lane for each node and each guest that was down, and ends open spans at the present', () => {
     fc.assert(
       fc.property(story, (view) => {
-        for (const { blocks } of lanesOf(view, stretchOf(view))) {
-          for (const { left, width } of blocks) {
-            expect(left).toBeGreaterThanOrEqual(0);
-            expect(width).toBeGreaterThanOrEqual(0);
-            expect(left + width).toBeLessThanOrEqual(100 + 1e-9);
-          }
-          const lefts = blocks.map(({ left }) => left);
-          expect(lefts).toEqual(lefts.toSorted((a, b) => a - b));
-        }
+        const [node, guest] = lanesOf(view, timelineTexts('en'));
+        expect(node?.spans.flatMap(({ labels }) => labels)).toEqual(['quorate', 'off', 'booting']);
+        expect(node?.spans.at(-1)?.to).toBe(view.nowMs);
+        expect(guest).toMatchObject({
+          name: 'VM 100',
+          spans: [{ from: view.startMs, to: view.outages[0]?.untilAtMs ?? view.nowMs, tone: 'failed' }],
+        });
       }),
     );
   });
