@@ -1,6 +1,6 @@
 /** Checks of guests and of what their clients noticed. */
 import { answersOn, runsOn } from '../facts/cluster.ts';
-import { lostDataMs, outageMs } from '../facts/outages.ts';
+import { outageMs } from '../facts/outages.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
 export const GUEST_CHECKS = {
@@ -19,12 +19,6 @@ export const GUEST_CHECKS = {
   interrupted: defineCheck({
     parameters: { guest: 'guest', over: 'span' },
     holds: (world, { guest, over }) => outageMs(world, guest) > over,
-    evidence: [],
-    part: 'guest',
-  }),
-  'guest-lost-writes': defineCheck({
-    parameters: { guest: 'guest' },
-    holds: (world, { guest }) => lostDataMs(world, guest) > 0,
     evidence: [],
     part: 'guest',
   }),

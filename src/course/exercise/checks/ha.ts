@@ -56,11 +56,4 @@ export const HA_CHECKS = {
     evidence: ['ha-manager config'],
     part: 'guest',
   }),
-  'watchdog-expired': defineCheck({
-    parameters: { node: 'host' },
-    holds: (world, { node }) =>
-      world.events.some(({ type, host }) => type === 'ha.watchdog-expired' && host === node),
-    evidence: [],
-    part: 'host',
-  }),
 };

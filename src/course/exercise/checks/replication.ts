@@ -1,8 +1,9 @@
-/** Checks of replication jobs and replicas. */
+/** Checks of replication jobs, replicas and the room for them. */
 import { localJobs } from '../../../simulator/replication/due.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
-import { replicationIntervalS, secondsSinceSync } from '../facts/cluster.ts';
+import { isUp, replicationIntervalS, secondsSinceSync } from '../facts/cluster.ts';
+import { availableBytes, hasPool } from '../facts/pools.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
 /** Each job with the node that runs it. */
@@ -57,6 +58,14 @@ export const REPLICATION_CHECKS = {
       ),
     evidence: ['pvesr status'],
     part: 'guest',
+  }),
+  'space-below': defineCheck({
+    parameters: { node: 'host', pool: 'text', size: 'size' },
+    holds: (world, { node, pool, size }) =>
+      isUp(world, node) && hasPool(world, node, pool) && availableBytes(world, node, pool) < size,
+    evidence: ['zfs list'],
+    part: 'pool',
+    isLocal: true,
   }),
   'snapshot-rescued': defineCheck({
     parameters: { node: 'host', dataset: 'text', to: 'text' },
