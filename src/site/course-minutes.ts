@@ -3,7 +3,7 @@
 import { getCollection } from 'astro:content';
 import { loadLab } from '../../labs/index.ts';
 import { LANGUAGES, languageFolder } from '../availability/notation/language.ts';
-import { labMinutes } from '../course/lab/minutes.ts';
+import { labMinutes } from '../course/exercise/minutes.ts';
 import { COURSE, type CourseModule, lessonSlug } from './course-map.ts';
 import { LESSON_LABS } from './labs/catalog.ts';
 import type { siteTexts } from './lang.ts';

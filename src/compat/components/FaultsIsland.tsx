@@ -10,8 +10,8 @@ import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
 import { workbenchTexts } from '../../widgets/workbench/texts.ts';
 import '../../widgets/activities/living-cluster/living-cluster.css';
 import { Anew } from '../../widgets/workbench/scene/Anew.tsx';
+import { useKeptRun, wakeLinked } from '../../widgets/workbench/scene/linked-run.ts';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
-import { useKeptRun, wakeLinked } from '../../widgets/workbench/terminal/useSavedRun.ts';
 
 interface FaultsProps {
   readonly lang: Lang;

@@ -1,7 +1,7 @@
 /** Which lab belongs to which lesson, and where both are found. */
 import { bigLabOf, type LabId, labIds, labName } from '../../../labs/index.ts';
+import { labMinutes } from '../../course/exercise/minutes.ts';
 import type { Lab, PaperLab } from '../../course/lab/lab.ts';
-import { labMinutes } from '../../course/lab/minutes.ts';
 import type { LessonLink } from '../../widgets/activities/lab/guide-props.ts';
 import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';

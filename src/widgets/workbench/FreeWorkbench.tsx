@@ -7,10 +7,10 @@ import { firstPart } from '../ui/frame/kept-part.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
 import { type RunRequest, takeRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
+import { useSavedRun } from './scene/linked-run.ts';
 import { openScene } from './scene/page-scenes.ts';
 import { followRelease } from './scene/release.ts';
 import { deskOf } from './terminal/desk.ts';
-import { useSavedRun } from './terminal/useSavedRun.ts';
 import { UseInTalk } from './UseInTalk.tsx';
 import { Workbench } from './Workbench.tsx';
 

@@ -1,7 +1,7 @@
 /** A lab as its page runs it. Time passes only while the guide's clock runs. */
 
 import type { TypedCommand } from '../../../src/course/demo/screenplay.ts';
-import type { LabEvent } from '../../../src/course/lab/credit.ts';
+import type { LabEvent } from '../../../src/course/exercise/credit.ts';
 import type { Lab } from '../../../src/course/lab/lab.ts';
 import { labStart } from '../../../src/course/lab/lab-start.ts';
 import { tidySession } from '../../../src/course/script/tidy.ts';

@@ -1,7 +1,7 @@
 /** What people type who know only a lab's text: other right ways count, near misses do not. */
 import { describe, expect, it } from 'vitest';
 import { type LabId, loadLab } from '../../../labs/index.ts';
-import { LabRun } from '../../../src/course/lab/lab-run.ts';
+import { LabRun } from '../../../src/course/exercise/attempt.ts';
 import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
 import { simulationStage } from '../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';

@@ -1,8 +1,8 @@
 /** Which labs can be done with an older Proxmox VE: those that do not say that they need the newest. */
 import { describe, expect, it } from 'vitest';
 import { labIds, loadLab } from '../../../labs/index.ts';
+import { LabRun } from '../../../src/course/exercise/attempt.ts';
 import type { Lab } from '../../../src/course/lab/lab.ts';
-import { LabRun } from '../../../src/course/lab/lab-run.ts';
 import { simulationStage } from '../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import type { ClusterSpec } from '../../../src/simulator/scenario.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index.ts';
-import { labMinutes } from '../../../src/course/lab/minutes.ts';
+import { labMinutes } from '../../../src/course/exercise/minutes.ts';
 import { readingMinutes } from '../../../src/site/reading-minutes.ts';
 
 const words = (count) => `${'word '.repeat(count)}\n\n`;

@@ -5,9 +5,9 @@ import type { Script } from '../../../course/demo/screenplay.ts';
 import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
+import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
-import { type LinkedPlace, linkedFields } from '../../workbench/terminal/useSavedRun.ts';
 import { pagePerformers } from './page-performers.ts';
 import type { Performer } from './performer.ts';
 

@@ -2,8 +2,8 @@
 import { Check } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { LabHistory } from '../../../course/exercise/attempt.ts';
 import type { LabStep } from '../../../course/lab/lab.ts';
-import type { LabHistory } from '../../../course/lab/lab-run.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';

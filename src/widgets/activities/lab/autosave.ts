@@ -1,13 +1,14 @@
 /** Saves a lab while the learner works, so that a crashed browser loses no more than the last moments. */
+
+import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import { type LabEvent, withLabEvent } from '../../../course/lab/credit.ts';
 import type { Lab } from '../../../course/lab/lab.ts';
 import { keepPart } from '../../ui/frame/kept-part.ts';
 import { recordStore } from '../../ui/record/store.ts';
+import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
 import { saveAfterInput } from '../../workbench/scene/save-after-input.ts';
-import { RUN_FIELD } from '../../workbench/terminal/useSavedRun.ts';
 import type { Guide } from './guide.ts';
 
 /** The lab whose failover lesson 11.1 shows as the learner's own. */

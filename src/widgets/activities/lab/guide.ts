@@ -2,23 +2,23 @@
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
 import type { Failure } from '../../../course/demo/instruction.ts';
 import type { DemoStep } from '../../../course/demo/screenplay.ts';
+import { type CheckView, type LabHistory, LabRun } from '../../../course/exercise/attempt.ts';
+import type { LabEvent } from '../../../course/exercise/credit.ts';
 import { isOff } from '../../../course/exercise/facts/cluster.ts';
-import type { LabEvent } from '../../../course/lab/credit.ts';
+import { type LabProgress, readProgress, writeProgress } from '../../../course/exercise/progress.ts';
+import { verifyProgress } from '../../../course/exercise/verify.ts';
 import type { Lab, LabStep } from '../../../course/lab/lab.ts';
-import { type CheckView, type LabHistory, LabRun } from '../../../course/lab/lab-run.ts';
-import { type LabProgress, readProgress, writeProgress } from '../../../course/lab/progress.ts';
 import type { AskedQuestion } from '../../../course/lab/question.ts';
-import { verifyProgress } from '../../../course/lab/verify.ts';
 import type { SavedRun } from '../../../course/saved-run.ts';
 import type { Task } from '../../../course/task.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { isLearnerInput } from '../../workbench/scene/inputs.ts';
+import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { stageOf } from '../../workbench/scene/scene-stage.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
-import { RUN_FIELD } from '../../workbench/terminal/useSavedRun.ts';
 import { LabClock } from './clock.ts';
 
 /** What is shown instead of the learner's own attempt. */

@@ -2,16 +2,11 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { type LabId, loadLab } from '../../../../labs/index.ts';
-import { readProgress, writeProgress } from '../../../course/lab/progress.ts';
+import { readProgress, writeProgress } from '../../../course/exercise/progress.ts';
 import { download } from '../../ui/frame/download.ts';
+import { type LinkedPlace, linkedFields, useSavedRun, wakeLinked } from '../../workbench/scene/linked-run.ts';
 import { followRelease } from '../../workbench/scene/release.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
-import {
-  type LinkedPlace,
-  linkedFields,
-  useSavedRun,
-  wakeLinked,
-} from '../../workbench/terminal/useSavedRun.ts';
 import type { Guide } from './guide.ts';
 import { moveLessonWork } from './kept-work.ts';
 

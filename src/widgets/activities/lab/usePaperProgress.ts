@@ -1,8 +1,8 @@
 /** The progress of a paper lab. The learner record keeps it, for both languages. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { type LabEvent, withLabEvent } from '../../../course/lab/credit.ts';
+import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';
+import { type LabProgress, readProgress, writeProgress } from '../../../course/exercise/progress.ts';
 import type { AskedStep } from '../../../course/lab/paper.ts';
-import { type LabProgress, readProgress, writeProgress } from '../../../course/lab/progress.ts';
 import { firstPart, keepPart } from '../../ui/frame/kept-part.ts';
 import { recordStore } from '../../ui/record/store.ts';
 

@@ -4,7 +4,7 @@ import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { closeDock, docked } from '../../workbench/dock.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
-import { useSavedRun } from '../../workbench/terminal/useSavedRun.ts';
+import { useSavedRun } from '../../workbench/scene/linked-run.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import type { TranscriptPlayer } from './player.ts';

@@ -1,6 +1,6 @@
 /** One module on the progress page. It unfolds into its lessons, labs and quiz. */
 import { ChevronRight, Circle, CircleCheck, CircleDashed } from 'lucide-preact';
-import { labStatus } from '../../../course/lab/credit.ts';
+import { labStatus } from '../../../course/exercise/credit.ts';
 import { isQuizPassed, masteryOf } from '../../../course/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../ui/frame/texts.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lab } from '../../../../../labs/lose-quorum/lab.ts';
-import { labStatus, withLabEvent } from '../../../../../src/course/lab/credit.ts';
+import { labStatus, withLabEvent } from '../../../../../src/course/exercise/credit.ts';
 import { EMPTY_RECORD } from '../../../../../src/course/record/record.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 

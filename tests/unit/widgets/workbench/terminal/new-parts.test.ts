@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { keepParts, parseFragment, readPart } from '../../../../../src/widgets/ui/frame/fragment.ts';
-import { newParts } from '../../../../../src/widgets/workbench/terminal/useSavedRun.ts';
+import { newParts } from '../../../../../src/widgets/workbench/scene/linked-run.ts';
 
 describe('the terminal’s part of the address', () => {
   it('is acted on when it changes, not when a heading is clicked', () => {

@@ -1,5 +1,5 @@
 /** Estimates how long a lab takes from what it asks the learner to do. */
-import type { Lab, LabStep, PaperLab, PaperStep } from './lab.ts';
+import type { Lab, LabStep, PaperLab, PaperStep } from '../lab/lab.ts';
 
 const WORDS_PER_MINUTE = 150;
 const MINUTES_PER_COMMAND = 0.75;

@@ -4,10 +4,10 @@ import { isSameStart, type Start } from '../../../course/start/start.ts';
 import { linkWith, onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import type { Fields, PartReading } from '../../ui/frame/fragment.ts';
 import { firstPart, keepPart } from '../../ui/frame/kept-part.ts';
-import type { ClusterScene } from '../scene/page-scenes.ts';
-import { quickSave } from '../scene/quick-save.ts';
-import { saveAfterInput } from '../scene/save-after-input.ts';
-import { benchFields, decodeBenchStart, startWithBench } from './bench-link.ts';
+import { benchFields, decodeBenchStart, startWithBench } from '../terminal/bench-link.ts';
+import type { ClusterScene } from './page-scenes.ts';
+import { quickSave } from './quick-save.ts';
+import { saveAfterInput } from './save-after-input.ts';
 
 /** The field of a link that holds a run. */
 export const RUN_FIELD = 'run';

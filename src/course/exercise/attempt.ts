@@ -2,9 +2,9 @@
 import type { Failure } from '../demo/instruction.ts';
 import type { BothLanguages } from '../demo/screenplay.ts';
 import { playAtOnce } from '../demo/step-run.ts';
+import type { Lab, LabStep } from '../lab/lab.ts';
+import type { AskedQuestion } from '../lab/question.ts';
 import type { Stage, StageMark } from '../script/stage.ts';
-import type { Lab, LabStep } from './lab.ts';
-import type { AskedQuestion } from './question.ts';
 
 export interface CheckView {
   readonly id: string;

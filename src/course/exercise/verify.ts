@@ -1,12 +1,12 @@
 /** Checks saved progress against a replay of its run: a step only counts if its goals are reached there. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import type { Lab } from '../lab/lab.ts';
 import type { SavedRun } from '../saved-run.ts';
 import { type StageMark, simulationStage } from '../script/stage.ts';
 import { hasSetup, toStart } from '../start/start.ts';
 import type { Task } from '../task.ts';
-import type { Lab } from './lab.ts';
-import { type LabHistory, LabRun } from './lab-run.ts';
+import { type LabHistory, LabRun } from './attempt.ts';
 import type { LabProgress } from './progress.ts';
 
 const POLL_MS = 1000;
