@@ -9,6 +9,7 @@ import { chunksPlugin } from './src/site/integrations/chunks.ts';
 import { contentSecurityPolicy } from './src/site/integrations/csp.ts';
 import { clientDirectives } from './src/site/integrations/directives.ts';
 import { embeds } from './src/site/integrations/embeds.ts';
+import { exercisesPlugin } from './src/site/integrations/exercises.ts';
 import { glossaryPlugin } from './src/site/integrations/glossary.ts';
 import { katexPlugin } from './src/site/integrations/katex.ts';
 import { lessonImports } from './src/site/integrations/lesson-imports.ts';
@@ -44,7 +45,7 @@ export default defineConfig({
     }),
   },
   vite: {
-    plugins: [slidesPlugin(), lessonImports(), chunksPlugin(), watchData()],
+    plugins: [slidesPlugin(), lessonImports(), chunksPlugin(), exercisesPlugin(), watchData()],
     // With the root as source folder, Astro would also scan tests, tools and built sites for dependencies.
     optimizeDeps: { entries: ['!{tests,tools,dist,build}/**'] },
     // Fonts stay files of their own: the policy allows none inside a style sheet.

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { exercisesPlugin } from './src/site/integrations/exercises.ts';
 
 const ALL = ['tests/unit/**/*.test.{ts,tsx}', 'tests/conformance/**/*.test.ts'];
 
@@ -26,6 +27,7 @@ const SLOW = [
 ].map((name) => `tests/${name}.test.ts`);
 
 export default defineConfig(({ mode }) => ({
+  plugins: [exercisesPlugin()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
     include: mode === 'slow' ? SLOW : ALL,

@@ -17,6 +17,7 @@ import { loadCode } from './code.ts';
 
 export const LABS_FOLDER = 'labs';
 export const MAIN_FILE = 'exercise.yaml';
+const isRepository = !import.meta.url.includes('/build/npm/');
 const TEXTS_FILE = /^([a-z]{2,3})\.yaml$/;
 
 export interface ExerciseSource {
@@ -40,10 +41,10 @@ function readFile(path: string): YamlFile {
   }
 }
 
-/** The installed package is bundled and has no `labs/`, so it never runs code from a folder. */
+/** The installed package is bundled into JavaScript files, and never runs code from a folder. */
 function builtInFolder(folder: string): string | undefined {
   const below = relative(resolve(LABS_FOLDER), resolve(folder)).replaceAll('\\', '/');
-  return existsSync(join(LABS_FOLDER, 'files.ts')) && /^(drills\/)?[\w-]+$/.test(below) ? below : undefined;
+  return isRepository && /^(drills\/)?[\w-]+$/.test(below) ? below : undefined;
 }
 
 function stepName(data: unknown, { path }: Problem): string {
@@ -92,7 +93,7 @@ export async function codeOf({ folder, hasCode }: ExerciseSource): Promise<Exerc
   return folder !== undefined && hasCode ? loadCode(folder) : {};
 }
 
-export async function compileSource(source: ExerciseSource, lang: Lang): Promise<CompiledExercise> {
+export function compileSource(source: ExerciseSource, lang: Lang): CompiledExercise {
   const sentences = { ...en, ...inLanguage({ de, en }, lang) };
-  return compileExercise(source.file, lang, { sentences, folder: source.folder, code: await codeOf(source) });
+  return compileExercise(source.file, lang, { sentences, folder: source.folder });
 }

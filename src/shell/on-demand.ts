@@ -34,7 +34,7 @@ function specNamed(name: string): ClusterSpec | undefined {
   return spec && release !== '9.1' ? atRelease(spec, release) : undefined;
 }
 
-function specOf(scenario: string | ClusterSpec): ClusterSpec {
+export function specOf(scenario: string | ClusterSpec): ClusterSpec {
   if (typeof scenario !== 'string') return scenario;
   const { lab, bench } = splitName(scenario);
   const spec = specNamed(lab);

@@ -1,11 +1,9 @@
 /** Minutes of lessons, modules and the course, computed at build time. They are the same in both languages. */
 
 import { getCollection } from 'astro:content';
-import { loadLab } from '../../labs/index.ts';
 import { LANGUAGES, languageFolder } from '../availability/notation/language.ts';
-import { labMinutes } from '../course/exercise/minutes.ts';
 import { COURSE, type CourseModule, lessonSlug } from './course-map.ts';
-import { LESSON_LABS } from './labs/catalog.ts';
+import { LESSON_LABS, minutesOf } from './labs/catalog.ts';
 import type { siteTexts } from './lang.ts';
 import { readingMinutes } from './reading-minutes.ts';
 
@@ -21,11 +19,9 @@ const reading = new Map(
   ),
 );
 
-const labs = new Map(
-  await Promise.all(
-    LESSON_LABS.map(async ({ id, lesson }) => [lesson.id, labMinutes(await loadLab(id))] as const),
-  ),
-);
+const labs = new Map<string, number>();
+for (const { id, lesson } of LESSON_LABS)
+  labs.set(lesson.id, (labs.get(lesson.id) ?? 0) + (await minutesOf(id)));
 
 export function moduleMinutes({ lessons }: CourseModule): number {
   return lessons.reduce((sum, { id }) => sum + (reading.get(id) ?? 0) + (labs.get(id) ?? 0), 0);

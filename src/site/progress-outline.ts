@@ -1,5 +1,5 @@
 /** The course as the progress widgets need it. */
-import { loadLab } from '../../labs/index.ts';
+import { loadExercise } from '../../labs/index.ts';
 import type { ModuleOutline } from '../course/progress.ts';
 import type { TitledModule } from '../widgets/study/progress/outline.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
@@ -20,7 +20,13 @@ export function courseOutline(lang: Lang): Promise<readonly TitledModule[]> {
       lessons: await Promise.all(
         module.lessons.map(async ({ id, slug, title }) => {
           const lab = labOf(id);
-          return { id, slug, title: title[lang], lab, labTitle: lab && (await loadLab(lab)).title[lang] };
+          return {
+            id,
+            slug,
+            title: title[lang],
+            lab,
+            labTitle: lab && (await loadExercise(lab, lang)).title,
+          };
         }),
       ),
     })),

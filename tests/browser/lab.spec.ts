@@ -1,6 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { labIds, loadLab } from '../../labs/index.ts';
-import { lab as joinCluster } from '../../labs/join-cluster/lab.ts';
+import { labIds, loadExercise } from '../../labs/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { LabHands } from './support/lab-hands.ts';
@@ -8,9 +7,10 @@ import { test } from './support/network.ts';
 
 const PATIENT = { timeout: 60_000 };
 const TASK = ['.lab-instruction', '.lab-actions', '.term-entry'];
-const WORKBENCH = [...TASK, '.lab-goals', '[data-picture]', '[data-pane=timeline]'];
+const WORKBENCH = [...TASK, '.lab-goals, .lab-predict', '[data-picture]', '[data-pane=timeline]'];
 
-const labs = (await Promise.all(labIds.map(loadLab))).filter((lab) => 'scenario' in lab);
+const labs = (await Promise.all(labIds.map((id) => loadExercise(id, 'de')))).filter(({ start }) => start);
+const joinCluster = await loadExercise('LAB-01', 'de');
 
 // Minutes of a cluster take their time where many tests share a processor.
 test.describe.configure({ timeout: 180_000 });

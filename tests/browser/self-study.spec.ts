@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { chromium, expect, type Page, test } from '@playwright/test';
-import { lab as joinCluster } from '../../labs/join-cluster/lab.ts';
+import { loadExercise } from '../../labs/index.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { LabHands } from './support/lab-hands.ts';
+
+const joinCluster = await loadExercise('LAB-01', 'de');
 
 const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });

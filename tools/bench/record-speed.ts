@@ -1,18 +1,19 @@
 /** How long saving blocks the page when the record holds a completed course, and how large that record is. */
-import { labIds, loadLab } from '../../labs/index.ts';
+
+import { labIds, loadExercise, loadSetup } from '../../labs/index.ts';
 import { withGrade } from '../../src/course/cards/schedule.ts';
-import { playAtOnce } from '../../src/course/demo/step-run.ts';
 import { startAttempt, submitWritten, withAttempt } from '../../src/course/exam/attempt.ts';
 import { drawExam } from '../../src/course/exam/draw.ts';
-import type { Lab } from '../../src/course/lab/lab.ts';
+import type { Exercise } from '../../src/course/exercise/exercise.ts';
+import { playStep } from '../../src/course/exercise/play.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import type { Section, Values } from '../../src/course/record/sections.ts';
 import { encodePlainRun } from '../../src/course/saved-run.ts';
-import { simulationStage } from '../../src/course/script/stage.ts';
-import { simulationOf } from '../../src/course/start/simulation.ts';
+import { loadSimulation } from '../../src/course/start/simulation.ts';
+import type { Start } from '../../src/course/start/start.ts';
 import { COURSE, LESSONS } from '../../src/site/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
@@ -23,10 +24,9 @@ const DRILLS = 30;
 const EXAMS = 10;
 
 /** The uncompressed run of a lab's solution, and how long it takes to write it as a lab's autosave does. */
-function solve(lab: Lab): { run: string; encodeMs: number } {
-  const scenario = { cluster: lab.scenario };
-  const simulation = simulationOf(scenario);
-  for (const step of [...lab.before, ...lab.steps]) playAtOnce(step, simulationStage(simulation));
+async function solve(lab: Exercise, scenario: Start): Promise<{ run: string; encodeMs: number }> {
+  const simulation = await loadSimulation(scenario, loadSetup);
+  for (const step of lab.steps) playStep(step, simulation);
   const { journal, startMs, endMs } = simulation;
   const saved = { scenario, seed: 1, startMs, endMs, entries: journal.entries };
   const run = encodePlainRun(saved);
@@ -69,8 +69,8 @@ function completedRecord(runs: readonly string[]): string {
 
 /** Times "Mark as read", which reads, changes and writes the record and redraws the marks. */
 export async function measureRecord(origin: string) {
-  const labs = await Promise.all(labIds.map(loadLab));
-  const solved = labs.flatMap((lab) => ('scenario' in lab ? solve(lab) : []));
+  const labs = await Promise.all(labIds.map((id) => loadExercise(id)));
+  const solved = await Promise.all(labs.flatMap((lab) => (lab.start ? solve(lab, lab.start) : [])));
   const text = completedRecord(solved.map(({ run }) => run));
   const saves = await withBrowser(async (browser) => {
     const page = await browser.newPage(LAPTOP);

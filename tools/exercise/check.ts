@@ -23,8 +23,9 @@ export function exercisesAt(path: string, depth = 0): readonly string[] {
 
 async function play(source: ExerciseSource): Promise<readonly Problem[]> {
   try {
-    const compiled = await compileSource(source, FALLBACK_LANGUAGE);
-    return await rehearse(bindExercise(compiled, await codeOf(source)), source.file, compiled.values);
+    const code = await codeOf(source);
+    const exercise = bindExercise(compileSource(source, FALLBACK_LANGUAGE), code);
+    return await rehearse(exercise, source.file, code.values?.(FALLBACK_LANGUAGE));
   } catch (error) {
     return [problemOf(error, [])];
   }

@@ -1,10 +1,11 @@
 /** Builds what the npm package contains: the bundled `quorate` command and the portable site. */
+
 import { execFileSync } from 'node:child_process';
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
-import { viteDynamicImportVarsPlugin, viteImportGlobPlugin } from 'rolldown/experimental';
 import { readSite } from '../../src/site/integrations/site-files.ts';
 import { CATALOG_PATH } from '../../src/widgets/study/offline/pack.ts';
+import { LAB_CLUSTERS } from '../shell/lab-clusters.ts';
 import { PORTABLE_ENV, zipSite } from './portable.ts';
 
 const FOLDER = 'build/npm';
@@ -17,8 +18,15 @@ async function bundleCommand(folder: string): Promise<void> {
     input: { quorate: 'tools/cli/run.ts' },
     platform: 'node',
     transform: { target: 'node20' },
-    // These resolve the import of a lab by its folder name.
-    plugins: [viteDynamicImportVarsPlugin(), viteImportGlobPlugin()],
+    plugins: [
+      {
+        name: 'lab-clusters',
+        load: {
+          filter: { id: /lab-clusters\.ts$/ },
+          handler: () => `export const LAB_CLUSTERS = ${JSON.stringify(LAB_CLUSTERS)};`,
+        },
+      },
+    ],
     output: { dir: folder, minify: true },
   });
   chmodSync(`${folder}/quorate.js`, 0o755);

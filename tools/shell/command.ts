@@ -1,32 +1,19 @@
 /** The simulated cluster in the user's own terminal, or a script played to a transcript. */
+
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { decodeScript } from '../../src/course/script/decode.ts';
+import type { Start } from '../../src/course/start/start.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { converse } from './conversation.ts';
 import { playScript } from './script.ts';
 
-/** A lab names its scenario in its steps or in the demo script. The bundler needs both paths spelt out. */
-async function loadLabModule(lab: string): Promise<unknown> {
-  try {
-    return await import(`../../labs/${lab}/lab.ts`).catch(() => import(`../../labs/${lab}/screenplay.ts`));
-  } catch (cause) {
-    throw new RangeError(`There is no lab '${lab}'.`, { cause });
-  }
-}
-
-function namedScenario(exported: unknown): string | undefined {
-  const isNamed = typeof exported === 'object' && exported !== null && 'scenario' in exported;
-  return isNamed && typeof exported.scenario === 'string' ? exported.scenario : undefined;
-}
-
-async function scenarioOf(lab: string | undefined, scenario: string | undefined): Promise<string> {
-  if (lab === undefined) return scenario ?? 'pair';
-  const named = Object.values((await loadLabModule(lab)) ?? {})
-    .map(namedScenario)
-    .find((name) => name !== undefined);
-  if (named === undefined) throw new RangeError(`The lab '${lab}' names no scenario.`);
-  return named;
+async function clusterOf(lab: string): Promise<Start['cluster']> {
+  const { LAB_CLUSTERS } = await import('./lab-clusters.ts');
+  const cluster = Object.hasOwn(LAB_CLUSTERS, lab) ? LAB_CLUSTERS[lab] : undefined;
+  if (cluster === undefined) throw new RangeError(`There is no lab '${lab}'.`);
+  if (cluster === null) throw new RangeError(`The lab '${lab}' names no scenario.`);
+  return cluster;
 }
 
 export async function runShell(args: readonly string[]): Promise<void> {
@@ -39,7 +26,8 @@ export async function runShell(args: readonly string[]): Promise<void> {
       seed: { type: 'string', default: '1' },
     },
   });
-  const simulation = startSimulation(await scenarioOf(values.lab, values.scenario), Number(values.seed));
+  const cluster = values.lab === undefined ? (values.scenario ?? 'pair') : await clusterOf(values.lab);
+  const simulation = startSimulation(cluster, Number(values.seed));
   const [firstHost = 'PMX1'] = Object.keys(simulation.world.hardware.hosts);
   if (values.script === undefined) await converse(simulation, firstHost);
   else process.stdout.write(playScript(simulation, decodeScript(readFileSync(values.script)), firstHost));

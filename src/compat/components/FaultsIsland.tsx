@@ -1,6 +1,7 @@
 /** The cluster picture of a scene as a widget of its own. */
-import { useEffect } from 'preact/hooks';
+
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import { useExercise } from '../../widgets/workbench/useExercise.ts';
 import '../../widgets/ui/frame/frame.css';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { ClockControls } from '../../widgets/workbench/ClockControls.tsx';
@@ -10,7 +11,6 @@ import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
 import { workbenchTexts } from '../../widgets/workbench/texts.ts';
 import '../../widgets/activities/living-cluster/living-cluster.css';
 import { Anew } from '../../widgets/workbench/scene/Anew.tsx';
-import { useKeptRun, wakeLinked } from '../../widgets/workbench/scene/linked-run.ts';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
 
 interface FaultsProps {
@@ -25,9 +25,7 @@ interface FaultsProps {
 function Faults({ lang, scene: name, scenario, initial }: FaultsProps) {
   const scene = openScene(name, { scenario, lang });
   const session = initial.nodes[0]?.label ?? '';
-  const place = { scene, name, scenario, session, isFree: true, isKept: true };
-  useEffect(() => void wakeLinked(place), [scene]);
-  useKeptRun(place);
+  useExercise({ scene, name, session, isFree: true, store: 'page' });
   return (
     <section
       class="widget not-content"

@@ -1,175 +1,178 @@
-/** A learner's way through a lab: what is reached, where each step began, and the ways that are shown. */
-import type { Failure } from '../demo/instruction.ts';
-import type { BothLanguages } from '../demo/screenplay.ts';
-import { playAtOnce } from '../demo/step-run.ts';
-import type { Lab, LabStep } from '../lab/lab.ts';
-import type { AskedQuestion } from '../lab/question.ts';
+/** A learner's way through the steps of an exercise: what is reached, and where each step began. */
+import type { LocalQuestion } from '../quiz/local-question.ts';
+import type { Failure } from '../script/run.ts';
 import type { Stage, StageMark } from '../script/stage.ts';
+import type { Exercise, Step } from './exercise.ts';
+import { playStep } from './play.ts';
 
-export interface CheckView {
-  readonly id: string;
-  readonly isMet: boolean;
-  /** What is missing while it is not met. */
-  readonly reason: BothLanguages;
-  readonly goal?: BothLanguages | undefined;
-  /** What went wrong, after a near miss or a broken guard. */
-  readonly warning?: BothLanguages | undefined;
+export type Warning =
+  | { readonly id: string; readonly text: string }
+  /** A goal about `host` was reached for `other` instead. */
+  | { readonly id: string; readonly host: string; readonly other: string };
+
+export interface StepState {
+  readonly goals: readonly { readonly id: string; readonly text: string; readonly isMet: boolean }[];
+  readonly warnings: readonly Warning[];
+  /** All goals and guards hold. */
+  readonly isReached: boolean;
+  /** Once it is: the questions, and the prediction with the option that came true. */
+  readonly questions: readonly LocalQuestion[];
+  readonly outcome?: LocalQuestion | undefined;
 }
 
-/** The steps that are finished, and where the next one began. */
-export interface LabHistory {
+interface Beginning extends StageMark {
+  /** By goal: the other hosts for which it held already. */
+  readonly elsewhere: readonly (readonly string[])[];
+}
+
+export interface History {
   /** Where each step began, including the current one. */
-  readonly marks: readonly StageMark[];
-  /** The questions of each finished step, with the answers that were right at the time. */
-  readonly asked: readonly (readonly AskedQuestion[])[];
+  readonly marks: readonly Beginning[];
+  /** Each finished step as it was at its end. */
+  readonly finished: readonly StepState[];
 }
 
-export class LabRun {
-  readonly lab: Lab;
+export class Attempt {
+  readonly exercise: Exercise;
   readonly #stage: Stage;
-  #index = 0;
-  /** Where each step began, for those that have begun. */
-  #marks: StageMark[] = [];
-  #asked: (readonly AskedQuestion[])[] = [];
-  /** Questions of the step in hand that have been answered. */
+  #marks: Beginning[] = [];
+  #finished: StepState[] = [];
   readonly #answered = new Set<string>();
 
-  constructor(lab: Lab, stage: Stage) {
-    this.lab = lab;
+  constructor(exercise: Exercise, stage: Stage) {
+    this.exercise = exercise;
     this.#stage = stage;
   }
 
-  /** Brings the cluster to where the lab begins. */
-  prepare(): Failure | undefined {
-    for (const step of this.lab.before) {
-      const failure = playAtOnce(step, this.#stage);
-      if (failure) return failure;
-    }
-    this.begin();
-    return undefined;
+  /** The first step begins at this moment. */
+  begin(): void {
+    this.resume({ marks: [], finished: [] });
+    this.#markBeginning();
   }
 
-  /** The lab begins at this moment, or goes on with a step whose way here is not known. */
-  begin(index = 0): void {
-    this.#marks = [];
-    this.#marks[index] = this.#stage.mark();
-    this.#index = index;
-    this.#answered.clear();
-  }
-
-  get history(): LabHistory {
-    return { marks: [...this.#marks], asked: this.#asked.slice(0, this.#index) };
+  get history(): History {
+    return { marks: [...this.#marks], finished: [...this.#finished] };
   }
 
   /** Continues after the steps of a history that belongs to the same run. */
-  resume({ marks, asked }: LabHistory): void {
+  resume({ marks, finished }: History): void {
     this.#marks = [...marks];
-    this.#asked = [...asked];
-    this.#index = asked.length;
+    this.#finished = [...finished];
     this.#answered.clear();
   }
 
-  /** The run is again what it was when this step was in hand. */
-  backTo(index: number): void {
-    this.#marks.length = index + 1;
-    this.#index = index;
-  }
-
-  /** Steps that began after the present moment have not begun: the run has gone back, and on from there. */
+  /** After an undo or rewind, reopens the steps that ended later than the present moment. */
   followBack(): void {
     const now = this.#stage.mark();
     const begun = this.#marks.findLastIndex(
-      (mark) => mark && mark.position <= now.position && mark.atMs <= now.atMs,
+      ({ position, atMs }) => position <= now.position && atMs <= now.atMs,
     );
-    if (begun < 0 || begun === this.#index) return;
-    this.backTo(begun);
-    this.#answered.clear();
+    if (begun < 0 || begun === this.stepIndex) return;
+    this.resume({ marks: this.#marks.slice(0, begun + 1), finished: this.#finished.slice(0, begun) });
   }
 
-  /** Index of the step in hand; the number of steps at the end. */
+  /** The number of steps at the end. */
   get stepIndex(): number {
-    return this.#index;
+    return this.#finished.length;
   }
 
-  get step(): LabStep | undefined {
-    return this.lab.steps[this.#index];
+  get step(): Step | undefined {
+    return this.exercise.steps[this.stepIndex];
   }
 
-  /** What the step in hand asks for, and what of it is there. */
-  look(): readonly CheckView[] {
+  /** The current step in the present World. */
+  look(): StepState {
+    const { step } = this;
     const { world } = this.#stage;
-    return (this.step?.checks ?? []).map(({ id, isMet, reason, goal, advice }) => {
-      if (isMet(world)) return { id, reason, goal, isMet: true };
-      const nearMiss = advice?.when(world) ? advice.text : undefined;
-      return { id, reason, goal, isMet: false, warning: goal ? nearMiss : reason };
-    });
+    const goals = (step?.goals ?? []).map(({ id, text, isMet }) => ({ id, text, isMet: isMet(world) }));
+    const broken = (step?.guards ?? []).filter(({ isMet }) => !isMet(world));
+    const open = goals.filter(({ isMet }) => !isMet).map(({ id }) => id);
+    if (!step || open.length + broken.length === 0) {
+      const questions = (step?.questions ?? []).map(({ ask }) => ask(world));
+      return { goals, warnings: [], isReached: true, questions, outcome: step?.prediction?.ask(world) };
+    }
+    const advice = step.advice.filter(
+      ({ goal, isMet }) => (goal ? open.includes(goal) : open.length > 0) && isMet(world),
+    );
+    const written = [...broken, ...advice].map(({ id, text }) => ({ id, text }));
+    return {
+      goals,
+      warnings: written.length > 0 ? written : this.#wrongHost(step, open),
+      isReached: false,
+      questions: [],
+    };
   }
 
-  /** What the step in hand asks about the cluster as it is now; nothing before the rest is there. */
-  questions(): readonly AskedQuestion[] {
-    const { world } = this.#stage;
-    if (this.look().some(({ isMet }) => !isMet)) return [];
-    return (this.step?.questions ?? []).map(({ id, question, key }) => ({ id, question, key: key(world) }));
-  }
-
-  /** A question of the step in hand has been answered rightly. */
+  /** A question of the current step has been answered correctly. */
   settle(question: string): void {
     this.#answered.add(question);
   }
 
-  /** Questions of the step in hand that are settled. */
   get settled(): readonly string[] {
     return [...this.#answered];
   }
 
-  /** Goes on to the next step; only when everything the present one asks for is there. */
+  /** Goes on to the next step if the current one is reached and its questions are answered. */
   advance(): boolean {
-    if (!this.step || this.look().some(({ isMet }) => !isMet)) return false;
-    if (this.step.questions?.some(({ id }) => !this.#answered.has(id))) return false;
+    const state = this.look();
+    if (!this.step || !state.isReached || state.questions.some(({ id }) => !this.#answered.has(id)))
+      return false;
     this.#answered.clear();
-    this.#asked[this.#index] = this.questions();
-    this.#index++;
-    this.#marks[this.#index] = this.#stage.mark();
+    this.#finished.push(state);
+    this.#markBeginning();
     return true;
   }
 
-  /** Takes back everything since the step in hand began, answers too. */
+  /** Takes back everything since the current step began, answers too. */
   resetStep(): void {
     this.#answered.clear();
-    this.#returnToStep();
+    this.#returnTo(this.stepIndex);
   }
 
-  #returnToStep(): void {
-    const mark = this.#marks[this.#index];
-    if (mark) this.#stage.returnTo(mark);
-  }
-
-  /** Shows one way through the step in hand, from its beginning. */
+  /** Plays the solution of the current step from its beginning. */
   solve(): Failure | undefined {
-    this.#returnToStep();
-    return this.step && playAtOnce(this.step, this.#stage);
-  }
-
-  /** Shows the usual mistake, from the beginning of the step at which it is made. That step must have begun. */
-  takeWrongTurn(): Failure | undefined {
-    const { wrongTurn } = this.lab;
-    const mark = this.#wrongTurnMark;
-    if (mark) this.#stage.returnTo(mark);
-    return wrongTurn && playAtOnce(wrongTurn.step, this.#stage);
-  }
-
-  /** Shows the way back from the usual mistake. */
-  takeWayBack(): Failure | undefined {
-    const { wrongTurn } = this.lab;
-    return wrongTurn && playAtOnce(wrongTurn.wayBack, this.#stage);
+    this.#returnTo(this.stepIndex);
+    return this.step && playStep(this.step, this.#stage);
   }
 
   /** Has the step at which the usual mistake is made begun? */
   get canGoWrong(): boolean {
-    return this.#wrongTurnMark !== undefined;
+    return this.#marks[this.#mistakeIndex] !== undefined;
   }
 
-  get #wrongTurnMark(): StageMark | undefined {
-    return this.#marks[this.lab.steps.findIndex(({ id }) => id === this.lab.wrongTurn?.at)];
+  /** Plays the usual mistake from the beginning of its step. */
+  makeMistake(): Failure | undefined {
+    const { mistake } = this.exercise;
+    this.#returnTo(this.#mistakeIndex);
+    return mistake && playStep(mistake.step, this.#stage);
+  }
+
+  takeWayBack(): Failure | undefined {
+    const { mistake } = this.exercise;
+    return mistake && playStep(mistake.wayBack, this.#stage);
+  }
+
+  get #mistakeIndex(): number {
+    return this.exercise.steps.findIndex(({ id }) => id === this.exercise.mistake?.at);
+  }
+
+  #returnTo(index: number): void {
+    const mark = this.#marks[index];
+    if (mark) this.#stage.returnTo(mark);
+  }
+
+  #markBeginning(): void {
+    const elsewhere = (this.step?.goals ?? []).map((goal) => goal.elsewhere?.find(this.#stage.world) ?? []);
+    this.#marks.push({ ...this.#stage.mark(), elsewhere });
+  }
+
+  #wrongHost({ goals }: Step, open: readonly string[]): readonly Warning[] {
+    const before = this.#marks[this.stepIndex]?.elsewhere ?? [];
+    const found = goals.flatMap(({ id, elsewhere }, index) => {
+      if (!elsewhere || !open.includes(id)) return [];
+      const other = elsewhere.find(this.#stage.world).find((host) => !before[index]?.includes(host));
+      return other ? [{ id, host: elsewhere.host, other }] : [];
+    });
+    return found.slice(0, 1);
   }
 }

@@ -133,7 +133,10 @@ export function bindExercise(
   code: ExerciseCode = {},
   values: Values = {},
 ): Exercise {
-  const data = { ...filled(compiled, { ...compiled.values, ...values }), sentences: compiled.sentences };
+  const data = {
+    ...filled(compiled, { ...code.values?.(compiled.lang), ...values }),
+    sentences: compiled.sentences,
+  };
   const { id, kind, lesson, minutes, view, needsNewest, tool, lang, texts, mistake } = data;
   const own = Object.entries(texts.checks ?? {}).map(([name, sentence]) => [`own.${name}`, sentence]);
   const bare: Scope = {
@@ -148,7 +151,7 @@ export function bindExercise(
     bindStep(step, texts.steps?.[step.id], scope, ['steps', index]),
   );
   return {
-    ...{ id, kind, lesson, minutes, view, needsNewest, tool, steps },
+    ...{ id, kind, lesson, minutes, view, needsNewest, tool, lang, steps },
     ...{ title: texts.title ?? id, intro: texts.intro ?? '', onHardware: texts.onHardware },
     start: startOf(data),
     setups: bindSetups(data, scope),

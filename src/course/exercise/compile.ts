@@ -1,14 +1,12 @@
 /** Reduces a valid file to what a page needs: plain data in one language. */
 import { inLanguage, type Lang } from '../../availability/notation/language.ts';
 import { isObject } from '../record/sections.ts';
-import type { ExerciseCode, Values } from './exercise.ts';
 import type { ExerciseFile } from './schema.ts';
 import type { Wording } from './sentence.ts';
 import type { Texts } from './texts-schema.ts';
 
 export interface CompiledExercise extends Omit<ExerciseFile, 'texts'>, Wording {
   readonly texts: Texts;
-  readonly values: Values;
   /** Below `labs/`. A file that is passed around has none. */
   readonly folder?: string | undefined;
 }
@@ -17,7 +15,6 @@ interface Surroundings {
   /** All templates of this language. */
   readonly sentences: Wording['sentences'];
   readonly folder?: string | undefined;
-  readonly code?: ExerciseCode | undefined;
 }
 
 function withFallback(own: unknown, fallback: unknown): unknown {
@@ -35,7 +32,7 @@ export function textsIn({ texts = {} }: ExerciseFile, lang: Lang): Texts {
 export function compileExercise(
   file: ExerciseFile,
   lang: Lang,
-  { sentences, folder, code }: Surroundings,
+  { sentences, folder }: Surroundings,
 ): CompiledExercise {
   const { texts: _, ...logic } = file;
   const source = JSON.stringify(logic);
@@ -48,6 +45,5 @@ export function compileExercise(
     folder,
     texts: textsIn(file, lang),
     sentences: Object.fromEntries(used),
-    values: code?.values?.(lang) ?? {},
   };
 }

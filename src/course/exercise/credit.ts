@@ -1,8 +1,10 @@
 /** What a learner has done in a lab themselves. It is kept in the record and never in a link, so a link earns nothing. */
+
 import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
+import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from './help.ts';
 
 export type LabEvent =
-  | { readonly kind: 'hint' | 'solution' }
+  | { readonly kind: HelpKind | 'predicted' }
   /** A step was finished or, with `question`, one of its questions was answered correctly. */
   | { readonly kind: 'done'; readonly step: string; readonly question?: string };
 
@@ -20,33 +22,33 @@ function tasksOf({ steps }: LabOutline): readonly string[] {
   return steps.flatMap(({ id, questions = [] }) => [id, ...questions.map((one) => taskName(id, one.id))]);
 }
 
-/** The lab counts as finished once every step and question was done. Of several passes, the one with the least help stays. */
+/** The lab counts as finished once every step and question was done. Only the first pass can be a first try, so its result stays. */
 export function withLabEvent(
   record: LearnerRecord,
   lab: LabOutline,
   event: LabEvent,
   nowMs: number,
 ): LearnerRecord {
+  if (readEntry(record, 'labs', lab.id)) return record;
   const key = `lab:${lab.id}`;
-  const tally = readEntry(record, 'runs', key) ?? {};
-  const count = (text: string | undefined, kind: LabEvent['kind']) =>
-    (/^\d{1,9}$/.test(text ?? '') ? Number(text) : 0) + Number(event.kind === kind);
-  const hints = count(tally.hints, 'hint');
-  const solutions = count(tally.solutions, 'solution');
-  const done = new Set(tally.done ? tally.done.split('~') : []);
+  const tally = readEntry(record, 'runs', key);
+  const before = tally ? readHelp(tally) : NO_HELP;
+  const help = event.kind === 'done' || event.kind === 'predicted' ? before : withHelp(before, event.kind);
+  const done = new Set(tally?.done ? tally.done.split('~') : []);
   if (event.kind === 'done') done.add(taskName(event.step, event.question));
-  if (!tasksOf(lab).every((task) => done.has(task))) {
-    const next = { done: [...done].join('~'), hints: String(hints), solutions: String(solutions) };
-    return withEntry(record, 'runs', key, next, nowMs);
-  }
-  const before = readEntry(record, 'labs', lab.id);
-  const isBetter = !before || hints + solutions < before.hints + before.solutions;
-  const result = isBetter ? { finishedAt: nowMs, hints, solutions } : before;
+  if (!tasksOf(lab).every((task) => done.has(task)))
+    return withEntry(record, 'runs', key, { done: [...done].join('~'), ...writeHelp(help) }, nowMs);
+  const result = { finishedAt: nowMs, hints: 0, solutions: 0, ...help };
   return withEntry(withEntry(record, 'runs', key, undefined, nowMs), 'labs', lab.id, result, nowMs);
 }
 
-export function labStatus(record: LearnerRecord, id: string): 'new' | 'started' | 'finished' | 'unaided' {
+/** `finished`: by a version that did not count every kind of help. */
+export function labStatus(
+  record: LearnerRecord,
+  id: string,
+): 'new' | 'started' | 'finished' | 'helped' | 'unaided' {
   const result = readEntry(record, 'labs', id);
-  if (result) return result.hints + result.solutions === 0 ? 'unaided' : 'finished';
-  return readEntry(record, 'runs', `lab:${id}`) ? 'started' : 'new';
+  if (!result) return readEntry(record, 'runs', `lab:${id}`) ? 'started' : 'new';
+  const verdict = helpVerdict(result);
+  return verdict === 'unknown' ? 'finished' : verdict;
 }

@@ -78,6 +78,7 @@ export interface Mistake {
 
 export interface Exercise
   extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson' | 'minutes' | 'view' | 'needsNewest' | 'tool'> {
+  readonly lang: Lang;
   readonly title: string;
   readonly intro: string;
   /** What is the same and what differs on real machines. */

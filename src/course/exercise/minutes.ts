@@ -1,5 +1,5 @@
 /** Estimates how long a lab takes from what it asks the learner to do. */
-import type { Lab, LabStep, PaperLab, PaperStep } from '../lab/lab.ts';
+import type { Exercise, Step } from './exercise.ts';
 
 const WORDS_PER_MINUTE = 150;
 const MINUTES_PER_COMMAND = 0.75;
@@ -7,17 +7,17 @@ const MINUTES_PER_FAULT = 1;
 const MINUTES_PER_OBSERVATION = 0.75;
 const MINUTES_PER_CALCULATION = 1.25;
 
-function stepMinutes(step: LabStep | PaperStep): number {
-  const reading = `${step.caption.en} ${step.say.en}`.split(/\s+/).length / WORDS_PER_MINUTE;
-  if (!('checks' in step)) return reading + step.questions.length * MINUTES_PER_CALCULATION;
+function stepMinutes({ task, done, solution, questions, prediction }: Step, isOnPaper: boolean): number {
+  const count = (kind: string) => solution.filter((line) => line.kind === kind).length;
   return (
-    reading +
-    step.commands.length * MINUTES_PER_COMMAND +
-    (step.faults?.length ?? 0) * MINUTES_PER_FAULT +
-    (step.questions?.length ?? 0) * MINUTES_PER_OBSERVATION
+    `${task} ${done}`.split(/\s+/).length / WORDS_PER_MINUTE +
+    count('command') * MINUTES_PER_COMMAND +
+    count('fault') * MINUTES_PER_FAULT +
+    (questions.length + (prediction ? 1 : 0)) *
+      (isOnPaper ? MINUTES_PER_CALCULATION : MINUTES_PER_OBSERVATION)
   );
 }
 
-export function labMinutes(lab: Lab | PaperLab): number {
-  return lab.minutes ?? Math.ceil(lab.steps.reduce((sum, step) => sum + stepMinutes(step), 1));
+export function labMinutes({ minutes, start, steps }: Exercise): number {
+  return minutes ?? Math.ceil(steps.reduce((sum, step) => sum + stepMinutes(step, !start), 1));
 }

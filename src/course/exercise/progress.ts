@@ -1,42 +1,74 @@
-/** A learner's progress as the fields of a link. Released links have only `step`. */
+/** A learner's progress as the fields of a link. It names steps by id; released links have their positions. */
 import type { StageMark } from '../script/stage.ts';
 
 type Fields = Readonly<Record<string, string>>;
 
-export interface LabProgress {
-  /** Index of the current step; the number of steps when the lab is complete. */
+export interface StepOrder {
+  readonly steps: readonly { readonly id: string }[];
+  readonly releasedSteps: readonly string[];
+}
+
+export interface Progress {
+  /** Index of the current step; the number of steps when all are done. */
   readonly step: number;
   /** Answered questions and revealed hints of the current step. */
   readonly answered: readonly string[];
   readonly hints: number;
-  /** Where each step began. Times count from the end of the setup. */
-  readonly marks: readonly StageMark[];
+  /** By index: where each step began. Times count from the end of the setup. */
+  readonly marks: readonly (StageMark | undefined)[];
+  /** By step id: the option that was predicted, or '' if the prediction was skipped. */
+  readonly predicted: Fields;
 }
 
-const SEPARATOR = '~';
+export const NO_PROGRESS: Progress = { step: 0, answered: [], hints: 0, marks: [], predicted: {} };
 
-const readCount = (text = '') => (/^\d{1,15}$/.test(text) ? Number(text) : 0);
+const SEPARATOR = '~';
+/** Stands for the place after the last step. No id begins with an underscore. */
+const END = '_end';
+
+const isCount = (text: string) => /^\d{1,15}$/.test(text);
+const readCount = (text = '') => (isCount(text) ? Number(text) : 0);
 const readList = (text = '') => text.split(SEPARATOR).filter((item) => item !== '');
 
+/** -1 for a step that does not exist. */
+function indexOf(name: string, { steps, releasedSteps }: StepOrder): number {
+  const id = isCount(name) ? (releasedSteps[Number(name)] ?? END) : name;
+  return id === END ? steps.length : steps.findIndex((step) => step.id === id);
+}
+
 /** A field that is missing or malformed counts as no progress. */
-export function readProgress(fields: Fields = {}): LabProgress {
+export function readProgress(fields: Fields, order: StepOrder): Progress {
+  const marks = readList(fields.marks).map((mark, position) => {
+    const [, name = String(position), count, atMs] = /^(?:(.+)\.)?(\d*)-(\d*)$/.exec(mark) ?? [];
+    return { index: indexOf(name, order), position: readCount(count), atMs: readCount(atMs) };
+  });
   return {
-    step: readCount(fields.step),
+    step: Math.max(0, indexOf(fields.step ?? '', order)),
     answered: readList(fields.answered),
     hints: readCount(fields.hints),
-    marks: readList(fields.marks).map((mark) => {
-      const [position, atMs] = mark.split('-');
-      return { position: readCount(position), atMs: readCount(atMs) };
-    }),
+    marks: Array.from({ length: order.steps.length + 1 }, (_, index) =>
+      marks.find((mark) => mark.index === index),
+    ),
+    predicted: Object.fromEntries(readList(fields.predicted).map((pair) => [...pair.split('.'), ''])),
   };
 }
 
-export function writeProgress({ step, answered, hints, marks }: LabProgress): Fields {
+export function writeProgress(
+  { step, answered, hints, marks, predicted }: Progress,
+  { steps }: StepOrder,
+): Fields {
+  const idOf = (index: number) => steps[index]?.id ?? END;
+  const begun = marks.flatMap((mark, index) =>
+    mark && index > 0 ? `${idOf(index)}.${mark.position}-${mark.atMs}` : [],
+  );
   const fields = {
-    step: String(step),
+    step: idOf(step),
     answered: answered.join(SEPARATOR),
     hints: hints > 0 ? String(hints) : '',
-    marks: step > 0 ? marks.map(({ position, atMs }) => `${position}-${atMs}`).join(SEPARATOR) : '',
+    marks: begun.join(SEPARATOR),
+    predicted: Object.entries(predicted)
+      .map((pair) => pair.join('.'))
+      .join(SEPARATOR),
   };
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== ''));
 }

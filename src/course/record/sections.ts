@@ -7,7 +7,7 @@ export interface Score {
 
 export interface LabResult {
   readonly finishedAt: number;
-  /** Hints and solutions that were shown on the way. */
+  /** Hints and solutions that were shown on the way. Results since 0.3.0 count every kind of `Help`. */
   readonly hints: number;
   readonly solutions: number;
 }

@@ -24,7 +24,7 @@ const FIELDS: readonly (readonly [Section, readonly string[]])[] = [
   ['grades', ['finishedAt', 'percent', 'isPassed']],
   ['place', []],
   ['lessons', []],
-  ['labs', ['finishedAt', 'hints', 'solutions']],
+  ['labs', ['finishedAt', 'hints', 'solutions', 'undos', 'resets', 'retries']],
   ['scores', ['right', 'total']],
   ['drills', ['isSolved', 'isHarmless']],
   ['bet', []],
@@ -52,11 +52,17 @@ export function summarize(record: LearnerRecord): string {
   return JSON.stringify(summary);
 }
 
-const pack = (value: unknown, fields: readonly string[]) =>
-  isObject(value) ? fields.map((field) => value[field]) : value;
+/** Fields at the end that an older result lacks are left out. */
+function pack(value: unknown, fields: readonly string[]): unknown {
+  if (!isObject(value)) return value;
+  const values = fields.map((field) => value[field]);
+  return values.slice(0, values.findLastIndex((one) => one !== undefined) + 1);
+}
 
 const unpack = (value: unknown, fields: readonly string[]) =>
-  Array.isArray(value) ? Object.fromEntries(fields.map((field, at) => [field, value[at]])) : value;
+  Array.isArray(value)
+    ? Object.fromEntries(fields.slice(0, value.length).map((field, at) => [field, value[at]]))
+    : value;
 
 /** Adds what the record lacks. A text that is no summary changes nothing. */
 export function withSummary(record: LearnerRecord, text: string): LearnerRecord {

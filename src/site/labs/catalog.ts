@@ -1,7 +1,9 @@
 /** Which lab belongs to which lesson, and where both are found. */
-import { bigLabOf, type LabId, labIds, labName } from '../../../labs/index.ts';
+
+import { CATALOG, labName, loadExercise } from '../../../labs/index.ts';
+import { FALLBACK_LANGUAGE } from '../../availability/notation/language.ts';
+import type { Exercise } from '../../course/exercise/exercise.ts';
 import { labMinutes } from '../../course/exercise/minutes.ts';
-import type { Lab, PaperLab } from '../../course/lab/lab.ts';
 import type { LessonLink } from '../../widgets/activities/lab/guide-props.ts';
 import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
@@ -11,9 +13,11 @@ import { COURSE, lessonSlug } from '../course-map.ts';
 /** In the order of the course. */
 export const LESSON_LABS = COURSE.flatMap((module) =>
   module.lessons.flatMap((lesson) =>
-    labIds
-      .filter((id) => id === lesson.id || id === bigLabOf[lesson.id])
-      .map((id) => ({ id, module, lesson })),
+    CATALOG.filter((entry) => entry.kind === 'lab' && entry.lesson === lesson.id).map(({ id }) => ({
+      id,
+      module,
+      lesson,
+    })),
   ),
 );
 
@@ -22,7 +26,7 @@ export function labPath(lang: Lang, id: string): string {
 }
 
 /** Leads to the index for a lab that no lesson claims. */
-export function lessonLink(lang: Lang, id: LabId): LessonLink {
+export function lessonLink(lang: Lang, id: string): LessonLink {
   const text = labTexts(lang);
   const found = LESSON_LABS.find((entry) => entry.id === id);
   const path = pagePath(lang, found ? lessonSlug(found.module, found.lesson) : 'labs');
@@ -34,9 +38,14 @@ export function lessonLink(lang: Lang, id: LabId): LessonLink {
   };
 }
 
+/** The same in every language. */
+export async function minutesOf(id: string): Promise<number> {
+  return labMinutes(await loadExercise(id, FALLBACK_LANGUAGE));
+}
+
 /** "Simulator lab · 10 min · 4 steps" */
-export function labFacts(lang: Lang, lab: Lab | PaperLab): string {
+export async function labFacts({ id, lang, start, steps }: Exercise): Promise<string> {
   const text = labTexts(lang);
-  const kind = text('scenario' in lab ? 'kind.cluster' : 'kind.paper');
-  return `${kind} · ${text('size', { minutes: labMinutes(lab), steps: lab.steps.length })}`;
+  const kind = text(start ? 'kind.cluster' : 'kind.paper');
+  return `${kind} · ${text('size', { minutes: await minutesOf(id), steps: steps.length })}`;
 }

@@ -1,4 +1,5 @@
 /** A workbench for free work: in a lesson's text, on the terminal page and in the sandbox. */
+
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isSameStart, type Start } from '../../course/start/start.ts';
@@ -7,11 +8,11 @@ import { firstPart } from '../ui/frame/kept-part.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
 import { type RunRequest, takeRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
-import { useSavedRun } from './scene/linked-run.ts';
 import { openScene } from './scene/page-scenes.ts';
 import { followRelease } from './scene/release.ts';
 import { deskOf } from './terminal/desk.ts';
 import { UseInTalk } from './UseInTalk.tsx';
+import { useExercise } from './useExercise.ts';
 import { Workbench } from './Workbench.tsx';
 
 interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'canBeOlder' | 'view'> {
@@ -30,7 +31,7 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'canBe
 function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, view, ...shared }: Props) {
   const { lang, hosts, canBeOlder } = shared;
   const scene = openScene(name, { scenario, lang, pace, programs: 'on-demand' });
-  const { link } = useSavedRun({ scene, name, scenario, session: hosts[0] ?? '', isFree, isKept: true });
+  const { link } = useExercise({ scene, name, session: hosts[0] ?? '', isFree, store: 'page' });
   const [requests, setRequests] = useState(0);
   const isDocked = docked.value === name;
   // Links from the ZFS widgets bring their own disks and pool.

@@ -1,12 +1,13 @@
 /** Somebody who does a lab with the keyboard alone: no click, no focus that Tab does not give. */
+
 import { expect, type Locator, type Page } from '@playwright/test';
 import { labName } from '../../../labs/index.ts';
-import type { DemoStep, TypedCommand } from '../../../src/course/demo/screenplay.ts';
-import type { Lab, LabStep } from '../../../src/course/lab/lab.ts';
-import { askedIn, type LabQuestion } from '../../../src/course/lab/question.ts';
+import type { Exercise, Question, Step } from '../../../src/course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
+import type { Command } from '../../../src/course/script/script.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
+import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
 import { openRun } from '../../unit/course/open-run.ts';
 import { typeOver } from './widgets.ts';
@@ -20,10 +21,10 @@ function oneOf(texts: readonly string[]): RegExp {
 
 export class LabHands {
   readonly #page: Page;
-  readonly #lab: Lab;
+  readonly #lab: Exercise;
   readonly #frame: Locator;
 
-  constructor(page: Page, lab: Lab) {
+  constructor(page: Page, lab: Exercise) {
     this.#page = page;
     this.#lab = lab;
     this.#frame = page.locator(`#${labName(lab.id)}`);
@@ -39,11 +40,12 @@ export class LabHands {
   }
 
   /** One way through the step in hand, and the answers to what it asks. */
-  async solve(step: LabStep): Promise<void> {
-    for (const fault of step.faults ?? []) await this.#pressFault(step, fault);
+  async solve(step: Step): Promise<void> {
+    if (step.prediction) await this.#predict();
+    for (const line of step.solution) if (line.kind === 'fault') await this.#pressFault(step, line.fault);
     if (step.clock === 'manual') await this.#wait();
-    for (const command of step.commands) await this.#type(command);
-    if (step.questions) await this.#answer(step, step.questions);
+    for (const line of step.solution) if (line.kind === 'command') await this.#type(line);
+    if (step.questions.length > 0) await this.#answer(step, step.questions);
     const next = this.#lab.steps.indexOf(step) + 2;
     const isDone =
       next > this.#lab.steps.length
@@ -69,9 +71,15 @@ export class LabHands {
     throw new Error(`The keyboard does not reach ${element}.`);
   }
 
-  async #pressFault(step: LabStep, fault: NonNullable<DemoStep['faults']>[number]): Promise<void> {
-    const button = step.buttons?.find((one) => JSON.stringify(one.fault) === JSON.stringify(fault));
-    await this.#press(button?.label.de ?? 'no button');
+  async #predict(): Promise<void> {
+    await this.#reach(this.#frame.locator('.lab-predict input').first());
+    await this.#page.keyboard.press('Space');
+    await this.#page.keyboard.press('Enter');
+  }
+
+  async #pressFault(step: Step, fault: Fault): Promise<void> {
+    const button = step.buttons.find((one) => JSON.stringify(one.fault) === JSON.stringify(fault));
+    await this.#press(button?.label ?? 'no button');
   }
 
   async #press(name: string): Promise<void> {
@@ -88,7 +96,7 @@ export class LabHands {
     await expect(this.#frame.locator('.wb-play')).not.toHaveText('Pause', PATIENT);
   }
 
-  async #type({ on, line, answers = [], until }: TypedCommand): Promise<void> {
+  async #type({ host: on, text: line, answers = [], stopWhen: until }: Command): Promise<void> {
     await this.#chooseTab(on);
     await this.#reach(this.#frame.locator('.term-entry input'));
     await this.#logIn();
@@ -136,14 +144,14 @@ export class LabHands {
     while ((await chosen.textContent()) !== host) await this.#page.keyboard.press('ArrowRight');
   }
 
-  async #answer(step: LabStep, questions: readonly LabQuestion[]): Promise<void> {
+  async #answer(step: Step, questions: readonly Question[]): Promise<void> {
     const form = this.#frame.locator('form.question');
     await expect(form).toBeVisible(PATIENT);
     await this.#untilPaused();
     const world = await this.#world();
     for (const asked of questions) {
       await expect(form.locator(`[id="${this.#lab.id}-${step.id}-${asked.id}-verdict"]`)).toBeAttached();
-      await this.#fill(form, askedIn('de', { ...asked, key: asked.key(world) }));
+      await this.#fill(form, asked.ask(world));
     }
   }
 

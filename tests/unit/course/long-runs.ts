@@ -1,7 +1,9 @@
 /** Runs with 200 inputs, as people make them: for the length of links, and for what comes of them elsewhere. */
-import { labIds, loadLab } from '../../../labs/index.ts';
+
+import { labIds, loadExercise } from '../../../labs/index.ts';
 import { liveDemo } from '../../../labs/live-demo/screenplay.ts';
 import type { DemoStep } from '../../../src/course/demo/screenplay.ts';
+import type { Step } from '../../../src/course/exercise/exercise.ts';
 import type { JournalEntry } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
@@ -21,6 +23,13 @@ const logins = ['PMX1', 'PMX2', 'zeuge'].flatMap((host): Input[] => [
 
 const typed = (session: string, text: string): Input => ({ kind: 'shell.line', session, text });
 
+function solutionInputs({ solution }: Step): readonly Input[] {
+  return solution.flatMap((line): Input[] => {
+    if (line.kind === 'fault') return [{ kind: 'hardware.fault', fault: line.fault }];
+    return line.kind === 'command' ? [typed(line.host, line.text)] : [];
+  });
+}
+
 function inputsOf({ faults = [], commands }: DemoStep): readonly Input[] {
   return [
     ...faults.map((fault) => ({ kind: 'hardware.fault', fault }) as const),
@@ -39,10 +48,10 @@ function inTime(inputs: readonly Input[]): readonly JournalEntry[] {
 
 /** Everything that the live demo and the labs on two nodes type and break; then one begins again. */
 export async function courseRun(): Promise<LongRun> {
-  const labs = await Promise.all(labIds.map(loadLab));
-  const onClusters = labs.filter((lab) => 'scenario' in lab);
-  const plays = [liveDemo, ...onClusters.filter(({ scenario }) => !scenario.startsWith('trio')), liveDemo];
-  const inputs = plays.flatMap(({ steps }) => steps.flatMap(inputsOf));
+  const labs = await Promise.all(labIds.map((id) => loadExercise(id)));
+  const onPairs = labs.filter(({ start }) => start && !String(start.cluster).startsWith('trio'));
+  const demo = liveDemo.steps.flatMap(inputsOf);
+  const inputs = [...demo, ...onPairs.flatMap(({ steps }) => steps.flatMap(solutionInputs)), ...demo];
   return { scenario: 'pair-qdevice', entries: inTime([...logins, ...inputs]) };
 }
 

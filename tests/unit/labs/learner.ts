@@ -1,9 +1,9 @@
 /** A lab as its page runs it. Time passes only while the guide's clock runs. */
 
-import type { TypedCommand } from '../../../src/course/demo/screenplay.ts';
+import { labIds, loadExercise } from '../../../labs/index.ts';
 import type { LabEvent } from '../../../src/course/exercise/credit.ts';
-import type { Lab } from '../../../src/course/lab/lab.ts';
-import { labStart } from '../../../src/course/lab/lab-start.ts';
+import type { Exercise } from '../../../src/course/exercise/exercise.ts';
+import type { Command } from '../../../src/course/script/script.ts';
 import { tidySession } from '../../../src/course/script/tidy.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { Guide } from '../../../src/widgets/activities/lab/guide.ts';
@@ -13,17 +13,22 @@ import { stageOf } from '../../../src/widgets/workbench/scene/scene-stage.ts';
 import { Desk } from '../../../src/widgets/workbench/terminal/desk.ts';
 import { openScene } from '../widgets/workbench/scene/open-scene.ts';
 
+export const allLabs = await Promise.all(labIds.map((id) => loadExercise(id)));
+export const clusterLabs = allLabs.filter(({ start }) => start);
+
 export async function openLab(
-  lab: Lab,
+  source: Exercise | string,
   link?: Fields,
   afterTick?: () => void,
   report?: (event: LabEvent) => void,
 ) {
-  const scene = openScene(lab.id, { scenario: labStart(lab), lang: 'en', pace: 'paused' });
+  const lab = typeof source === 'string' ? await loadExercise(source) : source;
+  const scene = openScene(lab.id, { scenario: lab.start, lang: 'en', pace: 'paused' });
   await (link?.run ? scene.open(link.run) : scene.wake());
   const stage = stageOf(scene);
   const desk = new Desk(scene, Object.keys(stage.world.hardware.hosts));
   const guide = new Guide(lab, scene, desk, report);
+  scene.onTakeBack((kind) => guide.countHelp(kind));
   guide.begin(() => (scene.source ? link : undefined));
   await new Promise((resolve) => guide.view.subscribe(({ isReady }) => isReady && resolve(isReady)));
 
@@ -39,7 +44,7 @@ export async function openLab(
     untilPaused();
   }
 
-  return {
+  const learner = {
     scene,
     stage,
     desk,
@@ -47,7 +52,7 @@ export async function openLab(
     untilPaused,
     view: () => guide.view.value,
     link: (): Fields => ({ run: scene.save() ?? '', ...guide.fields }),
-    type(on: string, line: string, answers: TypedCommand['answers'] = []): void {
+    type(on: string, line: string, answers: Command['answers'] = []): void {
       tidySession(stage, on);
       enter(on, line);
       for (const _ of answers) {
@@ -62,7 +67,22 @@ export async function openLab(
     answer(): void {
       for (const { id } of guide.view.value.questions) guide.settle(id);
     },
+    /** Presses the buttons and types the commands of the current step's solution, and waits for its goals. */
+    solve(): void {
+      const { stepIndex } = guide.view.value;
+      for (const line of lab.steps[stepIndex].solution) {
+        if (line.kind === 'fault') learner.press(line.fault);
+        if (line.kind === 'command') learner.type(line.host, line.text, line.answers);
+        if (line.kind === 'advance') scene.advance(line.ms);
+      }
+      if (guide.view.value.stepIndex > stepIndex || guide.view.value.isReached) return;
+      guide.clock.wait();
+      untilPaused();
+    },
+    /** The texts of the warnings, or the host that was mistaken for the right one. */
+    warnings: () => guide.view.value.warnings.map((warning) => warning.text ?? warning.other),
   };
+  return learner;
 }
 
 export type Learner = Awaited<ReturnType<typeof openLab>>;

@@ -1,34 +1,34 @@
 /** What people type who know only a lab's text: other right ways count, near misses do not. */
+
 import { describe, expect, it } from 'vitest';
-import { type LabId, loadLab } from '../../../labs/index.ts';
-import { LabRun } from '../../../src/course/exercise/attempt.ts';
+import { loadExercise, loadSetup } from '../../../labs/index.ts';
+import { playStep } from '../../../src/course/exercise/play.ts';
 import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
-import { simulationStage } from '../../../src/course/script/stage.ts';
-import { startSimulation } from '../../../src/shell/simulation.ts';
+import { loadSimulation } from '../../../src/course/start/simulation.ts';
 
 /** Plays the solution up to a step, then these lines in it; gives the checks that are not met. */
-async function missingAfter(id: LabId, stepId: string, lines: readonly string[]): Promise<readonly string[]> {
-  const lab = await loadLab(id);
-  if (!('scenario' in lab)) throw new Error(`${id} has no cluster.`);
-  const simulation = startSimulation(lab.scenario);
-  const run = new LabRun(lab, simulationStage(simulation));
-  run.prepare();
-  while (run.step && run.step.id !== stepId) {
-    run.solve();
-    for (const question of run.questions()) run.settle(question.id);
-    expect(run.advance()).toBe(true);
-  }
+async function missingAfter(
+  id: string,
+  stepId: string,
+  lines: readonly string[],
+): Promise<readonly string[]> {
+  const { start, steps } = await loadExercise(id);
+  const simulation = await loadSimulation(start, loadSetup);
+  const index = steps.findIndex((step) => step.id === stepId);
+  for (const step of steps.slice(0, index)) expect(playStep(step, simulation)).toBeUndefined();
   for (const text of lines) {
     const line = parseScriptLine(text);
     if (line) playLine(simulation, line, { session: 'PMX1' });
   }
-  return run.look().flatMap(({ id: check, isMet }) => (isMet ? [] : [check]));
+  return [...steps[index].goals, ...steps[index].guards].flatMap(({ id: check, isMet }) =>
+    isMet(simulation.world) ? [] : [check],
+  );
 }
 
 const FULL = 'zfs set quota=$(zfs get -Hpo value used tank) tank';
 
 describe('other ways that count', () => {
-  it.each<[LabId, string, string[]]>([
+  it.each<[string, string, string[]]>([
     ['LAB-01', 'create', ['PMX1# pvecm create c1 --link0 10.10.20.11 --link1 10.10.10.11']],
     [
       'LAB-04',
@@ -54,7 +54,7 @@ describe('other ways that count', () => {
 });
 
 describe('near misses, from which the next step could not be done', () => {
-  it.each<[LabId, string, string[], string[]]>([
+  it.each<[string, string, string[], string[]]>([
     ['LAB-01', 'create', ['links'], ['PMX1# pvecm create c1 --link0 10.10.10.12 --link1 10.10.20.12']],
     [
       'LAB-01',

@@ -1,7 +1,6 @@
-/** What every question of a lab keeps, in both languages. */
+/** What every question of a lab keeps. */
 import { expect } from 'vitest';
 import { exact, formatNumber } from '../../../src/availability/notation/format-number.ts';
-import { type AskedQuestion, askedIn } from '../../../src/course/lab/question.ts';
 import { type Answer, grade } from '../../../src/course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
@@ -20,27 +19,24 @@ function slipsOf(question: LocalQuestion, lang: 'de' | 'en'): readonly { answer:
 }
 
 /** Its right answer is right, and each slip is wrong and recognised. */
-export function expectSoundQuestion(asked: AskedQuestion): void {
-  for (const lang of ['de', 'en'] as const) {
-    const question = askedIn(lang, asked);
-    const answer = rightAnswer(question, lang);
-    const where = `${asked.id}: ${JSON.stringify(answer)}`;
-    if (question.type === 'numeric') expect(Number.isFinite(question.value), where).toBe(true);
-    if ('options' in question) {
-      expect(
-        question.options.some(({ right }) => right),
-        where,
-      ).toBe(true);
-      expect(
-        question.options.some(({ right }) => !right),
-        where,
-      ).toBe(true);
-    }
-    // After a wrong yes or no, a statement could be read as agreement.
-    if ('options' in question && /^(Ja,Nein|Yes,No)$/.test(question.options.map(({ text }) => text).join()))
-      expect(slipsOf(question, lang)[0]?.why, where).toMatch(/^(Prüfen Sie, ob|Check whether) /);
-    expect(grade(question, answer, lang), where).toMatchObject({ verdict: 'right' });
-    for (const { answer: slip, why } of slipsOf(question, lang))
-      expect(grade(question, slip, lang), `${where} ${why}`).toMatchObject({ verdict: 'wrong', why });
+export function expectSoundQuestion(question: LocalQuestion, lang: 'de' | 'en'): void {
+  const answer = rightAnswer(question, lang);
+  const where = `${question.id}: ${JSON.stringify(answer)}`;
+  if (question.type === 'numeric') expect(Number.isFinite(question.value), where).toBe(true);
+  if ('options' in question) {
+    expect(
+      question.options.some(({ right }) => right),
+      where,
+    ).toBe(true);
+    expect(
+      question.options.some(({ right }) => !right),
+      where,
+    ).toBe(true);
   }
+  // After a wrong yes or no, a statement could be read as agreement.
+  if ('options' in question && /^(Ja,Nein|Yes,No)$/.test(question.options.map(({ text }) => text).join()))
+    expect(slipsOf(question, lang)[0]?.why, where).toMatch(/^(Prüfen Sie, ob|Check whether) /);
+  expect(grade(question, answer, lang), where).toMatchObject({ verdict: 'right' });
+  for (const { answer: slip, why } of slipsOf(question, lang))
+    expect(grade(question, slip, lang), `${where} ${why}`).toMatchObject({ verdict: 'wrong', why });
 }

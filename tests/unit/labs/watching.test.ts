@@ -1,9 +1,5 @@
 /** What the learner gets to see while a lab's fault takes effect. */
 import { expect, it } from 'vitest';
-import { lab as otherNode } from '../../../labs/ask-other-node/lab.ts';
-import { lab as fencing } from '../../../labs/isolate-node/lab.ts';
-import { lab as ceph } from '../../../labs/lose-ceph-nodes/lab.ts';
-import { lab as powerCut } from '../../../labs/lose-seconds/lab.ts';
 import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
 import { storyView } from '../../../src/widgets/workbench/timeline/story-view.ts';
 import { type Learner, openLab } from './learner.ts';
@@ -11,11 +7,12 @@ import { type Learner, openLab } from './learner.ts';
 const stepOf = ({ guide, view }: Learner) => guide.lab.steps[view().stepIndex];
 
 function typeSolution(learner: Learner): void {
-  for (const { on, line } of stepOf(learner)?.commands ?? []) learner.type(on, line);
+  for (const line of stepOf(learner).solution)
+    if (line.kind === 'command') learner.type(line.host, line.text);
 }
 
 function pressButtons(learner: Learner): void {
-  for (const fault of stepOf(learner)?.faults ?? []) learner.press(fault);
+  for (const line of stepOf(learner).solution) if (line.kind === 'fault') learner.press(line.fault);
 }
 
 function watchAndAnswer(learner: Learner): void {
@@ -30,7 +27,7 @@ function watchAndAnswer(learner: Learner): void {
 }
 
 it('LAB-10 shows the failover, and keeps its downtime after the failback', async () => {
-  const learner = await openLab(fencing);
+  const learner = await openLab('LAB-10');
   const downtimeMs = () => clusterView(learner.stage.world, 'en').summary?.counters[0]?.ms;
   typeSolution(learner);
   watchAndAnswer(learner);
@@ -45,14 +42,14 @@ it('LAB-10 shows the failover, and keeps its downtime after the failback', async
 });
 
 it('LAB-12 conceals the failover only while it asks about it', async () => {
-  const learner = await openLab(ceph);
+  const learner = await openLab('LAB-12');
   watchAndAnswer(learner);
   watchAndAnswer(learner);
   expect(stepOf(learner)?.id).toBe('two');
 });
 
 it.each([1, 2000, 4000, 610_000])('L5.2 loses lines in a power cut after %i ms', async (ms) => {
-  const learner = await openLab(powerCut);
+  const learner = await openLab('L5.2');
   typeSolution(learner);
   typeSolution(learner);
   learner.scene.advance(ms);
@@ -61,7 +58,7 @@ it.each([1, 2000, 4000, 610_000])('L5.2 loses lines in a power cut after %i ms',
 });
 
 it('L5.2 loses lines even if the loop was interrupted just before the power cut', async () => {
-  const learner = await openLab(powerCut);
+  const learner = await openLab('L5.2');
   typeSolution(learner);
   typeSolution(learner);
   learner.scene.apply({ kind: 'shell.key', session: 'PMX1', key: 'ctrl-c' });
@@ -71,7 +68,7 @@ it('L5.2 loses lines even if the loop was interrupted just before the power cut'
 });
 
 it('L1.4 hides the guests while it asks about them, then follows the restart of VM 100', async () => {
-  const learner = await openLab(otherNode);
+  const learner = await openLab('L1.4');
   const { guide, stage, scene } = learner;
   const story = () => storyView(stage.world, 'en', scene.startMs.peek());
   expect([guide.isConcealed, guide.hidesGuests, story()]).toEqual([true, true, undefined]);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadLab } from '../../../labs/index.ts';
+import { loadExercise } from '../../../labs/index.ts';
 import { labMinutes } from '../../../src/course/exercise/minutes.ts';
 import { readingMinutes } from '../../../src/site/reading-minutes.ts';
 
@@ -19,7 +19,7 @@ it('leaves out slides and "In depth" sections', () => {
 });
 
 it('estimates a lab from its steps unless it states its minutes', async () => {
-  const lab = await loadLab('LAB-02');
+  const lab = await loadExercise('LAB-02');
   expect(labMinutes(lab)).toBeGreaterThan(labMinutes({ ...lab, steps: lab.steps.slice(0, 1) }));
   expect(labMinutes({ ...lab, minutes: 33 })).toBe(33);
 });

@@ -1,10 +1,12 @@
 /** The live demo: a script that runs in the workbench and can be taken over at any moment. */
+
 import type { Script } from '../../../course/demo/screenplay.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { linkedFields, useSavedRun } from '../../workbench/scene/linked-run.ts';
+import { linkedFields } from '../../workbench/scene/linked-run.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { PlayButton } from './DemoControls.tsx';
 import { DemoGuide, type Outline } from './DemoGuide.tsx';
@@ -30,9 +32,13 @@ function Demo(props: DemoProps) {
   const { lang, scene: name, scenario, hosts, outline, from, onSlide } = props;
   const scene = openScene(name, { scenario, lang, pace: 'paused' });
   // A talk saves its own state.
-  const place = { scene, name, scenario, session: hosts[0] ?? '', isKept: !onSlide };
+  const place = { scene, name, session: hosts[0] ?? '' };
   const performer = usePerformer(place, props);
-  const { link } = useSavedRun(place, () => performer?.linkFields ?? linkedFields(place) ?? {});
+  const { link } = useExercise({
+    ...place,
+    store: onSlide ? undefined : 'page',
+    fields: () => performer?.linkFields ?? linkedFields(place) ?? {},
+  });
   const play = performer?.play.value ?? { ...ASLEEP, stepIndex: from };
   const step = performer?.screenplay.steps[shownIndex(play)];
   const shared = { lang, play, performer };

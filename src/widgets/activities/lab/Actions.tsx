@@ -1,25 +1,26 @@
 /** The buttons of the current step. They stay in view below the guide's text. */
+
 import { Hourglass, RotateCcw } from 'lucide-preact';
-import type { LabStep } from '../../../course/lab/lab.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import type { GuideProps } from './guide-props.ts';
 import { HintButton } from './Hints.tsx';
 import { labTexts } from './texts.ts';
 
 /** Faults and waiting: what moves the cluster towards the goals. */
-function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step: LabStep }) {
+function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step: Step }) {
   const isRunning = scene.pace.value !== 'paused';
-  const hasActed = !step.buttons || guide.view.value.checks.some(({ isMet }) => isMet);
+  const hasActed = step.buttons.length === 0 || guide.view.value.goals.some(({ isMet }) => isMet);
   const isWaitNext = step.clock === 'manual' && hasActed;
   return (
     <div class="button-row">
-      {step.buttons?.map(({ label, fault }) => (
+      {step.buttons.map(({ label, fault }) => (
         <button
-          key={label.en}
+          key={label}
           type="button"
           class={isWaitNext ? 'button' : 'button button-primary'}
           onClick={() => scene.apply({ kind: 'hardware.fault', fault })}
         >
-          {label[lang]}
+          {label}
         </button>
       ))}
       <button
@@ -37,7 +38,7 @@ function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step:
 export function Actions(props: GuideProps) {
   const { lang, guide } = props;
   const text = labTexts(lang);
-  const { aside, hasFailed, stepIndex, checks, hints } = guide.view.value;
+  const { aside, hasFailed, stepIndex, isReached, hints } = guide.view.value;
   const step = guide.lab.steps[stepIndex];
   if (aside) {
     return (
@@ -52,7 +53,7 @@ export function Actions(props: GuideProps) {
   if (!step) return null;
   return (
     <>
-      {checks.some(({ isMet }) => !isMet) ? <GoalActions {...props} step={step} /> : null}
+      {isReached || guide.isPredicting ? null : <GoalActions {...props} step={step} />}
       <div class="button-row">
         <HintButton lang={lang} hints={step.hints} shown={hints} onShow={() => guide.showHint()} />
         <button type="button" class="button" onClick={() => guide.solve()}>

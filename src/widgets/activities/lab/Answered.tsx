@@ -1,6 +1,5 @@
 /** A question with its right answer and the explanation. */
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import { type AskedQuestion, askedIn } from '../../../course/lab/question.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -23,8 +22,7 @@ function answerParts(question: LocalQuestion, lang: Lang): readonly { text: stri
   }
 }
 
-export function Answered({ lang, asked }: { readonly lang: Lang; readonly asked: AskedQuestion }) {
-  const question = askedIn(lang, asked);
+export function Answered({ lang, question }: { readonly lang: Lang; readonly question: LocalQuestion }) {
   return (
     <dl class="lab-answered">
       <dt>
@@ -34,8 +32,8 @@ export function Answered({ lang, asked }: { readonly lang: Lang; readonly asked:
         <dd key={text}>
           <strong>
             <Words text={text} />
-          </strong>{' '}
-          – <Words text={why} />
+          </strong>
+          <Words text={why && ` – ${why}`} />
         </dd>
       ))}
     </dl>

@@ -1,7 +1,8 @@
 /** A question of a lab: it may be tried until it is right, and a wrong answer is told what is probably mixed up. */
+
 import { useState } from 'preact/hooks';
-import { type AskedQuestion, askedIn } from '../../../course/lab/question.ts';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { Entry } from '../../study/quiz/Entry.tsx';
 import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -16,20 +17,21 @@ interface Props {
   readonly lang: Lang;
   /** Unique on the page. */
   readonly id: string;
-  readonly asked: AskedQuestion;
+  readonly question: LocalQuestion;
   readonly onRight: () => void;
+  readonly onWrong: () => void;
 }
 
 const SEED = 0;
 
-export function Ask({ lang, id, asked, onRight }: Props) {
-  const question = askedIn(lang, asked);
+export function Ask({ lang, id, question, onRight, onWrong }: Props) {
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
   const [said, setSaid] = useState<Grade>();
   const check = () => {
     const graded = grade(question, draft, lang);
     setSaid(graded);
     if (graded.verdict === 'right') onRight();
+    if (graded.verdict === 'wrong') onWrong();
   };
   return (
     <form

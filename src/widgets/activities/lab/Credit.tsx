@@ -1,5 +1,5 @@
 /** Says at the end of a lab whether it counts. */
-import { readEntry } from '../../../course/record/record.ts';
+import { labStatus } from '../../../course/exercise/credit.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
@@ -9,10 +9,11 @@ export function Credit({ lang, id }: { readonly lang: Lang; readonly id: string 
   const text = labTexts(lang);
   const { record, isLoaded } = useRecord();
   if (!isLoaded) return null;
-  if (!readEntry(record, 'labs', id)) return <p class="lab-warning">{text('notCounted')}</p>;
+  const status = labStatus(record, id);
+  if (status === 'new' || status === 'started') return <p class="lab-warning">{text('notCounted')}</p>;
   return (
     <p>
-      <a href={pagePath(lang, 'progress')}>{text('counted')}</a>
+      {text(`status.${status}`)}. <a href={pagePath(lang, 'progress')}>{text('counted')}</a>
     </p>
   );
 }

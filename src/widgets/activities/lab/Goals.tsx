@@ -1,6 +1,7 @@
 /** The checklist of the current step, and advice after a near miss. */
+
 import { Square, SquareCheck } from 'lucide-preact';
-import type { LabStep } from '../../../course/lab/lab.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { LabView } from './guide.ts';
@@ -9,14 +10,14 @@ import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly step: LabStep;
+  readonly step: Step;
   readonly view: LabView;
 }
 
-export function Goals({ lang, step, view: { checks, settled } }: Props) {
+export function Goals({ lang, step, view: { settled, warnings, ...view } }: Props) {
   const text = labTexts(lang);
-  const goals = checks.flatMap(({ goal, isMet }) => (goal ? [{ label: goal[lang], isMet }] : []));
-  const questions = step.questions?.length ?? 0;
+  const goals = view.goals.map((goal) => ({ label: goal.text, isMet: goal.isMet }));
+  const questions = step.questions.length;
   if (questions > 0) {
     const answered = settled.length;
     goals.push({
@@ -37,13 +38,11 @@ export function Goals({ lang, step, view: { checks, settled } }: Props) {
           </li>
         ))}
       </ul>
-      {checks.map(({ id, warning }) =>
-        warning ? (
-          <p key={id} class="lab-warning" ref={reveal}>
-            <Words text={warning[lang]} />
-          </p>
-        ) : null,
-      )}
+      {warnings.map((warning) => (
+        <p key={warning.id} class="lab-warning" ref={reveal}>
+          <Words text={'text' in warning ? warning.text : text('wrongHost', { ...warning })} />
+        </p>
+      ))}
     </div>
   );
 }

@@ -1,5 +1,4 @@
 /** The hints of a step, revealed one at a time. */
-import type { BothLanguages } from '../../../course/demo/screenplay.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { reveal } from './reveal.ts';
@@ -7,16 +6,16 @@ import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly hints: readonly BothLanguages[];
+  readonly hints: readonly string[];
   readonly shown: number;
 }
 
-export function Hints({ lang, hints, shown }: Props) {
+export function Hints({ hints, shown }: Omit<Props, 'lang'>) {
   return (
     <ol class="lab-hints" aria-live="polite">
       {hints.slice(0, shown).map((hint) => (
-        <li key={hint.en} ref={reveal}>
-          <Words text={hint[lang]} />
+        <li key={hint} ref={reveal}>
+          <Words text={hint} />
         </li>
       ))}
     </ol>
@@ -24,6 +23,7 @@ export function Hints({ lang, hints, shown }: Props) {
 }
 
 export function HintButton({ lang, hints, shown, onShow }: Props & { readonly onShow: () => void }) {
+  if (hints.length === 0) return null;
   const hasMore = shown < hints.length;
   // Not `disabled`: the button would lose the keyboard focus with the last hint.
   return (

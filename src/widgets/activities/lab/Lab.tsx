@@ -1,5 +1,4 @@
 /** A lab on its own page: the workbench with the lab's guide. */
-import type { LabId } from '../../../../labs/index.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -14,7 +13,7 @@ import { useGuide } from './useGuide.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly id: LabId;
+  readonly id: string;
   /** The lab's name in links. */
   readonly name: string;
   readonly title: string;
@@ -29,7 +28,7 @@ interface Props {
 function Lab({ id, goal, start, lesson, ...workbench }: Props) {
   const { lang, name, hosts, canBeOlder } = workbench;
   const scene = openScene(name, { scenario: start, lang, pace: 'paused' });
-  const place = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
+  const place = { scene, name, lang, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
   const { guide, link } = useGuide(id, place);
   const step = guide?.lab.steps[guide.view.value.stepIndex];
   return (
@@ -39,8 +38,10 @@ function Lab({ id, goal, start, lesson, ...workbench }: Props) {
       scene={scene}
       back={lesson}
       link={link}
-      conceal={!guide || guide.hidesGuests ? 'guests' : guide.isConcealed}
-      pane={step?.commands.length === 0 ? 'cluster' : 'terminal'}
+      conceal={guide?.hidesGuests ? 'guests' : guide?.isConcealed}
+      highlight={step?.show}
+      marksHighlight={step?.questions.length === 0}
+      pane={step?.solution.every(({ kind }) => kind !== 'command') ? 'cluster' : 'terminal'}
       ownsClock
       guide={
         guide?.view.value.isReady ? (

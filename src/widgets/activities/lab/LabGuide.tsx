@@ -1,4 +1,5 @@
 /** The guide pane of a cluster lab. */
+import { commandsOf } from '../../../course/script/script.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { clockText } from '../../workbench/scene/clock-text.ts';
 import { Actions } from './Actions.tsx';
@@ -6,6 +7,7 @@ import { Goals } from './Goals.tsx';
 import type { GuideProps, LessonLink } from './guide-props.ts';
 import { Hints } from './Hints.tsx';
 import { Mistake } from './Mistake.tsx';
+import { Predict, PredictionResult } from './Prediction.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
 import { labTexts } from './texts.ts';
@@ -19,13 +21,31 @@ function CurrentStep({ lang, guide }: GuideProps) {
     return <p class="lab-figures">{text('figures', { time: clockText(ms), inputs })}</p>;
   }
   if (view.aside === 'mistake' || view.aside === 'way-back') return null;
+  const { prediction } = step;
+  const commands = commandsOf(step.solution);
   return (
     <>
       {view.isSetBack ? <p class="lab-warning">{text('setBack')}</p> : null}
-      <Goals lang={lang} step={step} view={view} />
-      {view.aside && step.commands.length > 0 ? (
+      {prediction && guide.isPredicting ? (
+        <Predict
+          key={step.id}
+          lang={lang}
+          prediction={prediction}
+          onPredict={(option) => guide.predict(option)}
+        />
+      ) : (
+        <Goals lang={lang} step={step} view={view} />
+      )}
+      {prediction ? (
+        <PredictionResult
+          {...{ lang, prediction }}
+          predicted={view.predicted[step.id]}
+          outcome={view.outcome}
+        />
+      ) : null}
+      {view.aside && commands.length > 0 ? (
         <ul class="lab-hints">
-          {step.commands.map(({ on, line }, index) => (
+          {commands.map(({ host: on, text: line }, index) => (
             <li key={`${index} ${line}`}>
               <Words text={`${on}: \`${line}\``} />
             </li>
@@ -39,24 +59,38 @@ function CurrentStep({ lang, guide }: GuideProps) {
         answered={view.settled}
         isRevealed={view.aside === 'solution'}
         onRight={(question) => guide.settle(question)}
+        onWrong={() => guide.countHelp('retries')}
       />
-      <Hints lang={lang} hints={step.hints} shown={view.aside ? 0 : view.hints} />
+      <Hints hints={step.hints} shown={view.aside ? 0 : view.hints} />
     </>
   );
 }
 
 export function LabGuide({ lesson, ...props }: GuideProps & { readonly lesson: LessonLink }) {
   const { lang, guide } = props;
-  const { goal, steps, wrongTurn } = guide.lab;
-  const { stepIndex, canGoWrong } = guide.view.value;
+  const { intro, steps, mistake } = guide.lab;
+  const { stepIndex, canGoWrong, predicted } = guide.view.value;
+  const { finished } = guide.history;
+  const resultOf = (index: number) => {
+    const { id = '', prediction } = steps[index] ?? {};
+    return (
+      prediction && (
+        <PredictionResult
+          {...{ lang, prediction }}
+          predicted={predicted[id]}
+          outcome={finished[index]?.outcome}
+        />
+      )
+    );
+  };
   return (
     <Steps
-      {...{ lang, lesson, steps, stepIndex }}
+      {...{ lang, lesson, steps, stepIndex, resultOf }}
       id={guide.lab.id}
-      goal={goal[lang]}
-      asked={guide.history.asked}
+      goal={intro}
+      asked={finished.map(({ questions }) => questions)}
       actions={<Actions {...props} />}
-      extra={wrongTurn && canGoWrong ? <Mistake wrongTurn={wrongTurn} {...props} /> : null}
+      extra={mistake && canGoWrong ? <Mistake mistake={mistake} {...props} /> : null}
     >
       <CurrentStep {...props} />
     </Steps>

@@ -1,24 +1,24 @@
 /** The mistake that people usually make in a lab, to be looked at without making it. */
-import type { WrongTurn } from '../../../course/lab/lab.ts';
+import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { GuideProps } from './guide-props.ts';
 import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props extends GuideProps {
-  readonly wrongTurn: WrongTurn;
+  readonly mistake: NonNullable<Exercise['mistake']>;
 }
 
-export function Mistake({ lang, guide, wrongTurn }: Props) {
+export function Mistake({ lang, guide, mistake }: Props) {
   const text = labTexts(lang);
   const { aside } = guide.view.value;
-  const { step, wayBack } = wrongTurn;
+  const { step, wayBack } = mistake;
   const isShown = aside === 'mistake' || aside === 'way-back';
   return (
     <details class="lab-mistake" onToggle={({ currentTarget }) => reveal(currentTarget)}>
-      <summary>{text('mistake', { title: step.title[lang] })}</summary>
+      <summary>{text('mistake', { title: step.title })}</summary>
       <p>
-        <Words text={step.caption[lang]} />
+        <Words text={step.task} />
       </p>
 
       <div class="button-row">
@@ -42,12 +42,12 @@ export function Mistake({ lang, guide, wrongTurn }: Props) {
 
       {isShown ? (
         <p role="status" ref={reveal}>
-          <Words text={step.say[lang]} />
+          <Words text={step.done} />
         </p>
       ) : null}
       {aside === 'way-back' ? (
         <p role="status" ref={reveal}>
-          <Words text={`${wayBack.caption[lang]} ${wayBack.say[lang]}`} />
+          <Words text={`${wayBack.task} ${wayBack.done}`} />
         </p>
       ) : null}
     </details>

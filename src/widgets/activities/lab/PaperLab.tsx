@@ -1,6 +1,5 @@
 /** A lab that needs no cluster: the same guide, with pen and paper. */
 import { useState } from 'preact/hooks';
-import type { AskedStep } from '../../../course/lab/paper.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { LessonLink } from './guide-props.ts';
@@ -8,26 +7,25 @@ import { HintButton, Hints } from './Hints.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
 import { labTexts } from './texts.ts';
-import { usePaperProgress } from './usePaperProgress.ts';
+import { type PaperSteps, usePaperProgress } from './usePaperProgress.ts';
 
-interface Props {
+interface Props extends PaperSteps {
   readonly lang: Lang;
   readonly id: string;
   /** The lab's name in links. */
   readonly name: string;
   readonly goal: string;
-  readonly steps: readonly AskedStep[];
   readonly lesson: LessonLink;
 }
 
 function PaperLab({ name, ...props }: Props) {
   const { lang, steps } = props;
   const text = labTexts(lang);
-  const { progress, answer, showHint, countSolution, restart } = usePaperProgress(props.id, name, steps);
+  const { progress, answer, showHint, countHelp, restart } = usePaperProgress(props.id, name, props);
   const [isRevealed, setRevealed] = useState(false);
   const step = steps[progress.step];
   const toggleSolution = () => {
-    if (!isRevealed) countSolution();
+    if (!isRevealed) countHelp('solutions');
     setRevealed(!isRevealed);
   };
   const actions = (
@@ -62,8 +60,9 @@ function PaperLab({ name, ...props }: Props) {
               answered={progress.answered}
               isRevealed={isRevealed}
               onRight={answer}
+              onWrong={() => countHelp('retries')}
             />
-            <Hints lang={lang} hints={step.hints} shown={progress.hints} />
+            <Hints hints={step.hints} shown={progress.hints} />
           </>
         ) : null}
       </Steps>

@@ -1,5 +1,5 @@
 /** The questions of the current step, asked one at a time. */
-import type { AskedQuestion } from '../../../course/lab/question.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Answered } from './Answered.tsx';
 import { Ask } from './Ask.tsx';
@@ -8,28 +8,30 @@ interface Props {
   readonly lang: Lang;
   /** Unique on the page; begins the ids of the fields. */
   readonly id: string;
-  readonly questions: readonly AskedQuestion[];
+  readonly questions: readonly LocalQuestion[];
   readonly answered: readonly string[];
   /** Shows every answer instead of asking. */
   readonly isRevealed: boolean;
   readonly onRight: (question: string) => void;
+  readonly onWrong: () => void;
 }
 
-export function Questions({ lang, id, questions, answered, isRevealed, onRight }: Props) {
+export function Questions({ lang, id, questions, answered, isRevealed, onRight, onWrong }: Props) {
   const closed = questions.filter((asked) => isRevealed || answered.includes(asked.id));
   const open = questions.find((asked) => !closed.includes(asked));
   return (
     <>
       {closed.map((asked) => (
-        <Answered key={asked.id} lang={lang} asked={asked} />
+        <Answered key={asked.id} lang={lang} question={asked} />
       ))}
       {open ? (
         <Ask
           key={`${id}-${open.id}`}
           lang={lang}
           id={`${id}-${open.id}`}
-          asked={open}
+          question={open}
           onRight={() => onRight(open.id)}
+          onWrong={onWrong}
         />
       ) : null}
     </>

@@ -1,9 +1,10 @@
 /** The layout of every lab's guide: finished steps, the current task, what comes next, and the buttons. */
+
 import { Check } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { LabHistory } from '../../../course/exercise/attempt.ts';
-import type { LabStep } from '../../../course/lab/lab.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -20,9 +21,11 @@ interface Props {
   readonly id: string;
   readonly lesson: LessonLink;
   readonly goal: string;
-  readonly steps: readonly Pick<LabStep, 'id' | 'title' | 'caption' | 'say'>[];
+  readonly steps: readonly Pick<Step, 'id' | 'title' | 'task' | 'done'>[];
   readonly stepIndex: number;
-  readonly asked: LabHistory['asked'];
+  readonly asked: readonly (readonly LocalQuestion[])[];
+  /** Shown above the explanation of a finished step. */
+  readonly resultOf?: (index: number) => ComponentChildren;
   /** Follows the current task, or the closing heading. */
   readonly children: ComponentChildren;
   readonly actions: ComponentChildren;
@@ -31,26 +34,27 @@ interface Props {
 }
 
 /** The explanation of a finished step stays visible; its task and answers unfold on demand. */
-function Finished({ lang, steps, stepIndex, asked }: Props) {
+function Finished({ lang, steps, stepIndex, asked, resultOf }: Props) {
   return (
     <ol class="lab-finished" aria-live="polite">
-      {steps.slice(0, stepIndex).map(({ id, title, caption, say }, index) => (
+      {steps.slice(0, stepIndex).map(({ id, title, task, done }, index) => (
         <li key={id}>
           <details>
             <summary>
               <Check />
               <span class="sr-only">{labTexts(lang)('done')} </span>
-              {`${index + 1}. ${title[lang]}`}
+              {`${index + 1}. ${title}`}
             </summary>
             <p>
-              <Words text={caption[lang]} />
+              <Words text={task} />
             </p>
             {asked[index]?.map((question) => (
-              <Answered key={question.id} lang={lang} asked={question} />
+              <Answered key={question.id} lang={lang} question={question} />
             ))}
           </details>
+          {resultOf?.(index)}
           <p>
-            <Words text={say[lang]} />
+            <Words text={done} />
           </p>
         </li>
       ))}
@@ -69,10 +73,10 @@ function Task({ lang, id, lesson, steps, stepIndex, children }: Props) {
         {step ? (
           <p class="lab-progress">{text('progress', { step: stepIndex + 1, steps: steps.length })}</p>
         ) : null}
-        <h2 tabIndex={-1}>{step ? step.title[lang] : text('complete')}</h2>
+        <h2 tabIndex={-1}>{step ? step.title : text('complete')}</h2>
         {step ? (
           <p class="lab-caption">
-            <Words text={step.caption[lang]} />
+            <Words text={step.task} />
           </p>
         ) : null}
       </div>
@@ -108,7 +112,7 @@ export function Steps(props: Props) {
         <Task {...props} />
         <ol class="lab-upcoming" start={stepIndex + 2} aria-label={text('upcoming')}>
           {steps.slice(stepIndex + 1).map(({ id, title }) => (
-            <li key={id}>{title[lang]}</li>
+            <li key={id}>{title}</li>
           ))}
         </ol>
         {extra}

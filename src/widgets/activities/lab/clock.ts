@@ -1,6 +1,7 @@
 /** A lab's clock stays paused while the learner reads, and runs for as long as an action needs to take effect. */
+
 import { effect, untracked } from '@preact/signals';
-import type { LabStep } from '../../../course/lab/lab.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { isEndless } from '../../workbench/command-time.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
@@ -16,7 +17,7 @@ const FINISH_MS = 30_000;
 
 export class LabClock {
   readonly #scene: ClusterScene;
-  readonly #openStep: () => LabStep | undefined;
+  readonly #openStep: () => Step | undefined;
   /** Sessions with a command that will end by itself. */
   readonly #commands = new Set<string>();
   /** Undefined while the clock is paused or the learner runs it from the toolbar. */
@@ -27,7 +28,7 @@ export class LabClock {
   #position = 0;
 
   /** `openStep` returns the current step while it has goals left to reach. */
-  constructor(scene: ClusterScene, openStep: () => LabStep | undefined) {
+  constructor(scene: ClusterScene, openStep: () => Step | undefined) {
     this.#scene = scene;
     this.#openStep = openStep;
   }

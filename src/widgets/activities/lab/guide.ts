@@ -1,15 +1,21 @@
 /** Leads through a lab on the page's cluster: tracks the goals, and shows solutions without losing the learner's attempt. */
+
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
-import type { Failure } from '../../../course/demo/instruction.ts';
-import type { DemoStep } from '../../../course/demo/screenplay.ts';
-import { type CheckView, type LabHistory, LabRun } from '../../../course/exercise/attempt.ts';
+import { Attempt, type History, type StepState } from '../../../course/exercise/attempt.ts';
 import type { LabEvent } from '../../../course/exercise/credit.ts';
+import type { Exercise, Step } from '../../../course/exercise/exercise.ts';
 import { isOff } from '../../../course/exercise/facts/cluster.ts';
-import { type LabProgress, readProgress, writeProgress } from '../../../course/exercise/progress.ts';
+import type { HelpKind } from '../../../course/exercise/help.ts';
+import {
+  NO_PROGRESS,
+  type Progress,
+  readProgress,
+  writeProgress,
+} from '../../../course/exercise/progress.ts';
 import { verifyProgress } from '../../../course/exercise/verify.ts';
-import type { Lab, LabStep } from '../../../course/lab/lab.ts';
-import type { AskedQuestion } from '../../../course/lab/question.ts';
 import type { SavedRun } from '../../../course/saved-run.ts';
+import type { Failure } from '../../../course/script/run.ts';
+import { commandsOf } from '../../../course/script/script.ts';
 import type { Task } from '../../../course/task.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
@@ -24,11 +30,10 @@ import { LabClock } from './clock.ts';
 /** What is shown instead of the learner's own attempt. */
 type Aside = 'solution' | 'mistake' | 'way-back';
 
-export interface LabView {
+export interface LabView extends StepState {
   readonly isReady: boolean;
   readonly stepIndex: number;
-  readonly checks: readonly CheckView[];
-  readonly questions: readonly AskedQuestion[];
+  readonly predicted: Progress['predicted'];
   /** Answered questions of the current step. */
   readonly settled: readonly string[];
   /** Number of revealed hints of the current step. */
@@ -43,22 +48,23 @@ export interface LabView {
 const START: LabView = {
   isReady: false,
   stepIndex: 0,
-  checks: [],
+  goals: [],
+  warnings: [],
+  isReached: false,
+  predicted: {},
   questions: [],
   settled: [],
   hints: 0,
   canGoWrong: false,
 };
 
-const hasOpenGoal = (checks: readonly CheckView[]) => checks.some(({ isMet }) => !isMet);
-
 export class Guide {
-  readonly lab: Lab;
+  readonly lab: Exercise;
   readonly view: Signal<LabView> = signal(START);
   readonly clock: LabClock;
   readonly #scene: ClusterScene;
   readonly #desk: Desk;
-  readonly #run: LabRun;
+  readonly #run: Attempt;
   readonly #report: (event: LabEvent) => void;
   readonly #verifier = new TaskRunner();
   /** The learner's attempt while something else is shown, also as the text for a link. */
@@ -66,12 +72,12 @@ export class Guide {
   #isReturning = false;
 
   /** `report` hears what the learner does here, but nothing that a link brought. */
-  constructor(lab: Lab, scene: ClusterScene, desk: Desk, report: (event: LabEvent) => void = () => {}) {
+  constructor(lab: Exercise, scene: ClusterScene, desk: Desk, report: (event: LabEvent) => void = () => {}) {
     this.#report = report;
     this.lab = lab;
     this.#desk = desk;
     this.#scene = scene;
-    this.#run = new LabRun(lab, stageOf(scene));
+    this.#run = new Attempt(lab, stageOf(scene));
     this.clock = new LabClock(scene, () => this.#openStep());
   }
 
@@ -94,11 +100,17 @@ export class Guide {
     };
   }
 
+  /** Whether the step still waits for the learner's prediction. */
+  get isPredicting(): boolean {
+    const { stepIndex, predicted, isReached, aside } = this.view.value;
+    const step = this.lab.steps[stepIndex];
+    return step?.prediction !== undefined && predicted[step.id] === undefined && !isReached && !aside;
+  }
+
   /** Whether the picture and the timeline must hide their details now. */
   get isConcealed(): boolean {
     const { isReady, stepIndex, aside, questions } = this.view.value;
-    if (!isReady) return true;
-    const conceal = aside ? false : this.lab.steps[stepIndex]?.conceal;
+    const conceal = aside || !isReady ? false : this.lab.steps[stepIndex]?.conceal;
     return conceal === 'while-asking' ? questions.length > 0 : Boolean(conceal);
   }
 
@@ -108,7 +120,7 @@ export class Guide {
     return !aside && this.lab.steps[stepIndex]?.conceal === 'guests';
   }
 
-  get history(): LabHistory {
+  get history(): History {
     return this.#run.history;
   }
 
@@ -126,17 +138,28 @@ export class Guide {
 
   /** What a link needs besides the run; undefined while saved progress is still being checked. */
   get fields(): Fields | undefined {
-    const { isReady, stepIndex, settled, hints } = this.view.peek();
+    const { isReady, stepIndex, settled, hints, predicted } = this.view.peek();
     if (!isReady) return undefined;
     const startMs = this.#scene.startMs.peek();
     const marks = this.history.marks.map((mark) => ({ ...mark, atMs: mark.atMs - startMs }));
-    const fields = writeProgress({ step: stepIndex, answered: settled, hints, marks });
+    const fields = writeProgress({ step: stepIndex, answered: settled, hints, marks, predicted }, this.lab);
     return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
   }
 
   showHint(): void {
-    this.#report({ kind: 'hint' });
+    this.#report({ kind: 'hints' });
     this.#change({ hints: this.view.peek().hints + 1 });
+  }
+
+  /** What happens in a demonstration is not the learner's doing. */
+  countHelp(kind: HelpKind): void {
+    if (!this.view.peek().aside) this.#report({ kind });
+  }
+
+  /** `option` is '' when the learner skips the prediction. */
+  predict(option: string): void {
+    this.#change({ predicted: { ...this.view.peek().predicted, [this.#run.step?.id ?? '']: option } });
+    this.#report({ kind: 'predicted' });
   }
 
   /** A question has been answered correctly. */
@@ -147,21 +170,24 @@ export class Guide {
   }
 
   resetStep(): void {
+    if (this.#scene.mark().position > (this.history.marks.at(-1)?.position ?? 0)) this.countHelp('resets');
     this.#run.resetStep();
     this.#scene.setPace('paused');
   }
 
   solve(): void {
-    this.#report({ kind: 'solution' });
+    this.#report({ kind: 'solutions' });
     this.#show('solution', this.#run.step, () => this.#run.solve());
   }
 
   showMistake(): void {
-    this.#show('mistake', this.lab.wrongTurn?.step, () => this.#run.takeWrongTurn());
+    this.#show('mistake', this.lab.mistake?.step, () => this.#run.makeMistake());
   }
 
   showWayBack(): void {
-    this.#show('way-back', this.lab.wrongTurn?.wayBack, () => this.#run.takeWayBack());
+    // The fix for a mistake in the current step is one way through that step.
+    if (this.#run.step?.id === this.lab.mistake?.at) this.#report({ kind: 'solutions' });
+    this.#show('way-back', this.lab.mistake?.wayBack, () => this.#run.takeWayBack());
   }
 
   /** Ends what is shown: the cluster is again as the learner had it. */
@@ -172,9 +198,9 @@ export class Guide {
     this.#isReturning = false;
   }
 
-  #openStep(): LabStep | undefined {
+  #openStep(): Step | undefined {
     const { isReady, aside } = this.view.peek();
-    return isReady && !aside && hasOpenGoal(this.#run.look()) ? this.#run.step : undefined;
+    return isReady && !aside && !this.#run.look().isReached ? this.#run.step : undefined;
   }
 
   #onRun(fields: Fields | undefined): void {
@@ -188,35 +214,43 @@ export class Guide {
     this.view.value = START;
     const { run } = this.#scene;
     if (fields && run) {
-      const progress = readProgress(fields);
+      const progress = readProgress(fields, this.lab);
       void this.#verifier.run(this.#verify(run, progress), (history) => this.#resume(history, progress));
-    } else this.#resume({ marks: [this.#scene.mark()], asked: [] }, readProgress());
+    } else {
+      this.#run.begin();
+      this.#resume(this.#run.history, NO_PROGRESS);
+    }
   }
 
-  *#verify(run: SavedRun, progress: LabProgress): Task<LabHistory> {
-    return yield* verifyProgress(this.lab, yield* buildCluster(this.#scene.start), run, progress);
+  *#verify(run: SavedRun, progress: Progress): Task<History> {
+    return yield* verifyProgress(
+      this.lab,
+      yield* buildCluster(this.#scene.start, this.lab.lang),
+      run,
+      progress,
+    );
   }
 
-  #resume(history: LabHistory, { step, answered, hints }: LabProgress): void {
+  #resume(history: History, { step, answered, hints, predicted }: Progress): void {
     this.#run.resume(history);
     const { stepIndex } = this.#run;
-    const isSetBack = stepIndex < Math.min(step, this.lab.steps.length);
+    const isSetBack = stepIndex < step;
     if (!isSetBack) for (const question of answered) this.#run.settle(question);
     const { world } = this.#scene;
-    const host = this.#run.step?.commands[0]?.on;
+    const host = commandsOf(this.#run.step?.solution ?? [])[0]?.host;
     if (world && host && isOff(world, this.#desk.active.peek())) this.#desk.choose(host);
-    this.#change({ isReady: true, stepIndex, isSetBack, hints: isSetBack ? 0 : hints });
+    this.#change({ isReady: true, stepIndex, isSetBack, predicted, hints: isSetBack ? 0 : hints });
     this.#update({ isOpening: true });
   }
 
-  #show(aside: Aside, step: DemoStep | undefined, play: () => Failure | undefined): void {
+  #show(aside: Aside, step: Step | undefined, play: () => Failure | undefined): void {
     const { run } = this.#scene;
     if (!run || this.#scene.status.peek() !== 'ready') return;
     this.#own ??= { run, saved: this.#scene.save() ?? '' };
     batch(() => {
       this.#change({ aside });
       if (play()) this.#change({ hasFailed: true });
-      this.#desk.choose(step?.commands.at(-1)?.on ?? this.#desk.active.peek());
+      this.#desk.choose(commandsOf(step?.solution ?? []).at(-1)?.host ?? this.#desk.active.peek());
     });
     this.#scene.setPace('paused');
   }
@@ -227,12 +261,12 @@ export class Guide {
     // A demonstration or a look at the past neither finishes nor reopens a step.
     const isLive = before.aside === undefined && !this.#scene.isInPast.peek();
     if (isLive) this.#run.followBack();
-    let checks = this.#run.look();
-    if (isLive && !hasOpenGoal(checks)) {
-      if (hasOpenGoal(before.checks)) this.clock.windDown();
+    let state = this.#run.look();
+    if (isLive && state.isReached) {
+      if (!before.isReached && !isOpening) this.clock.windDown();
       for (let { step } = this.#run; step && this.#run.advance(); { step } = this.#run) {
         if (!isOpening) this.#report({ kind: 'done', step: step.id });
-        checks = this.#run.look();
+        state = this.#run.look();
       }
     }
     const { stepIndex, settled, canGoWrong } = this.#run;
@@ -240,8 +274,8 @@ export class Guide {
       stepIndex,
       settled,
       canGoWrong,
-      checks,
-      questions: hasOpenGoal(checks) ? [] : this.#run.questions(),
+      outcome: undefined,
+      ...state,
       ...(stepIndex === before.stepIndex ? {} : { hints: 0, isSetBack: false }),
     });
   }

@@ -1,16 +1,17 @@
 /** Brings a lab and the page's cluster together. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { type LabId, loadLab } from '../../../../labs/index.ts';
-import { readProgress, writeProgress } from '../../../course/exercise/progress.ts';
 import { download } from '../../ui/frame/download.ts';
-import { type LinkedPlace, linkedFields, useSavedRun, wakeLinked } from '../../workbench/scene/linked-run.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { followRelease } from '../../workbench/scene/release.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
 import type { Guide } from './guide.ts';
 import { moveLessonWork } from './kept-work.ts';
 
 interface LabPlace extends LinkedPlace {
+  readonly lang: Lang;
   readonly hosts: readonly string[];
   /** May the nodes run an older Proxmox VE? */
   readonly canBeOlder: boolean;
@@ -18,34 +19,40 @@ interface LabPlace extends LinkedPlace {
 }
 
 /** The guide of a lab, undefined until it has loaded, and a link to the learner's attempt. */
-export function useGuide(id: LabId, place: LabPlace) {
-  const { scene, name, hosts, canBeOlder, lessonPath } = place;
+export function useGuide(id: string, place: LabPlace) {
+  const { scene, name, lang, hosts, canBeOlder, lessonPath } = place;
   const guide = useSignal<Guide | undefined>(undefined);
+  useEffect(() => void moveLessonWork(name, lessonPath, location.pathname), [name]);
+  const session = useExercise({
+    ...place,
+    store: 'own',
+    fields: () => guide.peek()?.fields,
+    onHelp: (kind) => guide.peek()?.countHelp(kind),
+  });
   useEffect(() => {
-    const stops: (() => void)[] = [];
+    let stop: (() => void) | undefined;
     let isGone = false;
-    moveLessonWork(name, lessonPath, location.pathname);
     const parts = Promise.all([
       download(() => import('./guide.ts')),
-      download(() => import('./autosave.ts')),
-      download(() => loadLab(id)),
-      wakeLinked(place).then(() => (canBeOlder ? followRelease(scene) : undefined)),
+      download(() => import('./record-events.ts')),
+      download(() => import('../../workbench/exercises.ts')).then(({ loadExercise }) =>
+        loadExercise(id, lang),
+      ),
+      session.open().then(() => (canBeOlder ? followRelease(scene) : undefined)),
     ]);
-    void parts.then(([{ Guide: LabGuide }, { autosave, recordEvents }, lab]) => {
-      if (isGone || !('scenario' in lab)) return;
-      guide.value = new LabGuide(lab, scene, deskOf(scene, hosts), recordEvents(lab, scene));
-      stops.push(
-        guide.value.begin(() => linkedFields(place)),
-        autosave(name, scene, guide.value),
-      );
+    void parts.then(([{ Guide: LabGuide }, { recordEvents }, lab]) => {
+      if (isGone) return;
+      const record = recordEvents(lab, scene);
+      guide.value = new LabGuide(lab, scene, deskOf(scene, hosts), (event) => {
+        record(event);
+        session.save();
+      });
+      stop = guide.value.begin(() => linkedFields(place));
     });
     return () => {
       isGone = true;
-      for (const stop of stops) stop();
+      stop?.();
     };
   }, [id, scene]);
-  const progress = () =>
-    guide.peek()?.fields ?? writeProgress(readProgress(scene.source ? linkedFields(place) : {}));
-  const { link } = useSavedRun({ ...place, isKept: true }, progress);
-  return { guide: guide.value, link };
+  return { guide: guide.value, link: session.link };
 }

@@ -1,11 +1,12 @@
 /** The workbench in which a lesson's transcripts run. It has its own scene, so it never touches a lab or the demo. */
+
 import { useEffect } from 'preact/hooks';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { closeDock, docked } from '../../workbench/dock.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
-import { useSavedRun } from '../../workbench/scene/linked-run.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import type { TranscriptPlayer } from './player.ts';
 
@@ -16,7 +17,7 @@ interface Props
 
 function TranscriptDock({ player, ...props }: Props) {
   const { lang, name, scene, hosts } = props;
-  const { link } = useSavedRun({ scene, name, session: hosts[0] ?? '', isFree: true });
+  const { link } = useExercise({ scene, name, session: hosts[0] ?? '', isFree: true });
   const isOpen = docked.value === name;
   useEffect(() => {
     if (!isOpen) {

@@ -14,7 +14,13 @@ interface Props {
   readonly record: LearnerRecord;
 }
 
-const ICONS = { new: Circle, started: CircleDashed, finished: CircleCheck, unaided: CircleCheck } as const;
+const ICONS = {
+  new: Circle,
+  started: CircleDashed,
+  finished: CircleCheck,
+  helped: CircleCheck,
+  unaided: CircleCheck,
+} as const;
 
 function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof ICONS {
   if (kind === 'lab') return labStatus(record, id);

@@ -1,6 +1,6 @@
 /** The runtime of a scene with a cluster and terminals. Pages import it lazily. */
 
-import type { Lang } from '../../../availability/notation/language.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '../../../availability/notation/language.ts';
 import { outcomeOf } from '../../../course/outcome.ts';
 import { encodeRun, readRun } from '../../../course/saved-run.ts';
 import { buildStart } from '../../../course/start/build.ts';
@@ -24,9 +24,9 @@ export function openSessions(simulation: Simulation<ShellWorld>, lang: Lang): vo
   }
 }
 
-async function loadSetup(reference: StepsReference) {
-  const steps = await download(() => import('../../../../labs/setup-steps.ts'));
-  return steps.loadSteps(reference, download);
+async function loadSetup(reference: StepsReference, lang: Lang) {
+  const exercises = await download(() => import('../exercises.ts'));
+  return exercises.loadSetup(reference, lang);
 }
 
 /** What the setup is likely to run. Loading it first avoids restarting the setup for each family. */
@@ -38,16 +38,19 @@ function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
   return workload ? ['zpool', 'qm', ...own] : own;
 }
 
-export function buildCluster(start: Start): Task<Simulation<ShellWorld>> {
+export function buildCluster(start: Start, lang: Lang = FALLBACK_LANGUAGE): Task<Simulation<ShellWorld>> {
   return withDownloads(() => {
     registry.getAll(setupPrograms(start));
-    return buildStart(start, { define: shellDefinition, loadSetup });
+    return buildStart(start, {
+      define: shellDefinition,
+      loadSetup: (reference) => loadSetup(reference, lang),
+    });
   }, download);
 }
 
 export function clusterRuntime(lang: Lang): SceneRuntime<ShellWorld> {
   return {
-    build: buildCluster,
+    build: (start) => buildCluster(start, lang),
     prefetch: (inputs) =>
       prefetchPrograms(inputs.map((input) => (input.kind === 'shell.line' ? input.text : '')).join(' ')),
     prepare: (simulation) => openSessions(simulation, lang),

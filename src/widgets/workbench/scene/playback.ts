@@ -22,6 +22,8 @@ export interface SceneMark {
 
 export type SceneStatus = 'asleep' | 'loading' | 'ready' | 'failed';
 
+type TakeBack = 'undos' | 'resets';
+
 export class Playback<W extends KernelWorld> {
   readonly status: Signal<SceneStatus> = signal('asleep');
   /** Rises when the World may look different. */
@@ -41,6 +43,7 @@ export class Playback<W extends KernelWorld> {
   readonly pace: Signal<Pace> = signal('paused');
   readonly notice: Signal<Notice | undefined> = signal(undefined);
 
+  readonly #takeBackListeners = new Set<(kind: TakeBack) => void>();
   readonly #queue = new ChangeQueue((error) => this.#crash(error));
   /** Inputs that wait for the download of a program; undefined while there is none. Time stands still meanwhile. */
   readonly pending = this.#queue.pending;
@@ -62,11 +65,22 @@ export class Playback<W extends KernelWorld> {
     return this.current?.simulation.world;
   }
 
+  /** Calls back when an input is taken back or a run with inputs begins again. Returns a function that stops it. */
+  onTakeBack(listener: (kind: TakeBack) => void): () => void {
+    this.#takeBackListeners.add(listener);
+    return () => this.#takeBackListeners.delete(listener);
+  }
+
+  protected reportTakeBack(kind: TakeBack): void {
+    for (const listener of this.#takeBackListeners) listener(kind);
+  }
+
   /** Does something to the cluster now. In the past this cuts off what came later. */
   apply(...inputs: readonly Input[]): void {
     const left = [...inputs];
     this.current?.runtime.prefetch?.(inputs);
     this.change((simulation) => {
+      if (simulation.position < simulation.journal.entries.length) this.reportTakeBack('undos');
       if (simulation.isInPast) this.generation.value++;
       for (const input of [...left]) {
         simulation.apply(input);
@@ -117,6 +131,7 @@ export class Playback<W extends KernelWorld> {
       const position = done.findLastIndex(({ input }) => !isHousekeeping(input));
       const entry = done[position];
       if (!entry) return;
+      this.reportTakeBack('undos');
       simulation.truncate(position, entry.atMs);
       prepare(simulation);
       this.generation.value++;

@@ -117,6 +117,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
 
   /** Begins a fresh run; `reset` comes back to this Start. */
   begin(start: Start): Promise<void> {
+    if (this.canUndo.peek()) this.reportTakeBack('resets');
     return this.#replace((loader) => loader.fresh(toStart(start)));
   }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadSteps } from '../../../../labs/setup-steps.ts';
+import { loadSetup } from '../../../../labs/index.ts';
 import { answersOn, isQuorate, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
 import { parseStart } from '../../../../src/course/start/schema.ts';
 import { loadSimulation, simulationOf } from '../../../../src/course/start/simulation.ts';
@@ -91,7 +91,7 @@ describe('a setup', () => {
   });
 
   it('plays referenced steps and reports those that fail or do not exist', async () => {
-    const load = (...setup: SetupEntry[]) => loadSimulation({ cluster: 'empty-pair', setup }, loadSteps);
+    const load = (...setup: SetupEntry[]) => loadSimulation({ cluster: 'empty-pair', setup }, loadSetup);
     expect(memberCount((await load({ demo: 'join' })).world, 'PMX1')).toBe(1);
     expect(memberCount((await load({ lab: 'LAB-02' })).world, 'PMX1')).toBe(2);
     await expect(load({ lab: 'LAB-99' })).rejects.toThrow("no cluster lab 'LAB-99'");

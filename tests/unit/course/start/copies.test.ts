@@ -1,21 +1,22 @@
 /** These labs depend on objects that the World holds in several places. JSON loses that; a checkpoint must not. */
+
 import { expect, test } from 'vitest';
-import { lab as loseSeconds } from '../../../../labs/lose-seconds/lab.ts';
-import { lab as moveGuests } from '../../../../labs/move-guests/lab.ts';
-import { playAtOnce } from '../../../../src/course/demo/step-run.ts';
-import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { loadExercise } from '../../../../labs/index.ts';
+import { playStep } from '../../../../src/course/exercise/play.ts';
 import { shellDefinition, startSimulation } from '../../../../src/shell/simulation.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 
-test.each([moveGuests, loseSeconds])(
-  '$id continues identically from a copy of its World',
+test.each(['L1.2', 'L5.2'])(
+  '%s continues identically from a copy of its World',
   { timeout: 30_000 },
-  (lab) => {
-    const definition = shellDefinition(lab.scenario, 1);
-    const original = startSimulation(lab.scenario);
-    let copy = startSimulation(lab.scenario);
-    for (const step of [...lab.before, ...lab.steps]) {
-      for (const each of [original, copy]) expect(playAtOnce(step, simulationStage(each))).toBeUndefined();
+  async (id) => {
+    const { start, setups, steps } = await loadExercise(id);
+    const setup = { ...steps[0], solution: setups[1], goals: [], guards: [] };
+    const definition = shellDefinition(start.cluster, 1);
+    const original = startSimulation(start.cluster);
+    let copy = startSimulation(start.cluster);
+    for (const step of [setup, ...steps]) {
+      for (const each of [original, copy]) expect(playStep(step, each)).toBeUndefined();
       const world = copy.snapshot() ?? expect.unreachable();
       copy = new Simulation({ ...definition, start: () => world });
     }

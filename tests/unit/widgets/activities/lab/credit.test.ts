@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
-import { lab } from '../../../../../labs/lose-quorum/lab.ts';
+import { loadExercise } from '../../../../../labs/index.ts';
 import { labStatus, withLabEvent } from '../../../../../src/course/exercise/credit.ts';
-import { EMPTY_RECORD } from '../../../../../src/course/record/record.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../../src/course/record/record.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 
+const lab = await loadExercise('LAB-02');
+
 /** A browser with its own record. */
-function browser() {
-  let record = EMPTY_RECORD;
+function browser(stored = EMPTY_RECORD) {
+  let record = stored;
   return {
     status: () => labStatus(record, lab.id),
     open: (link?) =>
@@ -17,9 +19,8 @@ function browser() {
 }
 
 function solve(learner: Learner, from: number, to = lab.steps.length): void {
-  for (const { faults = [], commands } of lab.steps.slice(from, to)) {
-    for (const fault of faults) learner.press(fault);
-    for (const { on, line, answers } of commands) learner.type(on, line, answers);
+  for (let step = from; step < to; step++) {
+    learner.solve();
     learner.answer();
   }
   expect(learner.view().stepIndex).toBe(to);
@@ -33,9 +34,51 @@ it('counts a lab that was finished in two sittings, and notes the help', async (
   const second = await open(first.link());
   second.guide.showHint();
   solve(second, 2);
-  expect(status()).toBe('finished');
+  expect(status()).toBe('helped');
   solve(await open(), 0);
-  expect(status()).toBe('unaided');
+  expect(status()).toBe('helped');
+});
+
+const look = (learner) => learner.type('PMX1', 'hostname');
+
+it.each([
+  [
+    'unaided',
+    'a prediction and a look at the past',
+    ({ guide, scene }) => [guide.predict('x'), scene.rewindTo(scene.startMs.value), scene.returnToPresent()],
+  ],
+  ['helped', 'an undo', ({ scene }) => scene.undo()],
+  ['helped', 'a reset of the step', ({ guide }) => guide.resetStep()],
+  ['helped', 'a reset of the lab', ({ scene }) => scene.reset()],
+  ['helped', 'a wrong answer', ({ guide }) => guide.countHelp('retries')],
+  ['helped', 'a shown solution and a reset', ({ guide, scene }) => [guide.solve(), scene.reset()][1]],
+  [
+    'helped',
+    'continuing from the past',
+    (learner) => [
+      learner.scene.advance(1000),
+      look(learner),
+      learner.scene.rewindTo(learner.scene.startMs.value),
+      look(learner),
+    ],
+  ],
+])('calls a lab %s after %s', async (verdict, _, act) => {
+  const { open, status } = browser();
+  const learner = await open();
+  look(learner);
+  await act(learner);
+  solve(learner, 0);
+  expect(status()).toBe(verdict);
+});
+
+it('claims no first try for work of a version that did not count undo and reset', async () => {
+  const result = { finishedAt: 1, hints: 0, solutions: 0 };
+  expect(browser(withEntry(EMPTY_RECORD, 'labs', lab.id, result, 1)).status()).toBe('finished');
+  const { open, status } = browser(
+    withEntry(EMPTY_RECORD, 'runs', `lab:${lab.id}`, { done: '', hints: '0', solutions: '0' }, 1),
+  );
+  solve(await open(), 0);
+  expect(status()).toBe('finished');
 });
 
 it('gives nothing for a link to a finished lab, whatever step it names', async () => {
@@ -48,13 +91,11 @@ it('gives nothing for a link to a finished lab, whatever step it names', async (
   }
 });
 
-it.each([{ step: '1' }, { answered: lab.steps[0].questions.map(({ id }) => id).join('~') }])(
-  'does not count a lab in which a question was skipped with %j',
-  async (edit) => {
-    const { open, status } = browser();
-    const first = await open();
-    first.press({ kind: 'power-off', host: 'PMX2' });
-    solve(await open({ ...first.link(), ...edit }), 1);
-    expect(status()).toBe('started');
-  },
-);
+it('does not count a lab whose questions were skipped by editing the link', () => {
+  const outline = { id: lab.id, steps: [{ id: 'one', questions: [{ id: 'why' }] }] };
+  const record = withLabEvent(EMPTY_RECORD, outline, { kind: 'done', step: 'one' }, 1);
+  expect(labStatus(record, lab.id)).toBe('started');
+  expect(
+    labStatus(withLabEvent(record, outline, { kind: 'done', step: 'one', question: 'why' }, 1), lab.id),
+  ).toBe('unaided');
+});

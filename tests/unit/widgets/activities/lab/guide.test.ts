@@ -1,17 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { lab as askOtherNode } from '../../../../../labs/ask-other-node/lab.ts';
-import { lab as healBitRot } from '../../../../../labs/heal-bit-rot/lab.ts';
-import { lab as joinCluster } from '../../../../../labs/join-cluster/lab.ts';
-import { lab as loseQuorum } from '../../../../../labs/lose-quorum/lab.ts';
-import { playAtOnce } from '../../../../../src/course/demo/step-run.ts';
+import { loadExercise } from '../../../../../labs/index.ts';
 import { memberCount } from '../../../../../src/course/exercise/facts/cluster.ts';
+import { runAtOnce } from '../../../../../src/course/script/run.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
+
+const [joinCluster, loseQuorum, healBitRot, askOtherNode] = await Promise.all(
+  ['LAB-01', 'LAB-02', 'LAB-03', 'L1.4'].map((id) => loadExercise(id)),
+);
 
 const CREATE = 'pvecm create mein-cluster --link0 10.10.10.11 --link1 10.10.20.11';
 const WRITE = 'dd if=/dev/urandom of=/ztest/t bs=1M count=64';
 
-const missing = ({ view }: Learner) => view().checks.flatMap(({ isMet, id }) => (isMet ? [] : [id]));
+const missing = ({ view }: Learner) => view().goals.flatMap(({ isMet, id }) => (isMet ? [] : [id]));
 
 async function withCluster(): Promise<Learner> {
   const learner = await openLab(joinCluster);
@@ -34,9 +35,7 @@ describe('the guide of a lab', () => {
   it('explains a near miss and accepts any way to the goal', async () => {
     const learner = await openLab(joinCluster);
     learner.type('PMX1', 'pvecm create mein-cluster');
-    expect(learner.view().checks.flatMap(({ warning }) => warning?.en ?? [])).toEqual([
-      expect.stringContaining('two links'),
-    ]);
+    expect(learner.warnings()).toEqual([expect.stringContaining('two links')]);
     learner.guide.resetStep();
     expect(missing(learner)).toEqual(['cluster']);
     learner.type('PMX1', CREATE);
@@ -85,7 +84,6 @@ describe('the guide of a lab', () => {
   it('changes nothing for a look at the past, only for continuing from there', async () => {
     const { scene, view, type, press, answer } = await openLab(loseQuorum);
     press({ kind: 'power-off', host: 'PMX2' });
-    expect(view().stepIndex).toBe(0);
     answer();
     type('PMX1', 'pvecm expected 1');
     type('PMX1', 'qm start 100');
@@ -152,8 +150,8 @@ describe('a saved attempt', () => {
   });
 
   it('with the setup in its journal keeps the setup when the step is reset', async () => {
-    const old = await openLab({ ...healBitRot, before: [] });
-    for (const step of healBitRot.before) playAtOnce(step, old.stage);
+    const old = await openLab({ ...healBitRot, start: { cluster: healBitRot.start.cluster } });
+    runAtOnce(healBitRot.setups[1], old.stage);
     old.type('PMX1', 'zpool destroy ztest');
     const { guide, view, type } = await openLab(healBitRot, { run: old.scene.save() ?? '', step: '0' });
     guide.resetStep();

@@ -1,0 +1,35 @@
+/** Finds the built-in exercises by their folders. */
+import { existsSync, globSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { findTypeScriptLabs } from '../src/compat/find-labs.ts';
+import type { ExerciseFile } from '../src/course/exercise/schema.ts';
+import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
+import { labName } from './name.ts';
+
+export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson'> {
+  readonly folder: string;
+  /** A lab that is written in TypeScript has none. */
+  readonly source?: ExerciseSource;
+}
+
+/** @throws Error that names the file and line of a problem, or the folders that share an id. */
+export function readCatalog(): readonly CatalogEntry[] {
+  const paths = globSync([`*/${MAIN_FILE}`, `drills/*/${MAIN_FILE}`], { cwd: LABS_FOLDER });
+  const written = paths.map((path): CatalogEntry => {
+    const source = readExercise(join(LABS_FOLDER, path));
+    const { id, kind, lesson } = source.file;
+    return { id, kind, lesson, folder: dirname(path).replaceAll('\\', '/'), source };
+  });
+  const coded = findTypeScriptLabs(LABS_FOLDER).filter(
+    ({ folder }) => !existsSync(join(LABS_FOLDER, folder, MAIN_FILE)),
+  );
+  const entries = [...written, ...coded].sort((one, other) =>
+    one.id.localeCompare(other.id, 'en', { numeric: true }),
+  );
+  for (const entry of entries) {
+    const first = entries.find(({ id }) => labName(id) === labName(entry.id));
+    if (first !== entry)
+      throw new Error(`labs/${first?.folder} and labs/${entry.folder} have the same id, '${entry.id}'.`);
+  }
+  return entries;
+}

@@ -1,0 +1,75 @@
+/** Compiles the built-in exercises for pages: one module for each exercise and language, and an index of them. */
+import { resolve } from 'node:path';
+import { type CatalogEntry, readCatalog } from '../../../labs/catalog.ts';
+import { compileSource, LABS_FOLDER } from '../../../labs/files.ts';
+import { LANGUAGES, type Lang } from '../../availability/notation/language.ts';
+
+const INDEX = 'virtual:exercises';
+const PREFIX = 'virtual:exercise/';
+
+const quoted = (value: unknown) => JSON.stringify(value);
+const fileOf = (...path: string[]) => quoted(resolve(...path).replaceAll('\\', '/'));
+
+/** The id that the bundler knows an exercise's module by. */
+export const exerciseModuleId = (folder: string, lang: Lang): string => `\0${PREFIX}${folder}.${lang}`;
+
+/** A paper lab is worked out by the build, and its page needs no module. */
+const isPlayed = ({ kind, source }: CatalogEntry) =>
+  kind !== 'lab' || !source || source.file.start !== undefined;
+
+function indexCode(entries: readonly CatalogEntry[]): string {
+  const loaders = entries.map(({ id, folder }) => {
+    const languages = LANGUAGES.map(
+      (lang) => `${lang}: () => import(${quoted(exerciseModuleId(folder, lang).slice(1))})`,
+    );
+    return `${quoted(id)}: { ${languages.join(', ')} }`;
+  });
+  return `export default { ${loaders.join(',\n')} };`;
+}
+
+function exerciseCode({ folder, source, lesson }: CatalogEntry, lang: Lang): string {
+  if (!source) {
+    return `import { lab } from ${fileOf(LABS_FOLDER, folder, 'lab.ts')};
+      import { adaptLab } from ${fileOf('src/compat/lab-adapter.ts')};
+      export default { adapted: adaptLab(lab, ${quoted(lang)}, ${quoted(lesson)}) };`;
+  }
+  const code = source.hasCode
+    ? `import * as code from ${fileOf(LABS_FOLDER, folder, 'checks.ts')};`
+    : 'const code = {};';
+  return `${code}\nexport default { code, compiled: ${quoted(compileSource(source, lang))} };`;
+}
+
+interface HotContext<Module> {
+  readonly environment: { readonly moduleGraph: { readonly idToModuleMap: ReadonlyMap<string, Module> } };
+}
+
+export function exercisesPlugin() {
+  let catalog: readonly CatalogEntry[] | undefined;
+  const isOwn = (id: string) => id.startsWith('\0virtual:exercise');
+  return {
+    name: 'quorate-exercises',
+    resolveId: { filter: { id: /^virtual:exercise/ }, handler: (id: string) => `\0${id}` },
+    load: {
+      filter: { id: /virtual:exercise/ },
+      handler(id: string) {
+        catalog ??= readCatalog().filter(isPlayed);
+        if (id === `\0${INDEX}`) return indexCode(catalog);
+        const [code] = catalog.flatMap((entry) =>
+          LANGUAGES.filter((lang) => id === exerciseModuleId(entry.folder, lang)).map((lang) =>
+            exerciseCode(entry, lang),
+          ),
+        );
+        return code;
+      },
+    },
+    hotUpdate<Module>(
+      this: HotContext<Module>,
+      { file, modules }: { readonly file: string; readonly modules: Module[] },
+    ) {
+      if (!/\/labs\/.+(\.yaml|\/checks\.ts)$/.test(file)) return undefined;
+      catalog = undefined;
+      const own = [...this.environment.moduleGraph.idToModuleMap].filter(([id]) => isOwn(id));
+      return [...modules, ...own.map(([, module]) => module)];
+    },
+  };
+}

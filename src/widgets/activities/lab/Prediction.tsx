@@ -1,0 +1,99 @@
+/** What the learner expects to happen, and afterwards what did. A prediction is never graded. */
+import { useState } from 'preact/hooks';
+import type { Prediction } from '../../../course/exercise/exercise.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import { reveal } from './reveal.ts';
+import { labTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly prediction: Prediction;
+}
+
+/** `onPredict` gets the id of an option, or '' when the learner skips. */
+export function Predict({
+  lang,
+  prediction,
+  onPredict,
+}: Props & { readonly onPredict: (option: string) => void }) {
+  const text = labTexts(lang);
+  const [chosen, setChosen] = useState('');
+  return (
+    <form
+      class="question lab-predict"
+      ref={reveal}
+      onSubmit={(event) => {
+        event.preventDefault();
+        onPredict(chosen);
+      }}
+    >
+      <fieldset>
+        <legend>
+          <Words text={`${text('predict')} ${prediction.text}`} />
+        </legend>
+        {prediction.options.map((option) => (
+          <label key={option.id} class="question-option">
+            <input
+              type="radio"
+              name="prediction"
+              required
+              checked={option.id === chosen}
+              onChange={() => setChosen(option.id)}
+            />
+            <span>
+              <Words text={option.text} />
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      <div class="button-row">
+        <button type="submit" class="button button-primary">
+          {text('predict.submit')}
+        </button>
+        <button type="button" class="button" onClick={() => onPredict('')}>
+          {text('predict.skip')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+interface ResultProps extends Props {
+  readonly predicted: string | undefined;
+  /** Undefined until the step's goals are reached. */
+  readonly outcome: LocalQuestion | undefined;
+}
+
+export function PredictionResult({ lang, prediction, predicted, outcome }: ResultProps) {
+  const text = labTexts(lang);
+  const index = prediction.options.findIndex(({ id }) => id === predicted);
+  const own = prediction.options[index];
+  const options = outcome && 'options' in outcome ? outcome.options : [];
+  const happened = options.find(({ right }) => right);
+  const isRight = options[index]?.right === true;
+  if (!own && !happened) return null;
+  return (
+    <dl class="lab-answered lab-prediction" data-right={own && happened ? isRight : undefined}>
+      <dt>
+        <Words text={prediction.text} />
+      </dt>
+      {own ? (
+        <dd>
+          <strong>{text(isRight ? 'predict.right' : 'predict.own')}</strong> <Words text={own.text} />
+        </dd>
+      ) : null}
+      {happened && !isRight ? (
+        <dd>
+          <strong>{text('predict.happened')}</strong> <Words text={happened.text} />
+        </dd>
+      ) : null}
+      {happened?.why ? (
+        <dd>
+          <Words text={happened.why} />
+        </dd>
+      ) : null}
+    </dl>
+  );
+}

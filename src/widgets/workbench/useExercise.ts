@@ -1,0 +1,108 @@
+/** Opens, resumes, saves and links the run of a scene: for labs, drills, the demo, the exam and free work. */
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import type { HelpKind } from '../../course/exercise/help.ts';
+import { isSameStart } from '../../course/start/start.ts';
+import { linkWith, onAddressChange, partInAddress } from '../ui/frame/address.ts';
+import type { Fields } from '../ui/frame/fragment.ts';
+import { keepPart } from '../ui/frame/kept-part.ts';
+import { Autosave, type SaveReason } from './scene/autosave.ts';
+import {
+  follow,
+  type LinkedPlace,
+  linkedFields,
+  newParts,
+  RUN_FIELD,
+  wakeLinked,
+} from './scene/linked-run.ts';
+import { quickSave } from './scene/quick-save.ts';
+
+/** Keeps an attempt somewhere other than with its page, such as a drill's in the record. */
+export interface AttemptStore {
+  /** The fields of the attempt to resume, if there is one. */
+  read(): Fields | undefined;
+  write(fields: Fields): void;
+}
+
+export interface ExerciseOptions extends LinkedPlace {
+  /**
+   * Without a store, the run opens from the address and is not saved. `page` also keeps it for the next visit.
+   * `own` does the same, and work that continues from a link replaces the learner's own.
+   */
+  readonly store?: 'page' | 'own' | AttemptStore | undefined;
+  /** What is saved and linked besides the run. Undefined while nothing may be saved. */
+  readonly fields?: () => Fields | undefined;
+  /** The learner took back an input or began again. */
+  readonly onHelp?: (kind: HelpKind) => void;
+}
+
+export interface ExerciseSession {
+  /** Resolves when the scene has its first run. */
+  open(): Promise<void>;
+  /** For a change that is not an input, such as a finished step. */
+  save(): void;
+  /** The address that brings the present run back. */
+  link(): string;
+}
+
+function open({ store, ...place }: ExerciseOptions): Promise<void> {
+  if (typeof store !== 'object') return wakeLinked(place);
+  const run = store.read()?.[RUN_FIELD];
+  return place.scene.wake(run === undefined ? undefined : () => place.scene.open(run));
+}
+
+function write(
+  { scene, name, store, fields = () => ({}) }: ExerciseOptions,
+  reason: SaveReason,
+  initial: string,
+): void {
+  const more = fields();
+  if (!more || !store) return;
+  const isTouched =
+    scene.canUndo.peek() ||
+    scene.source !== undefined ||
+    !isSameStart(scene.start, scene.pageStart) ||
+    JSON.stringify(more) !== initial;
+  if (typeof store === 'object') {
+    const run = isTouched || reason === 'action' ? quickSave(scene) : undefined;
+    if (run !== undefined) store.write({ [RUN_FIELD]: run, ...more });
+    return;
+  }
+  // When the page is left there is time for the compressed form, which also records the outcome.
+  const run = isTouched ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
+  const kept = run === undefined ? undefined : { [RUN_FIELD]: run, ...more };
+  const isAction = reason === 'action';
+  // Work from a link that the tab cannot keep goes into the record, which reports and exports it.
+  if (!keepPart(name, kept, isAction && store === 'own') && kept && isAction) keepPart(name, kept, true);
+}
+
+export function useExercise(options: ExerciseOptions): ExerciseSession {
+  const { scene, name, store } = options;
+  const latest = useRef(options);
+  latest.current = options;
+  const autosave = useMemo(() => {
+    const initial = JSON.stringify(options.fields?.() ?? {});
+    return new Autosave(scene, (reason) => write(latest.current, reason, initial));
+  }, [scene, name]);
+  useEffect(() => {
+    const take = newParts(partInAddress(name), (part) => follow(latest.current, part));
+    void open(latest.current);
+    const stops = [
+      scene.onTakeBack((kind) => latest.current.onHelp?.(kind)),
+      store && autosave.watch(),
+      typeof store === 'object' ? undefined : onAddressChange(() => take(partInAddress(name))),
+    ];
+    return () => {
+      for (const stop of stops) stop?.();
+    };
+  }, [autosave]);
+  return {
+    open: () => open(latest.current),
+    save: () => autosave.soon(0),
+    link() {
+      const run = scene.save();
+      const more = latest.current.fields?.() ?? linkedFields(latest.current);
+      // Until the cluster has arrived, the address says what it will be.
+      return run === undefined ? location.href : linkWith(name, { [RUN_FIELD]: run, ...more });
+    },
+  };
+}

@@ -1,0 +1,18 @@
+/** Stored runs refer to a setup by name, so it must keep leading to the same state at the same time. */
+import { expect, test } from 'vitest';
+import { loadExercise, loadSetup } from '../../../labs/index.ts';
+import { outcomeOf } from '../../../src/course/outcome.ts';
+import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import setups from '../../released/setups.json' with { type: 'json' };
+
+async function startOf(name) {
+  const [id, variant] = name.split(' ');
+  if (id === 'demo') return { cluster: 'empty-pair', setup: [{ demo: variant }] };
+  const { start, setups: scripts } = await loadExercise(id);
+  return { cluster: start.cluster, release: variant, setup: scripts[1]?.length > 0 ? [{ lab: id }] : [] };
+}
+
+test.each(Object.entries(setups))('the released setup of %s is unchanged', async (name, released) => {
+  const { nowMs, world } = await loadSimulation(await startOf(name), loadSetup);
+  expect({ startMs: nowMs, outcome: outcomeOf(world) }).toEqual(released);
+});
