@@ -3,6 +3,8 @@ import { CEPH_CHECKS } from './ceph.ts';
 import { CLUSTER_CHECKS } from './cluster.ts';
 import { DATASET_CHECKS } from './datasets.ts';
 import type { CheckDefinition } from './define.ts';
+import { DEMO_CHECKS } from './demo.ts';
+import { EXAM_CHECKS } from './exam.ts';
 import { FILE_CHECKS } from './files.ts';
 import { GUEST_CHECKS } from './guests.ts';
 import { HA_CHECKS } from './ha.ts';
@@ -21,6 +23,8 @@ export const CHECKS: Readonly<Record<string, CheckDefinition>> = {
   ...GUEST_CHECKS,
   ...REPLICATION_CHECKS,
   ...HA_CHECKS,
+  ...DEMO_CHECKS,
+  ...EXAM_CHECKS,
   ...CEPH_CHECKS,
   ...POOL_CHECKS,
   ...INTEGRITY_CHECKS,

@@ -1,0 +1,157 @@
+title: Live-Demo
+steps:
+  look-around:
+    title: Voraussetzungen prüfen
+    task: "Zwei frisch installierte Nodes: Stimmen Version, Uhrzeit und Latenz?"
+    done: Die Versionen sind gleich, die Uhren synchron, und die Latenz reicht für Corosync.
+    notes: Die beiden Nodes kennen einander noch nicht. Prüfen Sie diese drei Punkte vor jedem Cluster-Aufbau. Corosync braucht eine Latenz unter 5 ms.
+  create:
+    title: Cluster erstellen
+    task: Wir erstellen den Cluster auf PMX1, mit zwei Corosync-Links in getrennten Netzen.
+    done: Die Corosync-Konfiguration ist geschrieben. PMX1 ist das einzige Mitglied.
+    notes: Ein Befehl auf einem Node genügt. Wählen Sie den Namen mit Bedacht, denn er lässt sich später nicht mehr ändern.
+  alone:
+    title: Quorum mit einem Node
+    task: Wie viele Stimmen braucht ein Cluster, der nur aus einem Node besteht?
+    done: Eine Stimme genügt. Ein einzelner Node hat immer die Mehrheit.
+    notes: Die Zeile „Quorum“ nennt die Stimmen, die der Cluster zum Arbeiten braucht. Behalten Sie diese Zahl im Auge.
+  join:
+    title: PMX2 hinzufügen
+    task: Der Beitritt beginnt auf dem neuen Node. Dafür brauchen wir das root-Passwort von PMX1.
+    done: PMX2 ist Mitglied des Clusters. Beide Corosync-Links sind verbunden.
+    notes: Der Beitritt ersetzt /etc/pve auf PMX2, deshalb darf der Node noch keine Gäste haben. Er bekommt auch ein neues Zertifikat. Melden Sie sich danach in der Weboberfläche neu an.
+  two-of-two:
+    title: Quorum mit zwei Nodes
+    task: Der Cluster hat jetzt zwei Stimmen. Darf eine davon ausfallen?
+    done: Nötig sind beide Stimmen. Fällt ein Node aus, verliert auch der andere das Quorum.
+    notes: Der Cluster ist jetzt anfälliger als ein einzelner Server, weil er von zwei Rechnern abhängt. Zwei Nodes brauchen eine dritte Stimme.
+  witness:
+    title: QDevice-Host vorbereiten
+    task: Die dritte Stimme soll von „zeuge“ kommen, einem kleinen Debian-Host außerhalb des Clusters.
+    done: Der Dienst corosync-qnetd läuft und wartet auf TCP-Port 5403 auf die Nodes.
+    notes: Ein kleiner Rechner genügt, denn er speichert keine Daten der Gäste. Er darf aber nicht als Gast auf PMX1 oder PMX2 laufen.
+  packages:
+    title: QDevice-Paket installieren
+    task: Beide Nodes brauchen corosync-qdevice, um die dritte Stimme anzufragen.
+    done: Das Paket ist auf beiden Nodes installiert. Der Dienst startet erst mit der Einrichtung.
+    notes: Fehlt das Paket auf einem Node, bricht die Einrichtung im nächsten Schritt ab.
+  qdevice:
+    title: QDevice einrichten
+    task: Wir verbinden den Cluster mit dem QDevice und zählen die Stimmen erneut.
+    done: Es gibt drei Stimmen, und zwei genügen. Einer der drei Rechner darf jetzt ausfallen.
+    notes: Der Befehl verteilt die Zertifikate und startet den Dienst auf beiden Nodes. Fällt ab jetzt ein Node aus, behält der andere das Quorum.
+  pools:
+    title: ZFS-Pools erstellen
+    task: Jeder Node bekommt einen Mirror aus zwei NVMe-Disks.
+    done: Beide Nodes haben einen Pool „tank“. Die Replikation setzt gleiche Namen voraus.
+    notes: Verwenden Sie die Namen aus /dev/disk/by-id, denn nvme0n1 kann nach einem Neustart eine andere Disk sein. ashift=12 legt Sektoren von 4 KiB fest und lässt sich nicht mehr ändern.
+  pool-status:
+    title: Pool prüfen
+    task: Wir prüfen die Kompression und den Zustand der Disks.
+    done: Der Mirror ist ONLINE. Auf jedem Node darf eine Disk ausfallen.
+    notes: Die Kompression ist seit OpenZFS 2.2 standardmäßig aktiv. Der Mirror schützt vor einer defekten Disk, aber nicht vor dem Ausfall des ganzen Nodes.
+  storage:
+    title: Storage hinzufügen
+    task: Auf PMX1 tragen wir den Pool als Storage „vmdata“ ein.
+    done: Der Eintrag steht in /etc/pve/storage.cfg und gilt für beide Nodes.
+    notes: Alles in /etc/pve wird im Cluster verteilt. Das betrifft nur die Konfiguration, nicht den Inhalt des Pools.
+  storage-everywhere:
+    title: Storage auf PMX2 prüfen
+    task: Auf PMX2 haben wir nichts eingetragen. Kennt der Node den Storage?
+    done: vmdata ist auch auf PMX2 aktiv, verwendet dort aber den eigenen Pool des Nodes.
+    notes: Der gleiche Name bedeutet nicht, dass die Daten gleich sind. Was PMX1 schreibt, ist ohne Replikation auf PMX2 nicht vorhanden.
+  vm:
+    title: VM erstellen
+    task: Wir erstellen VM 100 auf PMX1 und starten sie.
+    done: VM 100 läuft. Ihre Disk ist das Zvol tank/vm-100-disk-0.
+    notes: Die Disk ist 32 GiB groß. Dank Thin Provisioning belegt sie nur so viel Platz, wie die VM beschrieben hat.
+  container:
+    title: Container erstellen
+    task: Als zweiten Gast erstellen wir Container 101 aus einem Debian-Template.
+    done: Container 101 läuft. Seine Disk ist das Dataset tank/subvol-101-disk-0.
+    notes: Der Name des Templates ändert sich mit jeder Version. Das systemd von Debian 13 braucht nesting=1. Ein Container nutzt den Kernel seines Nodes, was bei der Migration wichtig wird.
+  heartbeat:
+    title: Heartbeat-Datei lesen
+    task: Jeder Gast schreibt laufend die Uhrzeit in eine Datei. Wir lesen die letzten Zeilen.
+    done: Jede Sekunde kommt eine Zeile hinzu. An Lücken erkennen wir später Ausfall und Datenverlust.
+    notes: Die Zahlen sind Unix-Zeitstempel, also Sekunden seit 1970. Jede Zeile wird mit sync sofort auf die Disk geschrieben.
+  replicate:
+    title: Replikation einrichten
+    task: Zwei Jobs sollen die Disks der Gäste alle fünf Minuten nach PMX2 replizieren.
+    done: Beide Gäste haben ein Replikat auf PMX2. Ab jetzt werden nur Änderungen übertragen.
+    notes: "Der Zeitplan bestimmt den möglichen Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
+  snapshots:
+    title: Snapshots vergleichen
+    task: Welchen Stand hat das Replikat? Wir vergleichen die Snapshots beider Nodes.
+    done: Beide Nodes haben denselben Snapshot. Was danach geschrieben wurde, liegt nur auf PMX1.
+    notes: Die Zahl im Namen ist die Startzeit des Laufs. Der nächste Lauf überträgt die Änderungen seit diesem Snapshot.
+  migrate-live:
+    title: VM live migrieren
+    task: Wir migrieren VM 100 im laufenden Betrieb nach PMX2. Wie lange steht sie dabei still?
+    done: VM 100 läuft auf PMX2. Sie war nur für Millisekunden angehalten.
+    notes: Dank des Replikats werden nur die letzten Änderungen der Disk und der Arbeitsspeicher übertragen. Die Heartbeat-Datei hat danach keine Lücke.
+  turned:
+    title: Replikationsrichtung prüfen
+    task: Die VM läuft jetzt auf dem bisherigen Ziel der Replikation. Was wird aus ihrem Job?
+    done: Proxmox VE hat die Richtung automatisch umgekehrt. Das Ziel ist jetzt PMX1.
+    notes: Nummer und Zeitplan des Jobs bleiben gleich. Die Disk auf PMX1 dient jetzt als Replikat.
+  migrate-restart:
+    title: Container migrieren
+    task: Wir migrieren auch den Container nach PMX2 und holen dann beide Gäste zurück.
+    done: Beide Gäste laufen wieder auf PMX1. Der Container musste für jede Migration neu starten.
+    notes: Die Prozesse eines Containers laufen im Kernel des Nodes und lassen sich nicht live migrieren. In seiner Heartbeat-Datei fehlen deshalb einige Sekunden.
+  arm:
+    title: HA aktivieren
+    task: Wir aktivieren Hochverfügbarkeit (HA) für beide Gäste. Eine Regel soll PMX1 bevorzugen.
+    done: Beide Gäste sind HA-Ressourcen. Fällt ihr Node aus, startet der Cluster sie auf dem anderen.
+    notes: Achten Sie darauf, welcher Node Master ist. Fällt der Master aus, muss erst ein anderer Node seine Rolle übernehmen, und der Failover dauert länger.
+  plug:
+    title: Stromausfall auf PMX1
+    task: Wir ziehen den Stecker von PMX1. Achten Sie im Bild auf die Stimmen und die Gäste.
+    done: Beide Gäste sind ausgefallen. PMX2 behält mit dem QDevice das Quorum, startet sie aber noch nicht.
+    notes: Ab jetzt läuft die Ausfallzeit. PMX2 kann einen Stromausfall nicht von einem Netzwerkfehler unterscheiden. Die Gäste könnten also noch auf PMX1 laufen.
+  recovery:
+    title: Fencing und Recovery
+    task: PMX2 wartet, bis PMX1 sicher keine Gäste mehr ausführt. Verfolgen Sie im Bild die Ausfallzeit.
+    done: Der Lock von PMX1 ist abgelaufen, das Fencing bestätigt. Erst dann hat PMX2 die Gäste übernommen.
+    notes: "Liefe PMX1 noch ohne Quorum, hätte sein Watchdog ihn inzwischen neu gestartet. Starten Sie vor „fencing: acknowledged“ keinen Gast von Hand, sonst läuft er womöglich doppelt."
+  boot:
+    title: Gäste booten auf PMX2
+    task: PMX2 startet die Gäste von ihren Replikaten. Wann ist die VM wieder erreichbar?
+    done: Beide Gäste sind wieder erreichbar. Auch das Booten zählt zur Ausfallzeit.
+    notes: „started“ bedeutet nur, dass der Prozess läuft. Ihre Anwender warten, bis auch Betriebssystem und Anwendung gestartet sind.
+  measure:
+    title: Ausfall messen
+    task: Wie lange war VM 100 nicht erreichbar, und wie viele Daten fehlen?
+    done: Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2.
+    notes: "Die Ausfallzeit hängt von Fencing und Bootdauer ab, der Datenverlust von der letzten Replikation. Hier lief sie erst bei der Migration. Die Heartbeat-Datei gehört zu CT 101, der schneller bootet: Die letzte Lücke darin umfasst seinen Neustart bei der Migration, seinen Datenverlust und seine Ausfallzeit. Den Befehl explain gibt es nur im Simulator."
+  hold:
+    title: Replikation und Failback anhalten
+    task: Die fehlenden Daten liegen noch auf PMX1. Wir schützen sie, bevor wir den Node einschalten.
+    done: Jobs und Failback sind deaktiviert. Die Disks auf PMX1 werden vorerst nicht überschrieben.
+    notes: Die Replikation läuft jetzt von PMX2 nach PMX1. Schon ihr erster Lauf würde die nicht replizierten Daten löschen, ebenso eine automatische Rückmigration.
+  power-on:
+    title: PMX1 einschalten
+    task: Wir schalten PMX1 wieder ein. Startet er seine bisherigen Gäste?
+    done: PMX1 ist zurück, und der Cluster hat wieder drei Stimmen. Die Gäste bleiben auf PMX2.
+    notes: Die Konfigurationen der Gäste gehören jetzt zu PMX2. Der Cluster sieht gesund aus, aber die nicht replizierten Daten sind noch nicht gesichert.
+  rescue:
+    title: Nicht replizierte Daten retten
+    task: Auf PMX1 erstellen wir einen Snapshot der alten VM-Disk und kopieren ihn.
+    done: tank/rescue-100 enthält die Disk mit dem Stand zum Zeitpunkt des Stromausfalls.
+    notes: Der Snapshot allein genügt nicht, denn die Replikation würde ihn entfernen. Anhand der Kopie kann die Fachabteilung entscheiden, was nachgetragen wird. Auf die Daten des Test-Containers verzichten wir; tank/subvol-101-disk-0 ließe sich genauso retten.
+  replicate-back:
+    title: Replikation fortsetzen
+    task: Wir aktivieren beide Jobs wieder und warten ihren ersten Lauf ab.
+    done: PMX1 hat aktuelle Replikate. Der alte Stand der VM liegt nur noch in unserer Kopie.
+    notes: zfs recv -F setzt die alte Disk auf den gemeinsamen Snapshot zurück und spielt dann die Änderungen von PMX2 ein.
+  home:
+    title: Gäste zurückmigrieren
+    task: Der HA-Manager soll beide Gäste zurück nach PMX1 migrieren.
+    done: Beide Gäste laufen auf PMX1. Die VM wurde live migriert, der Container neu gestartet.
+    notes: Der Befehl kehrt sofort zurück, und der HA-Manager migriert im Hintergrund. Dank der Replikate sind nur wenige Daten zu übertragen.
+  tidy:
+    title: Abschlussprüfung
+    task: Wir aktivieren Failback wieder und prüfen Pool, Quorum und Replikation.
+    done: Der Cluster ist wieder redundant. Zum Schluss die Bilanz des Stromausfalls für VM 100.
+    notes: Prüfen Sie diese drei Punkte nach jedem Ausfall, auch wenn die Anwender längst wieder arbeiten.

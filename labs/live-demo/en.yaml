@@ -1,0 +1,157 @@
+title: Live demo
+steps:
+  look-around:
+    title: Check the prerequisites
+    task: Two freshly installed nodes. Are version, clock and latency fit for a cluster?
+    done: The versions match, the clocks are synchronized, and latency is low enough for Corosync.
+    notes: The two nodes do not know each other yet. Check these three things before you build any cluster. Corosync needs a latency below 5 ms.
+  create:
+    title: Create the cluster
+    task: We create the cluster on PMX1, with two Corosync links on separate networks.
+    done: The Corosync configuration has been written. PMX1 is the only member.
+    notes: One command on one node is enough. Choose the name carefully, because you cannot change it later.
+  alone:
+    title: Quorum with one node
+    task: How many votes does a cluster with a single node need?
+    done: One vote is enough. A single node always has the majority.
+    notes: The “Quorum” line shows how many votes the cluster needs to operate. Keep an eye on this number.
+  join:
+    title: Add PMX2
+    task: We join from the new node. This requires the root password of PMX1.
+    done: PMX2 has joined the cluster. Both Corosync links are connected.
+    notes: Joining replaces /etc/pve on PMX2, so the node must not have any guests yet. It also gets a new certificate, so log in to the web interface again.
+  two-of-two:
+    title: Quorum with two nodes
+    task: The cluster now has two votes. Can it afford to lose one?
+    done: Both votes are needed. If one node fails, the other loses quorum.
+    notes: The cluster is now more fragile than a single server, because it depends on two machines. Two nodes need a third vote.
+  witness:
+    title: Prepare the QDevice host
+    task: The third vote will come from “zeuge” (witness), a small Debian host outside the cluster.
+    done: The corosync-qnetd service is running and listens for the nodes on TCP port 5403.
+    notes: A small machine is enough, because it stores no guest data. However, it must not run as a guest on PMX1 or PMX2.
+  packages:
+    title: Install the QDevice package
+    task: Both nodes need corosync-qdevice to request the third vote.
+    done: The package is installed on both nodes. The service will start once it is configured.
+    notes: If the package is missing on either node, the setup in the next step fails.
+  qdevice:
+    title: Set up the QDevice
+    task: We connect the cluster to the QDevice and count the votes again.
+    done: There are three votes, and two are enough. Any one of the three machines may now fail.
+    notes: The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
+  pools:
+    title: Create the ZFS pools
+    task: Each node gets a mirror of two NVMe disks.
+    done: Both nodes have a pool called “tank”. Replication requires the names to match.
+    notes: Use the names in /dev/disk/by-id, because nvme0n1 may be a different disk after a reboot. ashift=12 selects 4 KiB sectors and cannot be changed later.
+  pool-status:
+    title: Check the pool
+    task: We check compression and the state of the disks.
+    done: The mirror is ONLINE. Each node can lose one disk.
+    notes: Compression has been on by default since OpenZFS 2.2. The mirror protects against a failed disk, but not against losing the whole node.
+  storage:
+    title: Add the storage
+    task: On PMX1, we add the pool as a storage called “vmdata”.
+    done: The entry is in /etc/pve/storage.cfg and applies to both nodes.
+    notes: Everything in /etc/pve is shared across the cluster. That covers the configuration, not the contents of the pool.
+  storage-everywhere:
+    title: Check the storage on PMX2
+    task: We have not configured anything on PMX2. Can it use the storage?
+    done: vmdata is active on PMX2 too, but it uses that node’s own pool.
+    notes: The same name does not mean the same data. Without replication, nothing that PMX1 writes reaches PMX2.
+  vm:
+    title: Create a VM
+    task: We create VM 100 on PMX1 and start it.
+    done: VM 100 is running. Its disk is the zvol tank/vm-100-disk-0.
+    notes: The disk size is 32 GiB. With thin provisioning, it uses only the space that the VM has written to.
+  container:
+    title: Create a container
+    task: For a second guest, we create container 101 from a Debian template.
+    done: Container 101 is running. Its disk is the dataset tank/subvol-101-disk-0.
+    notes: The template name changes with each version. The systemd in Debian 13 needs nesting=1. A container shares its node’s kernel, which matters when we migrate it.
+  heartbeat:
+    title: Read the heartbeat file
+    task: Each guest keeps writing the time to a file. We read the last few lines.
+    done: There is one line per second. Gaps will later reveal downtime and data loss.
+    notes: The numbers are Unix timestamps, or seconds since 1970. Each line is flushed to disk with sync.
+  replicate:
+    title: Set up replication
+    task: We add two jobs to replicate the guests’ disks to PMX2 every five minutes.
+    done: Both guests have a replica on PMX2. From now on, only changes are transferred.
+    notes: "The schedule determines how much data you can lose: one interval plus the duration of a run. The scheduler starts jobs on the minute."
+  snapshots:
+    title: Compare the snapshots
+    task: How current is the replica? We compare the snapshots on both nodes.
+    done: Both nodes have the same snapshot. Anything written since then exists only on PMX1.
+    notes: The number in the name is the time the run started. The next run transfers the changes since this snapshot.
+  migrate-live:
+    title: Live-migrate the VM
+    task: We migrate VM 100 to PMX2 while it is running. How long will it pause?
+    done: VM 100 is running on PMX2. It paused for only milliseconds.
+    notes: Thanks to the replica, only the latest disk changes and the memory are transferred. There is no gap in the heartbeat file.
+  turned:
+    title: Check the replication target
+    task: The VM now runs on what used to be the replication target. What happens to its job?
+    done: Proxmox VE has reversed the direction automatically. The target is now PMX1.
+    notes: The job keeps its ID and schedule. The disk on PMX1 now serves as the replica.
+  migrate-restart:
+    title: Migrate the container
+    task: We migrate the container to PMX2 as well, then move both guests back.
+    done: Both guests are back on PMX1. The container had to restart for each migration.
+    notes: A container’s processes run on the node’s kernel and cannot be migrated live. Its heartbeat file is therefore missing a few seconds.
+  arm:
+    title: Enable HA
+    task: We enable high availability (HA) for both guests and add a rule that prefers PMX1.
+    done: Both guests are HA resources. If their node fails, the cluster restarts them on the other.
+    notes: Note which node is the master. If the master fails, another node has to take over its role first, and the failover takes longer.
+  plug:
+    title: Cut the power to PMX1
+    task: We pull the plug on PMX1. Watch the votes and the guests in the picture.
+    done: Both guests are down. PMX2 keeps quorum with the QDevice, but does not start them yet.
+    notes: The downtime starts now. PMX2 cannot tell a power cut from a network failure, so the guests might still be running on PMX1.
+  recovery:
+    title: Fencing and recovery
+    task: PMX2 waits until PMX1 cannot be running any guests. Watch the downtime in the picture.
+    done: The lock of PMX1 expired, which confirmed fencing. Only then did PMX2 take over the guests.
+    notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
+  boot:
+    title: The guests boot on PMX2
+    task: PMX2 starts the guests from their replicas. When will the VM be reachable again?
+    done: Both guests are reachable again. Boot time counts as downtime too.
+    notes: “started” only means that the process is running. Your users have to wait for the operating system and the application as well.
+  measure:
+    title: Measure the outage
+    task: How long was VM 100 unreachable, and how much data is missing?
+    done: Everything the VM wrote after the last replication is missing on PMX2.
+    notes: "Downtime depends on fencing and boot time; data loss depends on the last replication, which here ran during the migration. The heartbeat file is from CT 101, which boots faster: the last gap covers that container’s restart during the migration, its data loss and its downtime. The explain command exists only in the simulator."
+  hold:
+    title: Pause replication and failback
+    task: The missing data is still on PMX1. We protect it before we power the node on.
+    done: The jobs and failback are disabled. Nothing will overwrite the disks on PMX1 for now.
+    notes: Replication now goes from PMX2 to PMX1. Its first run would erase the unreplicated data, and so would an automatic migration back.
+  power-on:
+    title: Power PMX1 on
+    task: We power PMX1 on again. Will it start its former guests?
+    done: PMX1 is back, and the cluster has three votes again. The guests stay on PMX2.
+    notes: The guest configurations now belong to PMX2. The cluster looks healthy, but we have not saved the unreplicated data yet.
+  rescue:
+    title: Rescue the unreplicated data
+    task: On PMX1, we take a snapshot of the old VM disk and copy it.
+    done: tank/rescue-100 holds the disk as it was at the moment of the power cut.
+    notes: The snapshot alone is not enough, because replication would remove it. With the copy, the owners of the data can decide what to restore. We do not need the test container’s data, but tank/subvol-101-disk-0 could be rescued the same way.
+  replicate-back:
+    title: Resume replication
+    task: We enable both jobs again and wait for their first run.
+    done: PMX1 has up-to-date replicas. The old state of the VM now exists only in our copy.
+    notes: zfs recv -F rolls the old disk back to the common snapshot, then applies the changes from PMX2.
+  home:
+    title: Migrate the guests back
+    task: We ask the HA manager to migrate both guests back to PMX1.
+    done: Both guests are running on PMX1. The VM migrated live, and the container restarted.
+    notes: The command returns at once, and the HA manager migrates in the background. Thanks to the replicas, there is little data to transfer.
+  tidy:
+    title: Run the final checks
+    task: We turn failback on again and check the pool, quorum and replication.
+    done: The cluster is redundant again. Here is what the power cut cost VM 100.
+    notes: Run these three checks after every outage, even if your users are already back at work.
