@@ -2,8 +2,7 @@
  * Groups client modules that are always downloaded together. Left alone, the bundler makes one chunk for each set of
  * importers: over a hundred small files for a terminal, which compress badly and queue up on the network.
  */
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
 
 interface ModuleInfo {
   readonly isEntry: boolean;
@@ -40,12 +39,38 @@ const WIDGET_BASICS = [
   'ui/frame/announced.ts',
   'ui/frame/page-path.ts',
   'ui/frame/useModule.ts',
+  'workbench/inbox.ts',
   'workbench/scene/clock-text.ts',
   'workbench/scene/page-clock.ts',
 ].map((path) => `src/widgets/${path}`);
-const SIMULATOR_BASICS = ['kernel/not-loaded', 'kernel/remembering', 'story/span-text'].map(
-  (name) => `src/simulator/${name}.ts`,
+const SIMULATOR_BASICS = [
+  'kernel/not-loaded',
+  'kernel/remembering',
+  'kernel/run-sync',
+  'hardware/disk-name',
+  'story/span-text',
+].map((name) => `src/simulator/${name}.ts`);
+const WIDGET_FRAME = ['CopyButton.tsx', 'CopyLink.tsx', 'kept-part.ts', 'useScrollStop.ts'].map(
+  (path) => `src/widgets/ui/frame/${path}`,
 );
+/** Those of the workbench and the labs. Imports do not tell, because they all go through the package's index. */
+const ICONS =
+  `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down ellipsis hourglass pause play power
+  rotate-ccw skip-forward square square-check undo-2 x`
+    .split(/\s+/)
+    .map((name) => `node_modules/lucide-preact/dist/esm/icons/${name}.mjs`);
+/** What widgets need to hand a cluster to a workbench, or to run a task. */
+const STARTS = [
+  'src/course/start/start.ts',
+  'src/course/task.ts',
+  'src/shell/lineeditor/paste-problems.ts',
+  'src/widgets/workbench/scene/notice.ts',
+  'src/widgets/workbench/scene/task-runner.ts',
+  'src/widgets/workbench/terminal/bench-link.ts',
+];
+const SCHEMAS = 'node_modules/zod/mini/index.js';
+const SAVED_RUNS = ['src/course/saved-run.ts', 'src/shell/session/inputs.ts'];
+const SHELL_WORDS = ['lexer', 'braces', 'fields', 'patterns'].map((name) => `src/shell/language/${name}.ts`);
 const ZFS_BASICS = [
   'features',
   'fragmentation',
@@ -55,9 +80,13 @@ const ZFS_BASICS = [
   'texts/nicenum',
 ].map((name) => `src/simulator/zfs/${name}.ts`);
 
-const QUORUM_RULES = ['votequorum', 'qnetd-algorithms', 'vote-settings'].map(
-  (name) => `src/simulator/quorum/${name}.ts`,
-);
+const SMALL_RULES = [
+  'migration/memory',
+  'quorum/qnetd-algorithms',
+  'quorum/vote-settings',
+  'quorum/votequorum',
+  'replication/calendar',
+].map((name) => `src/simulator/${name}.ts`);
 /** Widgets that use a part of the simulator without running it. */
 const CEPH_EXPLORER = 'src/widgets/explorables/cluster/ceph/CephExplorer.tsx';
 const REMOVE_CHECK = 'src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
@@ -74,25 +103,35 @@ interface Layer {
 /** A module goes to the first layer that takes it. */
 const LAYERS: readonly Layer[] = [
   { name: 'page-base', roots: [PAGE, ...WIDGET_BASICS, ...SIMULATOR_BASICS] },
+  { name: 'widget-frame', roots: WIDGET_FRAME },
+  { name: 'icons', roots: ICONS },
   { name: 'zfs-basics', roots: ZFS_BASICS },
+  { name: 'starts', roots: STARTS },
   {
     name: 'simulator',
     roots: SIMULATOR,
     onlyWith: [],
   },
-  { name: 'quorum-rules', roots: QUORUM_RULES },
+  { name: 'small-rules', roots: SMALL_RULES },
   { name: 'ceph-rules', roots: SIMULATOR, onlyWith: [CEPH_EXPLORER] },
   { name: 'pool-rules', roots: SIMULATOR, onlyWith: [REMOVE_CHECK, DECK_BUILDER] },
+  { name: 'schemas', roots: [SCHEMAS] },
+  { name: 'saved-runs', roots: SAVED_RUNS },
+  { name: 'shell-words', roots: SHELL_WORDS },
   { name: 'shell', roots: WORKBENCH_RUNTIME, onlyWith: [] },
   { name: 'picture-base', roots: [PICTURE, ...SIMULATOR], onlyWith: [PICTURE, SCENES] },
-  { name: 'workbench-base', roots: [WORKBENCH], onlyWith: [SCENES] },
+  {
+    name: 'workbench-base',
+    roots: [WORKBENCH, 'src/widgets/workbench/terminal/useSavedRun.ts'],
+    onlyWith: [SCENES],
+  },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
 export function moduleId(path: string): string {
   if (!existsSync(path))
     throw new Error(`src/site/integrations/chunks.ts names ${path}, which does not exist.`);
-  return resolve(path).replaceAll('\\', '/');
+  return realpathSync(path).replaceAll('\\', '/');
 }
 
 export function reachable(
