@@ -14,6 +14,7 @@ import { installOs } from './os/install.ts';
 import type { PveRelease } from './os/pve-releases.ts';
 import { bootMirrorDisk, newSystemDisk } from './os/system-disk.ts';
 import type { FileNode } from './os/types.ts';
+import { DEFAULT_TIMEZONE } from './os/wall-clock.ts';
 import { copyDatabase, emptyDatabase, isDirectory, putEntry } from './pmxcfs/database.ts';
 import { emptyPmxcfsState } from './pmxcfs/room.ts';
 import type { PmxcfsState } from './pmxcfs/types.ts';
@@ -87,7 +88,6 @@ export interface ClusterSpec {
   readonly vmBootMs?: number;
 }
 
-const TIMEZONE = 'Europe/Berlin';
 /** Boot, services, membership, first rounds of everything that looks around. */
 const SETTLED_AFTER_MS = 180_000;
 const AUTHKEY = 'key of this cluster';
@@ -218,7 +218,7 @@ function assembleWorld(spec: ClusterSpec, seed: number): World {
       packages,
       release,
       rootPassword: ROOT_PASSWORD,
-      timezone: TIMEZONE,
+      timezone: DEFAULT_TIMEZONE,
     });
     Object.assign(installed.files, clusterFiles(spec, host), certificateFiles(spec, host));
     for (const unit of Object.values(installed.units)) {

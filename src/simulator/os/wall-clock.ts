@@ -23,6 +23,11 @@ const WEEKDAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const MINUTE_MS = 60_000;
 const QUARTER_MS = 15 * MINUTE_MS;
 
+/** The zone of every scenario's hosts. It is computed, because a page's first `Intl` object takes long to create. */
+export const DEFAULT_TIMEZONE = 'Europe/Berlin';
+/** Since then, its summer time has lasted from the last Sunday in March to the last Sunday in October. */
+const EU_RULE_YEAR = 1996;
+
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 function formatOf(timezone: string): Intl.DateTimeFormat {
@@ -46,6 +51,7 @@ function formatOf(timezone: string): Intl.DateTimeFormat {
 
 /** Is this the name of a time zone? */
 export function isTimezone(name: string): boolean {
+  if (name === DEFAULT_TIMEZONE) return true;
   try {
     formatOf(name);
     return /^[A-Z]/.test(name);
@@ -70,7 +76,18 @@ interface ZoneTime {
   readonly name: string;
 }
 
+/** 01:00 UTC on the last Sunday of a month with 31 days. `month` counts from 1. */
+function clockChangeMs(year: number, month: number): number {
+  const weekdayOf31st = new Date(Date.UTC(year, month - 1, 31)).getUTCDay();
+  return Date.UTC(year, month - 1, 31 - weekdayOf31st, 1);
+}
+
 function readZone(epochMs: number, timezone: string): ZoneTime {
+  const year = new Date(epochMs).getUTCFullYear();
+  if (timezone === DEFAULT_TIMEZONE && year >= EU_RULE_YEAR) {
+    const isSummer = epochMs >= clockChangeMs(year, 3) && epochMs < clockChangeMs(year, 10);
+    return isSummer ? { offsetMs: 120 * MINUTE_MS, name: 'CEST' } : { offsetMs: 60 * MINUTE_MS, name: 'CET' };
+  }
   const parts = new Map(
     formatOf(timezone)
       .formatToParts(epochMs)

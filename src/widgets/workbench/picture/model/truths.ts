@@ -1,7 +1,9 @@
 /** Facts as sentences. Comes to the page with the simulator. */
 
+import { LOCALES } from '../../../../availability/notation/language.ts';
 import type { Fact } from '../../../../course/models/faults/facts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
+import { remembering } from '../../../../simulator/kernel/remembering.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
@@ -49,7 +51,8 @@ const TONES = {
   cephDegraded: 'degraded',
 } as const satisfies Record<Fact['code'], Tone>;
 
-const LISTS = { de: new Intl.ListFormat('de'), en: new Intl.ListFormat('en-GB') };
+/** Created on first use: a page's first `Intl` object loads the locale data, which would delay the first command. */
+const listFormat = remembering((locale: string) => new Intl.ListFormat(locale));
 
 /** A span that runs down, in whole seconds. */
 function countdown(ms: number, lang: Lang): string {
@@ -72,7 +75,7 @@ function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {
     ...('host' in fact ? { host: fact.host } : {}),
     ...('guest' in fact ? { guest: fact.guest } : {}),
     ...('count' in fact ? fact.count : {}),
-    ...('names' in fact ? { names: LISTS[lang].format(fact.names) } : {}),
+    ...('names' in fact ? { names: listFormat(LOCALES[lang]).format(fact.names) } : {}),
     ...('inMs' in fact ? { span: countdown(fact.inMs, lang) } : {}),
     ...('network' in fact ? { network: fact.network } : {}),
     ...('byMs' in fact ? { span: spanText(fact.byMs, lang) } : {}),
@@ -131,7 +134,7 @@ export function truthsOf(
     const sentence = () => {
       if (fact.code === 'obstacle') return describeObstacle(fact.obstacle);
       if (!shared || hosts.length === 1) return text(`fact.${fact.code}`, values);
-      return text(`fact.${shared}.many`, { ...values, host: LISTS[lang].format(hosts) });
+      return text(`fact.${shared}.many`, { ...values, host: listFormat(LOCALES[lang]).format(hosts) });
     };
     return { key: group.map(keyOfFact).join(), tone: TONES[fact.code], text: sentence() };
   });
