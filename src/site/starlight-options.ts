@@ -2,6 +2,7 @@
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
 import { ROUTE_LOCALES, siteTexts } from './lang.ts';
+import { keepEarlyLines } from './scripts/early-lines.ts';
 import { guardStorage } from './scripts/storage-guard.ts';
 
 /** Everything but the plugins. */
@@ -30,7 +31,7 @@ export function starlightOptions(): StarlightUserConfig {
       PageFrame: './src/site/page/PageFrame.astro',
     },
     head: [
-      { tag: 'script', content: `(${guardStorage})()` },
+      { tag: 'script', content: `(${guardStorage})();(${keepEarlyLines})()` },
       {
         tag: 'meta',
         attrs: { name: 'theme-color', content: '#fbfaf6', media: '(prefers-color-scheme: light)' },

@@ -36,6 +36,21 @@ test('a button that is pressed before a widget listens does its work', async ({ 
   await expect(calculator.locator('.widget-happened')).toContainText('MTBF 6');
 });
 
+test('lines that are entered before the terminal listens run in order, below a picture', async ({
+  page,
+  network,
+}) => {
+  const wake = await openAsleep(page, network, '/en/terminal/');
+  await expect(page.locator('[data-node=PMX1]')).toBeVisible();
+  await page.locator('.term-entry input').click();
+  await page.keyboard.type('x=early\necho "[$x]"\nech');
+  wake();
+  await expect(page.locator('.term-panel')).toContainText('[early]');
+  await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+  await page.keyboard.type('o "<$x>"\n');
+  await expect(page.locator('.term-panel')).toContainText('<early>');
+});
+
 test('a bet that is placed before the page listens is placed, and the page stays', async ({
   page,
   network,

@@ -108,6 +108,10 @@ function Entry({ text, desk, view }: Props) {
 
   useLayoutEffect(() => {
     const early = field.current?.value ?? '';
+    // Entered before this script arrived: see `site/scripts/early-lines.ts`.
+    const lines = field.current?.dataset.earlyLines;
+    delete field.current?.dataset.earlyLines;
+    if (lines) desk.paste(host, lines);
     if (early !== '' && desk.line(host).text === '') desk.setLine(host, early, early.length);
   }, [desk, host]);
 
