@@ -1,0 +1,27 @@
+/** Puts a lab's page and what it preloads into the browser's cache when the reader has come to its card. */
+
+const FILES = 'link[rel=modulepreload], link[rel=stylesheet]';
+
+/** Safari ignores `<link rel="prefetch">`, but every browser caches what `fetch` has read. */
+const fetchText = async (url: URL) => (await fetch(url, { priority: 'low' })).text();
+
+async function prefetch(address: string): Promise<void> {
+  const url = new URL(address);
+  const page = new DOMParser().parseFromString(await fetchText(url), 'text/html');
+  // One after the other, so that what the reader asks for meanwhile finds a free connection.
+  for (const link of page.querySelectorAll(FILES))
+    await fetchText(new URL(link.getAttribute('href') ?? '', url));
+}
+
+export function prefetchLabs(): void {
+  if ('connection' in navigator && Object(navigator.connection).saveData) return;
+  const observer = new IntersectionObserver((entries) => {
+    for (const { target, isIntersecting } of entries) {
+      if (!isIntersecting || !(target instanceof HTMLAnchorElement)) continue;
+      observer.unobserve(target);
+      // The lab's page reports a file that really cannot be loaded.
+      prefetch(target.href).catch(() => undefined);
+    }
+  });
+  for (const link of document.querySelectorAll('a[data-lab]')) observer.observe(link);
+}
