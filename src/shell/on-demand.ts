@@ -18,6 +18,8 @@ export const shellRooms: readonly RoomFactory<ShellWorld>[] = [...clusterRooms, 
 
 const scenarios: Readonly<Record<string, ClusterSpec>> = presets;
 
+const clone = (world: ShellWorld) => cloneWorld(world, ['events', 'output']);
+
 /** A preset, or a cluster that somebody has put together. */
 function labNamed(name: string): ClusterSpec | undefined {
   if (Object.hasOwn(scenarios, name)) return scenarios[name];
@@ -56,7 +58,6 @@ export function shellWorld(spec: ClusterSpec, seed: number): ShellWorld {
  */
 export function shellDefinition(scenario: string | ClusterSpec, seed: number): Definition<ShellWorld> {
   const spec = specOf(scenario);
-  const clone = (world: ShellWorld) => cloneWorld(world, ['events', 'output']);
   let first: ShellWorld | undefined;
   return {
     start() {
@@ -69,6 +70,11 @@ export function shellDefinition(scenario: string | ClusterSpec, seed: number): D
     rooms: shellRooms,
     clone,
   };
+}
+
+/** What a run starts from when its first World exists already. */
+export function definitionOf(world: ShellWorld): Definition<ShellWorld> {
+  return { start: () => clone(world), rooms: shellRooms, clone };
 }
 
 /** A fresh run of a scenario. Sessions are opened with the input `shell.open`. */

@@ -10,13 +10,19 @@ import { filesOfLanguage, type SiteFiles } from '../integrations/site-files.ts';
 const PAGE_CUT =
   /(?=<(?:script|style|template|link|header|nav|details|li|svg|main|footer|section|figure|p|h\d)[ >])|(?<=<\/(?:script|style|svg)>)/;
 
+/** Prepared Worlds would add a tenth to the download, and a page without one runs its setup instead. */
+const PREPARED_WORLD = /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>/;
+
 function pack(files: SiteFiles): Buffer {
   // Latin-1 maps bytes to characters one to one, so binary files survive.
   const pieces = new Map<string, number>();
   const indexOf = (piece: string) => pieces.get(piece) ?? pieces.set(piece, pieces.size).size - 1;
   const entries = [...files].map(([path, content]) => {
     const text = content.toString('latin1');
-    return [path, (path.endsWith('.html') ? text.split(PAGE_CUT) : [text]).map(indexOf)] as const;
+    return [
+      path,
+      (path.endsWith('.html') ? text.replace(PREPARED_WORLD, '').split(PAGE_CUT) : [text]).map(indexOf),
+    ] as const;
   });
   const header: PackHeader = {
     lengths: [...pieces.keys()].map(({ length }) => length),

@@ -11,7 +11,7 @@ type Shared = 'lang' | 'name' | 'scene' | 'hosts' | 'view' | 'conceal' | 'canFau
 
 interface Props
   extends Required<Pick<WorkbenchProps, Shared>>,
-    Pick<WorkbenchProps, 'picture' | 'adaptPicture'> {
+    Pick<WorkbenchProps, 'picture' | 'firstPicture' | 'adaptPicture'> {
   /** The host whose terminal is in front. */
   readonly host: string;
   readonly onView: (view: WorkbenchView) => void;
@@ -35,7 +35,14 @@ export function ClusterPane(props: Props) {
       return Web && <Web lang={lang} scene={name} scenario={scene.scenario} hosts={hosts} />;
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;
     const description = isDescribed && Description && <Description lang={lang} scene={scene} />;
-    return <ClusterPicture {...shared} adapt={adaptPicture} description={description} />;
+    return (
+      <ClusterPicture
+        {...shared}
+        initial={props.firstPicture}
+        adapt={adaptPicture}
+        description={description}
+      />
+    );
   }, [
     lang,
     scene,

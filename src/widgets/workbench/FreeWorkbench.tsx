@@ -15,7 +15,8 @@ import { UseInTalk } from './UseInTalk.tsx';
 import { useExercise } from './useExercise.ts';
 import { Workbench } from './Workbench.tsx';
 
-interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'canBeOlder' | 'view'> {
+interface Props
+  extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'canBeOlder' | 'view' | 'firstPicture'> {
   /** Name of the scene on this page; also the widget's id. */
   readonly scene: string;
   readonly scenario: string | Start;

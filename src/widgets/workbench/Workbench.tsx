@@ -111,6 +111,7 @@ export function Workbench(props: WorkbenchProps) {
           <ClusterPane
             {...{ lang, name, scene, hosts, host, view, conceal, canFault }}
             picture={props.picture}
+            firstPicture={props.firstPicture}
             adaptPicture={props.adaptPicture}
             onView={setView}
           />

@@ -32,6 +32,8 @@ export interface WorkbenchProps {
   readonly conceal?: Conceal;
   /** Replaces the cluster picture, and hides the pool view and the states in the terminal's tabs. */
   readonly picture?: ComponentChildren;
+  /** The cluster picture until the simulator has loaded, from the build. */
+  readonly firstPicture?: ClusterView | undefined;
   /** Changes the cluster picture's view before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
   readonly canFault?: boolean;

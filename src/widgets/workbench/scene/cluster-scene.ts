@@ -6,12 +6,13 @@ import { encodeRun, readRun } from '../../../course/saved-run.ts';
 import { buildStart } from '../../../course/start/build.ts';
 import type { Start, StepsReference } from '../../../course/start/start.ts';
 import { type Task, withDownloads } from '../../../course/task.ts';
-import { shellDefinition } from '../../../shell/on-demand.ts';
+import { definitionOf, shellDefinition } from '../../../shell/on-demand.ts';
 import { prefetchPrograms, registry, wordsIn } from '../../../shell/programs/registry.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import { Simulation } from '../../../simulator/kernel/simulation.ts';
 import { isMilestone } from '../../../simulator/story/milestones.ts';
 import { download } from '../../ui/frame/download.ts';
+import { preparedWorld } from './prepared-world.ts';
 import type { SceneRuntime } from './runtime.ts';
 
 /** Logs in on every host the journal has no login for. This also gives the setup's sessions the page's language. */
@@ -39,9 +40,11 @@ function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
 }
 
 export function buildCluster(start: Start, lang: Lang = FALLBACK_LANGUAGE): Task<Simulation<ShellWorld>> {
-  return withDownloads(() => {
+  return withDownloads(function* () {
+    const prepared = yield* preparedWorld(start);
+    if (prepared) return new Simulation(definitionOf(prepared));
     registry.getAll(setupPrograms(start));
-    return buildStart(start, {
+    return yield* buildStart(start, {
       define: shellDefinition,
       loadSetup: (reference) => loadSetup(reference, lang),
     });

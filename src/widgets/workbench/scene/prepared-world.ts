@@ -1,0 +1,23 @@
+/** The World that the build has put into a page for the page's own Start (`site/worlds/PreparedWorld.astro`). */
+import { unpackWorld } from '../../../course/start/packed-world.ts';
+import { isSameStart, type Start } from '../../../course/start/start.ts';
+import { type Task, waitFor } from '../../../course/task.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+
+const unpacked = new WeakMap<Element, ShellWorld>();
+
+/** Undefined for any other Start, and for a page that arrived incomplete: the caller then runs the setup. */
+export function* preparedWorld(start: Start): Task<ShellWorld | undefined> {
+  if (typeof document === 'undefined') return undefined;
+  // With cached scripts, the workbench can start before the rest of the page has arrived.
+  if (document.readyState === 'loading')
+    yield* waitFor(new Promise((resolve) => addEventListener('DOMContentLoaded', resolve)));
+  const element = document.querySelector<HTMLElement>('script[data-prepared-start]');
+  if (!element || !isSameStart(JSON.parse(element.dataset.preparedStart ?? ''), start)) return undefined;
+  try {
+    if (!unpacked.has(element)) unpacked.set(element, unpackWorld(element.textContent));
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  return unpacked.get(element);
+}

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { packWorld, unpackWorld } from '../../../../src/course/start/packed-world.ts';
+import { simulationOf } from '../../../../src/course/start/simulation.ts';
+
+const { world } = simulationOf({ cluster: 'pair' });
+const repacked = <Extra extends object>(extra: Extra) =>
+  unpackWorld(packWorld({ ...world, ...extra })) as typeof world & Extra;
+
+describe('a packed World', () => {
+  it('keeps one object in several places one, and equal objects apart', () => {
+    const shared = { list: [1] };
+    const { one, two, equal, list } = repacked({
+      one: shared,
+      two: [shared],
+      equal: { list: [1] },
+      list: shared.list,
+    });
+    expect(two[0]).toBe(one);
+    expect(list).toBe(one.list);
+    expect(equal).not.toBe(one);
+  });
+
+  it('keeps what JSON cannot express, and the order of keys', () => {
+    const odd = { gone: undefined, list: [undefined, -0, Number.NaN, Number.NEGATIVE_INFINITY], last: null };
+    const copy = repacked({ odd }).odd;
+    expect(copy).toStrictEqual(odd);
+    expect(Object.keys(copy)).toEqual(['gone', 'list', 'last']);
+  });
+
+  it('holds a long text once', () => {
+    const texts = Array.from({ length: 3 }, () => 'key '.repeat(100));
+    expect(packWorld({ ...world, ...{ texts } }).match(/(key ){100}/g)).toHaveLength(1);
+    expect(repacked({ texts }).texts).toEqual(texts);
+  });
+
+  it('names the place of a value that is not plain data', () => {
+    expect(() => repacked({ odd: [new Map()] })).toThrow('not plain data at odd.0');
+  });
+});
