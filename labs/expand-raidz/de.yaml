@@ -1,0 +1,39 @@
+title: RAIDZ um eine Disk erweitern
+intro: Ein RAIDZ aus drei Disks bekommt eine vierte, im laufenden Betrieb. Der naheliegende Befehl ist der falsche.
+onHardware: "Die Befehle sind dieselben, ab OpenZFS 2.3 (Proxmox VE 9). Bei echten Disks dauert das Verteilen Stunden bis Tage. Der Pool arbeitet weiter, und ein Neustart unterbricht es nur. `zfs rewrite` wirkt nur auf Dateien: VM-Disks sind zvols, verschieben Sie sie auf einen anderen Storage und zurück. Neu geschriebene Dateien überträgt die nächste Replikation vollständig, außer mit `-P` (ab OpenZFS 2.4)."
+steps:
+  attach:
+    title: Die vierte Disk anhängen
+    task: Der Pool r1 auf PMX1 ist ein RAIDZ1 aus drei Dateien. Erweitern Sie diesen vdev um `/root/f3` und warten Sie, bis die Daten verteilt sind.
+    predict:
+      question: Die vorhandenen Daten haben einen Teil Parität auf zwei Teile Daten. Was wird die Erweiterung daran ändern?
+      why: Die Erweiterung verteilt die alten Blöcke auf vier Disks, berechnet ihre Parität aber nicht neu. Nur neu geschriebene Blöcke nutzen die neue Breite.
+      options:
+        unchanged: Nichts
+        converted: Es wird ein Teil Parität auf drei Teile Daten.
+        double-parity: Es werden zwei Teile Parität auf zwei Teile Daten.
+    hints:
+      - "`attach` erweitert einen bestehenden vdev. `add` legt einen neuen an."
+      - "`zpool attach POOL VDEV DISK`. Wie der vdev heißt, steht in `zpool status`."
+    warnings:
+      data: "`/r1/data` fehlt oder ist unvollständig. Setzen Sie den Schritt zurück."
+      added: "`zpool add` hat einen zweiten vdev angelegt, der sich neben einem RAIDZ nicht mehr entfernen lässt. Setzen Sie den Schritt zurück und verwenden Sie `zpool attach`."
+      other-disk: Sie haben `/root/f4` statt `/root/f3` verwendet. Ein RAIDZ gibt keine Disk wieder her. Setzen Sie den Schritt zurück.
+    done: Der vdev hat jetzt vier Disks und weiterhin einfache Parität.
+  rewrite:
+    title: Alte Daten neu schreiben
+    task: Alte Blöcke haben noch einen Teil Parität auf zwei Teile Daten. Notieren Sie ALLOC aus `zpool list r1`. Schreiben Sie dann `/r1/data` mit `zfs rewrite` neu, damit die Datei die neue Breite nutzt.
+    hints:
+      - "`cp` genügt nicht: Ohne `--reflink=never` verweist die Kopie auf die alten Blöcke. Löschen Sie eine solche Kopie mit `rm`."
+      - "`zfs rewrite DATEI`"
+    warnings:
+      data: "`/r1/data` fehlt oder ist unvollständig. Setzen Sie den Schritt zurück."
+    done: "ALLOC in `zpool list` sinkt dadurch um fast 40 MiB. Nötig ist das nicht: Alte Blöcke bleiben lesbar und geschützt, sie belegen nur mehr Platz."
+mistake:
+  title: add statt attach
+  task: Jemand versucht `zpool add`. ZFS lehnt ab, also erzwingt er es mit `-f`.
+  done: Jetzt steht neben dem RAIDZ eine einzelne Disk ohne jeden Schutz. Fällt sie aus, ist der ganze Pool verloren. Entfernen lässt sie sich auch nicht mehr.
+wayBack:
+  title: Den Schaden begrenzen
+  task: Die einzelne Disk bekommt einen Partner und wird zum Mirror.
+  done: Der Pool ist wieder redundant, mischt aber RAIDZ und Mirror. Das behebt nur ein neuer Pool. Prüfen Sie Änderungen vorab mit `zpool add -n`.

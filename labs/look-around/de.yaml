@@ -1,0 +1,69 @@
+title: Einen fremden Server kennenlernen
+intro: Sie übernehmen den Server PMX1, auf dem angeblich alles läuft. Prüfen Sie Version und Storage. Die Hosts PMX2 und zeuge brauchen Sie erst in späteren Labs; zeuge liefert dort die dritte Stimme des Clusters.
+onHardware: Die Befehle sind dieselben. Bleibt die Disk danach OFFLINE oder REMOVED, hilft `zpool online POOL DISK`.
+steps:
+  version:
+    title: Die Version abfragen
+    task: Geben Sie im Terminal von PMX1 `pveversion` ein (ein Wort) und drücken Sie Enter. Die Tabulatortaste vervollständigt Befehle.
+    hints:
+      - Die Version steht hinter „pve-manager/“.
+      - "`pveversion`"
+    questions:
+      manager:
+        question: Welche Version von Proxmox VE läuft hier?
+        options:
+          kernel:
+            text: "{kernel}"
+            why: Das ist der Kernel.
+          manager:
+            text: "{manager}"
+            why: Sie steht hinter „pve-manager/“.
+          commit:
+            text: "{commit}"
+            why: Das ist der Quelltextstand, aus dem das Paket gebaut wurde.
+    done: Diese Zeile gehört in jede Anfrage beim Support.
+  pool:
+    title: Den Pool prüfen
+    task: Die Daten von PMX1 liegen im ZFS-Pool tank. Prüfen Sie seinen Zustand mit `zpool status`.
+    hints:
+      - Lesen Sie die Zeile `state:` und die Disks unter `config:`. Erscheint „no pools available“, wechseln Sie ins Terminal von PMX1.
+      - "`zpool status`"
+    warnings:
+      mended: Dem Pool fehlt keine Disk mehr. Die Fragen gelten dem Zustand davor. Setzen Sie den Schritt zurück.
+    questions:
+      state:
+        question: Was steht hinter `state:`?
+        options:
+          online:
+            text: ONLINE
+            why: ONLINE bedeutet, dass alle Disks verfügbar sind.
+          degraded:
+            text: DEGRADED
+            why: DEGRADED bedeutet, dass eine Disk fehlt, aber alle Daten noch lesbar sind.
+          faulted:
+            text: FAULTED
+            why: FAULTED bedeutet, dass der Pool nicht nutzbar ist.
+      disk:
+        question: Welche Disk fehlt?
+        why: Der Baum unter `config:` nennt jede Disk mit ihrem Zustand.
+        options:
+          nvme-a: nvme-A
+          nvme-b: nvme-B
+    done: Im Betrieb fällt das nicht auf, denn alle Dateien sind lesbar. Fiele auch die zweite Disk aus, wären sie verloren.
+  mend:
+    title: Die Disk wieder einstecken
+    task: Die Disk nvme-B sitzt nicht richtig im Schacht. Stecken Sie sie wieder ein.
+    predict:
+      question: Was wird ZFS auf die Disk kopieren, wenn sie zurück ist?
+      why: ZFS merkt sich, welche Schreibzugriffe eine Disk verpasst hat. Hier waren es keine, deshalb war der Pool sofort wieder vollständig.
+      options:
+        whole-disk: Die ganze andere Disk, Sektor für Sektor
+        all-data: Alle Daten des Pools
+        changes: Nur, was in der Zwischenzeit geschrieben wurde
+    hints:
+      - Wählen Sie „Disk einstecken“ und prüfen Sie das Ergebnis mit `zpool status`.
+    warnings:
+      detached: tank ist kein Mirror mehr. Ohne die zweite Disk meldet der Pool zwar ONLINE, hat aber keine Redundanz. Setzen Sie den Schritt zurück.
+    buttons:
+      plug-disk PMX1 nvme1n1: Disk einstecken
+    done: Der Mirror ist wieder vollständig. Das Nachholen verpasster Schreibzugriffe heißt Resilver.

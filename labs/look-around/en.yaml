@@ -1,0 +1,69 @@
+title: Get to know a server
+intro: You have inherited the server PMX1 and are told that all is well. Check its version and storage. The hosts PMX2 and zeuge (German for “witness”) are only needed in later labs.
+onHardware: The commands are the same. If the disk stays OFFLINE or REMOVED afterwards, `zpool online POOL DISK` helps.
+steps:
+  version:
+    title: Check the version
+    task: Type `pveversion` (one word) in the terminal of PMX1 and press Enter. The Tab key completes commands.
+    hints:
+      - Look at the number after “pve-manager/”.
+      - "`pveversion`"
+    questions:
+      manager:
+        question: Which version of Proxmox VE runs here?
+        options:
+          kernel:
+            text: "{kernel}"
+            why: That is the kernel.
+          manager:
+            text: "{manager}"
+            why: The version follows “pve-manager/”.
+          commit:
+            text: "{commit}"
+            why: That is the commit the package was built from.
+    done: This line belongs in every support request.
+  pool:
+    title: Check the pool
+    task: PMX1 stores its data in the ZFS pool tank. Check its health with `zpool status`.
+    hints:
+      - Read the `state:` line and the disks under `config:`. If you get “no pools available”, switch to the terminal of PMX1.
+      - "`zpool status`"
+    warnings:
+      mended: The pool is no longer missing a disk. The questions are about its earlier state. Reset the step.
+    questions:
+      state:
+        question: What does the `state:` line show?
+        options:
+          online:
+            text: ONLINE
+            why: ONLINE means that all disks are available.
+          degraded:
+            text: DEGRADED
+            why: DEGRADED means that a disk is missing, but all data is still readable.
+          faulted:
+            text: FAULTED
+            why: FAULTED means that the pool is unusable.
+      disk:
+        question: Which disk is missing?
+        why: The tree below `config:` lists every disk with its state.
+        options:
+          nvme-a: nvme-A
+          nvme-b: nvme-B
+    done: Users would not notice, because all files are readable. If the second disk failed too, they would be lost.
+  mend:
+    title: Reseat the disk
+    task: The disk nvme-B has come loose in its bay. Plug it back in.
+    predict:
+      question: What will ZFS copy to the disk when it is back?
+      why: ZFS keeps track of the writes that a disk has missed. There were none here, so the pool was complete again at once.
+      options:
+        whole-disk: The whole other disk, sector by sector
+        all-data: All data in the pool
+        changes: Only what was written in the meantime
+    hints:
+      - Select “Plug in the disk” and check the result with `zpool status`.
+    warnings:
+      detached: tank is no longer a mirror. Without its second disk, the pool may report ONLINE but has no redundancy. Reset the step.
+    buttons:
+      plug-disk PMX1 nvme1n1: Plug in the disk
+    done: The mirror is complete again. Catching up on missed writes is called a resilver.

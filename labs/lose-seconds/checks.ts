@@ -1,0 +1,9 @@
+import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import { lineCount } from '../../src/course/exercise/facts/datasets.ts';
+
+export const answers: ExerciseCode['answers'] = {
+  'missing-lines': (_, world) => {
+    const left = lineCount(world, 'PMX1', 'tank/a', 'log');
+    return { value: lineCount(world, 'PMX1', 'tank/b', 'log') - left, errors: { left } };
+  },
+};

@@ -1,0 +1,33 @@
+title: Set up one storage for two pools
+intro: A guest can run on either node only if the pool and storage have the same names on both. Set this up.
+onHardware: "The commands are the same, but your disks have different names: `ls -l /dev/disk/by-id`. If you installed Proxmox VE on ZFS, both nodes have `rpool` and the storage `local-zfs` already; that serves the same purpose."
+steps:
+  pool:
+    title: Create the second pool
+    task: PMX1 already has the pool tank. On PMX2, create a mirror with the same name from two unused disks, such as nvme-A and nvme-B in `/dev/disk/by-id`.
+    hints:
+      - "`zpool status` on PMX1 shows the layout to copy. Switch to the terminal of PMX2 for `zpool create`; on PMX1, these disks are already in use."
+      - "On PMX2: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
+    warnings:
+      first: The pool tank on PMX1 is missing or no longer ONLINE. Reset the step.
+      other-name: The pool on PMX2 is not called tank. Rename it with `zpool export NAME` and `zpool import NAME tank`.
+      stripe: The pool on PMX2 has no redundancy. Remove it there with `zpool destroy tank`, and put `mirror` before the disks when you create it again.
+    done: The pools are independent. Because they share a name, one storage entry can refer to both.
+  storage:
+    title: Add the storage
+    task: Use `pvesm add` to add the pool as the `zfspool` storage vmdata for both nodes.
+    hints:
+      - The storage configuration is cluster-wide. One command on either node is enough.
+      - "`pvesm add zfspool NAME --pool POOL --content images,rootdir --sparse 1 --nodes PMX1,PMX2`"
+    warnings:
+      other-type: vmdata is not a `zfspool` storage for the pool tank. Remove the entry with `pvesm remove vmdata` and add it again.
+      one-node: vmdata is not active on both nodes. `pvesm set vmdata --nodes PMX1,PMX2` makes it available to both.
+    done: "`pvesm status` shows the storage as active on both nodes. A guest finds `vmdata:vm-100-disk-0` on any node that the disk has been replicated to."
+mistake:
+  title: A separate storage per node
+  task: Someone adds vmdata1 for PMX1 and vmdata2 for PMX2, puts VM 100 on vmdata1 and later tries to migrate it.
+  done: "“storage vmdata1 is not available on node PMX2”: the VM cannot be migrated or replicated. This often goes unnoticed until a node fails."
+wayBack:
+  title: Switch to one storage ID
+  task: Add a storage for both nodes and move the disk to it. Then remove the other two entries.
+  done: The VM can now migrate. The move copied the whole disk within the same pool, which takes a long time for large VMs.

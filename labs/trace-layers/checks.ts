@@ -1,0 +1,12 @@
+import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import { diskBehind, readErrorsOf } from '../../src/course/exercise/facts/hosts.ts';
+
+const DIRECTORY = '/srv/backup';
+
+export const answers: ExerciseCode['answers'] = {
+  disk: (_, world) => ({ right: [diskBehind(world, 'PMX1', DIRECTORY) ?? ''] }),
+  'read-errors': (_, world) => {
+    const value = readErrorsOf(world, 'PMX1', diskBehind(world, 'PMX1', DIRECTORY));
+    return { value, errors: { 'other-disk': 0, normalised: 100 - value } };
+  },
+};
