@@ -122,7 +122,7 @@ const LAYERS: readonly Layer[] = [
   { name: 'picture-base', roots: [PICTURE, ...SIMULATOR], onlyWith: [PICTURE, SCENES] },
   {
     name: 'workbench-base',
-    roots: [WORKBENCH, 'src/widgets/workbench/terminal/useSavedRun.ts'],
+    roots: [WORKBENCH, 'src/widgets/workbench/useExercise.ts'],
     onlyWith: [SCENES],
   },
 ];
