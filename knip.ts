@@ -23,6 +23,8 @@ const entry = [
   'src/site/offline/service-worker.ts',
   // Only released lessons use these.
   'src/compat/components/*.astro',
+  // Only released labs import these.
+  'labs/live-demo/*.ts',
   'tools/*/run.ts',
 ];
 

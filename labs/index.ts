@@ -26,10 +26,7 @@ export async function loadExercise(
   return adaptLab((await import(`./${folder}/lab.ts`)).lab, lang, lesson);
 }
 
-export const loadSetup: SetupLoader = async (reference) => {
-  if ('demo' in reference && !CATALOG.some(({ kind }) => kind === 'demo'))
-    return (await import('./live-demo/old-setup.ts')).oldSetup(reference.demo);
-  return referencedSetup(await loadExercise(referencedId(reference)), reference);
-};
+export const loadSetup: SetupLoader = async (reference) =>
+  referencedSetup(await loadExercise(referencedId(reference)), reference);
 
 export { labName } from './name.ts';

@@ -21,7 +21,7 @@ export function DemoNotes({ lang, performer, notes }: Props) {
   const text = presenterTexts(lang);
   const play = performer.play.value;
   const index = shownIndex(play);
-  const { steps } = performer.screenplay;
+  const { steps } = performer;
   const step = steps[index];
   // Until a step has started, it is itself what the next press brings.
   const next = steps[play.phase === 'ready' ? index : index + 1];
@@ -58,12 +58,12 @@ export function DemoNotes({ lang, performer, notes }: Props) {
       {step && hasBegun ? (
         <section class="slide-demo-notes not-content">
           {play.state.kind === 'taken-over' ? <p class="demo-notice">{text('demoIsYours')}</p> : null}
-          {step.say[lang] ? <p class="slide-demo-say">{step.say[lang]}</p> : null}
+          {step.notes ? <p class="slide-demo-say">{step.notes}</p> : null}
         </section>
       ) : null}
       {createPortal(
         <section class="slide-demo-next not-content">
-          <p class="slide-cue">{next ? text('demoNext', { title: next.title[lang] }) : text('demoLast')}</p>
+          <p class="slide-cue">{next ? text('demoNext', { title: next.title }) : text('demoLast')}</p>
           {next ? <StepCommands step={next} /> : null}
         </section>,
         notes.parentElement ?? notes,

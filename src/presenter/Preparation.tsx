@@ -31,11 +31,11 @@ function DemoCheck({ lang, text }: { readonly lang: Lang; readonly text: Texts<P
   const [rehearsal, setRehearsal] = useState<Rehearsal | undefined>(undefined);
   const rehearse = async () => {
     const { rehearseDemo } = await download(() => import('./rehearse-demo.ts'));
-    await rehearseDemo(setRehearsal);
+    await rehearseDemo(lang, setRehearsal);
   };
   const sentence = () => {
     if (!rehearsal) return text('prep.demo.open');
-    if (rehearsal.kind === 'failed') return text('prep.demo.no', { title: rehearsal.title[lang] });
+    if (rehearsal.kind === 'failed') return text('prep.demo.no', { title: rehearsal.title });
     const { step, steps } = rehearsal;
     return text(rehearsal.kind === 'passed' ? 'prep.demo.yes' : 'prep.demo.running', { step, steps });
   };

@@ -1,27 +1,32 @@
 /** Plays the whole demo on a cluster of its own, so that the presenter knows that it runs on this machine. */
-import { liveDemo } from '../../labs/live-demo/screenplay.ts';
 import { DemoPlayer } from '../course/demo/player.ts';
-import { type BothLanguages, type ScriptStep, typedCommands } from '../course/demo/screenplay.ts';
+import { typedCommands } from '../course/demo/typed-commands.ts';
+import type { Step } from '../course/exercise/exercise.ts';
+import { DEMO_ID } from '../course/exercise/play.ts';
 import { simulationStage } from '../course/script/stage.ts';
-import { startSimulation } from '../shell/simulation.ts';
+import { simulationOf } from '../course/start/simulation.ts';
 import type { OutputChunk } from '../shell/types.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
+import { loadExercise } from '../widgets/workbench/exercises.ts';
 import { screenOf } from '../widgets/workbench/terminal/screen.ts';
 
 export type Rehearsal =
   | { readonly kind: 'running' | 'passed'; readonly step: number; readonly steps: number }
-  | { readonly kind: 'failed'; readonly title: BothLanguages };
+  | { readonly kind: 'failed'; readonly title: string };
 
-function hasDecidingLines(step: ScriptStep, output: readonly OutputChunk[]): boolean {
-  const { lines } = screenOf(output, typedCommands(step).at(-1)?.on ?? '');
-  return (step.highlight ?? []).every((pattern) => lines.some((line) => pattern.test(line)));
+function hasDecidingLines(step: Step, output: readonly OutputChunk[]): boolean {
+  const { lines } = screenOf(output, typedCommands(step).at(-1)?.host ?? '');
+  return step.show.every((pattern) => lines.some((line) => pattern.test(line)));
 }
 
 /** Tells after each step how far it is; the page may draw in between. */
-export async function rehearseDemo(tell: (rehearsal: Rehearsal) => void): Promise<void> {
-  const stage = simulationStage(startSimulation(liveDemo.scenario));
-  const player = new DemoPlayer(liveDemo, stage);
-  const steps = liveDemo.steps.length;
-  for (const [index, step] of liveDemo.steps.entries()) {
+export async function rehearseDemo(lang: Lang, tell: (rehearsal: Rehearsal) => void): Promise<void> {
+  const demo = await loadExercise(DEMO_ID, lang);
+  if (!demo.start) throw new Error('The live demo has no cluster.');
+  const stage = simulationStage(simulationOf(demo.start));
+  const player = new DemoPlayer(demo.steps, stage);
+  const steps = demo.steps.length;
+  for (const [index, step] of demo.steps.entries()) {
     tell({ kind: 'running', step: index + 1, steps });
     await new Promise((resolve) => setTimeout(resolve));
     const from = stage.world.output.length;

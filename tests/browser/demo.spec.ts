@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { liveDemo } from '../../labs/live-demo/screenplay.ts';
+import { loadExercise } from '../../labs/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { expectResultOnScreen, expectStep, finishStep } from './support/demo.ts';
@@ -25,7 +25,7 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   await page.keyboard.press('Tab');
   await expect(button(page, 'Schritt starten')).toBeFocused();
   let report = '';
-  for (const step of liveDemo.steps) {
+  for (const step of (await loadExercise('live-demo')).steps) {
     await finishStep(page, 'Enter');
     await expectResultOnScreen(page, step);
     if (step.id === 'measure') report = await demo(page).locator('.xterm-rows').innerText();

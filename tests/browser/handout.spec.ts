@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { liveDemo } from '../../labs/live-demo/screenplay.ts';
+import { loadExercise } from '../../labs/index.ts';
 import { courseDocument, deckDocument } from '../../tools/handout/pages.ts';
 import { showDocument } from '../../tools/handout/show-document.ts';
 
@@ -45,7 +45,7 @@ for (const lang of ['de', 'en'] as const) {
     await expect(page.locator('article:not(:last-of-type)').locator(SOLUTION)).toHaveCount(0);
     expect(await page.locator('.solutions .lab-answer').count()).toBeGreaterThan(100);
     await expect(page.locator('.demo-steps > li').filter({ visible: true })).toHaveCount(
-      liveDemo.steps.length,
+      (await loadExercise('live-demo')).steps.length,
     );
     await expect(page.locator(SCREEN_ONLY).filter({ visible: true })).toHaveCount(0);
   });

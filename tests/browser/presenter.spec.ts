@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { liveDemo } from '../../labs/live-demo/screenplay.ts';
+import { loadExercise } from '../../labs/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { expectResultOnScreen, expectStep, finishStep } from './support/demo.ts';
@@ -28,7 +28,7 @@ const talkTitles = (page: Page) =>
 /** Plays the whole demo with a clicker, with a reload halfway. Returns its downtime and data loss. */
 async function playDemo(speaker: Page, audience: Page) {
   await expectStep(speaker, 'look-around', 'ready');
-  for (const step of liveDemo.steps) {
+  for (const step of (await loadExercise('live-demo')).steps) {
     await finishStep(speaker, 'PageDown');
     await expectStep(speaker, step.id, 'done');
     await expectResultOnScreen(audience, step);

@@ -1,9 +1,10 @@
 /** The JavaScript heap after the whole live demo has been played in the workbench. */
-import { liveDemo } from '../../labs/live-demo/screenplay.ts';
+import { loadExercise } from '../../labs/index.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 
 export function measureDemoHeap(base: string) {
   return withBrowser(async (browser) => {
+    const { steps } = await loadExercise('live-demo');
     const page = await browser.newPage(LAPTOP);
     page.setDefaultTimeout(120_000);
     const session = await page.context().newCDPSession(page);
@@ -12,13 +13,13 @@ export function measureDemoHeap(base: string) {
     await page.locator('.demo[data-phase=ready]').waitFor();
     await page.getByRole('button', { name: 'Run step', exact: true }).focus();
     let peakBytes = 0;
-    for (const { id } of liveDemo.steps) {
+    for (const { id } of steps) {
       // The first press starts the step, and the second skips to its result.
       await Promise.all([page.keyboard.press('Enter'), page.keyboard.press('Enter')]);
       await page.locator(`.demo[data-step="${id}"][data-phase=done]`).waitFor();
       peakBytes = Math.max(peakBytes, await heapBytes());
     }
     await session.send('HeapProfiler.collectGarbage');
-    return { steps: liveDemo.steps.length, peakBytes, retainedBytes: await heapBytes() };
+    return { steps: steps.length, peakBytes, retainedBytes: await heapBytes() };
   });
 }

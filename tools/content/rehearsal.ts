@@ -1,5 +1,6 @@
 /** How long the presenter speaks on each slide of the deck, against the time the slide is meant to take. */
-import { liveDemo } from '../../labs/live-demo/screenplay.ts';
+import { readExercise } from '../../labs/files.ts';
+import { textsIn } from '../../src/course/exercise/compile.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import {
   type Element,
@@ -114,7 +115,8 @@ export function rehearsalReport(lang: Lang): readonly string[] {
     return `${name.padEnd(16)} ${times}  ${some.length} ${some.length === 1 ? 'slide' : 'slides'}`;
   };
   const modules = [...new Set(slides.map(({ module }) => module))];
-  const demo = liveDemo.steps.reduce((seconds, { say }) => seconds + spokenSeconds(lang, say[lang]), 0);
+  const steps = Object.values(textsIn(readExercise('labs/live-demo').file, lang).steps ?? {});
+  const demo = steps.reduce((seconds, { notes = '' }) => seconds + spokenSeconds(lang, notes), 0);
   return [
     `  n lesson meant spoken   cues  title (${lang}, ${WORDS_PER_MINUTE[lang]} words a minute)`,
     ...slides.map(row),
@@ -122,7 +124,7 @@ export function rehearsalReport(lang: Lang): readonly string[] {
     `${''.padEnd(16)} spoken  in all`,
     sum('whole talk', talk),
     sum('short talk', shortTalk(talk)),
-    `${'live demo'.padEnd(16)} ${clock(demo).padStart(6)}         ${liveDemo.steps.length} steps, spoken while they are typed`,
+    `${'live demo'.padEnd(16)} ${clock(demo).padStart(6)}         ${steps.length} steps, spoken while they are typed`,
     ...modules.map((module) =>
       sum(
         `module ${module}`,

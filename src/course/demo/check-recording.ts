@@ -7,7 +7,7 @@ import { hostStates } from '../outcome.ts';
 import { simulationStage } from '../script/stage.ts';
 import type { Task } from '../task.ts';
 import { DemoPlayer } from './player.ts';
-import { commandOf, type RecordedStep, scriptOf } from './recording.ts';
+import { commandOf, playableSteps, type RecordedStep } from './recording.ts';
 
 export type StepOutcome = Pick<RecordedStep, 'state' | 'exitCode'>;
 
@@ -47,7 +47,7 @@ export function* checkRecording(
   simulation: Simulation<ShellWorld>,
   steps: readonly RecordedStep[],
 ): Task<ChangedStep[]> {
-  const player = new DemoPlayer(scriptOf(steps), simulationStage(simulation));
+  const player = new DemoPlayer(playableSteps(steps), simulationStage(simulation));
   const changed: ChangedStep[] = [];
   for (const [index, step] of steps.entries()) {
     yield index / steps.length;

@@ -1,11 +1,11 @@
-/** Plays a screenplay on a run: play, pause, next, jump, take over, hand back. Knows no clock and no page. */
+/** Plays the steps of a demo on a run: play, pause, next, jump, take over, hand back. Knows no clock and no page. */
 
+import type { Step } from '../exercise/exercise.ts';
+import type { Failure } from '../script/run.ts';
 import type { Stage, StageMark } from '../script/stage.ts';
 import { tidySession } from '../script/tidy.ts';
-import type { Failure, Instruction } from './instruction.ts';
-import { ReplayRun } from './replay-run.ts';
-import type { DemoStep, Script, ScriptStep } from './screenplay.ts';
-import { StepRun } from './step-run.ts';
+import { type Instruction, type Instructions, instructionsOf } from './instruction.ts';
+import { typedCommands } from './typed-commands.ts';
 
 /** Virtual milliseconds that pass between two looks when a step is played at once. */
 export const LOOK_MS = 100;
@@ -24,7 +24,7 @@ export type HandBack =
   /** The step in hand (or a later one) has been done by hand: the play goes on behind it. */
   | { readonly kind: 'continued'; readonly step: number }
   /** The run is not where the step leads: offer a jump to its start. The sentences say what is missing. */
-  | { readonly kind: 'astray'; readonly reasons: readonly { readonly de: string; readonly en: string }[] };
+  | { readonly kind: 'astray'; readonly reasons: readonly string[] };
 
 /** Where a step begins. `output` is the length of `world.output` then; older stored talks lack it. */
 export interface StepMark extends StageMark {
@@ -42,19 +42,17 @@ export interface PlayerMemory {
 }
 
 export class DemoPlayer {
-  readonly screenplay: Script;
+  readonly steps: readonly Step[];
   readonly #stage: Stage;
   #state: PlayerState = { kind: 'paused' };
   /** Index of the step in hand; the number of steps when all are done. */
   #index = 0;
   /** Where each step began, for those that have begun. */
   #marks: (StepMark | undefined)[];
-  #run: StepRun | ReplayRun | undefined;
-  /** When the step's `verify` commands start. Undefined until its checks are met. */
-  #verifyAtMs: number | undefined;
+  #run: Instructions | undefined;
 
-  constructor(screenplay: Script, stage: Stage) {
-    this.screenplay = screenplay;
+  constructor(steps: readonly Step[], stage: Stage) {
+    this.steps = steps;
     this.#stage = stage;
     this.#marks = [this.#mark()];
   }
@@ -68,8 +66,8 @@ export class DemoPlayer {
     return this.#index;
   }
 
-  get step(): ScriptStep | undefined {
-    return this.screenplay.steps[this.#index];
+  get step(): Step | undefined {
+    return this.steps[this.#index];
   }
 
   get memory(): PlayerMemory {
@@ -92,7 +90,8 @@ export class DemoPlayer {
 
   /** Goes on to the end, or with `untilStepEnds` to the end of the step in hand. */
   play(untilStepEnds = false): void {
-    if (this.#state.kind === 'taken-over') return;
+    // A failed step has to be reset first.
+    if (this.#state.kind === 'taken-over' || this.#state.kind === 'failed') return;
     this.#state = this.step ? { kind: 'playing', untilStepEnds } : { kind: 'finished' };
   }
 
@@ -107,17 +106,14 @@ export class DemoPlayer {
     const { step } = this;
     if (!step) return this.#finish();
     this.#run ??= this.#begin(step);
-    const { nowMs } = this.#stage.world.kernel;
-    if (nowMs < (this.#verifyAtMs ?? 0)) return { kind: 'wait', for: 'check', session: '' };
-    const instruction = this.#run.next();
-    if (instruction.kind === 'step-done' && step.verify && this.#verifyAtMs === undefined) {
-      this.#verifyAtMs = nowMs + (step.settleMs ?? 0);
-      this.#run = new StepRun({ ...step, faults: [], commands: step.verify, checks: [] }, this.#stage);
-      return this.next();
+    const { done, value } = this.#run.next();
+    if (!done) return value;
+    if (value) {
+      this.#state = { kind: 'failed', failure: value };
+      return { kind: 'failed', step: step.id, failure: value };
     }
-    if (instruction.kind === 'step-done') this.#advance(this.#state.untilStepEnds);
-    if (instruction.kind === 'failed') this.#state = { kind: 'failed', failure: instruction.failure };
-    return instruction;
+    this.#advance(this.#state.untilStepEnds);
+    return { kind: 'step-done', step: step.id };
   }
 
   /** Plays the rest of the step in hand at once and pauses behind it. Undefined, or why it failed. */
@@ -134,7 +130,7 @@ export class DemoPlayer {
    * a step that fails and says why.
    */
   jump(index: number): Failure | undefined {
-    const target = Math.min(Math.max(0, index), this.screenplay.steps.length);
+    const target = Math.min(Math.max(0, index), this.steps.length);
     this.rewindFor(target);
     while (this.#index < target) {
       const failure = this.completeStep();
@@ -172,16 +168,16 @@ export class DemoPlayer {
    * result of the previous one still holds.
    */
   handBack(isBetweenSteps = false): HandBack {
-    const { steps } = this.screenplay;
-    const isDone = (step: DemoStep) => step.checks.every((check) => check.isMet(this.#stage.world));
+    const { steps } = this;
+    const isDone = (step: Step) => step.goals.every((goal) => goal.isMet(this.#stage.world));
     const open = steps.findIndex((step, index) => index >= this.#index && step.isMilestone && !isDone(step));
     const reached = steps.findLastIndex(
       (step, index) => (open < 0 || index < open) && step.isMilestone && index >= this.#index && isDone(step),
     );
     if (reached < 0 && this.step) {
-      const { checks = [] } = steps[isBetweenSteps ? this.#index - 1 : this.#index] ?? {};
-      const unmet = checks.filter((check) => !check.isMet(this.#stage.world));
-      if (unmet.length > 0) return { kind: 'astray', reasons: unmet.map((check) => check.reason) };
+      const { goals = [] } = steps[isBetweenSteps ? this.#index - 1 : this.#index] ?? {};
+      const unmet = goals.filter((goal) => !goal.isMet(this.#stage.world));
+      if (unmet.length > 0) return { kind: 'astray', reasons: unmet.map((goal) => goal.text) };
     }
     for (const session of this.#sessions()) tidySession(this.#stage, session);
     if (reached >= 0) {
@@ -199,10 +195,9 @@ export class DemoPlayer {
     return { ...this.#stage.mark(), output: this.#stage.world.output.length };
   }
 
-  #begin(step: ScriptStep): StepRun | ReplayRun {
-    this.#verifyAtMs = undefined;
+  #begin(step: Step): Instructions {
     this.#marks[this.#index] ??= this.#mark();
-    return step.replay ? new ReplayRun(step, step.replay, this.#stage) : new StepRun(step, this.#stage);
+    return instructionsOf(step, this.#stage);
   }
 
   #advance(pauses: boolean): void {
@@ -232,6 +227,6 @@ export class DemoPlayer {
   }
 
   #sessions(): ReadonlySet<string> {
-    return new Set(this.screenplay.steps.flatMap((step) => step.commands.map((command) => command.on)));
+    return new Set(this.steps.flatMap(typedCommands).map(({ host }) => host));
   }
 }

@@ -1,8 +1,9 @@
-/** A demo that a presenter has recorded, as plain data, and the script that plays it. */
+/** A demo that a presenter has recorded, as plain data, and the steps that play it. */
 import * as z from 'zod/mini';
 import { keySchema, lineSchema, typeSchema } from '../../shell/session/inputs.ts';
 import { faultSchema } from '../../simulator/hardware/faults.ts';
-import type { Script, ScriptStep } from './screenplay.ts';
+import type { Step } from '../exercise/exercise.ts';
+import type { ScriptLine } from '../script/script.ts';
 
 export const STEPS_MAX = 100;
 export const ACTIONS_MAX = 2000;
@@ -45,23 +46,38 @@ export function commandOf({ actions }: Pick<RecordedStep, 'actions'>) {
   return first?.kind === 'shell.line' ? { on: first.session, line: first.text } : undefined;
 }
 
-const inBothLanguages = (text: string) => ({ de: text, en: text });
-
-function scriptStep(step: RecordedStep): ScriptStep {
-  const command = commandOf(step);
-  return {
-    id: `step-${step.id}`,
-    title: inBothLanguages(step.title),
-    caption: inBothLanguages(step.caption),
-    say: inBothLanguages(''),
-    commands: command ? [command] : [],
-    checks: [],
-    isMilestone: false,
-    timeoutMs: TIMEOUT_MS,
-    replay: step,
+/** After an edit of the demo, a command may take longer than it did in the recording, so it is waited for. */
+function linesOf({ actions, waitMs, keepsRunning }: RecordedStep): readonly ScriptLine[] {
+  const lineOf = (input: RecordedInput, isFirst: boolean): ScriptLine => {
+    if (input.kind !== 'shell.line') return { kind: 'input', input };
+    const { session: host, text } = input;
+    if (!isFirst) return { kind: 'answer', host, text };
+    return { kind: 'command', host, text, isRecorded: true, exit: keepsRunning ? 'any' : 'ends' };
   };
+  return [
+    ...actions.flatMap(({ afterMs, input }, index): ScriptLine[] => [
+      { kind: 'advance', ms: afterMs },
+      lineOf(input, index === 0),
+    ]),
+    { kind: 'advance', ms: waitMs },
+  ];
 }
 
-export function scriptOf(steps: readonly RecordedStep[]): Script {
-  return { steps: steps.map(scriptStep) };
+export function playableSteps(steps: readonly RecordedStep[]): readonly Step[] {
+  return steps.map((step) => ({
+    id: `step-${step.id}`,
+    title: step.title,
+    task: step.caption,
+    solution: linesOf(step),
+    timeoutMs: TIMEOUT_MS,
+    done: '',
+    notes: '',
+    hints: [],
+    goals: [],
+    guards: [],
+    advice: [],
+    buttons: [],
+    questions: [],
+    show: [],
+  }));
 }

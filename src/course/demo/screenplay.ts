@@ -1,7 +1,6 @@
-/** The vocabulary of a screenplay: what is typed where, what is said, and what must be true afterwards. */
+/** The types that labs written in TypeScript import. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
 
 export interface BothLanguages {
   readonly de: string;
@@ -9,7 +8,7 @@ export interface BothLanguages {
 }
 
 /** An answer to a question a program asks: to the first question not answered yet that contains `to`. */
-export interface PreparedAnswer {
+interface PreparedAnswer {
   readonly to: string;
   readonly line: string;
 }
@@ -47,46 +46,4 @@ export interface DemoStep {
   readonly isMilestone: boolean;
   /** Virtual milliseconds a command may run, and again the checks may take to come true. */
   readonly timeoutMs: number;
-}
-
-/** Inputs to repeat as they were recorded, each after a delay in virtual milliseconds. */
-export interface Replay {
-  readonly actions: readonly { readonly afterMs: number; readonly input: Input }[];
-  /** Virtual time that passes after the last input. */
-  readonly waitMs: number;
-  /** The step's command was still running when the next step began. */
-  readonly keepsRunning: boolean;
-}
-
-/** A step of the live demo. Its `caption` is shown before and while it runs, so it must not reveal the outcome. */
-export interface ScriptStep extends DemoStep {
-  /** Read-only commands that show the outcome. The player types them once the checks are met. */
-  readonly verify?: readonly TypedCommand[];
-  /** Virtual time to wait before `verify`, for the rest of the cluster to catch up with the checks. */
-  readonly settleMs?: number;
-  /** The outcome, shown after the step has run. */
-  readonly result?: BothLanguages;
-  /** The deciding lines in the terminal of the step's last command. */
-  readonly highlight?: readonly RegExp[];
-  /** Shows the pool instead of the cluster. */
-  readonly view?: 'pool';
-  /** Shows the measured downtime and data loss with the result. */
-  readonly showsOutage?: boolean;
-  /** Played instead of `faults` and `commands`, which then only describe the step. */
-  readonly replay?: Replay;
-}
-
-/** Everything the player types in a step, in order. */
-export function typedCommands(step: ScriptStep): readonly TypedCommand[] {
-  return [...step.commands, ...(step.verify ?? [])];
-}
-
-export interface Script {
-  readonly steps: readonly ScriptStep[];
-}
-
-export interface Screenplay extends Script {
-  readonly id: string;
-  /** Name of the scenario it begins with. */
-  readonly scenario: string;
 }

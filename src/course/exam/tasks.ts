@@ -3,6 +3,9 @@ import { textSeed } from '../../simulator/kernel/random.ts';
 import type { Measurement } from '../record/sections.ts';
 import type { Start } from '../start/start.ts';
 
+export const EXAM_ID = 'exam';
+
+/** The steps of `labs/exam` that count in a stored result. */
 export const TASKS = [
   'cluster',
   'qdevice',
@@ -15,7 +18,6 @@ export const TASKS = [
   'master-failover',
   'rescue',
 ] as const;
-export type TaskId = (typeof TASKS)[number];
 
 export const TASKS_TO_PASS = 8;
 

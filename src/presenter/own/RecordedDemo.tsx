@@ -1,6 +1,6 @@
 /** A recorded demo in the same player as the course's live demo. */
 import { useMemo } from 'preact/hooks';
-import { scriptOf } from '../../course/demo/recording.ts';
+import { playableSteps } from '../../course/demo/recording.ts';
 import { fingerprintOf } from '../../course/fingerprint.ts';
 import Demo from '../../widgets/activities/demo/Demo.tsx';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
@@ -8,13 +8,13 @@ import type { SlideOf } from './deck.ts';
 
 export function RecordedDemo({ lang, slide }: { readonly lang: Lang; readonly slide: SlideOf<'demo'> }) {
   const { id, start, hosts, steps } = slide;
-  const script = useMemo(() => scriptOf(steps), [steps]);
+  const recorded = useMemo(() => playableSteps(steps), [steps]);
   // After an edit the name changes, so a window does not restore its position in the old steps.
   const name = useMemo(() => `${id}-${fingerprintOf({ start, steps })}`, [slide]);
   const outline = { title: steps[0]?.title ?? '', caption: steps[0]?.caption ?? '', count: steps.length };
   return (
     <Demo
-      {...{ lang, script, hosts, outline }}
+      {...{ lang, recorded, hosts, outline }}
       scene={name}
       scenario={start}
       from={0}

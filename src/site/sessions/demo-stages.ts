@@ -1,8 +1,7 @@
 /** How far the live demo has come: a session of a lesson can begin at each of its stages. */
-import { liveDemo } from '../../../labs/live-demo/screenplay.ts';
-import type { DemoStep } from '../../course/demo/screenplay.ts';
+import { demoStep } from './demo-file.ts';
 
-/** Steps of the screenplay that lead from one stage to the next, and how long it takes until all is settled. */
+/** Steps of the demo that lead from one stage to the next, and how long it takes until all is settled. */
 const STAGES = {
   pools: { steps: ['pools'], settles: '0s' },
   storage: { steps: ['storage'], settles: '0s' },
@@ -19,19 +18,12 @@ export function isDemoStage(name: string): name is DemoStage {
   return Object.hasOwn(STAGES, name);
 }
 
-/** A step as script lines. */
-function linesOf({ faults = [], commands }: DemoStep): string[] {
-  return [
-    ...faults.map((fault) => `@ fault ${Object.values(fault).join(' ')}`),
-    ...commands.map(({ on, line }) => `${on}# ${line}`),
-  ];
-}
+const linesOf = (id: string) => demoStep(id).solution?.trimEnd().split('\n') ?? [];
 
 /** Everything that is typed until the demo stands there. */
 export function linesUntil(stage: DemoStage): readonly string[] {
   const all = Object.entries(STAGES);
-  return all.slice(0, all.findIndex(([name]) => name === stage) + 1).flatMap(([, { steps, settles }]) => {
-    const played = liveDemo.steps.filter(({ id }) => steps.some((step) => step === id));
-    return [...played.flatMap(linesOf), `@ advance ${settles}`];
-  });
+  return all
+    .slice(0, all.findIndex(([name]) => name === stage) + 1)
+    .flatMap(([, { steps, settles }]) => [...steps.flatMap(linesOf), `@ advance ${settles}`]);
 }

@@ -27,7 +27,5 @@ export async function loadExercise(id: string, lang: Lang, values: Values = {}):
 }
 
 export async function loadSetup(reference: StepsReference, lang: Lang): Promise<readonly ScriptLine[]> {
-  if ('demo' in reference && !loaders['live-demo'])
-    return (await import('../../../labs/live-demo/old-setup.ts')).oldSetup(reference.demo);
   return referencedSetup(await loadExercise(referencedId(reference), lang), reference);
 }

@@ -1,6 +1,7 @@
 /** Operates and checks the live demo, in a lesson or on a slide. */
 import { expect, type Page } from '@playwright/test';
-import { type ScriptStep, typedCommands } from '../../../src/course/demo/screenplay.ts';
+import { typedCommands } from '../../../src/course/demo/typed-commands.ts';
+import type { Step } from '../../../src/course/exercise/exercise.ts';
 import type { Phase } from '../../../src/widgets/activities/demo/model.ts';
 
 export async function expectStep(page: Page, id: string, phase: Phase): Promise<void> {
@@ -16,14 +17,14 @@ export async function finishStep(page: Page, key: 'Enter' | 'PageDown'): Promise
 }
 
 /** Caption, picture, highlighted lines, prompt and timeline of a finished step are all inside the window. */
-export async function expectResultOnScreen(page: Page, step: ScriptStep): Promise<void> {
+export async function expectResultOnScreen(page: Page, step: Step): Promise<void> {
   await expectStep(page, step.id, 'done');
   const demo = page.locator('#live-demo');
   const rows = demo.locator('.xterm-rows > div');
   const marked = rows.filter({ has: page.locator('[class*="xterm-bg-"]') });
-  const prompt = new RegExp(`^root@${typedCommands(step).at(-1)?.on}:~#\\s*$`);
+  const prompt = new RegExp(`^root@${typedCommands(step).at(-1)?.host}:~#\\s*$`);
   const parts = [
-    ...(step.highlight ?? []).map((hasText) => marked.filter({ hasText }).last()),
+    ...step.show.map((hasText) => marked.filter({ hasText }).last()),
     rows.filter({ hasText: prompt }),
     ...['.demo-title', '.demo-result', '[data-picture]', '[data-pane=timeline]'].map((one) =>
       demo.locator(one),

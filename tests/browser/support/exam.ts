@@ -1,6 +1,5 @@
 /** An exported record with a passed written part and a practical part in which one replication job is still disabled. */
 
-import { playAtOnce } from '../../../src/course/demo/step-run.ts';
 import {
   startAttempt,
   startPractical,
@@ -15,10 +14,11 @@ import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 import { formatRecord } from '../../../src/course/record/format.ts';
 import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
 import { encodeRun } from '../../../src/course/saved-run.ts';
-import { simulationStage } from '../../../src/course/script/stage.ts';
+import { runAtOnce } from '../../../src/course/script/run.ts';
+import { parseSolution } from '../../../src/course/script/script.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { localBank } from '../../../src/site/quizzes/bank.ts';
-import { buildCommands } from '../../unit/course/exam/solution.ts';
+import { solutionsBefore, tasksOf } from '../../unit/course/exam/solution.ts';
 
 const SEED = 4;
 
@@ -26,18 +26,14 @@ function playPractical() {
   const start = practicalStart(SEED);
   const assignment = assignmentOf(SEED);
   const simulation = simulationOf(start);
-  const stage = simulationStage(simulation);
-  const play = (commands, faults = []) => {
-    playAtOnce({ id: '', commands, faults, checks: [], timeoutMs: 300_000 }, stage);
-    stage.apply({ kind: 'advance', ms: 415_000 });
+  const play = (lines) => {
+    runAtOnce(lines, simulation);
+    simulation.apply({ kind: 'advance', ms: 415_000 });
   };
-  play(buildCommands(assignment));
-  play([], [{ kind: 'power-off', host: 'PMX1' }]);
-  play([], [{ kind: 'power-on', host: 'PMX1' }]);
-  play([
-    { on: 'PMX2', line: `pvesr disable ${assignment.vmid}-0` },
-    { on: 'PMX1', line: 'true' },
-  ]);
+  play(solutionsBefore(tasksOf(SEED), 'failover'));
+  play(parseSolution('@ fault power-off PMX1'));
+  play(parseSolution('@ fault power-on PMX1'));
+  play(parseSolution(`PMX2# pvesr disable ${assignment.vmid}-0\nPMX1# true`));
   const { journal, startMs, endMs, world } = simulation;
   const run = encodeRun({ scenario: start, seed: start.seed, startMs, entries: journal.entries, endMs });
   return { run, vmid: assignment.vmid, failover: failoversOf(world, assignment.vmid)[0] };

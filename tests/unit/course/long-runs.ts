@@ -1,8 +1,6 @@
 /** Runs with 200 inputs, as people make them: for the length of links, and for what comes of them elsewhere. */
 
 import { labIds, loadExercise } from '../../../labs/index.ts';
-import { liveDemo } from '../../../labs/live-demo/screenplay.ts';
-import type { DemoStep } from '../../../src/course/demo/screenplay.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import type { JournalEntry } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
@@ -30,13 +28,6 @@ function solutionInputs({ solution }: Step): readonly Input[] {
   });
 }
 
-function inputsOf({ faults = [], commands }: DemoStep): readonly Input[] {
-  return [
-    ...faults.map((fault) => ({ kind: 'hardware.fault', fault }) as const),
-    ...commands.map(({ on, line }) => typed(on, line)),
-  ];
-}
-
 /** Between a second and a minute from one input to the next, as the page's clock has it. */
 function inTime(inputs: readonly Input[]): readonly JournalEntry[] {
   let atMs = 0;
@@ -50,7 +41,7 @@ function inTime(inputs: readonly Input[]): readonly JournalEntry[] {
 export async function courseRun(): Promise<LongRun> {
   const labs = await Promise.all(labIds.map((id) => loadExercise(id)));
   const onPairs = labs.filter(({ start }) => start && !String(start.cluster).startsWith('trio'));
-  const demo = liveDemo.steps.flatMap(inputsOf);
+  const demo = (await loadExercise('live-demo')).steps.flatMap(solutionInputs);
   const inputs = [...demo, ...onPairs.flatMap(({ steps }) => steps.flatMap(solutionInputs)), ...demo];
   return { scenario: 'pair-qdevice', entries: inTime([...logins, ...inputs]) };
 }

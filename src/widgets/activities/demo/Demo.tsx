@@ -1,6 +1,5 @@
 /** The live demo: a script that runs in the workbench and can be taken over at any moment. */
-
-import type { Script } from '../../../course/demo/screenplay.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -10,7 +9,7 @@ import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { PlayButton } from './DemoControls.tsx';
 import { DemoGuide, type Outline } from './DemoGuide.tsx';
-import { ASLEEP, shownIndex, showsResult } from './model.ts';
+import { ASLEEP, hasCommands, shownIndex, showsResult } from './model.ts';
 import { demoTexts } from './texts.ts';
 import { usePerformer } from './usePerformer.ts';
 
@@ -19,7 +18,7 @@ interface DemoProps {
   readonly scene: string;
   readonly scenario: string | Start;
   /** Defaults to the course's live demo. */
-  readonly script?: Script;
+  readonly recorded?: readonly Step[];
   readonly hosts: readonly string[];
   readonly outline: Outline;
   /** Index of the first step, normally and in the short talk. */
@@ -40,7 +39,7 @@ function Demo(props: DemoProps) {
     fields: () => performer?.linkFields ?? linkedFields(place) ?? {},
   });
   const play = performer?.play.value ?? { ...ASLEEP, stepIndex: from };
-  const step = performer?.screenplay.steps[shownIndex(play)];
+  const step = performer?.steps[shownIndex(play)];
   const shared = { lang, play, performer };
   const isManual = play.state.kind === 'taken-over' || play.state.kind === 'finished';
   return (
@@ -51,8 +50,8 @@ function Demo(props: DemoProps) {
       guide={<DemoGuide {...shared} outline={outline} onSlide={onSlide} />}
       transport={isManual ? undefined : <PlayButton {...shared} />}
       view={step?.view}
-      pane={step?.commands.length === 0 ? 'cluster' : 'terminal'}
-      highlight={showsResult(play) ? step?.highlight : undefined}
+      pane={step && !hasCommands(step) ? 'cluster' : 'terminal'}
+      highlight={showsResult(play) ? step?.show : undefined}
       outputFrom={play.outputFrom}
     />
   );

@@ -49,8 +49,8 @@ export function StepSelect({ lang, play, performer }: ControlProps) {
       value={performer ? shownIndex(play) : undefined}
       onChange={({ currentTarget }) => void performer?.jump(Number(currentTarget.value))}
     >
-      {performer?.screenplay.steps.map(({ id, title }, index) => (
-        <option key={id} value={index}>{`${index + 1}. ${title[lang]}`}</option>
+      {performer?.steps.map(({ id, title }, index) => (
+        <option key={id} value={index}>{`${index + 1}. ${title}`}</option>
       )) ?? <option>{text('jump')}</option>}
     </select>
   );

@@ -1,5 +1,6 @@
 /** The guide pane of the demo: what the step is going to do and, once it has run, its result. */
 import { useEffect, useRef } from 'preact/hooks';
+import { Words } from '../../ui/text/Words.tsx';
 import { type ControlProps, StepButtons, StepSelect } from './DemoControls.tsx';
 import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
 import { OutageResult } from './OutageResult.tsx';
@@ -20,11 +21,11 @@ interface Props extends ControlProps {
 }
 
 function Details({ lang, play, performer }: ControlProps) {
-  const step = performer?.screenplay.steps[shownIndex(play)];
+  const step = performer?.steps[shownIndex(play)];
   if (!step) return null;
   return (
     <div class="demo-details">
-      {play.phase === 'done' ? <p>{step.say[lang]}</p> : <StepCommands step={step} />}
+      {play.phase === 'done' ? <p>{step.notes}</p> : <StepCommands step={step} />}
       {play.phase === 'ready' ? <p class="demo-hint">{demoTexts(lang)('hint')}</p> : null}
     </div>
   );
@@ -34,8 +35,8 @@ export function DemoGuide({ outline, onSlide, ...controls }: Props) {
   const { lang, play, performer } = controls;
   const text = demoTexts(lang);
   const index = shownIndex(play);
-  const step = performer?.screenplay.steps[index];
-  const result = showsResult(play) ? step?.result?.[lang] : undefined;
+  const step = performer?.steps[index];
+  const result = showsResult(play) ? step?.done : undefined;
   const notice = noticeOf(text, lang, play);
   const powerCut = step?.showsOutage && play.phase === 'done' ? play.powerCut : undefined;
   const root = useRef<HTMLDivElement>(null);
@@ -47,11 +48,15 @@ export function DemoGuide({ outline, onSlide, ...controls }: Props) {
       <div class="demo-text" aria-live="polite">
         <p class="demo-head">
           <span class="demo-progress">{text('progress', { step: index + 1, steps: outline.count })}</span>{' '}
-          <span class="demo-title">{step?.title[lang] ?? outline.title}</span>
+          <span class="demo-title">{step?.title ?? outline.title}</span>
         </p>
-        <p class="demo-caption">{step?.caption[lang] ?? outline.caption}</p>
+        <p class="demo-caption">{step?.task ?? outline.caption}</p>
         {result ? <p class="demo-result">{result}</p> : null}
-        {notice ? <p class="demo-notice">{notice}</p> : null}
+        {notice ? (
+          <p class="demo-notice">
+            <Words text={notice} />
+          </p>
+        ) : null}
       </div>
       {powerCut ? <OutageResult lang={lang} powerCut={powerCut} /> : null}
       {onSlide ? null : (

@@ -1,36 +1,40 @@
 /** Finds the demo's position for a link that holds only a run. */
-import type { Script, ScriptStep } from '../../../course/demo/screenplay.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
+import { faultWords } from '../../../course/script/directives.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { Position } from './position-link.ts';
 
 /** Program, subcommand and target. Options and filters differ between versions of the script. */
-const commandOf = (line = '') => line.split(' ', 3).join(' ');
+const commandOf = (line: string) => line.split(' ', 3).join(' ');
 
-function startsStep(input: Input, { faults, commands }: ScriptStep): boolean {
-  if (input.kind === 'hardware.fault') return JSON.stringify(input.fault) === JSON.stringify(faults?.[0]);
-  return input.kind === 'shell.line' && commandOf(input.text) === commandOf(commands[0]?.line);
+function startsStep(input: Input, { solution: [first] }: Step): boolean {
+  if (input.kind === 'hardware.fault')
+    return first?.kind === 'fault' && faultWords(input.fault) === faultWords(first.fault);
+  return (
+    input.kind === 'shell.line' &&
+    first?.kind === 'command' &&
+    commandOf(input.text) === commandOf(first.text)
+  );
 }
 
 /**
- * The last milestone that the inputs have started, in the script's order, but not before step `from`. The checks
+ * The last milestone that the inputs have started, in the script's order, but not before step `from`. The goals
  * alone cannot tell, because the power cut undoes the results of earlier steps.
  */
 export function inferPosition(
-  { steps }: Script,
+  steps: readonly Step[],
   inputs: readonly Input[],
   world: Readonly<ShellWorld> | undefined,
   from: number,
 ): Position {
-  const pending = steps.filter(
-    ({ isMilestone, faults, commands }) => isMilestone && (faults?.[0] ?? commands[0]),
-  );
-  let started: ScriptStep | undefined;
+  const pending = steps.filter(({ isMilestone, solution }) => isMilestone && solution.length > 0);
+  let started: Step | undefined;
   for (const input of inputs) {
     if (pending[0] && startsStep(input, pending[0])) started = pending.shift();
   }
   const index = started ? steps.indexOf(started) : -1;
-  const isDone = index >= from && world && started?.checks.every(({ isMet }) => isMet(world));
+  const isDone = index >= from && world && started?.goals.every(({ isMet }) => isMet(world));
   return {
     stepIndex: isDone ? index + 1 : Math.max(from, index),
     phase: isDone ? 'done' : 'ready',

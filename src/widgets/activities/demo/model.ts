@@ -1,7 +1,9 @@
 /** What the demo shows for a state of its player. */
-import type { Failure } from '../../../course/demo/instruction.ts';
+import { inLanguage } from '../../../availability/notation/language.ts';
 import type { HandBack, PlayerState } from '../../../course/demo/player.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
+import type { Failure } from '../../../course/script/run.ts';
 import type { Lang, Texts } from '../../ui/frame/texts.ts';
 import type { DemoText } from './texts.ts';
 
@@ -41,14 +43,29 @@ export function showsResult(play: Play): boolean {
   return play.phase === 'done' && !isOffScript(play) && !isLoading(play);
 }
 
+/** A step without commands is watched in the picture. */
+export function hasCommands(step: Step | undefined): boolean {
+  return step?.solution.some(({ kind }) => kind === 'command') ?? false;
+}
+
+/** The goals that are not met. A talk that 0.2.0 stored has sentences about what is wrong instead, in both languages. */
+type Reasons = readonly (string | Readonly<Record<string, string>>)[];
+
+function reasonsText(text: Texts<DemoText>, lang: Lang, reasons: Reasons): string {
+  const stored = reasons.flatMap((reason) => (typeof reason === 'string' ? [] : [inLanguage(reason, lang)]));
+  return stored.length > 0 ? stored.join(' ') : text('notMet', { goals: reasons.join('; ') });
+}
+
 function failureText(text: Texts<DemoText>, lang: Lang, failure: Failure): string {
   switch (failure.kind) {
     case 'check':
-      return text('checkFailed', { reasons: failure.reasons.map((reason) => reason[lang]).join(' ') });
+      return text('checkFailed', { reasons: reasonsText(text, lang, failure.reasons) });
     case 'question':
       return text('questionFailed', { session: failure.session, question: failure.question.trim() });
     case 'timeout':
-      return text('timeoutFailed', { session: failure.session, line: failure.line });
+      return text('timeoutFailed', { line: failure.line });
+    case 'exit':
+      return text('exitFailed', { line: failure.line, code: failure.code });
     case 'no-terminal':
       return text('noTerminal', { session: failure.session });
   }
@@ -56,7 +73,7 @@ function failureText(text: Texts<DemoText>, lang: Lang, failure: Failure): strin
 
 /** Why the script is not running; undefined when nothing is in its way. */
 export function noticeOf(text: Texts<DemoText>, lang: Lang, { state, astray }: Play): string | undefined {
-  if (astray) return text('astray', { reasons: astray.reasons.map((reason) => reason[lang]).join(' ') });
+  if (astray) return text('astray', { reasons: reasonsText(text, lang, astray.reasons) });
   if (state.kind === 'failed') return failureText(text, lang, state.failure);
   if (state.kind === 'taken-over') return text('takenOver');
   return state.kind === 'seeking' ? text('seeking') : undefined;

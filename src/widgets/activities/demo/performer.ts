@@ -1,10 +1,11 @@
 /**
- * Plays a screenplay on the page in real time. Virtual time passes only while a step waits for the cluster, so the
+ * Plays a demo on the page in real time. Virtual time passes only while a step waits for the cluster, so the
  * result does not depend on typing speed, pauses or jumps.
  */
 import { batch, effect, type Signal, signal } from '@preact/signals';
 import { DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
-import { type Script, typedCommands } from '../../../course/demo/screenplay.ts';
+import { typedCommands } from '../../../course/demo/typed-commands.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { StageMark } from '../../../course/script/stage.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
@@ -14,7 +15,7 @@ import { nextTurn, stageOf } from '../../workbench/scene/scene-stage.ts';
 import { speedOf } from '../../workbench/speed.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { inferPosition } from './infer-position.ts';
-import { ASLEEP, type Play, shownIndex, typingDelayMs } from './model.ts';
+import { ASLEEP, hasCommands, type Play, shownIndex, typingDelayMs } from './model.ts';
 import { decodePosition, encodePosition } from './position-link.ts';
 
 /** Reading time during continuous play, for a result and for the next caption. */
@@ -35,7 +36,7 @@ const isSameMark = (one: StageMark, other: StageMark | undefined) =>
 
 export class Performer {
   readonly play: Signal<Play> = signal(ASLEEP);
-  readonly screenplay: Script;
+  readonly steps: readonly Step[];
   /** The page's first step; what comes before it is played at once. */
   readonly from: number;
   readonly #scene: ClusterScene;
@@ -55,12 +56,12 @@ export class Performer {
   #elsewhere: PlayerMemory | undefined;
 
   constructor(
-    screenplay: Script,
+    steps: readonly Step[],
     scene: ClusterScene,
     desk: Desk,
     { isCalm, from = 0 }: { isCalm: boolean; from?: number },
   ) {
-    this.screenplay = screenplay;
+    this.steps = steps;
     this.from = from;
     this.#scene = scene;
     this.#desk = desk;
@@ -90,13 +91,13 @@ export class Performer {
   get linkFields(): Fields {
     const play = this.play.peek();
     const isTakenOver = play.state.kind === 'taken-over';
-    return encodePosition(this.screenplay, { ...play, isTakenOver, marks: this.#player.memory.marks });
+    return encodePosition(this.steps, { ...play, isTakenOver, marks: this.#player.memory.marks });
   }
 
   /** Shows what another window performs. */
   follow({ play, memory }: ShownPlay): void {
     this.#elsewhere = memory;
-    const isAtEnd = play.stepIndex >= this.screenplay.steps.length;
+    const isAtEnd = play.stepIndex >= this.steps.length;
     this.play.value = { ...ASLEEP, phase: isAtEnd ? 'done' : 'ready', ...play };
   }
 
@@ -126,8 +127,7 @@ export class Performer {
     if (!fields) return this.jump(this.from);
     const inputs = this.#scene.run?.entries.map(({ input }) => input) ?? [];
     const { stepIndex, phase, isTakenOver, marks } =
-      decodePosition(this.screenplay, fields) ??
-      inferPosition(this.screenplay, inputs, this.#scene.world, this.from);
+      decodePosition(this.steps, fields) ?? inferPosition(this.steps, inputs, this.#scene.world, this.from);
     this.#do(() => {
       const all = [...this.#player.memory.marks, ...marks.slice(1)];
       this.#player.resume({ state: { kind: 'taken-over' }, index: stepIndex, marks: all, isInStep: false });
@@ -171,7 +171,7 @@ export class Performer {
   /** Goes to the start of a step, one step per task. `keepsResult` leaves the previous step on the screen. */
   async jump(target: number, keepsResult = false): Promise<void> {
     const seek = { target };
-    const phase = keepsResult || target >= this.screenplay.steps.length ? 'done' : 'ready';
+    const phase = keepsResult || target >= this.steps.length ? 'done' : 'ready';
     const isOver = () => this.#player.stepIndex >= target || this.#player.state.kind === 'failed';
     const slice = (act: () => void) =>
       this.#do(() => {
@@ -210,7 +210,7 @@ export class Performer {
   handBack(): void {
     batch(() => {
       if (this.#scene.isInPast.peek()) this.#scene.returnToPresent();
-      const result = this.#player.handBack(this.#phase !== 'running' || !this.#player.step?.commands.length);
+      const result = this.#player.handBack(this.#phase !== 'running' || !hasCommands(this.#player.step));
       if (result.kind === 'astray') this.#publish(result);
       else this.#do(() => this.#show(this.#player.step ? 'ready' : 'done'));
     });
@@ -241,7 +241,7 @@ export class Performer {
 
   /** The script starts after the initial logins, whatever the run contains by now. */
   #createPlayer(): DemoPlayer {
-    const player = new DemoPlayer(this.screenplay, stageOf(this.#scene));
+    const player = new DemoPlayer(this.steps, stageOf(this.#scene));
     const { entries = [], startMs = 0 } = this.#scene.run ?? {};
     const position = entries.findIndex(({ input, atMs }) => input.kind !== 'shell.open' || atMs > startMs);
     if (position >= 0) player.resume({ ...player.memory, marks: [{ position, atMs: startMs }] });
@@ -277,9 +277,9 @@ export class Performer {
   #show(phase: Play['phase']): void {
     this.#phase = phase;
     this.#clearInput();
-    const step = this.screenplay.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })];
+    const step = this.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })];
     const command = step && typedCommands(step).at(phase === 'done' ? -1 : 0);
-    if (command) this.#desk.choose(command.on);
+    if (command) this.#desk.choose(command.host);
   }
 
   #do(act: () => void): void {

@@ -1,6 +1,6 @@
 /** The demo's position in the script, as link fields beside the run: `step:plug,phase:done,marks:…`. */
 import type { StepMark } from '../../../course/demo/player.ts';
-import type { Script } from '../../../course/demo/screenplay.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { type Phase, shownIndex } from './model.ts';
 
@@ -14,7 +14,7 @@ export interface Position {
 const PHASES = ['ready', 'running', 'done'] as const;
 
 /** Only the marks around the shown step are saved. The player reaches other steps by replaying the script. */
-export function encodePosition({ steps }: Script, position: Position): Fields {
+export function encodePosition(steps: readonly Step[], position: Position): Fields {
   const shown = shownIndex(position);
   const marks = position.marks
     .slice(shown, shown + 2)
@@ -24,7 +24,7 @@ export function encodePosition({ steps }: Script, position: Position): Fields {
 }
 
 /** Undefined if the fields name no known position, as in links that hold only a run. */
-export function decodePosition({ steps }: Script, fields: Fields): Position | undefined {
+export function decodePosition(steps: readonly Step[], fields: Fields): Position | undefined {
   const shown = steps.findIndex(({ id }) => id === fields.step);
   const phase = PHASES.find((one) => one === fields.phase);
   if (shown < 0 || !phase) return undefined;

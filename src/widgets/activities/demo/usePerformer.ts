@@ -1,9 +1,10 @@
 /** Loads the demo script and connects it to its scene. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { Script } from '../../../course/demo/screenplay.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
@@ -12,20 +13,26 @@ import { pagePerformers } from './page-performers.ts';
 import type { Performer } from './performer.ts';
 
 interface Options {
+  readonly lang: Lang;
   readonly hosts: readonly string[];
   /** Index of the first step, normally and in the short talk. */
   readonly from: number;
   readonly shortFrom: number;
   readonly onSlide: boolean;
   /** Defaults to the course's live demo. */
-  readonly script?: Script | undefined;
+  readonly recorded?: readonly Step[] | undefined;
+}
+
+async function loadLiveDemo(lang: Lang): Promise<readonly Step[]> {
+  const { loadExercise } = await import('../../workbench/exercises.ts');
+  return (await loadExercise('live-demo', lang)).steps;
 }
 
 /** Includes the pool view, so that a demo that has started needs no network. */
-const load = () =>
+const load = ({ lang, recorded }: Options) =>
   Promise.all([
     import('./performer.ts'),
-    import('../../../../labs/live-demo/screenplay.ts'),
+    recorded ?? loadLiveDemo(lang),
     import('../../workbench/picture/PoolPicture.tsx'),
   ]);
 
@@ -42,14 +49,14 @@ function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
 export function usePerformer(place: LinkedPlace, options: Options): Performer | undefined {
   const { scene } = place;
   const performer = useSignal<Performer | undefined>(undefined);
-  const modules = useModule(load, true);
+  const modules = useModule(() => load(options), true);
   const hasRun = scene.runs.value > 0;
 
   useEffect(() => {
     if (!modules || !hasRun) return undefined;
-    const [{ Performer: Player }, { liveDemo }] = modules;
+    const [{ Performer: Player }, steps] = modules;
     const isShort = new URLSearchParams(location.search).get('deck') === 'short';
-    const player = new Player(options.script ?? liveDemo, scene, deskOf(scene, options.hosts), {
+    const player = new Player(steps, scene, deskOf(scene, options.hosts), {
       isCalm: matchMedia('(prefers-reduced-motion: reduce)').matches,
       from: isShort ? options.shortFrom : options.from,
     });

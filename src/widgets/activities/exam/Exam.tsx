@@ -9,11 +9,18 @@ import './exam.css';
 import './parts.css';
 import { Intro } from './Intro.tsx';
 import { Results } from './Results.tsx';
+import type { Tasks } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
 import { WithQuestions } from './WithQuestions.tsx';
 import { Written } from './Written.tsx';
 
-function Part({ lang }: { readonly lang: Lang }) {
+interface Props {
+  readonly lang: Lang;
+  /** With their placeholders. A result lists them without loading the simulator. */
+  readonly tasks: Tasks;
+}
+
+function Part({ lang, tasks }: Props) {
   const { record, isLoaded } = useRecord();
   const attempts = useMemo(() => readAttempts(record), [record]);
   const open = attempts.findLast(({ clock }) => clock);
@@ -22,7 +29,7 @@ function Part({ lang }: { readonly lang: Lang }) {
   const practical = open?.practical;
   const module = useModule(() => import('./Practical.tsx'), practical !== undefined);
   if (attempts.length === 0) return <Intro lang={lang} isLoaded={isLoaded} />;
-  if (!open) return <Results lang={lang} attempts={attempts} justEnded={lastOpen.current} />;
+  if (!open) return <Results lang={lang} tasks={tasks} attempts={attempts} justEnded={lastOpen.current} />;
   if (!practical) {
     return (
       <WithQuestions key={open.startedAt} lang={lang} keys={open.questions}>
@@ -34,10 +41,10 @@ function Part({ lang }: { readonly lang: Lang }) {
   return <module.Practical key={practical.seed} lang={lang} attempt={open} practical={practical} />;
 }
 
-function Exam({ lang }: { readonly lang: Lang }) {
+function Exam(props: Props) {
   return (
     <div class="exam not-content" data-pagefind-ignore>
-      <Part lang={lang} />
+      <Part {...props} />
     </div>
   );
 }

@@ -8,11 +8,11 @@ import {
   metTasks,
   TASKS_TO_PASS,
 } from '../../../course/exam/tasks.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import { fillPlaces, type Lang } from '../../ui/frame/texts.ts';
 import { changeAttempt, newSeed } from './actions.ts';
 import { RULES } from './Intro.tsx';
 import { ReportResults } from './ReportResults.tsx';
-import { TaskList } from './TaskList.tsx';
+import { TaskList, type Tasks } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
 
 function Verdict({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
@@ -89,11 +89,12 @@ function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
   );
 }
 
-export function PracticalResult(props: Props) {
+export function PracticalResult({ tasks, ...props }: Props & { readonly tasks: Tasks }) {
   const { lang, attempt } = props;
   const text = examTexts(lang);
   const { seed = 0, reports, result } = attempt.practical ?? {};
   const isPassed = isPracticalPassed(result);
+  const assigned = tasks.map(({ id, task }) => ({ id, task: fillPlaces(task, assignmentOf(seed)) }));
   return (
     <section class="exam-card">
       <h3>
@@ -107,7 +108,7 @@ export function PracticalResult(props: Props) {
           <ReportResults {...{ lang, reports, result }} />
           <details open={metTasks(result).length < TASKS_TO_PASS}>
             <summary>{text('allTasks')}</summary>
-            <TaskList lang={lang} assignment={assignmentOf(seed)} met={result.met} />
+            <TaskList lang={lang} tasks={assigned} met={result.met} />
           </details>
         </>
       ) : (

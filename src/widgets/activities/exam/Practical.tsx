@@ -1,17 +1,18 @@
 /** The practical part: the workbench with the exam's tasks. It loads only when that part starts. */
 import { useEffect } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
-import { practicalStart } from '../../../course/exam/tasks.ts';
+import { assignmentOf, EXAM_ID, practicalStart } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { type ClusterScene, openScene } from '../../workbench/scene/page-scenes.ts';
-import { saveAfterInput } from '../../workbench/scene/save-after-input.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { loadExercise } from '../../workbench/exercises.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import { type OpenPractical, PracticalGuide, saveRun } from './PracticalGuide.tsx';
+import { changePractical, type OpenPractical, PracticalGuide } from './PracticalGuide.tsx';
 import { examTexts } from './texts.ts';
 
 const HOSTS = ['PMX1', 'PMX2', 'zeuge'];
 const PACE = '10';
-const SAVE_EVERY_MS = 20_000;
 
 interface Props {
   readonly lang: Lang;
@@ -19,35 +20,26 @@ interface Props {
   readonly practical: OpenPractical;
 }
 
-/** Saves the run after each input, now and then while time passes, and when the page is hidden. */
-function keepRun(scene: ClusterScene, { attempt, practical }: Props): () => void {
-  const save = () => saveRun(scene, attempt, practical);
-  // A tab in the background must not overwrite the work of the one in front.
-  const interval = setInterval(() => document.hidden || save(), SAVE_EVERY_MS);
-  const onHide = () => document.hidden && save();
-  document.addEventListener('visibilitychange', onHide);
-  const stop = saveAfterInput(scene, save);
-  return () => {
-    stop();
-    clearInterval(interval);
-    document.removeEventListener('visibilitychange', onHide);
-    scene.setPace('paused');
-  };
-}
-
 export function Practical(props: Props) {
-  const { lang, practical } = props;
+  const { lang, attempt, practical } = props;
   const text = examTexts(lang);
   const name = `exam-${practical.seed}`;
   const scene = openScene(name, { scenario: practicalStart(practical.seed), lang, pace: PACE });
+  const exercise = useModule(() => loadExercise(EXAM_ID, lang, assignmentOf(practical.seed)), true);
+  useExercise({
+    scene,
+    name,
+    store: {
+      read: () => (practical.run === undefined ? undefined : { run: practical.run }),
+      write: ({ run }) => changePractical(attempt, practical, (now) => ({ ...now, run })),
+    },
+  });
   useEffect(() => {
-    const { run } = practical;
     // Submitting has stopped the clock of a cluster that the learner now continues with.
     if (scene.status.peek() === 'ready') scene.setPace(PACE);
-    void scene.wake(run === undefined ? undefined : () => scene.open(run));
-    return keepRun(scene, props);
+    return () => scene.setPace('paused');
   }, [scene]);
-  const isReady = scene.runs.value > 0;
+  const isReady = exercise && scene.runs.value > 0;
   return (
     <Workbench
       {...{ lang, name, scene }}
@@ -55,7 +47,13 @@ export function Practical(props: Props) {
       title={text('practical')}
       layout="page"
       conceal
-      guide={isReady ? <PracticalGuide {...props} scene={scene} /> : <p role="status">{text('preparing')}</p>}
+      guide={
+        isReady ? (
+          <PracticalGuide {...props} scene={scene} exercise={exercise} />
+        ) : (
+          <p role="status">{text('preparing')}</p>
+        )
+      }
     />
   );
 }

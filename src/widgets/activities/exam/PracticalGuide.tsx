@@ -1,10 +1,10 @@
 /** The tasks and reports of the practical part, beside the cluster. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { ROOT_PASSWORD } from '../../../../labs/live-demo/lab-sheet.ts';
 import { type Attempt, submitPractical } from '../../../course/exam/attempt.ts';
 import { type Failover, failoversOf } from '../../../course/exam/failovers.ts';
 import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam/practical.ts';
-import { assignmentOf, REPORTS, TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
+import { assignmentOf, REPORTS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
+import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import '../lab/lab.css';
 import { recordStore } from '../../ui/record/store.ts';
@@ -25,10 +25,11 @@ interface Props {
   readonly attempt: Attempt;
   readonly practical: OpenPractical;
   readonly scene: ClusterScene;
+  readonly exercise: Exercise;
 }
 
 /** Does nothing if another tab has submitted this part meanwhile. */
-function changePractical(
+export function changePractical(
   attempt: Attempt,
   { seed }: OpenPractical,
   change: (latest: OpenPractical) => OpenPractical,
@@ -38,11 +39,6 @@ function changePractical(
       ? { ...now, practical: change(now.practical) }
       : now,
   );
-}
-
-export function saveRun(scene: ClusterScene, attempt: Attempt, practical: OpenPractical): void {
-  const run = scene.status.peek() === 'ready' && !scene.isIncomplete ? quickSave(scene) : undefined;
-  if (run !== undefined) changePractical(attempt, practical, (now) => ({ ...now, run }));
 }
 
 function failoverStatus(
@@ -58,12 +54,13 @@ function failoverStatus(
 }
 
 export function PracticalGuide(props: Props) {
-  const { lang, attempt, practical, scene } = props;
+  const { lang, attempt, practical, scene, exercise } = props;
+  const { steps } = exercise;
   const text = examTexts(lang);
   const assignment = assignmentOf(practical.seed);
   const { met, failovers } = useMemo(
     () => ({
-      met: scene.world ? checkTasks(scene.world, assignment) : [],
+      met: scene.world ? checkTasks(scene.world, steps) : [],
       failovers: scene.world ? failoversOf(scene.world, assignment.vmid) : [],
     }),
     [scene.version.value, scene.generation.value],
@@ -76,30 +73,32 @@ export function PracticalGuide(props: Props) {
     if (scene.isInPast.peek()) scene.returnToPresent();
     if (!scene.world) return;
     const { reports, revealedUntilS } = practical;
-    const result = gradePractical(scene.world, assignment, reports, Date.now(), revealedUntilS);
-    saveRun(scene, attempt, practical);
+    const result = gradePractical(scene.world, steps, assignment, reports, Date.now(), revealedUntilS);
+    // The graded cluster is the one to continue with, and nothing is saved after the result.
+    const run = scene.status.peek() === 'ready' && !scene.isIncomplete ? quickSave(scene) : undefined;
+    if (run !== undefined) changePractical(attempt, practical, (now) => ({ ...now, run }));
     if (result.measured) recordStore.set('measurements', 'exam', result.measured);
     changeAttempt(attempt, (now) => submitPractical(now, result));
   };
-  const counts = { met: met.length, total: TASKS.length, needed: TASKS_TO_PASS };
+  const counts = { met: met.length, total: steps.length, needed: TASKS_TO_PASS };
   const filled = REPORTS.filter((report) => practical.reports[report].trim() !== '').length;
   return (
     <div class="lab exam-guide">
       <div class="lab-text">
         <h2 tabIndex={-1} ref={heading}>
-          {text('practicalTitle')}
+          {exercise.title}
         </h2>
         <p>{text(practical.revealedUntilS === undefined ? 'practicalBrief' : 'practicalAgain', counts)}</p>
         <details>
           <summary>{text('facts')}</summary>
           <p>
-            <Words text={text('factsText', { password: ROOT_PASSWORD })} />
+            <Words text={exercise.intro} />
           </p>
         </details>
         <p role="status" class="exam-count">
           {text('tasksMet', counts)}
         </p>
-        <TaskList {...{ lang, assignment, met }} />
+        <TaskList lang={lang} tasks={steps} met={met} />
         <Measurements
           {...{ lang, status }}
           reports={practical.reports}

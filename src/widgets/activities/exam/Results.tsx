@@ -8,10 +8,12 @@ import { StartButton } from './Intro.tsx';
 import { PracticalResult, WrittenResult } from './PartResults.tsx';
 import { Review } from './Review.tsx';
 import { StorageWarning } from './StorageWarning.tsx';
+import type { Tasks } from './TaskList.tsx';
 import { dateText, examTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
+  readonly tasks: Tasks;
   /** Oldest first. */
   readonly attempts: readonly Attempt[];
   /** The attempt that was open on this page until a moment ago. */
@@ -24,7 +26,7 @@ function statusOf(attempt: Attempt) {
   return grade.isPassed ? 'passed' : 'failed';
 }
 
-export function Results({ lang, attempts, justEnded }: Props) {
+export function Results({ lang, tasks, attempts, justEnded }: Props) {
   const text = examTexts(lang);
   const [chosen, setChosen] = useState(justEnded);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -70,7 +72,7 @@ export function Results({ lang, attempts, justEnded }: Props) {
       <StorageWarning lang={lang} />
       <div class="exam-parts">
         <WrittenResult lang={lang} score={score} />
-        <PracticalResult lang={lang} attempt={attempt} isWrittenPassed={score.isPassed} />
+        <PracticalResult lang={lang} tasks={tasks} attempt={attempt} isWrittenPassed={score.isPassed} />
       </div>
       <StartButton lang={lang} label={text('again')} isPrimary={!score.isPassed} />
       <Review key={attempt.startedAt} lang={lang} attempt={attempt} />

@@ -1,26 +1,28 @@
 /** The ten tasks of the practical part, and which of them are done. */
 import { Square, SquareCheck } from 'lucide-preact';
-import { type Assignment, TASKS } from '../../../course/exam/tasks.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
+export type Tasks = readonly Pick<Step, 'id' | 'task'>[];
+
 interface Props {
   readonly lang: Lang;
-  readonly assignment: Assignment;
+  readonly tasks: Tasks;
   readonly met: readonly string[];
 }
 
-export function TaskList({ lang, assignment, met }: Props) {
+export function TaskList({ lang, tasks, met }: Props) {
   const text = examTexts(lang);
   return (
     <ol class="exam-tasks">
-      {TASKS.map((task) => (
-        <li key={task} data-met={met.includes(task)}>
-          {met.includes(task) ? <SquareCheck /> : <Square />}
+      {tasks.map(({ id, task }) => (
+        <li key={id} data-met={met.includes(id)}>
+          {met.includes(id) ? <SquareCheck /> : <Square />}
           <span>
-            <span class="sr-only">{text(met.includes(task) ? 'met' : 'open')} </span>
-            <Words text={text(`task.${task}`, assignment)} />
+            <span class="sr-only">{text(met.includes(id) ? 'met' : 'open')} </span>
+            <Words text={task} />
           </span>
         </li>
       ))}

@@ -1,9 +1,9 @@
 /** The whole demo, played once for each seed as a page would play it. */
 import { describe, expect, it } from 'vitest';
-import { liveDemo } from '../../../../labs/live-demo/screenplay.ts';
+import { loadExercise } from '../../../../labs/index.ts';
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
-import { typedCommands } from '../../../../src/course/demo/screenplay.ts';
+import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
@@ -13,6 +13,8 @@ import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-sc
 import { firstChunk, isHighlighted } from '../../../../src/widgets/workbench/terminal/line-style.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 
+const liveDemo = await loadExercise('live-demo');
+
 const FRAME_MS = 250;
 const INTERRUPTED = 130;
 
@@ -20,9 +22,9 @@ const INTERRUPTED = 130;
 const SCREEN = { rows: 9, columns: 88 };
 
 function play(seed: number, lang: 'de' | 'en') {
-  const simulation = startSimulation(liveDemo.scenario, seed);
+  const simulation = startSimulation('empty-pair', seed);
   openSessions(simulation, lang);
-  const player = new DemoPlayer(liveDemo, simulationStage(simulation));
+  const player = new DemoPlayer(liveDemo.steps, simulationStage(simulation));
   const instructions: Instruction[] = [];
   player.play();
   while (player.state.kind === 'playing') {
@@ -60,7 +62,7 @@ describe.each([
       }
       typed = '';
     }
-    const lines = commands.map((command) => command.line);
+    const lines = commands.map((command) => command.text);
     expect(entered.filter((line) => lines.includes(line))).toEqual(lines);
   });
 
@@ -68,7 +70,7 @@ describe.each([
   function visibleLines(id: string): readonly string[] {
     const index = liveDemo.steps.findIndex((step) => step.id === id);
     const [start, end] = player.memory.marks.slice(index);
-    const host = liveDemo.steps.map(typedCommands)[index]?.at(-1)?.on ?? '';
+    const host = liveDemo.steps.map(typedCommands)[index]?.at(-1)?.host ?? '';
     const { lines } = screenOf(
       world.output.slice(firstChunk(world.output, host, start?.output), end?.output),
       host,
@@ -80,7 +82,7 @@ describe.each([
 
   it.each(liveDemo.steps)(
     'ends step $id with its deciding lines and their command on the screen',
-    ({ id, highlight = [] }) => {
+    ({ id, show: highlight }) => {
       const visible = visibleLines(id);
       const lines = visible.filter((_, at) => visible.slice(0, at).some((line) => line.startsWith('root@')));
       expect(highlight).not.toEqual([]);
@@ -89,6 +91,16 @@ describe.each([
       );
     },
   );
+
+  it.each([
+    ['witness', /^active$/],
+    ['heartbeat', /^\d{10}$/],
+    ['pools', /^tank .*ONLINE/],
+    ['replicate', /^10[01]-0 /],
+  ])('marks nothing but the outcome in step %s', (id, outcome) => {
+    const { show } = liveDemo.steps.find((step) => step.id === id) ?? {};
+    for (const line of visibleLines(id)) expect(isHighlighted(line, show), line).toBe(outcome.test(line));
+  });
 
   it('cuts the power of the HA master, like the reference runs on the last slide', () => {
     expect(visibleLines('arm')).toContainEqual(expect.stringMatching(/^master PMX1/));
@@ -128,7 +140,7 @@ describe.each([
     const endings = world.events.flatMap((event) =>
       event.type === 'shell.command-ended' && 'exitCode' in event.data ? [event.data.exitCode] : [],
     );
-    expect(endings).toEqual(commands.map(({ until }) => (until ? INTERRUPTED : 0)));
+    expect(endings).toEqual(commands.map(({ stopWhen }) => (stopWhen ? INTERRUPTED : 0)));
   });
 
   it('shows what the captions speak of', () => {
@@ -156,19 +168,15 @@ describe.each([
   });
 });
 
-describe('the words of the live demo', () => {
-  it('are there in both languages', () => {
-    const texts = liveDemo.steps.flatMap((step) => [
+it('has every text of the live demo in both languages', async () => {
+  const textsIn = async (lang: 'de' | 'en') =>
+    (await loadExercise('live-demo', lang)).steps.flatMap((step) => [
       step.title,
-      step.caption,
-      step.result ?? { de: '', en: '' },
-      step.say,
-      ...step.checks.map((check) => check.reason),
+      step.task,
+      step.done,
+      step.notes,
     ]);
-    for (const { de, en } of texts) {
-      expect(de.trim().length).toBeGreaterThan(3);
-      expect(en.trim().length).toBeGreaterThan(3);
-      expect(de).not.toBe(en);
-    }
-  });
+  const [de, en] = [await textsIn('de'), await textsIn('en')];
+  expect([...de, ...en].filter((text) => text.length <= 3)).toEqual([]);
+  expect(de.filter((text, at) => text === en[at])).toEqual([]);
 });

@@ -1,20 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { addWitness } from '../../../../labs/live-demo/add-witness.ts';
-import { buildCluster } from '../../../../labs/live-demo/build-cluster.ts';
-import { liveDemo } from '../../../../labs/live-demo/screenplay.ts';
+import { loadExercise } from '../../../../labs/index.ts';
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
-import type { Screenplay } from '../../../../src/course/demo/screenplay.ts';
 import { hasDeviceVote, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
+import { parseSolution } from '../../../../src/course/script/script.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 
+const liveDemo = await loadExercise('live-demo');
 /** How the player works is tried on the first part: from two empty nodes to three votes. */
-const opening: Screenplay = { ...liveDemo, steps: [...buildCluster, ...addWitness] };
-const LAST = opening.steps.length;
+const opening = liveDemo.steps.slice(0, 8);
+const LAST = opening.length;
 
 function setUp(seed = 1) {
-  const simulation = startSimulation(liveDemo.scenario, seed);
+  const simulation = startSimulation('empty-pair', seed);
   const player = new DemoPlayer(opening, simulationStage(simulation));
   const type = (host: string, ...lines: readonly string[]) => {
     simulation.apply({ kind: 'shell.open', session: host, host });
@@ -25,7 +24,7 @@ function setUp(seed = 1) {
       }
     }
   };
-  const indexOf = (id: string) => opening.steps.findIndex((step) => step.id === id);
+  const indexOf = (id: string) => opening.findIndex((step) => step.id === id);
   return { simulation, player, type, indexOf };
 }
 
@@ -39,11 +38,11 @@ function playAll({ simulation, player }: ReturnType<typeof setUp>): Instruction[
     if (instruction.kind === 'wait') simulation.apply({ kind: 'advance', ms: 250 });
     if (['idle', 'finished', 'failed'].includes(instruction.kind)) return instructions;
   }
-  throw new Error('The screenplay never ends.');
+  throw new Error('The demo never ends.');
 }
 
 describe('jumping', () => {
-  it.each(opening.steps.map((step, index) => [index, step.id] as const))(
+  it.each(opening.map((step, index) => [index, step.id] as const))(
     'to step %i (%s) from the start, and back from the end, gives the same cluster',
     (index) => {
       const forward = setUp();
@@ -103,7 +102,7 @@ describe('pausing', () => {
 });
 
 describe('taking over', () => {
-  it('is undone by a jump: the run is again what the screenplay made it', () => {
+  it('is undone by a jump: the run is again what the demo made it', () => {
     const { player, type, simulation, indexOf } = setUp();
     player.jump(indexOf('join'));
     player.takeOver();
@@ -153,9 +152,7 @@ describe('taking over', () => {
     type('PMX1', 'pvecm create wrong-name');
     const answer = player.handBack();
     expect(answer.kind).toBe('astray');
-    expect(answer.kind === 'astray' && answer.reasons.map((reason) => reason.en).join()).toContain(
-      'pve-cluster',
-    );
+    expect(answer.kind === 'astray' && answer.reasons.join()).toContain('pve-cluster');
     player.jump(player.stepIndex);
     expect(simulation.nowMs).toBe(begin);
     expect(simulation.world.os.PMX1?.files['/etc/corosync/corosync.conf']).toBeUndefined();
@@ -183,33 +180,35 @@ describe('a step that goes wrong', () => {
     simulation.apply({ kind: 'advance', ms: 10_000 });
     const failure = player.completeStep();
     expect(failure?.kind).toBe('check');
-    expect(failure?.kind === 'check' && failure.reasons.map((reason) => reason.de)).toEqual([
-      'PMX1 ist nicht quorate mit Quorum 2.',
-    ]);
+    expect(failure?.kind === 'check' && failure.reasons).toEqual(['PMX1 has quorum']);
+    expect([player.completeStep(), player.stepIndex]).toEqual([failure, indexOf('two-of-two')]);
   });
 
   it('notices a network that is too slow for Corosync', () => {
     const { player, simulation } = setUp();
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'latency', network: 'corosync1', ms: 3 } });
     const failure = player.completeStep();
-    expect(failure?.kind === 'check' && failure.reasons.map((reason) => reason.en).join()).toContain(
-      '5\u00a0ms',
-    );
+    expect(failure?.kind === 'check' && failure.reasons.join()).toContain('5\u00a0ms');
   });
 
   it('stops when a host it needs has no terminal', () => {
     const { player, simulation, indexOf } = setUp();
     player.jump(indexOf('witness'));
     simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'zeuge' } });
-    expect(player.completeStep()).toEqual({ kind: 'no-terminal', session: 'zeuge' });
+    expect(player.completeStep()).toEqual({
+      kind: 'no-terminal',
+      session: 'zeuge',
+      line: 'zeuge# apt install corosync-qnetd',
+      row: 0,
+    });
   });
 
   it('stops at a question nobody prepared an answer for', () => {
     const simulation = startSimulation('empty-pair', 1);
     const [first] = liveDemo.steps;
     if (!first) throw new Error('no steps');
-    const step = { ...first, commands: [{ on: 'zeuge', line: 'apt install corosync-qnetd' }] };
-    const player = new DemoPlayer({ ...liveDemo, steps: [step] }, simulationStage(simulation));
+    const step = { ...first, solution: parseSolution('zeuge# apt install corosync-qnetd') };
+    const player = new DemoPlayer([step], simulationStage(simulation));
     expect(player.completeStep()).toMatchObject({ kind: 'question', session: 'zeuge' });
   });
 
@@ -217,8 +216,13 @@ describe('a step that goes wrong', () => {
     const simulation = startSimulation('empty-pair', 1);
     const [first] = liveDemo.steps;
     if (!first) throw new Error('no steps');
-    const step = { ...first, commands: [{ on: 'PMX1', line: 'ping 10.10.10.12' }], timeoutMs: 5_000 };
-    const player = new DemoPlayer({ ...liveDemo, steps: [step] }, simulationStage(simulation));
-    expect(player.completeStep()).toEqual({ kind: 'timeout', session: 'PMX1', line: 'ping 10.10.10.12' });
+    const step = { ...first, solution: parseSolution('PMX1# ping 10.10.10.12'), timeoutMs: 5_000 };
+    const player = new DemoPlayer([step], simulationStage(simulation));
+    expect(player.completeStep()).toEqual({
+      kind: 'timeout',
+      session: 'PMX1',
+      line: 'PMX1# ping 10.10.10.12',
+      row: 0,
+    });
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkRecording } from '../../../../src/course/demo/check-recording.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
-import { commandOf, scriptOf } from '../../../../src/course/demo/recording.ts';
+import { commandOf, playableSteps } from '../../../../src/course/demo/recording.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
@@ -32,7 +32,7 @@ function record(...inputs) {
 
 function play(steps) {
   const simulation = fresh();
-  const player = new DemoPlayer(scriptOf(steps), simulationStage(simulation));
+  const player = new DemoPlayer(playableSteps(steps), simulationStage(simulation));
   expect(player.jump(steps.length)).toBeUndefined();
   const { world } = simulation;
   return { player, simulation, world, screen: world.output.map(({ text }) => text).join('') };

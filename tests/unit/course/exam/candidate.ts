@@ -1,15 +1,15 @@
 /** A candidate in the practical part, who has the terminal, the power switches and the clock. */
 import { expect } from 'vitest';
 import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
-import type { TypedCommand } from '../../../../src/course/demo/screenplay.ts';
-import { playAtOnce } from '../../../../src/course/demo/step-run.ts';
 import { failoversOf } from '../../../../src/course/exam/failovers.ts';
 import { checkTasks, gradePractical } from '../../../../src/course/exam/practical.ts';
 import { assignmentOf, isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
+import { runAtOnce } from '../../../../src/course/script/run.ts';
+import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { CLIENT_LOG } from '../../../../src/shell/client-log-place.ts';
-import { buildCommands } from './solution.ts';
+import { solutionsBefore, tasksOf } from './solution.ts';
 
 /** The command that the task gives for reading the client's log. */
 const READ_LOG = /`(cat [^`]+)`/.exec(en['measure.log'].replace('{path}', CLIENT_LOG.path))?.[1] ?? '';
@@ -32,9 +32,12 @@ export function candidate(seed: number) {
   const assignment = assignmentOf(seed);
   const stage = simulationStage(simulationOf(practicalStart(seed)));
   const wait = (seconds: number) => stage.apply({ kind: 'advance', ms: Math.round(seconds * 1000) });
-  const play = (commands: readonly TypedCommand[]) =>
-    expect(playAtOnce({ id: '', commands, checks: [], timeoutMs: 300_000 }, stage)).toBeUndefined();
-  const type = (on: string, ...lines: string[]) => play(lines.map((line) => ({ on, line })));
+  const tasks = tasksOf(seed);
+  const play = (lines: readonly ScriptLine[]) =>
+    expect(runAtOnce(lines, stage, { timeoutMs: 300_000 })).toBeUndefined();
+  const solveUntil = (task: string) => play(solutionsBefore(tasks, task));
+  const type = (host: string, ...lines: string[]) =>
+    play(parseSolution(lines.map((line) => `${host}# ${line}`).join('\n')));
   const print = (on: string, line: string) => {
     const from = stage.world.output.length;
     type(on, line);
@@ -46,6 +49,7 @@ export function candidate(seed: number) {
   const grade = (downtimeS: number | string, lostS: number | string, revealedUntilS?: number) =>
     gradePractical(
       stage.world,
+      tasks,
       assignment,
       { downtimeS: `${downtimeS}`, lostS: `${lostS}` },
       0,
@@ -55,7 +59,8 @@ export function candidate(seed: number) {
     ...assignment,
     stage,
     wait,
-    play,
+    tasks,
+    solveUntil,
     type,
     print,
     grade,
@@ -64,12 +69,15 @@ export function candidate(seed: number) {
       wait(seconds);
     },
     build: () => {
-      play(buildCommands(assignment));
+      solveUntil('failover');
       wait(415);
     },
     readLog: () => print(CLIENT_LOG.host, READ_LOG),
     measure: (failedNode: string) => figuresIn(print(CLIENT_LOG.host, READ_LOG), failedNode),
-    open: () => TASKS.filter((task) => !checkTasks(stage.world, assignment).includes(task)),
+    open: () => {
+      const met = checkTasks(stage.world, tasks);
+      return TASKS.filter((task) => !met.includes(task));
+    },
     last: () => failoversOf(stage.world, assignment.vmid).at(-1),
     passes: (downtimeS: number | string, lostS: number | string) =>
       isPracticalPassed(grade(downtimeS, lostS)),

@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { candidate } from './candidate.ts';
-import { clusterCommands } from './solution.ts';
 
 type Candidate = ReturnType<typeof candidate>;
 
@@ -70,8 +69,8 @@ function cutTooEarly(one: Candidate, node: string): void {
 }
 
 function build(one: Candidate, { node, steps, pauses, isHasty }: Plan): void {
-  const { play, type, wait, vmid, storage, minutes } = one;
-  play(clusterCommands(one));
+  const { solveUntil, type, wait, vmid, storage, minutes } = one;
+  solveUntil('vm');
   type(node, `qm create ${vmid} --scsi0 ${storage}:16 --net0 virtio,bridge=vmbr0`);
   if (isHasty) cutTooEarly(one, node);
   const lines = {

@@ -8,11 +8,12 @@ import {
   submitPractical,
   withAttempt,
 } from '../../../../src/course/exam/attempt.ts';
-import { assignmentOf, isPracticalPassed, TASKS } from '../../../../src/course/exam/tasks.ts';
+import { isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
+import { playStep } from '../../../../src/course/exercise/play.ts';
 import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { clusterView } from '../../../../src/widgets/workbench/picture/model/index.ts';
 import { candidate } from './candidate.ts';
-import { buildCommands } from './solution.ts';
+import { compiledExam } from './solution.ts';
 
 /** An attempt whose practical part is open, as it comes back from the learner record. */
 function openAttempt(seed: number): Attempt {
@@ -24,6 +25,27 @@ function openAttempt(seed: number): Attempt {
 const stored = (attempt: Attempt) => readAttempts(withAttempt(EMPTY_RECORD, attempt, 0))[0];
 
 describe('the practical part', () => {
+  it('has the tasks that results count, and is checked on the cluster that attempts start with', () => {
+    expect(compiledExam.steps.map(({ id }) => id)).toEqual(TASKS);
+    expect(practicalStart(4)).toEqual({ ...compiledExam.start, seed: 5, isExam: true });
+  });
+
+  it.each([1, 2, 7])('has all tasks met at once after their solutions, with seed %i', (seed) => {
+    const { tasks, stage, open } = candidate(seed);
+    for (const task of tasks) expect(playStep(task, stage), task.id).toBeUndefined();
+    expect(open()).toEqual([]);
+  });
+
+  it('does not accept a QDevice on one of the nodes', () => {
+    const { solveUntil, type, print, wait, open } = candidate(1);
+    solveUntil('qdevice');
+    type('PMX2', 'apt install -y corosync-qnetd corosync-qdevice');
+    type('PMX1', 'apt install -y corosync-qdevice', 'pvecm qdevice setup 192.0.2.12\n@ answer "yes/no" yes');
+    wait(60);
+    expect(print('PMX1', 'pvecm status')).toMatch(/Total votes: +3/);
+    expect(open()).toContain('qdevice');
+  });
+
   it('starts with nothing done, and waiting does not help', () => {
     const { wait, open, passes } = candidate(1);
     wait(3600);
@@ -78,8 +100,8 @@ describe('the practical part', () => {
   });
 
   it('counts data loss from the first write if the replica is older, and accepts the snapshot too', () => {
-    const { play, type, wait, power, readLog, measure, grade, stage, vmid } = candidate(8);
-    play(buildCommands(assignmentOf(8)));
+    const { solveUntil, type, wait, power, readLog, measure, grade, stage, vmid } = candidate(8);
+    solveUntil('failover');
     type('PMX1', `pvesr run --id ${vmid}-0`, `pvesr disable ${vmid}-0`);
     wait(160);
     const atRisk = clusterView(stage.world, 'en').summary?.counters.find(({ id }) => id === 'unreplicated');
@@ -169,6 +191,14 @@ describe('the practical part', () => {
     build();
     type('PMX1', `pvesr update ${vmid}-0 --schedule '*/15'`);
     expect(open()).toContain('replication');
+    for (const schedule of ['1,2', 'mon..fri */1', '0..11:*/1']) {
+      type(
+        'PMX1',
+        `pvesr update ${vmid}-0 --schedule '*/1'`,
+        `pvesr update ${vmid}-0 --schedule '${schedule}'`,
+      );
+      expect(open(), schedule).toContain('replication');
+    }
     type('PMX1', `pvesr update ${vmid}-0 --schedule '*/1'`);
     expect(open()).not.toContain('replication');
     type('PMX1', `pvesr disable ${vmid}-0`, `zpool detach ${pool} /dev/disk/by-id/nvme-B`);

@@ -8,11 +8,14 @@ import {
 import { demoTexts } from '../../../../../src/widgets/activities/demo/texts.ts';
 
 const play = (change: Partial<Play>): Play => ({ ...ASLEEP, ...change });
-const both = (sentence: string) => ({ de: sentence, en: sentence });
 
 describe('the notice', () => {
   it.each([
-    ['a check', { kind: 'check', reasons: [both('Two votes are missing.')] }, 'Two votes are missing.'],
+    [
+      'a check',
+      { kind: 'check', reasons: ['PMX1 has quorum', 'PMX2 is up'] },
+      'PMX1 has quorum; PMX2 is up.',
+    ],
     ['a question', { kind: 'question', session: 'PMX2', question: 'Really? ' }, 'Really?'],
     ['a command', { kind: 'timeout', session: 'PMX1', line: 'sleep 99' }, 'sleep 99'],
     ['a host', { kind: 'no-terminal', session: 'zeuge' }, 'zeuge'],
@@ -23,6 +26,13 @@ describe('the notice', () => {
       expect(said).not.toMatch(/[{}]/);
     }
   });
+});
+
+it('reads the reasons of a talk that 0.2.0 stored', () => {
+  const astray = JSON.parse(
+    '{"kind":"astray","reasons":[{"de":"PMX1 läuft noch.","en":"PMX1 is still running."}]}',
+  );
+  expect(noticeOf(demoTexts('de'), 'de', play({ astray }))).toMatch(/werden\. PMX1 läuft noch\.$/);
 });
 
 it('types as unevenly as a hand, the same each time, never faster than it can be read', () => {

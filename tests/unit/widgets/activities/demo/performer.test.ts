@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildCluster } from '../../../../../labs/live-demo/build-cluster.ts';
-import { liveDemo } from '../../../../../labs/live-demo/screenplay.ts';
+import { loadExercise } from '../../../../../labs/index.ts';
 import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
 import { shownIndex, showsResult } from '../../../../../src/widgets/activities/demo/model.ts';
 import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
@@ -9,20 +8,21 @@ import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
 import { fieldsOf, samplesOf } from '../../../../released/samples.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
+const liveDemo = await loadExercise('live-demo');
 const TICK_MS = 50;
 /** Enough of the demo to see how it is shown. */
-const opening = { ...liveDemo, steps: buildCluster };
+const opening = liveDemo.steps.slice(0, 5);
 const POWER_OFF = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } } as const;
 
 async function setUp(from = 0, run?: string, script = opening) {
-  const scene = openScene('demo', { scenario: liveDemo.scenario, lang: 'en', pace: 'paused' });
+  const scene = openScene('demo', { scenario: 'empty-pair', lang: 'en', pace: 'paused' });
   const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
   if (run) await scene.open(run);
   const performer = new Performer(script, scene, desk, { isCalm: false, from });
   const status = () => {
     const play = performer.play.value;
-    return `${script.steps[shownIndex(play)]?.id} ${play.phase} ${play.state.kind}`;
+    return `${script[shownIndex(play)]?.id} ${play.phase} ${play.state.kind}`;
   };
   const output = () =>
     (scene.world?.output ?? [])
@@ -68,7 +68,7 @@ describe('playing', () => {
     const [played, jumped] = [await setUp(), await setUp()];
     played.performer.start();
     played.until('two-of-two done finished');
-    await jumped.performer.jump(opening.steps.length);
+    await jumped.performer.jump(opening.length);
     expect(jumped.fingerprint()).toBe(played.fingerprint());
   });
 
@@ -96,7 +96,7 @@ describe('leaving the script', () => {
     performer.tick(TICK_MS);
     expect(status()).toBe('create running taken-over');
     performer.next();
-    expect(performer.play.value.astray?.reasons[0]?.en).toContain('pve-cluster');
+    expect(performer.play.value.astray?.reasons[0]).toContain('pve-cluster');
     await performer.returnToStep();
     expect([status(), performer.play.value.astray]).toEqual(['create ready paused', undefined]);
   });
@@ -179,7 +179,7 @@ describe('saved runs', () => {
     const [link] = samplesOf('run')
       .filter(({ name }) => name === 'live demo before the failure')
       .map(fieldsOf);
-    const { performer, scene, status } = await setUp(indexOf('arm'), link?.run, liveDemo);
+    const { performer, scene, status } = await setUp(indexOf('arm'), link?.run, liveDemo.steps);
     await performer.begin({});
     performer.next();
     for (const step of ['recovery', 'measure', 'power-on', 'rescue', 'tidy']) {

@@ -1,0 +1,15 @@
+import { join } from 'node:path';
+import { LABS_FOLDER, readExercise } from '../../../labs/files.ts';
+import { DEMO_ID } from '../../course/exercise/play.ts';
+import type { StepFile } from '../../course/exercise/schema.ts';
+
+const { file } = readExercise(join(LABS_FOLDER, DEMO_ID));
+
+export const DEMO_CLUSTER = file.start?.cluster ?? '';
+
+/** @throws RangeError when there is no such step. */
+export function demoStep(id: string): StepFile {
+  const step = file.steps.find((one) => one.id === id);
+  if (!step) throw new RangeError(`The live demo has no step '${id}'.`);
+  return step;
+}
