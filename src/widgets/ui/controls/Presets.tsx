@@ -13,7 +13,7 @@ interface Props<Settings, Name extends string> {
   readonly presets: Readonly<Record<Name, NoInfer<Settings>>>;
   /** The presets to offer. Defaults to all. */
   readonly names?: readonly Name[];
-  readonly label: (name: Name) => string;
+  readonly label: (name: NoInfer<Name>) => string;
   /** A visible heading. */
   readonly legend?: string;
   /** Defaults to presets that would give the same link. */
