@@ -1,7 +1,7 @@
 /** Finds the built-in exercises by their folders. */
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { findTypeScriptLabs } from '../src/compat/find-labs.ts';
+import { findTypeScriptLabs } from '../src/compat/labs/find.ts';
 import type { ExerciseFile } from '../src/course/exercise/schema.ts';
 import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
 import { labName } from './name.ts';

@@ -1,6 +1,6 @@
 /** The built-in exercises, for the build, the tools and the tests. Pages load them through `workbench/exercises.ts`. */
 import { FALLBACK_LANGUAGE, type Lang } from '../src/availability/notation/language.ts';
-import { adaptLab } from '../src/compat/lab-adapter.ts';
+import { adaptLab } from '../src/compat/labs/adapter.ts';
 import { bindExercise } from '../src/course/exercise/bind.ts';
 import type { Exercise, Values } from '../src/course/exercise/exercise.ts';
 import { referencedId, referencedSetup } from '../src/course/exercise/play.ts';

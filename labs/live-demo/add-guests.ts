@@ -1,1 +1,1 @@
-export { addGuests } from '../../src/compat/demo-steps.ts';
+export { addGuests } from '../../src/compat/labs/demo-steps.ts';

@@ -1,1 +1,1 @@
-export { addWitness } from '../../src/compat/demo-steps.ts';
+export { addWitness } from '../../src/compat/labs/demo-steps.ts';

@@ -1,1 +1,1 @@
-export { buildCluster } from '../../src/compat/demo-steps.ts';
+export { buildCluster } from '../../src/compat/labs/demo-steps.ts';

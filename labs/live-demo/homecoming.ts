@@ -1,1 +1,1 @@
-export { areHome, isBack } from '../../src/compat/demo-steps.ts';
+export { areHome, isBack } from '../../src/compat/labs/demo-steps.ts';

@@ -1,1 +1,1 @@
-export { ROOT_PASSWORD } from '../../src/compat/demo-steps.ts';
+export { ROOT_PASSWORD } from '../../src/compat/labs/demo-steps.ts';

@@ -1,1 +1,1 @@
-export { loseNode } from '../../src/compat/demo-steps.ts';
+export { loseNode } from '../../src/compat/labs/demo-steps.ts';

@@ -1,1 +1,1 @@
-export { CREATE_POOL, shareStorage } from '../../src/compat/demo-steps.ts';
+export { CREATE_POOL, shareStorage } from '../../src/compat/labs/demo-steps.ts';

@@ -30,7 +30,7 @@ function indexCode(entries: readonly CatalogEntry[]): string {
 function exerciseCode({ folder, source, lesson }: CatalogEntry, lang: Lang): string {
   if (!source) {
     return `import { lab } from ${fileOf(LABS_FOLDER, folder, 'lab.ts')};
-      import { adaptLab } from ${fileOf('src/compat/lab-adapter.ts')};
+      import { adaptLab } from ${fileOf('src/compat/labs/adapter.ts')};
       export default { adapted: adaptLab(lab, ${quoted(lang)}, ${quoted(lesson)}) };`;
   }
   const code = source.hasCode

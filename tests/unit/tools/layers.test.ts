@@ -101,7 +101,7 @@ test.each([
   ['labs/a.ts', []],
   ['src/site/a.ts', []],
   ['tools/a.ts', []],
-  ['src/course/lab/lab.ts', []],
+  ['src/compat/labs/lab.ts', []],
   ['src/course/lab/a.ts', ['arrow-up-from-course']],
   ['src/widgets/activities/a.ts', ['arrow-up-from-activities']],
   ['src/presenter/a.ts', ['arrow-up-from-presenter']],

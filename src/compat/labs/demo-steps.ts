@@ -2,9 +2,10 @@
  * The parts of the live demo that labs written in TypeScript import as their setup. They stay as they were released.
  * A setup is never shown, so the steps have no texts.
  */
-import type { DemoStep, TypedCommand } from '../course/demo/screenplay.ts';
-import type { World } from '../course/exercise/exercise.ts';
-import * as facts from '../course/exercise/facts/cluster.ts';
+
+import type { World } from '../../course/exercise/exercise.ts';
+import * as facts from '../../course/exercise/facts/cluster.ts';
+import type { DemoStep, TypedCommand } from './screenplay.ts';
 
 type Check = DemoStep['checks'][number];
 

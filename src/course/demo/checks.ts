@@ -1,0 +1,1 @@
+export * from '../exercise/facts/cluster.ts';
