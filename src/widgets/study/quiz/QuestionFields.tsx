@@ -1,21 +1,14 @@
 /** A question and the fields for its answer. It shows no feedback unless it is given a grade. */
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Entry } from './Entry.tsx';
+import type { QuestionProps } from './entry.ts';
 import { blankAnswer } from './model.ts';
 import './quiz.css';
 import { Words } from '../../ui/text/Words.tsx';
 import { TerminalText } from './TerminalText.tsx';
 import { quizTexts } from './texts.ts';
 
-interface Props {
-  readonly lang: Lang;
-  /** Unique on the page. */
-  readonly id: string;
-  readonly question: LocalQuestion;
-  /** Shuffles the options. */
-  readonly seed: number;
+interface Props extends QuestionProps {
   /** Shown above the question, such as its number. */
   readonly label: string;
   /** Undefined until the learner has touched it. */

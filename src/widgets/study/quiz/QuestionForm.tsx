@@ -2,18 +2,13 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { QuestionProps } from './entry.ts';
 import { blankAnswer, verdictSentence } from './model.ts';
 import { QuestionFields } from './QuestionFields.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
 
-interface Props {
-  readonly lang: Lang;
-  readonly id: string;
-  readonly question: LocalQuestion;
-  readonly seed: number;
+interface Props extends QuestionProps {
   /** Stands above the question: its number, or what this is. */
   readonly label: string;
   /** The settled answer; undefined while the question is open. */

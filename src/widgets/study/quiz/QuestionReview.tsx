@@ -1,17 +1,11 @@
 /** A question whose answer is final: the verdict, the correct answer and the reasons. */
 import { type Answer, finalGrade, isSkipped } from '../../../course/quiz/grade.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { QuestionProps } from './entry.ts';
 import { QuestionFields } from './QuestionFields.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
 
-interface Props {
-  readonly lang: Lang;
-  /** Unique on the page. */
-  readonly id: string;
-  readonly question: LocalQuestion;
-  readonly seed: number;
+interface Props extends QuestionProps {
   readonly label: string;
   /** Undefined if the question was skipped. */
   readonly answer: Answer | undefined;

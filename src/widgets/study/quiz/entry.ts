@@ -3,13 +3,19 @@ import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 
-export interface EntryProps<Type extends LocalQuestion['type'], Kind extends Answer['kind']> {
+export interface QuestionProps {
   readonly lang: Lang;
-  readonly question: Extract<LocalQuestion, { type: Type }>;
-  readonly answer: Extract<Answer, { kind: Kind }>;
-  readonly seed: number;
   /** Unique on the page; begins the ids of the fields. */
   readonly id: string;
+  readonly question: LocalQuestion;
+  /** Shuffles the options. */
+  readonly seed: number;
+}
+
+export interface EntryProps<Type extends LocalQuestion['type'], Kind extends Answer['kind']>
+  extends QuestionProps {
+  readonly question: Extract<LocalQuestion, { type: Type }>;
+  readonly answer: Extract<Answer, { kind: Kind }>;
   /** Set once the answer counts: then nothing can be changed any more. */
   readonly graded: SettledGrade | undefined;
   readonly onChange: (answer: Answer) => void;

@@ -1,5 +1,5 @@
 /** The settings of the years and what has been simulated with them. */
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useJob } from '../../../ui/job/useJob.ts';
@@ -7,8 +7,7 @@ import { expectations, summarise, type YearsPart } from './model.ts';
 import { requestOf, type YearsRequest, yearsCodec } from './settings.ts';
 
 export function useYears(id: string) {
-  const codec = useMemo(() => yearsCodec(id), [id]);
-  const linked = useLinkedSettings(codec);
+  const linked = useLinkedSettings(yearsCodec(id));
   const job = useJob<YearsRequest, YearsPart>('years');
   const [seed, setSeed] = useState(1);
   const request = requestOf(linked.settings, seed);

@@ -1,9 +1,7 @@
 /** The list of commands, or why there is none and what a rebuild would be. */
-import { useState } from 'preact/hooks';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import { copyText } from '../../../ui/frame/copy-text.ts';
+import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
@@ -71,22 +69,15 @@ function Step({ lang, step }: { readonly lang: Lang; readonly step: PlanStep }) 
 }
 
 function Copy({ lang, commands }: { readonly lang: Lang; readonly commands: readonly string[] }) {
-  const text = builderTexts(lang);
-  const [answer, setAnswer] = useState<'copied' | 'copyRefused'>();
-  const copy = async () => {
-    try {
-      await copyText(commands.join('\n'));
-      setAnswer('copied');
-    } catch {
-      setAnswer('copyRefused');
-    }
-  };
+  const text = journeyTexts(lang);
   return (
-    <p class="ab-copy">
-      <Button onClick={copy}>{journeyTexts(lang)('copy')}</Button>{' '}
-      <span role="status" class="widget-note">
-        {answer === 'copied' ? text('copied') : answer ? journeyTexts(lang)('copyRefused') : null}
-      </span>
+    <p class="ab-copy copy-row">
+      <CopyButton
+        label={text('copy')}
+        copied={builderTexts(lang)('copied')}
+        refused={text('copyRefused')}
+        content={async () => commands.join('\n')}
+      />
     </p>
   );
 }

@@ -1,5 +1,4 @@
 /** The `zpool create` line: shown, copied, and typed. */
-import { useState } from 'preact/hooks';
 import {
   commandNotes,
   readCommand,
@@ -7,9 +6,8 @@ import {
 } from '../../../../course/models/pool-design/command-line.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { copyText } from '../../../ui/frame/copy-text.ts';
+import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import type { EditorProps } from './props.ts';
 import { issueSentence } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
@@ -17,7 +15,6 @@ import { builderTexts } from './texts.ts';
 export function CommandField({ lang, linked }: EditorProps) {
   const { id, settings: design, change } = linked;
   const text = builderTexts(lang);
-  const [answer, setAnswer] = useState<'copied' | 'copyRefused'>();
   const written = writeCommand(design);
   const draft = useDraft<Design, LineIssue>({
     value: design,
@@ -29,14 +26,6 @@ export function CommandField({ lang, linked }: EditorProps) {
         .join(' '),
     onChange: change,
   });
-  const copy = async () => {
-    try {
-      await copyText(written);
-      setAnswer('copied');
-    } catch {
-      setAnswer('copyRefused');
-    }
-  };
   const isTyped = draft.text !== written;
   return (
     <div class="vb-line">
@@ -53,10 +42,7 @@ export function CommandField({ lang, linked }: EditorProps) {
         value={draft.text}
         aria-invalid={draft.issue ? 'true' : 'false'}
         aria-describedby={`${id}-line-hint`}
-        onInput={(event) => {
-          setAnswer(undefined);
-          draft.type(event.currentTarget.value);
-        }}
+        onInput={(event) => draft.type(event.currentTarget.value)}
         onBlur={draft.settle}
       />
       <div id={`${id}-line-hint`}>
@@ -70,11 +56,14 @@ export function CommandField({ lang, linked }: EditorProps) {
         )}
         <div aria-live="polite">{draft.note && <p class="field-hint field-note">{draft.note}</p>}</div>
       </div>
-      <div class="vb-line-actions">
-        <Button onClick={copy}>{text('copy')}</Button>
-        <span role="status" class="widget-note">
-          {answer ? text(answer) : null}
-        </span>
+      <div class="copy-row">
+        <CopyButton
+          key={written}
+          label={text('copy')}
+          copied={text('copied')}
+          refused={text('copyRefused')}
+          content={async () => written}
+        />
       </div>
     </div>
   );
