@@ -16,7 +16,7 @@ steps:
   - id: compress
     predict:
       computed: magnitude
-      options: { below-10: false, below-100: false, above-100: true }
+      options: { below-10: false, below-100: false, above-100: false }
     solution: |
       PMX1# zfs set compression=on data/logs
       PMX1# zfs rewrite /data/logs/access.log; zpool sync

@@ -25,7 +25,7 @@ steps:
     questions:
       - id: disk
         computed: disk
-        options: { sda: false, sdc: false, sde: true }
+        options: { sda: false, sdc: false, sde: false }
       - id: errors
         computed: read-errors
   - id: safe

@@ -22,6 +22,15 @@ export const id = z
   .regex(/^[a-z][\w-]{0,62}$/i, 'Expected an id: a letter, then letters, digits, hyphens or underscores.')
   .refine((value) => !(value in Object.prototype), 'This id is reserved.');
 
+/** May also contain dots, as in `row-h-99.5`. */
+export const questionId = z
+  .string()
+  .regex(
+    /^[a-z][\w.-]{0,62}$/i,
+    'Expected an id: a letter, then letters, digits, dots, hyphens or underscores.',
+  )
+  .refine((value) => !(value in Object.prototype), 'This id is reserved.');
+
 export const script = z.string().max(200_000);
 export const span = z
   .string('Expected a time such as 90s or 10m.')

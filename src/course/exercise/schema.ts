@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { answerUnits } from '../quiz/unit.ts';
 import { startSchema } from '../start/schema.ts';
-import { check, checkWith, fields, id, listById, script, span } from './schema-parts.ts';
+import { check, checkWith, fields, id, listById, questionId, script, span } from './schema-parts.ts';
 import { textsSchema } from './texts-schema.ts';
 
 const { cluster, release, seed, workload } = startSchema.shape;
@@ -13,7 +13,7 @@ const start = fields({ cluster, release, seed, workload, setup: script.optional(
 const options = z.record(id, z.union([z.boolean(), check]));
 
 const question = fields({
-  id,
+  id: questionId,
   options: options.optional(),
   multiple: z.boolean().optional(),
   pairs: z.array(id).min(2).optional(),

@@ -1,6 +1,6 @@
 /** The texts of an exercise in one language. All are optional here, because a language may fall back to another. */
 import { z } from 'zod';
-import { fields, id } from './schema-parts.ts';
+import { fields, id, questionId } from './schema-parts.ts';
 
 const text = z
   .string('Expected a text. Put it in quotes if it contains ": " or is a number.')
@@ -33,7 +33,7 @@ const step = fields({
   /** By fault, as a script writes it. */
   buttons: z.record(z.string(), text),
   predict: question,
-  questions: byId(question),
+  questions: z.record(questionId, question),
 })
   .partial()
   .meta({ id: 'step-texts' });

@@ -1,0 +1,38 @@
+import { formatNumber } from '../../src/availability/notation/format-number.ts';
+import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import { NEARFULL } from '../../src/simulator/ceph/fill-limits.ts';
+
+const DISKS = 6;
+const DISK_TB = 1.92;
+const SERVER_EUR = 9800;
+const NETWORK_EUR = 8000;
+const SERVER_TB = DISKS * DISK_TB;
+
+function cluster(servers: number, copies: number, networkEur: number) {
+  const rawTb = servers * SERVER_TB;
+  return { rawTb, usableTb: rawTb / copies, cost: servers * SERVER_EUR + networkEur };
+}
+
+/** One copy on each node. */
+const ceph = cluster(3, 3, NETWORK_EUR);
+/** Mirrors in each node, and every guest on both. */
+const zfs = cluster(2, 4, 0);
+
+export const values: ExerciseCode['values'] = (lang) => ({
+  disks: DISKS,
+  diskTb: formatNumber(DISK_TB, lang),
+  serverEuros: formatNumber(SERVER_EUR, lang),
+  networkEuros: formatNumber(NETWORK_EUR, lang),
+  nearfull: NEARFULL * 100,
+});
+
+export const results: ExerciseCode['results'] = {
+  'ceph-usable': () => ({ value: ceph.usableTb, errors: { raw: ceph.rawTb, 'two-copies': ceph.rawTb / 2 } }),
+  'ceph-nearfull': () => ({ value: ceph.usableTb * NEARFULL }),
+  'zfs-usable': () => ({ value: zfs.usableTb, errors: { 'mirrors-only': zfs.rawTb / 2 } }),
+  'ceph-price': () => ({
+    value: ceph.cost / ceph.usableTb,
+    errors: { 'no-network': (ceph.cost - NETWORK_EUR) / ceph.usableTb },
+  }),
+  'zfs-price': () => ({ value: zfs.cost / zfs.usableTb, errors: { 'no-replicas': zfs.cost / SERVER_TB } }),
+};

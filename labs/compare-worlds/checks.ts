@@ -1,0 +1,34 @@
+import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+import { type Architecture, architectures } from '../../src/course/worlds/architectures.ts';
+import { presetRun } from '../../src/course/worlds/preset-runs.ts';
+import type { FaultPreset } from '../../src/course/worlds/timeline.ts';
+import { downtimeMs, missingRecords } from '../../src/simulator/experiments/client-view.ts';
+
+/** Losses that differ by less count as the same. */
+const ALIKE_S = 60;
+
+/** How long a client got no answer from the dual node. */
+function downtimeS(preset: FaultPreset): number {
+  const run = presetRun(preset, 'dual-node');
+  return run ? downtimeMs(run.client) / 1000 : 0;
+}
+
+/** The client writes one record per second. */
+function lostS(preset: FaultPreset, architecture: Architecture): number {
+  const run = presetRun(preset, architecture);
+  return run ? missingRecords(run.client) : 0;
+}
+
+export const results: ExerciseCode['results'] = {
+  'master-delay': () => ({ value: downtimeS('F4') - downtimeS('F3'), errors: { whole: downtimeS('F4') } }),
+  'stalled-loss': () => ({
+    value: lostS('F8', 'dual-node') / 60,
+    errors: { working: lostS('F3', 'dual-node') / 60 },
+  }),
+  'least-loss': () => {
+    const losses = architectures.map((architecture) => lostS('F11', architecture));
+    const least = Math.min(...losses);
+    if (Math.max(...losses) - least < ALIKE_S) return { right: ['same'] };
+    return { right: architectures.filter((_, index) => losses[index] === least) };
+  },
+};

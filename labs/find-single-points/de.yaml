@@ -1,0 +1,61 @@
+title: Die letzten Ausfallpunkte finden
+intro: In einem Schrank stehen PMX1 und PMX2, gespiegelte Disks, je zwei Netzteile, Replikation, HA. Beide hängen an einem Switch und an einer USV. Das QDevice läuft als VM auf PMX1.
+onHardware: Verfolgen Sie im Rack jedes Kabel bis zur Wand. Testen Sie seinen Ausfall in einem Wartungsfenster.
+steps:
+  built:
+    title: Den bestehenden Aufbau prüfen
+    task: Überlegen Sie für jede Komponente, was bei ihrem Ausfall passiert.
+    hints:
+      - "Prüfen Sie zwei Dinge: Erreichen die Anwender noch einen Node? Und hat er die Mehrheit?"
+      - Zählen Sie die verbleibenden Stimmen, einmal ohne PMX1 und einmal ohne PMX2. Denken Sie daran, wo das QDevice läuft.
+    questions:
+      parts:
+        question: Welche Teile stoppen den Dienst, wenn sie allein ausfallen?
+        options:
+          switch:
+            text: Der Switch
+            why: Ohne Switch sieht kein Node den anderen und kein Anwender die VM.
+          ups:
+            text: Die USV
+            why: Sie versorgt alle Geräte.
+          PMX1:
+            text: Der Node PMX1
+            why: Mit PMX1 fällt das QDevice aus. PMX2 hat dann nur eine von drei Stimmen und startet nichts.
+          PMX2:
+            text: Der Node PMX2
+            why: PMX1 und das QDevice haben zwei von drei Stimmen. PMX1 übernimmt.
+          psu:
+            text: Ein Netzteil von PMX1
+            why: PMX1 hat ein zweites.
+          disk:
+            text: Eine Disk im Mirror von PMX1
+            why: Die zweite Disk hat alle Daten.
+    done: PMX1 ist der Punkt, den man übersieht. Zwei gleiche Server, und nur einer darf ausfallen.
+  witness:
+    title: Mit externem QDevice prüfen
+    task: Das QDevice läuft jetzt auf einem eigenen Rechner an derselben USV. Prüfen Sie die Komponenten erneut.
+    hints:
+      - Nur für PMX1 hat sich etwas geändert.
+    questions:
+      parts:
+        question: Welche Teile stoppen den Dienst, wenn sie allein ausfallen?
+        options:
+          switch:
+            text: Der Switch
+            why: Ohne Switch sieht kein Node den anderen und kein Anwender die VM.
+          ups:
+            text: Die USV
+            why: Sie versorgt alle Geräte.
+          PMX1:
+            text: Der Node PMX1
+            why: PMX2 und das QDevice haben zwei von drei Stimmen. PMX2 übernimmt.
+          PMX2:
+            text: Der Node PMX2
+            why: PMX1 und das QDevice haben zwei von drei Stimmen. PMX1 übernimmt.
+          psu:
+            text: Ein Netzteil von PMX1
+            why: PMX1 hat ein zweites.
+          disk:
+            text: Eine Disk im Mirror von PMX1
+            why: Die zweite Disk hat alle Daten.
+    done: "Zwei bleiben, und beide kosten Geld: ein zweiter Switch und eine zweite USV an einem anderen Stromkreis."

@@ -1,0 +1,15 @@
+import type { ExerciseCode } from '../../src/course/exercise/exercise.ts';
+
+const TRANSFER_SECONDS = 40;
+const RPO_MINUTES = 10;
+const interval = Math.floor(RPO_MINUTES - TRANSFER_SECONDS / 60);
+
+export const values: ExerciseCode['values'] = () => ({
+  transfer: TRANSFER_SECONDS,
+  rpo: RPO_MINUTES,
+  interval,
+});
+
+export const results: ExerciseCode['results'] = {
+  interval: () => ({ value: interval, errors: { 'whole-rpo': RPO_MINUTES } }),
+};
