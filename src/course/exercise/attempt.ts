@@ -89,7 +89,10 @@ export class Attempt {
     const open = goals.filter(({ isMet }) => !isMet).map(({ id }) => id);
     if (!step || open.length + broken.length === 0) {
       const questions = (step?.questions ?? []).map(({ ask }) => ask(world));
-      return { goals, warnings: [], isReached: true, questions, outcome: step?.prediction?.ask(world) };
+      // A step without goals is reached at once, so its outcome waits for the answers.
+      const isSeen = goals.length > 0 || questions.every(({ id }) => this.#answered.has(id));
+      const outcome = isSeen ? step?.prediction?.ask(world) : undefined;
+      return { goals, warnings: [], isReached: true, questions, outcome };
     }
     const advice = step.advice.filter(
       ({ goal, isMet }) => (goal ? open.includes(goal) : open.length > 0) && isMet(world),

@@ -55,7 +55,7 @@ function CurrentStep({ lang, guide }: GuideProps) {
       <Questions
         lang={lang}
         id={`${guide.lab.id}-${step.id}`}
-        questions={view.questions}
+        questions={guide.isPredicting ? [] : view.questions}
         answered={view.settled}
         isRevealed={view.aside === 'solution'}
         onRight={(question) => guide.settle(question)}

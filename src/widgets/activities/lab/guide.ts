@@ -102,9 +102,9 @@ export class Guide {
 
   /** Whether the step still waits for the learner's prediction. */
   get isPredicting(): boolean {
-    const { stepIndex, predicted, isReached, aside } = this.view.value;
+    const { stepIndex, predicted, outcome, aside } = this.view.value;
     const step = this.lab.steps[stepIndex];
-    return step?.prediction !== undefined && predicted[step.id] === undefined && !isReached && !aside;
+    return step?.prediction !== undefined && predicted[step.id] === undefined && !outcome && !aside;
   }
 
   /** Whether the picture and the timeline must hide their details now. */
