@@ -1,8 +1,8 @@
 /** What an author writes for an incident drill. Texts and scripts contain placeholders such as `{a}` (see `names.ts`). */
 
-import type { BothLanguages } from '../../compat/labs/screenplay.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { SimEvent } from '../../simulator/kernel/types.ts';
+import type { BothLanguages } from '../demo/screenplay.ts';
 import type { Names } from './names.ts';
 
 export type NodeRole = 'a' | 'b' | 'c';

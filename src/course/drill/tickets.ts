@@ -1,5 +1,5 @@
 /** The tickets of the incident drills. Names symptoms only, and loads neither a drill nor the simulator. */
-import type { BothLanguages } from '../../compat/labs/screenplay.ts';
+import type { BothLanguages } from '../demo/screenplay.ts';
 
 export interface TicketSummary {
   readonly id: TicketId;

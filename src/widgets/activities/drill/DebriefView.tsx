@@ -1,7 +1,7 @@
 /** The debrief of a closed ticket: result, cost, cause, clues, fix and the lesson to reread. */
 import { CircleCheck, CircleX, TriangleAlert } from 'lucide-preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { BothLanguages } from '../../../compat/labs/screenplay.ts';
+import type { BothLanguages } from '../../../course/demo/screenplay.ts';
 import type { DrillCase } from '../../../course/drill/case-number.ts';
 import type { Debrief } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
