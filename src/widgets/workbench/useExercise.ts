@@ -79,11 +79,13 @@ export function useExercise(options: ExerciseOptions): ExerciseSession {
   const { scene, name, store } = options;
   const latest = useRef(options);
   latest.current = options;
-  const autosave = useMemo(() => {
-    const initial = JSON.stringify(options.fields?.() ?? {});
-    return new Autosave(scene, (reason) => write(latest.current, reason, initial));
-  }, [scene, name]);
+  const initial = useRef('');
+  const autosave = useMemo(
+    () => new Autosave(scene, (reason) => write(latest.current, reason, initial.current)),
+    [scene, name],
+  );
   useEffect(() => {
+    initial.current = JSON.stringify(latest.current.fields?.() ?? {});
     const take = newParts(partInAddress(name), (part) => follow(latest.current, part));
     void open(latest.current);
     const stops = [
