@@ -1,4 +1,9 @@
+import { Fragment } from 'preact';
 import { mapCode } from './backticks.ts';
+
+/** Code comes first, so that nothing in it is read as markup. A blank line or a list item begins a new line. */
+const MARKUP =
+  /`[^`]*`|\*\*([^\s*].*?)\*\*|(?<![\w*])\*([^\s*][^*`]*)(?<!\s)\*(?![\w*])|\[([^[\]]+)\]\((https:\/\/[^\s)]+)\)|(\n\n|\n(?=(?:-|\d+\.) ))/g;
 
 /** An element around each short hyphenated word lets a style sheet keep options from breaking at their dashes. */
 function Code({ text }: { readonly text: string }) {
@@ -11,13 +16,40 @@ function Code({ text }: { readonly text: string }) {
   );
 }
 
-/** A sentence of the question bank: what stands between backticks is typed or printed by programs. */
+function marked([whole, strong, emphasis, label, href, lineBreak]: RegExpExecArray) {
+  if (strong)
+    return (
+      <strong>
+        <Words text={strong} />
+      </strong>
+    );
+  if (emphasis) return <em>{emphasis}</em>;
+  if (label)
+    return (
+      <a href={href} rel="noreferrer">
+        <Words text={label} />
+      </a>
+    );
+  return lineBreak ? <br /> : mapCode(whole, (piece) => <Code key={piece} text={piece} />);
+}
+
+/** A text of a question or exercise: Markdown with code, emphasis, links and line breaks. HTML stays text. */
 export function Words({ text }: { readonly text: string }) {
+  let from = 0;
+  const parts = [...text.matchAll(MARKUP)].map((match) => {
+    const before = text.slice(from, match.index);
+    from = match.index + match[0].length;
+    return (
+      <Fragment key={match.index}>
+        {before}
+        {marked(match)}
+      </Fragment>
+    );
+  });
   return (
     <>
-      {mapCode(text, (piece) => (
-        <Code key={piece} text={piece} />
-      ))}
+      {parts}
+      {text.slice(from)}
     </>
   );
 }
