@@ -6,7 +6,7 @@ import { bestExam } from './record/summary.ts';
 export interface ModuleOutline {
   /** Also the name of its quiz. */
   readonly slug: string;
-  readonly lessons: readonly { readonly id: string; readonly lab?: string | undefined }[];
+  readonly lessons: readonly { readonly id: string; readonly labs: readonly { readonly id: string }[] }[];
 }
 
 export interface Count {
@@ -47,7 +47,7 @@ export function masteryOf(record: LearnerRecord, module: ModuleOutline): Mastery
   const labs = countIn(
     record,
     'labs',
-    module.lessons.flatMap(({ lab }) => lab ?? []),
+    module.lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
   );
   const quiz = readEntry(record, 'scores', module.slug);
   const shares = [lessons, labs].filter(({ total }) => total > 0).map(({ done, total }) => done / total);
@@ -83,9 +83,9 @@ function hasOpenExam(record: LearnerRecord): boolean {
 export function nextStep(record: LearnerRecord, modules: readonly ModuleOutline[], nowMs: number): NextStep {
   if (hasOpenExam(record)) return { kind: 'resume-exam' };
   const steps = modules.flatMap(({ slug, lessons }) => [
-    ...lessons.flatMap(({ id, lab }) => [
+    ...lessons.flatMap(({ id, labs }) => [
       { kind: 'lesson', id, isDone: readEntry(record, 'lessons', id) } as const,
-      ...(lab ? [{ kind: 'lab', id: lab, isDone: readEntry(record, 'labs', lab) } as const] : []),
+      ...labs.map((lab) => ({ kind: 'lab', id: lab.id, isDone: readEntry(record, 'labs', lab.id) }) as const),
     ]),
     { kind: 'quiz', id: slug, isDone: isQuizPassed(readEntry(record, 'scores', slug)) } as const,
   ]);

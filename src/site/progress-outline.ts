@@ -6,10 +6,11 @@ import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { COURSE, type CourseModule } from './course-map.ts';
 import { LESSON_LABS } from './labs/catalog.ts';
 
-const labOf = (lessonId: string) => LESSON_LABS.find(({ lesson }) => lesson.id === lessonId)?.id;
+const labsOf = (lessonId: string) =>
+  LESSON_LABS.filter(({ lesson }) => lesson.id === lessonId).map(({ id }) => ({ id }));
 
 export function moduleOutline({ slug, lessons }: CourseModule): ModuleOutline {
-  return { slug, lessons: lessons.map(({ id }) => ({ id, lab: labOf(id) })) };
+  return { slug, lessons: lessons.map(({ id }) => ({ id, labs: labsOf(id) })) };
 }
 
 export function courseOutline(lang: Lang): Promise<readonly TitledModule[]> {
@@ -19,14 +20,11 @@ export function courseOutline(lang: Lang): Promise<readonly TitledModule[]> {
       title: module.title[lang],
       lessons: await Promise.all(
         module.lessons.map(async ({ id, slug, title }) => {
-          const lab = labOf(id);
-          return {
-            id,
-            slug,
-            title: title[lang],
-            lab,
-            labTitle: lab && (await loadExercise(lab, lang)).title,
-          };
+          const labs = labsOf(id).map(async (lab) => ({
+            ...lab,
+            title: (await loadExercise(lab.id, lang)).title,
+          }));
+          return { id, slug, title: title[lang], labs: await Promise.all(labs) };
         }),
       ),
     })),

@@ -2,8 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { cardsDue, masteryOf, nextStep, placeToContinue } from '../../../src/course/progress.ts';
 import { EMPTY_RECORD, withEntry } from '../../../src/course/record/record.ts';
 
-const FIRST = { slug: 'first', lessons: [{ id: 'L0.1', lab: 'LAB-01' }, { id: 'L0.2' }] };
-const MODULES = [FIRST, { slug: 'second', lessons: [{ id: 'L1.1' }] }];
+const FIRST = {
+  slug: 'first',
+  lessons: [
+    { id: 'L0.1', labs: [{ id: 'LAB-01' }] },
+    { id: 'L0.2', labs: [] },
+  ],
+};
+const MODULES = [FIRST, { slug: 'second', lessons: [{ id: 'L1.1', labs: [] }] }];
 const LESSONS = ['L0.1', 'L0.2', 'L1.1'];
 
 const recordWith = (...entries) =>

@@ -12,8 +12,7 @@ export interface TitledModule {
     readonly id: string;
     readonly slug: string;
     readonly title: string;
-    readonly lab: string | undefined;
-    readonly labTitle: string | undefined;
+    readonly labs: readonly { readonly id: string; readonly title: string }[];
   }[];
 }
 
@@ -34,9 +33,9 @@ export function stepLinks(lang: Lang, module: TitledModule): readonly StepLink[]
     href: pagePath(lang, slug),
   });
   return [
-    ...module.lessons.flatMap(({ id, slug, title, lab, labTitle = '' }) => [
+    ...module.lessons.flatMap(({ id, slug, title, labs }) => [
       link('lesson', id, title, `${module.slug}/${slug}`),
-      ...(lab ? [link('lab', lab, labTitle, `labs/${labName(lab)}`)] : []),
+      ...labs.map((lab) => link('lab', lab.id, lab.title, `labs/${labName(lab.id)}`)),
     ]),
     link('quiz', module.slug, module.title, `${module.slug}/quiz`),
   ];
