@@ -25,6 +25,12 @@ const entry = [
   'src/compat/components/*.astro',
   // Only released labs import these.
   'labs/live-demo/*.ts',
+  // Only released labs import these.
+  'src/course/demo/{checks,*-checks,screenplay}.ts',
+  'src/course/lab/*.ts',
+  'labs/{lab-steps,observations,options,downtime-question}.ts',
+  // Found by their folder.
+  'labs/**/checks.ts',
   'tools/*/run.ts',
 ];
 
