@@ -1,6 +1,7 @@
 /** Is there a program for every command that labs, screenplay and lessons have people type? */
+
 import { readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { CATALOG } from '../../labs/index.ts';
 import { programs } from '../../src/shell/programs/index.ts';
 import { builtins } from '../../src/shell/session/builtins/index.ts';
 import { commandNames } from './command-names.ts';
@@ -42,33 +43,26 @@ export function linesOfLesson(file: string, text: string): readonly TypedLine[] 
   return [...commands, ...typed].map((line) => ({ file, line }));
 }
 
-/** Every `{ on, line }` in what a lab's module exports; each object once. */
-export function linesOfLab(file: string, exported: unknown, seen = new Set<unknown>()): readonly TypedLine[] {
-  if (typeof exported !== 'object' || exported === null || seen.has(exported)) return [];
-  seen.add(exported);
-  const own =
-    'on' in exported && 'line' in exported && typeof exported.line === 'string'
-      ? [{ file, line: exported.line }]
-      : [];
-  return [...own, ...Object.values(exported).flatMap((value: unknown) => linesOfLab(file, value, seen))];
+/** The commands in every script of an exercise file. */
+export function linesOfLab(file: string, data: unknown): readonly TypedLine[] {
+  if (typeof data === 'string')
+    return [...data.matchAll(/^\?? *[\w{][\w.}-]*# (.*)$/gm)].map(([, line = '']) => ({ file, line }));
+  return typeof data === 'object' && data !== null
+    ? Object.values(data).flatMap((value) => linesOfLab(file, value))
+    : [];
 }
 
 /** Every lesson and guide with its text. */
 function lessonTexts(): readonly { file: string; text: string }[] {
-  return filesBelow(['content/docs', 'labs'], /\.mdx$/).map((file) => ({
+  return filesBelow(['content/docs'], /\.mdx$/).map((file) => ({
     file,
     text: readFileSync(file, 'utf8'),
   }));
 }
 
-async function allLines(): Promise<readonly TypedLine[]> {
+function allLines(): readonly TypedLine[] {
   const lessons = lessonTexts().flatMap(({ file, text }) => linesOfLesson(file, text));
-  const seen = new Set<unknown>();
-  const labs: TypedLine[] = [];
-  for (const file of filesBelow(['labs'], /\.ts$/)) {
-    const module: unknown = await import(pathToFileURL(file).href);
-    labs.push(...linesOfLab(file, module, seen));
-  }
+  const labs = CATALOG.flatMap(({ folder, source }) => linesOfLab(`labs/${folder}`, source?.file));
   return [...lessons, ...labs];
 }
 
@@ -103,7 +97,7 @@ export function takeCensus(lines: readonly TypedLine[], known: ReadonlySet<strin
  * a mistake.
  */
 export async function checkTypedCommands(): Promise<CheckResult> {
-  const lines = await allLines();
+  const lines = allLines();
   const known = new Set([...programs.map((program) => program.name), ...builtins.keys()]);
   const { present, open, unreadable } = takeCensus(lines, known);
   const waiting = countOpenSessions(lessonTexts().map(({ text }) => text));

@@ -43,8 +43,8 @@ describe('the census', () => {
     const lesson =
       '<Command on="PMX1" line="pvecm status" />\n<Command line=\'echo &quot;a&quot;\' on="PMX2" />';
     expect(linesOfLesson('x', lesson).map((typed) => typed.line)).toEqual(['pvecm status', 'echo "a"']);
-    const step = { on: 'PMX1', line: 'poweroff' };
-    expect(linesOfLab('y', { steps: [step], again: step })).toEqual([{ file: 'y', line: 'poweroff' }]);
+    const step = { id: 'off', solution: '@ advance 1s\nPMX1# poweroff\n' };
+    expect(linesOfLab('y', { steps: [step] })).toEqual([{ file: 'y', line: 'poweroff' }]);
   });
 
   it('finds a program for everything that the live demo types', async () => {
