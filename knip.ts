@@ -29,6 +29,9 @@ const entry = [
   'src/course/demo/{checks,*-checks,screenplay}.ts',
   'src/course/lab/*.ts',
   'labs/{lab-steps,observations,options,downtime-question}.ts',
+  // Only released drills import these.
+  'src/course/drill/{drill,goals,harms}.ts',
+  'labs/drills/*.ts',
   // Found by their folder.
   'labs/**/checks.ts',
   'tools/*/run.ts',

@@ -59,7 +59,7 @@ export function cardsDue(record: LearnerRecord, nowMs: number): number {
   return [...readSection(record, 'cards').values()].filter(({ due }) => due <= nowMs).length;
 }
 
-export function solvedDrills(record: LearnerRecord): readonly string[] {
+function solvedDrills(record: LearnerRecord): readonly string[] {
   return [...readSection(record, 'drills')].flatMap(([id, { isSolved }]) => (isSolved ? [id] : []));
 }
 

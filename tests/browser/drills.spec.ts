@@ -1,11 +1,13 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { ticketSummaries } from '../../labs/tickets.ts';
 import { caseNumberOf, parseCase } from '../../src/course/drill/case-number.ts';
 import { namesOf } from '../../src/course/drill/names.ts';
-import { TICKETS } from '../../src/course/drill/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { test } from './support/network.ts';
+import { chooseInMenu } from './support/workbench.ts';
 
+const TICKETS = await ticketSummaries('en');
 const PATIENT = { timeout: 60_000 };
 
 test.describe.configure({ timeout: 180_000 });
@@ -39,8 +41,8 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   page,
   context,
 }) => {
-  const number = caseNumberOf('vm-start-2', 3);
-  const { a, vm } = namesOf(parseCase(String(number))?.seed ?? 0);
+  const number = caseNumberOf(TICKETS, 'vm-start-2', 3);
+  const { a, b, vm } = namesOf(parseCase(TICKETS, String(number))?.seed ?? 0);
   await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/drills/');
   await expect(page.locator('#vm-start a[href]')).toBeVisible();
@@ -59,6 +61,8 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expectAccessible(page);
   await press(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
   await expect(page.locator('.room-jobs')).toContainText('saß nicht richtig');
+  await press(page, page.getByRole('button', { name: `${b}, Kabel eno3` }));
+  await press(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
   await expect(page.locator('.drill-goals [data-met=true]')).toHaveCount(2, PATIENT);
   await page.close({ runBeforeUnload: true });
 
@@ -76,7 +80,17 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await next.getByRole('combobox', { name: 'Speed' }).selectOption('60');
   await expect(next.locator('.drill-goals [data-met=true]')).toHaveCount(3, PATIENT);
   await press(next, next.getByRole('button', { name: 'Close ticket' }));
+  await expect(next.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
+  await expectAccessible(next);
+  await next.keyboard.press('Tab');
+  const cause = next.getByRole('radio', { name: 'Both Corosync links were disconnected.' });
+  do await next.keyboard.press('ArrowDown');
+  while (!(await cause.isChecked()));
+  await press(next, next.getByRole('button', { name: 'Answer and show the debrief' }));
   await expect(next.getByRole('heading', { name: 'Incident resolved' })).toBeFocused();
+  await expect(next.locator('.drill-help')).toHaveText(/^With help.*: 1× hint\.$/);
+  await expect(next.locator('.drill-answer')).toContainText('Your answer was right');
+  await expect(next.locator('.drill-clues [data-status=untyped]')).toHaveCount(4);
   await expect(next.locator('.drill-debrief')).toContainText('Both Corosync links were down');
   await expect(next.locator('.drill-debrief').getByRole('link', { name: /^1\.3/ })).toHaveAttribute(
     'href',
@@ -85,8 +99,50 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expectAccessible(next);
   await press(next, next.locator('.drill-actions').getByRole('link', { name: 'All tickets' }));
   await expect(next.locator('#vm-start')).toContainText('1 of 3 causes fixed');
+  await expect(next.locator('#vm-start')).toContainText('1 with help · 1 named correctly');
   await next.goto('/en/progress/');
   const total = TICKETS.flatMap(({ drills }) => drills).length;
-  await expect(next.locator('[data-total=drills]')).toHaveText(`Incidents 1 of ${total}`);
+  await expect(next.locator('[data-total=drills]')).toHaveText(`Incidents 1 of ${total} · 1 with help`);
   expect(complaints).toEqual([]);
+});
+
+test('a solution that was shown counts as help after a reset and a reload', async ({ page, context }) => {
+  const number = caseNumberOf(TICKETS, 'space-2', 3);
+  const { a, pool } = namesOf(parseCase(TICKETS, String(number))?.seed ?? 0);
+  const scripts: Promise<string>[] = [];
+  page.on('response', (response) => {
+    if (response.url().endsWith('.js')) scripts.push(response.text().catch(() => ''));
+  });
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const answer = async (name: string) => {
+    await page.getByRole('radio', { name }).check();
+    await button('Answer and show the debrief').click();
+  };
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto(`/en/drills/ticket/#drill?drill=case:${number}`);
+  await expect(page.locator('.drill[data-ready=true]')).toBeVisible(PATIENT);
+  const loaded = (await Promise.all(scripts)).join('');
+  const titles = [...TICKETS, ...(await ticketSummaries('de'))].map(({ teaser }) => teaser);
+  expect(titles.filter((teaser) => loaded.includes(teaser))).toEqual([
+    TICKETS.find(({ id }) => id === 'space')?.teaser,
+  ]);
+
+  await button('Close ticket').click();
+  await button('Give up and show the cause').click();
+  await answer('I do not know.');
+  await expect(page.getByRole('heading', { name: 'Not resolved' })).toBeFocused();
+  await chooseInMenu(page, 'Reset');
+  await page.reload();
+  await expect(page.locator('.drill[data-ready=true]')).toBeVisible(PATIENT);
+  await page.getByRole('tab', { name: a }).click();
+  await page.locator('.term-entry input').fill(`zfs list -o space; zfs destroy ${pool}/import`);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.drill-goals [data-met=false]')).toHaveCount(0, PATIENT);
+  await button('Close ticket').click();
+  await answer('A quota was limiting the whole pool.');
+  await page.reload();
+  await expect(page.locator('.drill-help')).toContainText('1× solution shown', PATIENT);
+  await expect(page.locator('.drill-answer')).toContainText('Your answer was wrong');
+  await expect(page.locator('.drill-clues [data-status=found]')).toHaveCount(1);
 });

@@ -1,15 +1,16 @@
 /** A case number selects a drill and seeds its names. One cannot read the cause from it. */
-import { TICKETS, type TicketSummary } from './tickets.ts';
+import type { TicketEntry } from './tickets.ts';
 
-const CAUSES_MAX = 8;
-const SLOTS = 16 * CAUSES_MAX;
+export const TICKETS_MAX = 16;
+export const CAUSES_MAX = 8;
+const SLOTS = TICKETS_MAX * CAUSES_MAX;
 /** These seeds give six-digit case numbers. */
 const FIRST_SEED = 1000;
 const SEEDS = 6800;
 
 export interface DrillCase {
   readonly number: number;
-  readonly ticket: TicketSummary;
+  readonly ticket: TicketEntry;
   /** Position of the cause within its ticket. */
   readonly cause: number;
   readonly drillId: string;
@@ -22,23 +23,23 @@ function offsetOf(seed: number): number {
 }
 
 /** `variant`: any non-negative integer. */
-export function caseNumberOf(drillId: string, variant: number): number {
-  const ticket = TICKETS.findIndex(({ drills }) => drills.includes(drillId));
-  const cause = TICKETS[ticket]?.drills.indexOf(drillId);
-  if (cause === undefined) throw new RangeError(`There is no drill '${drillId}'.`);
+export function caseNumberOf(tickets: readonly TicketEntry[], drillId: string, variant: number): number {
+  const ticket = tickets.find(({ drills }) => drills.includes(drillId));
+  if (!ticket) throw new RangeError(`There is no drill '${drillId}'.`);
+  const slot = (ticket.position - 1) * CAUSES_MAX + ticket.drills.indexOf(drillId);
   const seed = FIRST_SEED + (variant % SEEDS);
-  return seed * SLOTS + ((ticket * CAUSES_MAX + cause + offsetOf(seed)) % SLOTS);
+  return seed * SLOTS + ((slot + offsetOf(seed)) % SLOTS);
 }
 
 /** Accepts the number as people copy it (`#412 907`). Undefined if it belongs to no drill. */
-export function parseCase(text: string): DrillCase | undefined {
+export function parseCase(tickets: readonly TicketEntry[], text: string): DrillCase | undefined {
   const digits = text.normalize('NFKC').replace(/[\s#.,-]/g, '');
   if (!/^\d{6}$/.test(digits)) return undefined;
   const number = Number(digits);
   const seed = Math.floor(number / SLOTS);
   if (seed < FIRST_SEED || seed >= FIRST_SEED + SEEDS) return undefined;
   const slot = (number - offsetOf(seed)) % SLOTS;
-  const ticket = TICKETS[Math.floor(slot / CAUSES_MAX)];
+  const ticket = tickets.find(({ position }) => position - 1 === Math.floor(slot / CAUSES_MAX));
   const cause = slot % CAUSES_MAX;
   const drillId = ticket?.drills[cause];
   return ticket && drillId ? { number, ticket, cause, drillId, seed } : undefined;

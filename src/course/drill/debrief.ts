@@ -1,75 +1,74 @@
-/** Judges a run of a drill: goals, harm, downtime, data loss and the clues that were on screen. */
-import type { ShellWorld } from '../../shell/types.ts';
-import { answeredSpans } from '../../simulator/guests/client-reach.ts';
-import { downtimes } from '../../simulator/guests/heartbeat.ts';
-import type { Evidence, Finding } from './drill.ts';
-import { HARMS, isDiskLost } from './harms.ts';
-import type { Incident } from './incident.ts';
-import { fill } from './names.ts';
-
-type World = Readonly<ShellWorld>;
+/** Judges a run of a drill: goals, harm, what is left to do, downtime, data loss and the clues that were found. */
+import { importedPools } from '../../simulator/zfs/pool-state.ts';
+import type { Goal, World } from '../exercise/exercise.ts';
+import { isDiskLost, lossesOf, outagesOf, takeoverMs } from '../exercise/facts/since-start.ts';
+import { type ClueResult, clueResults } from './clues.ts';
+import type { Harm, Incident } from './incident.ts';
+import { DATA_LOSS } from './standard-harms.ts';
 
 export interface Debrief {
+  /** All goals are met. */
   readonly isRestored: boolean;
-  readonly harms: readonly Finding[];
+  /** The parts of the cause that are still there. */
+  readonly remains: readonly Goal[];
+  readonly harms: readonly Harm[];
   readonly elapsedMs: number;
   /** Summed over the guests, since the learner took over. */
   readonly downtimeMs: number;
-  /** The span of writes that guests have lost; `all` if a guest's disk is gone. */
-  readonly lostMs: number | 'all';
-  readonly clues: readonly { readonly line: string; readonly output: string; readonly wasSeen: boolean }[];
+  /** The guests that were already down when the learner took over, and for how long. */
+  readonly downBefore: readonly { readonly vmid: string; readonly ms: number }[];
+  /** The span of writes that guests have lost; `disk` if a guest's disk is gone; `other` if a harm names the loss. */
+  readonly lost: number | 'disk' | 'other';
+  /** The pools for which `zpool status` reports data errors. */
+  readonly dataErrors: readonly { readonly node: string; readonly pool: string; readonly count: number }[];
+  readonly clues: readonly ClueResult[];
 }
 
-function evidenceOf({ names, layout, nodes, vmids }: Incident, world: World, startMs: number): Evidence {
-  const first = world.events.findLastIndex(({ seq }) => seq < (world.firstRunSeq ?? 0)) + 1;
-  return { world, names, layout, nodes, vmids, startMs, events: world.events.slice(first) };
+const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+
+function lostWrites({ vmids }: Incident, world: World): number | 'disk' {
+  const losses = vmids.flatMap((vmid) => lossesOf(world, vmid));
+  if (losses.some(({ isEverything }) => isEverything) || vmids.some((vmid) => isDiskLost(world, vmid)))
+    return 'disk';
+  return sum(losses.map(({ fromMs, untilMs }) => untilMs - fromMs));
 }
 
-/** For each goal of the ticket: is it met now? */
-export function goalStates(incident: Incident, world: World, startMs: number): boolean[] {
-  const evidence = evidenceOf(incident, world, startMs);
-  return incident.ticket.goals.map((goal) => goal.holds(evidence));
+function dataErrorsOf({ nodes }: Incident, world: World): Debrief['dataErrors'] {
+  return nodes
+    .flatMap((node) =>
+      importedPools(world, node).map(({ name, errorLog }) => ({
+        node,
+        pool: name,
+        count: errorLog.last.length + errorLog.scrub.length,
+      })),
+    )
+    .filter(({ count }) => count > 0);
 }
 
-function downtimeMs({ world, vmids, startMs }: Evidence): number {
-  return vmids
-    .flatMap((vmid) => downtimes(answeredSpans(world, vmid)))
-    .map(({ sinceMs, untilAtMs = world.kernel.nowMs }) => Math.max(0, untilAtMs - Math.max(sinceMs, startMs)))
-    .reduce((sum, ms) => sum + ms, 0);
-}
-
-function lostMs(evidence: Evidence): Debrief['lostMs'] {
-  const { world, vmids, startMs } = evidence;
-  const losses = vmids
-    .flatMap((vmid) => world.guests.lostData[vmid] ?? [])
-    .filter((loss) => loss.foundAtMs >= startMs);
-  if (losses.some(({ isEverything }) => isEverything) || vmids.some((vmid) => isDiskLost(evidence, vmid)))
-    return 'all';
-  return losses.reduce((sum, { fromMs, untilMs }) => sum + untilMs - fromMs, 0);
-}
-
-export function debriefOf(incident: Incident, world: World, startMs: number): Debrief {
-  const { ticket, drill, names } = incident;
-  const evidence = evidenceOf(incident, world, startMs);
-  const lost = lostMs(evidence);
+export function debriefOf(incident: Incident, world: World): Debrief {
+  const startMs = takeoverMs(world);
+  const isMet = (goal: Goal) => goal.isMet(world);
+  const writes = lostWrites(incident, world);
   // Losing the writes since the last replication may be unavoidable; losing a whole disk never is.
-  const isExcused = (harm: Finding) =>
-    drill.unavoidable?.includes(harm) && !(harm === HARMS.dataLoss && lost === 'all');
-  const printed = world.output
-    .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')
-    .map(({ text }) => text)
-    .join('');
+  const isExcused = ({ id, isUnavoidable }: Harm) =>
+    isUnavoidable && !(id === DATA_LOSS && writes === 'disk');
+  const harms = incident.harms.filter((harm) => !isExcused(harm) && isMet(harm));
+  const hasOtherLoss = harms.some(({ id, losesData }) => losesData && (id !== DATA_LOSS || writes === 0));
+  const outages = incident.vmids.flatMap((vmid) => outagesOf(world, vmid).map((one) => ({ ...one, vmid })));
   return {
-    isRestored: ticket.goals.every((goal) => goal.holds(evidence)),
-    harms: [...Object.values(HARMS), ...(ticket.harms ?? [])].filter(
-      (harm) => !isExcused(harm) && harm.holds(evidence),
-    ),
+    isRestored: incident.step.goals.every(isMet),
+    remains: incident.remains.filter(isMet),
+    harms,
     elapsedMs: world.kernel.nowMs - startMs,
-    downtimeMs: downtimeMs(evidence),
-    lostMs: lost,
-    clues: drill.clues.map(([line, template]) => {
-      const output = fill(template, names);
-      return { line: fill(line, names), output, wasSeen: printed.includes(output) };
-    }),
+    downtimeMs: sum(outages.map(({ sinceMs, untilAtMs }) => untilAtMs - Math.max(sinceMs, startMs))),
+    downBefore: outages
+      .filter(({ sinceMs }) => sinceMs < startMs)
+      .map(({ vmid, sinceMs }) => ({ vmid, ms: startMs - sinceMs })),
+    lost: hasOtherLoss && writes !== 'disk' ? 'other' : writes,
+    dataErrors: dataErrorsOf(incident, world),
+    clues: clueResults(incident.clues, world),
   };
 }
+
+/** The service is back and nothing of the cause is left. */
+export const isFixed = ({ isRestored, remains }: Debrief): boolean => isRestored && remains.length === 0;

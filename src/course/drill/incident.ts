@@ -1,126 +1,117 @@
-/** Turns a ticket, a cause and a seed into the Start of a run. */
-import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
-import { LAB, labCluster, labNode, QDEVICE_VERSION } from '../../simulator/scenarios/lab-world.ts';
-import type { GuestSpec, SetupEntry, Start } from '../start/start.ts';
-import type { Drill, Layout, NodeRole, Ticket } from './drill.ts';
-import { fill, type Names, namesOf, scriptLines } from './names.ts';
+/** Turns a ticket, a cause and a seed into the exercise that is played. */
+import { drawInt } from '../../simulator/kernel/random.ts';
+import { bindExercise, bindGoals, filled, finder, scopeOf } from '../exercise/bind.ts';
+import type { CompiledExercise } from '../exercise/compile.ts';
+import type { Exercise, ExerciseCode, Goal, Step } from '../exercise/exercise.ts';
+import { at, type Path } from '../exercise/problem.ts';
+import { type Command, commandsOf, parseSolution, type ScriptLine } from '../script/script.ts';
+import { type Setting, settingOf } from './layout.ts';
+import { standardHarms } from './standard-harms.ts';
 
-const DAY_MS = 86_400_000;
-
-export interface Incident {
-  readonly ticket: Ticket;
-  readonly drill: Drill;
-  readonly names: Names;
-  readonly layout: Layout;
-  /** In the order of their names, which says nothing about their roles. */
-  readonly nodes: readonly string[];
-  readonly vmids: readonly string[];
-  readonly start: Start & { readonly cluster: ClusterSpec };
+/** An exercise with a layout and variants, in one language. */
+export interface Ticket {
+  readonly compiled: CompiledExercise;
+  /** Its own checks. They may depend on the names of the case. */
+  readonly code: ExerciseCode | ((setting: Setting) => ExerciseCode);
 }
 
-function nodeSpec(role: NodeRole, index: number, names: Names, layout: Layout): HostSpec {
-  const { diskGb = 960 } = layout;
-  const disks = (labNode(index + 1).disks ?? [])
-    .filter(({ device }) => device.startsWith('sd'))
-    .map((disk, bay) => {
-      const serial = `${names.serial}${index + 1}${bay + 1}`;
-      const sizeBytes = (disk.sizeBytes * diskGb) / 960;
-      return {
-        ...disk,
-        serial,
-        sizeBytes,
-        model: `SATA SSD ${diskGb} GB`,
-        byId: `ata-SSD${diskGb}_${serial}`,
-      };
-    });
-  return {
-    name: names[role],
-    role: 'pve',
-    addresses: {
-      lan: names[`${role}Ip`],
-      corosync0: names[`${role}Ring0`],
-      corosync1: names[`${role}Ring1`],
-    },
-    disks,
-    ...(layout.hasZfsRoot ? { bootMirror: ['sda', 'sdb'] } : {}),
-    ...(layout.qdevice === 'active'
-      ? { packages: { 'corosync-qdevice': QDEVICE_VERSION }, enabledUnits: ['corosync-qdevice'] }
-      : {}),
-  };
+export interface Harm extends Goal {
+  readonly losesData: boolean;
+  readonly isUnavoidable: boolean;
 }
 
-function clusterSpec(names: Names, layout: Layout, seed: number): ClusterSpec {
-  const roles = (['a', 'b', 'c'] as const)
-    .slice(0, layout.nodes)
-    .sort((one, other) => (names[one] < names[other] ? -1 : 1));
-  const members = roles.filter((role) => role !== 'c' || !layout.hasOutsider);
-  const linkNumbers: readonly (0 | 1)[] = layout.hasSingleLink ? [0] : [0, 1];
-  const isActive = layout.qdevice === 'active';
-  const device = { host: names.qdeviceIp, algorithm: 'ffsplit', tls: 'on', votes: 1 } as const;
-  const qdevice: HostSpec = {
-    name: names.qdevice,
-    role: 'witness',
-    addresses: { lan: names.qdeviceIp },
-    ...(isActive ? { packages: { 'corosync-qnetd': QDEVICE_VERSION } } : {}),
-  };
-  return {
-    ...LAB,
-    name: 'drill',
-    startEpochMs: LAB.startEpochMs + (seed % 20) * DAY_MS,
-    hosts: [
-      ...roles.map((role, index) => nodeSpec(role, index, names, layout)),
-      ...(layout.qdevice ? [qdevice] : []),
-    ],
-    cluster: {
-      ...labCluster(members.length, isActive ? device : undefined),
-      clusterName: names.cluster,
-      linkNumbers,
-      nodes: members.map((role, index) => ({
-        name: names[role],
-        nodeId: index + 1,
-        votes: 1,
-        addresses: Object.fromEntries(linkNumbers.map((link) => [link, names[`${role}Ring${link}`]])),
-      })),
-    },
-  };
+export interface Clue {
+  readonly script: readonly ScriptLine[];
+  readonly command: Command;
+  readonly shows: string;
 }
 
-function guestSpecs(names: Names, { isReplicated, hasHa, secondGuestOn }: Layout): GuestSpec[] {
-  const shared = { type: 'vm', memoryMib: 2048, storage: names.storage, diskGib: 32 } as const;
-  const first: GuestSpec = {
-    ...shared,
-    id: Number(names.vm),
-    name: names.vmName,
-    host: names.a,
-    ...(isReplicated ? { replication: { schedule: '*/5', to: [names.b] } } : {}),
-    ...(hasHa ? { ha: true } : {}),
-  };
-  if (!secondGuestOn) return [first];
-  return [first, { ...shared, id: Number(names.vm2), name: names.vm2Name, host: names[secondGuestOn] }];
+export interface Incident extends Setting {
+  readonly exercise: Exercise;
+  /** The exercise's only step: the ticket's text, goals and hints, and the solution for this cause. */
+  readonly step: Step;
+  readonly from: string;
+  readonly lesson: string | undefined;
+  readonly deadNode: string | undefined;
+  readonly clues: readonly Clue[];
+  readonly harms: readonly Harm[];
+  readonly remains: readonly Goal[];
+  readonly cause: { readonly id: string; readonly text: string };
+  /** What the learner chooses from before the debrief, in a seeded order. Empty if the ticket offers none. */
+  readonly choices: readonly { readonly id: string; readonly text: string }[];
+  readonly fix: string;
+  readonly trap: { readonly text: string; readonly script: readonly ScriptLine[]; readonly harm: string };
 }
 
-function setupEntry(line: string): SetupEntry {
-  return line.startsWith('?') ? { line: line.slice(1).trim(), exit: 'any' } : line;
+/** The order depends on the ids alone, so it is the same in every language and for every cause. */
+function choicesOf({ variants = {}, wrongCauses = {} }: CompiledExercise['texts'], seed: number) {
+  const labels = Object.entries(variants).flatMap(([id, { label }]) => (label ? [[id, label] as const] : []));
+  return [...labels, ...Object.entries(wrongCauses)]
+    .map(([id, text]) => ({ id, text, rank: drawInt({ seed, streams: {} }, `choice ${id}`, 0, 1e9) }))
+    .sort((one, other) => one.rank - other.rank)
+    .map(({ id, text }) => ({ id, text }));
 }
 
+function replacedById<Item extends { readonly id: string }>(
+  items: readonly Item[],
+  others: readonly Item[] = [],
+): Item[] {
+  return [...items.filter(({ id }) => !others.some((other) => other.id === id)), ...others];
+}
+
+/** @throws ExerciseError for a script that cannot be read. */
 export function incidentOf(ticket: Ticket, cause: number, seed: number): Incident {
-  const drill = ticket.drills[cause];
-  if (!drill) throw new RangeError(`The ticket has no cause ${cause + 1}.`);
-  const names = namesOf(seed);
-  const layout = { ...ticket.layout, ...drill.layout };
-  const cluster = clusterSpec(names, layout, seed);
-  const guests = guestSpecs(names, layout);
-  const pool = {
-    name: names.pool,
-    vdevs: fill(layout.vdevs ?? 'mirror {disk1} {disk2}', names),
-    storage: names.storage,
-  };
-  // The guests write for a while first, so that they have data to lose.
-  const setup = ['@ advance 3m', ...scriptLines(drill.setup, names).map(setupEntry)];
+  const { compiled } = ticket;
+  const written = compiled.variants?.[cause];
+  if (!written || !compiled.layout) throw new RangeError(`The ticket has no cause ${cause + 1}.`);
+  const { nodes = compiled.layout.nodes } = written.layout ?? {};
+  const setting = settingOf({ ...compiled.layout, ...written.layout, nodes }, written.setup ?? '', seed);
+  const { names, start } = setting;
+  const code = typeof ticket.code === 'function' ? ticket.code(setting) : ticket.code;
+  const { variant, texts, harms } = filled(
+    { variant: written, texts: compiled.texts, harms: compiled.harms ?? [] },
+    names,
+  );
+  const steps = compiled.steps.map((step) => ({
+    ...step,
+    goals: step.goals?.map((goal) => written.goals?.find(({ id }) => id === goal.id) ?? goal),
+  }));
+  const bound = bindExercise({ ...compiled, steps }, code, names);
+  const [ticketStep] = bound.steps;
+  if (!ticketStep) throw new RangeError('The ticket has no step.');
+
+  const path = ['variants', cause];
+  const parse = (script: string, ...place: Path) =>
+    at([...path, ...place], () => parseSolution(script, finder(ticketStep.goals)));
+  const scope = scopeOf({ ...compiled, texts }, code);
+  const allHarms = replacedById(replacedById(standardHarms(setting), harms), variant.harms);
+  const remains = (variant.remains ?? []).map((check, index) => ({ ...check, id: String(index) }));
+  const step = { ...ticketStep, solution: parse(variant.solution, 'solution') };
+  const own = texts.variants?.[variant.id] ?? {};
   return {
-    ...{ ticket, drill, names, layout },
-    nodes: cluster.hosts.filter(({ role }) => role === 'pve').map(({ name }) => name),
-    vmids: guests.map(({ id }) => String(id)),
-    start: { cluster, seed, workload: { pools: [pool], guests }, setup },
+    ...setting,
+    step,
+    exercise: { ...bound, start, steps: [step] },
+    from: texts.from ?? '',
+    lesson: variant.lesson,
+    deadNode: variant.deadNode && names[variant.deadNode],
+    clues: variant.clues.map(({ run, shows }, index) =>
+      at([...path, 'clues', index], () => {
+        const script = parse(run, 'clues', index, 'run');
+        const [command] = commandsOf(script);
+        if (!command) throw new RangeError("A clue needs a command, such as '{a}# pvecm status'.");
+        return { script, command, shows };
+      }),
+    ),
+    harms: at(['harms'], () => bindGoals(allHarms, {}, scope)).map((harm, index) => ({
+      ...harm,
+      losesData: allHarms[index]?.losesData === true,
+      isUnavoidable: variant.unavoidable?.includes(harm.id) === true,
+    })),
+    remains: at([...path, 'remains'], () => bindGoals(remains, {}, scope)),
+    cause: { id: variant.id, text: own.cause ?? '' },
+    choices: choicesOf(texts, seed),
+    fix: own.fix ?? '',
+    trap: { ...variant.trap, text: own.trap ?? '', script: parse(variant.trap.script, 'trap', 'script') },
   };
 }

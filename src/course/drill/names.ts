@@ -57,17 +57,3 @@ export function namesOf(seed: number) {
 }
 
 export type Names = Readonly<ReturnType<typeof namesOf>>;
-
-/** Fills the placeholders. Other braces stay, because scripts need them. */
-export function fill(template: string, names: Names): string {
-  const values = new Map(Object.entries(names));
-  return template.replace(/\{(\w+)\}/g, (placeholder, name: string) => values.get(name) ?? placeholder);
-}
-
-/** The lines of a script, filled and without indentation. */
-export function scriptLines(script: string, names: Names): string[] {
-  return fill(script, names)
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '');
-}

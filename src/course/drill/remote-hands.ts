@@ -35,7 +35,7 @@ export interface JobResult {
 }
 
 export function doJob(
-  { drill, names }: Incident,
+  { deadNode }: Incident,
   world: Readonly<ShellWorld>,
   { host, name }: HardwarePart,
   job: Job,
@@ -46,7 +46,7 @@ export function doJob(
     case 'check-power':
       return { report: isOn ? 'is-on' : 'is-off' };
     case 'power-on':
-      if (drill.deadNode && names[drill.deadNode] === host) return { report: 'dead' };
+      if (deadNode === host) return { report: 'dead' };
       return isOn ? { report: 'is-on' } : { report: 'switched-on', fault: { kind: job, host } };
     case 'power-off':
       return isOn ? { report: 'switched-off', fault: { kind: job, host } } : { report: 'is-off' };

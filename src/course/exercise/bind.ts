@@ -26,15 +26,20 @@ interface Scope extends Wording {
   readonly conditions: readonly Goal[];
 }
 
-function filled<T>(data: T, values: Values): T {
+export function filled<T>(data: T, values: Values): T {
   if (typeof data === 'string') return fill(data, values) as T;
   if (Array.isArray(data)) return data.map((item: unknown) => filled(item, values)) as T;
   if (!isObject(data)) return data;
   return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, filled(value, values)])) as T;
 }
 
+export function scopeOf({ lang, texts, sentences }: CompiledExercise, code: ExerciseCode): Scope {
+  const own = Object.entries(texts.checks ?? {}).map(([name, sentence]) => [`own.${name}`, sentence]);
+  return { lang, code, conditions: [], sentences: { ...sentences, ...Object.fromEntries(own) } };
+}
+
 /** `texts` replace the checks' own sentences. */
-function bindGoals(
+export function bindGoals(
   files: readonly (WrittenCheck & { readonly id: string })[],
   texts: StepTexts['goals'],
   scope: Scope,
@@ -51,7 +56,7 @@ function bindGoals(
   }));
 }
 
-const finder =
+export const finder =
   (goals: readonly Goal[]): FindCondition =>
   (name) =>
     goals.find(({ id }) => id === name);
@@ -138,13 +143,7 @@ export function bindExercise(
     sentences: compiled.sentences,
   };
   const { id, kind, lesson, minutes, view, needsNewest, tool, lang, texts, mistake } = data;
-  const own = Object.entries(texts.checks ?? {}).map(([name, sentence]) => [`own.${name}`, sentence]);
-  const bare: Scope = {
-    lang,
-    code,
-    conditions: [],
-    sentences: { ...data.sentences, ...Object.fromEntries(own) },
-  };
+  const bare = scopeOf(data, code);
   const conditions = Object.entries(data.conditions ?? {}).map(([name, check]) => ({ ...check, id: name }));
   const scope = { ...bare, conditions: at(['conditions'], () => bindGoals(conditions, {}, bare)) };
   const steps = data.steps.map((step, index) =>

@@ -1,6 +1,7 @@
 /** Reduces a valid file to what a page needs: plain data in one language. */
 import { inLanguage, type Lang } from '../../availability/notation/language.ts';
 import { isObject } from '../record/sections.ts';
+import { HARM_CHECKS } from './checks/harms.ts';
 import type { ExerciseFile } from './schema.ts';
 import type { Wording } from './sentence.ts';
 import type { Texts } from './texts-schema.ts';
@@ -35,7 +36,8 @@ export function compileExercise(
   { sentences, folder }: Surroundings,
 ): CompiledExercise {
   const { texts: _, ...logic } = file;
-  const source = JSON.stringify(logic);
+  // A ticket checks the standard harms without naming them.
+  const source = JSON.stringify([logic, logic.variants && Object.keys(HARM_CHECKS)]);
   const isUsed = (key: string) =>
     key === 'not' || key.startsWith('guest.') || source.includes(key.replace(/^(not|fault)\./, ''));
   const used = Object.entries(sentences).filter(([key]) => isUsed(key));

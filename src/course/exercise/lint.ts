@@ -1,5 +1,6 @@
 /** Finds what the schema cannot: missing and stray texts, and fields that do not fit together. */
 import { FALLBACK_LANGUAGE } from '../../availability/notation/language.ts';
+import { lintTicket, ticketChecks } from '../drill/lint.ts';
 import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { textsIn } from './compile.ts';
 import type { Path, Problem } from './problem.ts';
@@ -81,7 +82,7 @@ export function checksOf(
       ),
     ),
   ]);
-  return [...named, ...inSteps];
+  return [...named, ...inSteps, ...ticketChecks(file)];
 }
 
 const idsOf = (list: readonly { readonly id: string }[] = []) => list.map(({ id }) => id);
@@ -100,7 +101,7 @@ function* missingTexts(file: ExerciseFile): Generator<Problem> {
   for (const part of partsOf(file)) {
     const { step, path, textPath } = part;
     const own = part.textsOf(texts);
-    yield* need(own, ['title', 'task'], path, textPath);
+    yield* need(own, file.variants ? ['task'] : ['title', 'task'], path, textPath);
     yield* need(own?.warnings, [...idsOf(step.guards), ...idsOf(step.advice)], path, [
       ...textPath,
       'warnings',
@@ -188,7 +189,7 @@ function* misfits(file: ExerciseFile, isBuiltIn: boolean): Generator<Problem> {
     for (const field of ['verify', 'view', 'milestone', 'outage'] as const)
       if (file.kind !== 'demo' && step[field] !== undefined)
         yield { path: [...path, field], message: `Only the steps of a demo have '${field}'.` };
-    if (!file.start && (step.goals || step.solution || step.predict))
+    if (!file.start && !file.layout && (step.goals || step.solution || step.predict))
       yield { path, message: "Goals, solutions and predictions need a cluster. Add 'start'." };
   }
 }
@@ -197,5 +198,10 @@ export function lintExercise(file: ExerciseFile, isBuiltIn: boolean): readonly P
   const strays = Object.entries(file.texts ?? {}).flatMap(([lang, texts]) => [
     ...strayTexts(file, lang, texts),
   ]);
-  return [...misfits(file, isBuiltIn), ...missingTexts(file), ...strays];
+  return [
+    ...misfits(file, isBuiltIn),
+    ...missingTexts(file),
+    ...lintTicket(file, textsIn(file, FALLBACK_LANGUAGE)),
+    ...strays,
+  ];
 }

@@ -84,7 +84,7 @@ function verify({ verify: lines = [], timeoutMs }: Step, run: Run, path: Path): 
 }
 
 /** Plays a step's solution on the run. */
-function solve(step: Step, run: Run, path: Path): Problem | undefined {
+export function solve(step: Step, run: Run, path: Path): Problem | undefined {
   const place = [...path, 'solution'];
   if (totalWait(step.solution) > SCRIPT_MS_MAX)
     return { path: place, message: 'A solution may wait for at most 24 hours.' };

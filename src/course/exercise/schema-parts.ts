@@ -31,6 +31,7 @@ export const questionId = z
   )
   .refine((value) => !(value in Object.prototype), 'This id is reserved.');
 
+export const lesson = z.string().regex(/^L\d+\.\d+$/, 'Expected a lesson such as L1.3.');
 export const script = z.string().max(200_000);
 export const span = z
   .string('Expected a time such as 90s or 10m.')

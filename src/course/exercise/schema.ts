@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import { answerUnits } from '../quiz/unit.ts';
 import { startSchema } from '../start/schema.ts';
-import { check, checkWith, fields, id, listById, questionId, script, span } from './schema-parts.ts';
+import { drillFields } from './drill-schema.ts';
+import { check, checkWith, fields, id, lesson, listById, questionId, script, span } from './schema-parts.ts';
 import { textsSchema } from './texts-schema.ts';
 
 const { cluster, release, seed, workload } = startSchema.shape;
@@ -75,10 +76,7 @@ export const exerciseSchema = fields({
   version: z.literal(1, 'Expected version 1. A higher version needs a newer Quorate.'),
   id: z.string().regex(/^[a-z][a-z\d.-]{0,62}$/i, 'Expected an id of letters, digits, dots and hyphens.'),
   kind: z.enum(['lab', 'drill', 'demo', 'exam']),
-  lesson: z
-    .string()
-    .regex(/^L\d+\.\d+$/, 'Expected a lesson such as L1.3.')
-    .optional(),
+  lesson: lesson.optional(),
   minutes: z.int().min(1).optional(),
   view: z.enum(['cluster', 'pool']).optional(),
   needsNewest: z.boolean().optional(),
@@ -92,6 +90,7 @@ export const exerciseSchema = fields({
   /** Named checks for `@ until` and `@ stop-when`. */
   conditions: z.record(id, check).optional(),
   steps: listById(step).min(1),
+  ...drillFields,
   mistake: fields({ at: id, ...demonstration, wayBack: fields(demonstration) }).optional(),
   texts: z.record(z.string().regex(/^[a-z]{2,3}(-[A-Za-z]+)?$/), textsSchema).optional(),
 });

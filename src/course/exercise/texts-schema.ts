@@ -47,6 +47,11 @@ export const textsSchema = fields({
   steps: byId(step),
   mistake: step,
   wayBack: step,
+  /** Who sent a drill's ticket. */
+  from: text,
+  /** `label` names the cause in a few words, among the `wrongCauses`, when the learner is asked for it. */
+  variants: byId(fields({ label: text, cause: text, fix: text, trap: text }).partial()),
+  wrongCauses: byId(text),
 }).partial();
 
 export type Texts = z.infer<typeof textsSchema>;

@@ -1,4 +1,5 @@
 /** The sections of the learner record and what their entries hold. Checked by hand: every page loads this file. */
+import type { Help } from '../exercise/help.ts';
 
 export interface Score {
   readonly right: number;
@@ -16,7 +17,15 @@ export interface DrillResult {
   readonly isSolved: boolean;
   /** No data was destroyed and no healthy guest was stopped. */
   readonly isHarmless: boolean;
+  /** Results of version 0.2 lack the following fields. */
+  readonly isCauseRight?: boolean;
+  /** It was the first try at the drill, and no help was taken. */
+  readonly isUnaided?: boolean;
+  readonly finishedAt?: number;
 }
+
+/** Counted over all cases of a drill. `since`: when the first help was taken. */
+export type DrillHelp = Help & { readonly since: number };
 
 export interface ExamResult {
   readonly finishedAt: number;
@@ -54,6 +63,8 @@ export interface Values {
   readonly bet: string;
   /** By drill id: the best attempt. */
   readonly drills: DrillResult;
+  /** By drill id: the help taken so far. */
+  readonly help: DrillHelp;
   /** By attempt id: questions, answers and times. */
   readonly exams: object;
   /** By attempt id: the result, once it is decided. */
@@ -67,9 +78,11 @@ export type Section = keyof Values;
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+const COUNT_MAX = 8.64e15;
+
 /** A count, or a time that `Date` can hold. */
 export const isCount = (value: unknown): value is number =>
-  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= 8.64e15;
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= COUNT_MAX;
 
 const isText = (value: unknown) => typeof value === 'string';
 const isFlag = (value: unknown) => typeof value === 'boolean';
@@ -101,6 +114,7 @@ const CHECKS: Readonly<Record<Section, Check>> = {
   cards: shape({ due: isCount }),
   bet: isText,
   drills: shape({ isSolved: isFlag, isHarmless: isFlag }),
+  help: (value) => isObject(value) && isCount(value.since) && Object.values(value).every(isCount),
   exams: isObject,
   grades: shape({ finishedAt: isCount, percent: isPercent, isPassed: isFlag }),
   measurements: shape({ downtimeS: isAmount, lostS: isAmount }),
@@ -117,9 +131,17 @@ export function isStorable(section: string, value: unknown): boolean {
   return value === null || (isSection(section) ? fits(section, value) : value !== undefined);
 }
 
+/** No harm counts most, then no help, then the right cause. A result that did not record its help ranks in between. */
+function drillRank({ isSolved, isHarmless, isUnaided, isCauseRight }: DrillResult): number {
+  const aid = isUnaided === undefined ? 2 : isUnaided ? 4 : 0;
+  return isSolved ? 1 + (isHarmless ? 8 : 0) + aid + (isCauseRight ? 1 : 0) : 0;
+}
+
 /** Of two entries with one id, the higher rank wins, and then the later one. */
 export function rankOf(section: string, value: unknown): number {
   if (section === 'scores' && isScore(value)) return value.right / value.total;
-  if (section === 'drills' && isObject(value) && value.isSolved) return value.isHarmless ? 2 : 1;
+  if (section === 'drills' && fits(section, value)) return drillRank(value);
+  // The earliest help decides whether a result was a first try.
+  if (section === 'help' && fits(section, value)) return COUNT_MAX - value.since;
   return 0;
 }

@@ -1,6 +1,7 @@
 /** What a learning management system needs from a record: completion, the exam score and a short summary. */
 import { parseJson } from '../parse-json.ts';
-import { type LearnerRecord, readSection, recordOf, withImported } from './record.ts';
+import { drillResult } from './drills.ts';
+import { type LearnerRecord, readEntry, readSection, recordOf, withImported } from './record.ts';
 import { type ExamResult, isObject, isStorable, type Section } from './sections.ts';
 
 /** The size of `cmi.suspend_data` in SCORM 1.2. */
@@ -26,7 +27,8 @@ const FIELDS: readonly (readonly [Section, readonly string[]])[] = [
   ['lessons', []],
   ['labs', ['finishedAt', 'hints', 'solutions', 'undos', 'resets', 'retries']],
   ['scores', ['right', 'total']],
-  ['drills', ['isSolved', 'isHarmless']],
+  ['drills', ['isSolved', 'isHarmless', 'isCauseRight', 'isUnaided']],
+  ['help', ['since', 'hints', 'solutions', 'undos', 'resets']],
   ['bet', []],
   ['measurements', ['downtimeS', 'lostS']],
 ];
@@ -41,7 +43,12 @@ export function summarize(record: LearnerRecord): string {
   for (const [section, fields] of FIELDS) {
     const packed: [string, unknown][] = [];
     for (const [id, value] of readSection(record, section)) {
-      const entry: [string, unknown] = [id, pack(value, fields)];
+      // A drill's result says whether help was taken, and that its solution has been seen.
+      if (section === 'help' && readEntry(record, 'drills', id)) continue;
+      const entry: [string, unknown] = [
+        id,
+        pack(section === 'drills' ? drillResult(record, id) : value, fields),
+      ];
       const { length } = JSON.stringify(entry);
       if (length > room || (section === 'grades' && id !== best)) continue;
       room -= length;

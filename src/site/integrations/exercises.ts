@@ -1,8 +1,9 @@
 /** Compiles the built-in exercises for pages: one module for each exercise and language, and an index of them. */
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type CatalogEntry, readCatalog } from '../../../labs/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../../../labs/files.ts';
 import { LANGUAGES, type Lang } from '../../availability/notation/language.ts';
+import { findTypeScriptTickets, headingOf } from '../../compat/drill/find-tickets.ts';
 
 const INDEX = 'virtual:exercises';
 const PREFIX = 'virtual:exercise/';
@@ -17,6 +18,13 @@ export const exerciseModuleId = (folder: string, lang: Lang): string => `\0${PRE
 const isPlayed = ({ kind, source }: CatalogEntry) =>
   kind !== 'lab' || !source || source.file.start !== undefined;
 
+/** A ticket written in TypeScript replaces the folder of its name. */
+function withTypeScriptTickets(catalog: readonly CatalogEntry[]): readonly CatalogEntry[] {
+  const ids = findTypeScriptTickets(join(LABS_FOLDER, 'drills'));
+  const tickets = ids.map((id): CatalogEntry => ({ id, kind: 'drill', folder: `drills/${id}` }));
+  return [...catalog.filter(({ id }) => !ids.includes(id)), ...tickets];
+}
+
 function indexCode(entries: readonly CatalogEntry[]): string {
   const loaders = entries.map(({ id, folder }) => {
     const languages = LANGUAGES.map(
@@ -27,7 +35,12 @@ function indexCode(entries: readonly CatalogEntry[]): string {
   return `export default { ${loaders.join(',\n')} };`;
 }
 
-function exerciseCode({ folder, source, lesson }: CatalogEntry, lang: Lang): string {
+function exerciseCode({ id, kind, folder, source, lesson }: CatalogEntry, lang: Lang): string {
+  if (!source && kind === 'drill') {
+    return `import * as module from ${fileOf(LABS_FOLDER, `${folder}.ts`)};
+      import { adaptTicket } from ${fileOf('src/compat/drill/adapter.ts')};
+      export default adaptTicket(module, ${quoted(headingOf(id, readCatalog(), lang))}, ${quoted(lang)});`;
+  }
   if (!source) {
     return `import { lab } from ${fileOf(LABS_FOLDER, folder, 'lab.ts')};
       import { adaptLab } from ${fileOf('src/compat/labs/adapter.ts')};
@@ -52,7 +65,7 @@ export function exercisesPlugin() {
     load: {
       filter: { id: /virtual:exercise/ },
       handler(id: string) {
-        catalog ??= readCatalog().filter(isPlayed);
+        catalog ??= withTypeScriptTickets(readCatalog().filter(isPlayed));
         if (id === `\0${INDEX}`) return indexCode(catalog);
         const [code] = catalog.flatMap((entry) =>
           LANGUAGES.filter((lang) => id === exerciseModuleId(entry.folder, lang)).map((lang) =>

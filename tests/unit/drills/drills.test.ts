@@ -1,66 +1,80 @@
-/** Plays every drill with several seeds. */
+/** What holds for every built-in ticket. */
+import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { loadTicket } from '../../../labs/drills/index.ts';
-import { fill } from '../../../src/course/drill/names.ts';
-import { TICKETS } from '../../../src/course/drill/tickets.ts';
+import { CATALOG } from '../../../labs/index.ts';
+import { collectTickets, loadTickets } from '../../../labs/tickets.ts';
+import { LANGUAGES } from '../../../src/availability/notation/language.ts';
+import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { LESSONS } from '../../../src/site/course-map.ts';
-import { begin, loadIncident } from './play.ts';
+import { checkExercise } from '../../../tools/exercise/check.ts';
+import releasedStarts from '../../released/drill-starts.json' with { type: 'json' };
+import { begin, incidentFor, LOADED, TICKETS } from './play.ts';
 
-const SEEDS = Number(process.env.DRILL_SEEDS ?? 3);
-const SETTLE = '@ advance 3m';
+const byLanguage = await Promise.all(LANGUAGES.map(loadTickets));
 
-const cases = TICKETS.flatMap(({ drills }) => drills).flatMap((id, index) =>
-  Array.from({ length: SEEDS }, (_, round) => [id, index * 101 + round * 2267] as const),
-);
+describe.each(LOADED)('$path', ({ path, summary, compiled }) => {
+  it('passes exercise check', async () => {
+    expect(await checkExercise(path)).toEqual([]);
+  }, 180_000);
 
-describe.each(cases)('%s, variant %i', async (id, variant) => {
-  const incident = await loadIncident(id, variant);
-  const { drill, names } = incident;
-
-  it('starts unsolved, and neither waiting nor looking solves it or does harm', () => {
-    const run = begin(incident);
-    expect(run.isRestored()).toBe(false);
-    expect(run.debrief().clues.filter(({ wasSeen }) => wasSeen)).toEqual([]);
-    for (const [line, output] of drill.clues) expect(run.play(line), line).toContain(fill(output, names));
-    run.play('@ advance 35m');
-    const debrief = run.debrief();
-    expect(debrief).toMatchObject({ isRestored: false, harms: [], lostMs: 0 });
-    expect(debrief.clues.filter(({ wasSeen }) => !wasSeen)).toEqual([]);
+  it('has several causes, each with an existing lesson, and no check of its own', () => {
+    expect(summary.drills.length).toBeGreaterThan(1);
+    for (const { lesson } of compiled.variants ?? []) expect(LESSONS.map(({ id }) => id)).toContain(lesson);
+    expect(JSON.stringify(compiled)).not.toContain('"own"');
   });
 
-  it('is solved by its solution, without harm', () => {
-    const run = begin(incident);
-    const output = run.play(`${drill.solution}\n${SETTLE}`);
-    expect(run.debrief(), output).toMatchObject({ isRestored: true, harms: [] });
+  it('reads the same for every cause until it is closed', () => {
+    const [first, ...others] = summary.drills.map((id) => {
+      const { step, choices } = incidentFor(id);
+      return { goals: step.goals.map(({ text }) => text), choices };
+    });
+    for (const other of others) expect(other).toEqual(first);
   });
 
-  it('reports its tempting fix as harmful', () => {
-    const run = begin(incident);
-    const output = run.play(`${drill.trap.script}\n${SETTLE}`);
-    expect(run.debrief().harms, output).toContain(drill.trap.harm);
+  it('offers wrong causes too, and all of a similar length', () => {
+    for (const ticket of byLanguage.flat().filter((one) => one.path === path)) {
+      const lengths = incidentOf(ticket, 0, 1000).choices.map(({ text }) => text.length);
+      expect(lengths.length).toBeGreaterThanOrEqual(summary.drills.length + 2);
+      expect(Math.max(...lengths) / Math.min(...lengths)).toBeLessThan(1.5);
+    }
   });
 
-  it('keeps its setup out of history, undo and explain', () => {
+  it.each(summary.drills)('keeps the setup of %s out of history, undo and explain', (id) => {
+    const incident = incidentFor(id);
     const run = begin(incident);
     expect(run.simulation.undo()).toBe(false);
-    const node = drill.setup.includes('power-off {a}') ? '{b}' : '{a}';
+    const node = incident.deadNode ? '{b}' : '{a}';
     expect(run.play(`${node}# history`).trim()).toMatch(/^1\s+history$/);
     const story = run.play(`${node}# explain --all`).trim();
     expect(story.split('\n')).toHaveLength(1);
     for (const host of incident.nodes) expect(story).not.toContain(host);
+    expect(run.debrief().clues.filter(({ typed }) => typed)).toEqual([]);
   });
 });
 
-describe.each(TICKETS)('the ticket $id', ({ id, drills }) => {
-  it('has several causes, each with an id and an existing lesson', async () => {
-    const ticket = await loadTicket(id);
-    expect(ticket.drills).toHaveLength(drills.length);
-    expect(drills.length).toBeGreaterThan(1);
-    for (const { lesson } of ticket.drills) expect(LESSONS.map((one) => one.id)).toContain(lesson);
-  });
+it.each(Object.entries(releasedStarts))('%s has the Start that stored attempts carry', (id, fingerprint) => {
+  const ticket = LOADED.find(({ summary }) => summary.drills.includes(id));
+  const starts = [1000, 3226, 5555, 7799].map(
+    (seed) => ticket && incidentOf(ticket, ticket.summary.drills.indexOf(id), seed).start,
+  );
+  expect(createHash('sha256').update(JSON.stringify(starts)).digest('hex').slice(0, 16)).toBe(fingerprint);
+});
 
-  it('has no unknown placeholder', async () => {
-    const { ticket, names } = await loadIncident(`${id}-1`, 0);
-    expect(fill(JSON.stringify(ticket), names).match(/\{\w+\}/g)).toBeNull();
-  });
+it('keeps the released tickets at their positions', () => {
+  const drills = TICKETS.flatMap((ticket) => ticket.drills).filter((id) => id in releasedStarts);
+  expect(drills).toEqual(Object.keys(releasedStarts));
+  expect(TICKETS.slice(0, 11).map(({ position }) => position)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
+});
+
+it.each([
+  [1, 'labs/drills/space and labs/drills/vm-start have the same position, 1.'],
+  [undefined, "labs/drills/space needs 'position'"],
+])('refuses a ticket whose position is %s', async (position, message) => {
+  const catalog = CATALOG.map(({ source, ...entry }) => ({
+    ...entry,
+    ...(source && {
+      source: entry.id === 'space' ? { ...source, file: { ...source.file, position } } : source,
+    }),
+  }));
+  await expect(collectTickets(catalog, new Map(), 'en')).rejects.toThrow(message);
 });

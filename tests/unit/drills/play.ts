@@ -1,30 +1,37 @@
-import { loadTicket } from '../../../labs/drills/index.ts';
+import { loadTickets } from '../../../labs/tickets.ts';
 import { caseNumberOf, parseCase } from '../../../src/course/drill/case-number.ts';
-import { debriefOf, goalStates } from '../../../src/course/drill/debrief.ts';
-import { incidentOf } from '../../../src/course/drill/incident.ts';
-import { scriptLines } from '../../../src/course/drill/names.ts';
-import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
+import { debriefOf } from '../../../src/course/drill/debrief.ts';
+import { type Incident, incidentOf } from '../../../src/course/drill/incident.ts';
+import { fill } from '../../../src/course/exercise/sentence.ts';
+import { playLine } from '../../../src/course/script/play.ts';
+import { parseSolution, type ScriptLine } from '../../../src/course/script/script.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 
-export async function loadIncident(drillId: string, variant: number) {
-  const found = parseCase(String(caseNumberOf(drillId, variant)));
+export const LOADED = await loadTickets('en');
+export const TICKETS = LOADED.map(({ summary }) => summary);
+
+export function caseOf(drillId: string, variant = 1) {
+  const found = parseCase(TICKETS, String(caseNumberOf(TICKETS, drillId, variant)));
   if (!found) throw new Error(`${drillId} has no case number.`);
-  return incidentOf(await loadTicket(found.ticket.id), found.cause, found.seed);
+  return found;
+}
+
+export function incidentFor(drillId: string, variant = 1): Incident {
+  const { ticket, cause, seed } = caseOf(drillId, variant);
+  const loaded = LOADED.find(({ summary }) => summary === ticket);
+  if (!loaded) throw new Error(`${drillId} has no ticket.`);
+  return incidentOf(loaded, cause, seed);
 }
 
 /** A fresh run of the incident. `play` returns what the script printed. */
-export function begin(incident: Awaited<ReturnType<typeof loadIncident>>) {
+export function begin(incident: Incident) {
   const simulation = simulationOf(incident.start);
   const view = { session: incident.names.a };
-  const play = (script: string) =>
-    scriptLines(script, incident.names)
-      .flatMap((text) => parseScriptLine(text) ?? [])
-      .map((line) => playLine(simulation, line, view))
+  const play = (script: string | readonly ScriptLine[]) =>
+    (typeof script === 'string' ? parseSolution(fill(script, incident.names)) : script)
+      .map((line) =>
+        playLine(simulation, line.kind === 'command' ? { ...line, isFresh: false, exit: 'any' } : line, view),
+      )
       .join('');
-  return {
-    simulation,
-    play,
-    isRestored: () => goalStates(incident, simulation.world, simulation.startMs).every(Boolean),
-    debrief: () => debriefOf(incident, simulation.world, simulation.startMs),
-  };
+  return { simulation, play, debrief: () => debriefOf(incident, simulation.world) };
 }

@@ -1,8 +1,8 @@
 /** The page of a drill: reads the case number from the address and loads its incident. */
 import { useEffect, useState } from 'preact/hooks';
-import { loadTicket } from '../../../../labs/drills/index.ts';
 import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
+import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { download } from '../../ui/frame/download.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
@@ -13,6 +13,12 @@ import { PART } from './cases.ts';
 import type { LessonLinks } from './DebriefView.tsx';
 import { drillTexts } from './texts.ts';
 
+interface Props {
+  readonly lang: Lang;
+  readonly tickets: readonly TicketEntry[];
+  readonly lessons: LessonLinks;
+}
+
 type State =
   | 'loading'
   | 'noCase'
@@ -21,9 +27,9 @@ type State =
 
 // Imported statically, these would move the simulator into the chunk that every cluster picture needs.
 const loadDesk = () => import('./DrillDesk.tsx');
-const loadIncidents = () => import('../../../course/drill/incident.ts');
+const loadIncidents = () => import('./load-incident.ts');
 
-function useIncident(): State {
+function useIncident({ lang, tickets }: Props): State {
   const [number, setNumber] = useState<string | null>();
   const [state, setState] = useState<State>('loading');
   useEffect(() => {
@@ -37,14 +43,12 @@ function useIncident(): State {
   }, []);
   useEffect(() => {
     if (number === undefined) return undefined;
-    const drillCase = parseCase(number ?? '');
+    const drillCase = parseCase(tickets, number ?? '');
     if (!drillCase) return setState(number === null ? 'noCase' : 'unknownCase');
     let isCurrent = true;
-    void download(() => Promise.all([loadTicket(drillCase.ticket.id), loadIncidents()])).then(
-      ([ticket, { incidentOf }]) => {
-        if (isCurrent) setState({ drillCase, incident: incidentOf(ticket, drillCase.cause, drillCase.seed) });
-      },
-    );
+    void download(loadIncidents)
+      .then(({ loadIncident }) => loadIncident(drillCase, lang))
+      .then((incident) => isCurrent && setState({ drillCase, incident }));
     return () => {
       isCurrent = false;
     };
@@ -52,9 +56,10 @@ function useIncident(): State {
   return state;
 }
 
-function Drill({ lang, lessons }: { readonly lang: Lang; readonly lessons: LessonLinks }) {
+function Drill(props: Props) {
+  const { lang, lessons } = props;
   const text = drillTexts(lang);
-  const state = useIncident();
+  const state = useIncident(props);
   const desk = useModule(loadDesk, true);
   if (typeof state !== 'string' && desk)
     return <desk.DrillDesk key={state.drillCase.number} {...{ lang, lessons, ...state }} />;

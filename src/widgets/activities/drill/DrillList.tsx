@@ -2,14 +2,20 @@
 import { Circle, CircleCheck, Shuffle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { parseCase } from '../../../course/drill/case-number.ts';
-import { TICKETS, type TicketSummary } from '../../../course/drill/tickets.ts';
+import type { TicketSummary } from '../../../course/drill/tickets.ts';
+import { drillTally } from '../../../course/record/drills.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { casePath, drawCase, isSolved, openCase } from './cases.ts';
+import { casePath, drawCase, openCase } from './cases.ts';
 import './drill-list.css';
 import { drillTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly tickets: readonly TicketSummary[];
+}
 
 interface CardProps {
   readonly lang: Lang;
@@ -18,15 +24,20 @@ interface CardProps {
   readonly isLoaded: boolean;
 }
 
-function TicketCard({ lang, ticket: { id, title, teaser, drills }, record, isLoaded }: CardProps) {
+function TicketCard({ lang, ticket, record, isLoaded }: CardProps) {
   const text = drillTexts(lang);
-  const solved = drills.filter((drill) => isSolved(record, drill)).length;
-  const open = openCase(record, drills);
-  const href = isLoaded ? casePath(lang, open?.number ?? drawCase(record, drills)) : undefined;
+  const { id, title, teaser, drills } = ticket;
+  const tally = drillTally(record, drills);
+  const { solved } = tally;
+  const details = (['unaided', 'helped', 'named'] as const)
+    .filter((kind) => tally[kind] > 0)
+    .map((kind) => text(`tally.${kind}`, { count: tally[kind] }));
+  const open = openCase(record, ticket);
+  const href = isLoaded ? casePath(lang, open?.number ?? drawCase(record, [ticket])) : undefined;
   return (
     <li id={id}>
-      <a href={href}>{title[lang]}</a>
-      <p>{teaser[lang]}</p>
+      <a href={href}>{title}</a>
+      <p>{teaser}</p>
       <p class="drill-tally">
         <span aria-hidden="true">
           {drills.map((drill, index) =>
@@ -36,16 +47,17 @@ function TicketCard({ lang, ticket: { id, title, teaser, drills }, record, isLoa
         {text('tally', { solved, causes: drills.length })}
         {open ? <strong>{text('inProgress')}</strong> : null}
       </p>
+      {details.length > 0 && <p class="drill-tally">{details.join(' · ')}</p>}
     </li>
   );
 }
 
-function CaseForm({ lang }: { readonly lang: Lang }) {
+function CaseForm({ lang, tickets }: Props) {
   const text = drillTexts(lang);
   const [isUnknown, setUnknown] = useState(false);
   const submit = (event: SubmitEvent & { currentTarget: HTMLFormElement }) => {
     event.preventDefault();
-    const found = parseCase(String(new FormData(event.currentTarget).get('case')));
+    const found = parseCase(tickets, String(new FormData(event.currentTarget).get('case')));
     setUnknown(!found);
     if (found) location.assign(casePath(lang, found.number));
   };
@@ -72,13 +84,12 @@ function CaseForm({ lang }: { readonly lang: Lang }) {
   );
 }
 
-function DrillList({ lang }: { readonly lang: Lang }) {
+function DrillList({ lang, tickets }: Props) {
   const text = drillTexts(lang);
   const { record, isLoaded } = useRecord();
   const openRandom = () => {
-    const waiting = TICKETS.filter(({ drills }) => !openCase(record, drills));
-    const drillIds = (waiting.length > 0 ? waiting : TICKETS).flatMap(({ drills }) => drills);
-    location.assign(casePath(lang, drawCase(record, drillIds)));
+    const waiting = tickets.filter((ticket) => !openCase(record, ticket));
+    location.assign(casePath(lang, drawCase(record, waiting.length > 0 ? waiting : tickets)));
   };
   return (
     <div class="drill-queue wide not-content">
@@ -86,10 +97,10 @@ function DrillList({ lang }: { readonly lang: Lang }) {
         <button type="button" class="button button-primary" onClick={openRandom}>
           <Shuffle /> {text('random')}
         </button>
-        <CaseForm lang={lang} />
+        <CaseForm {...{ lang, tickets }} />
       </div>
       <ul aria-label={text('queue')}>
-        {TICKETS.map((ticket) => (
+        {tickets.map((ticket) => (
           <TicketCard key={ticket.id} {...{ lang, ticket, record, isLoaded }} />
         ))}
       </ul>

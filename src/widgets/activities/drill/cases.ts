@@ -1,5 +1,6 @@
 /** Addresses of drills, their attempts in the learner record, and the choice of the next one. */
 import { caseNumberOf, type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
+import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -7,6 +8,9 @@ import type { Lang } from '../../ui/frame/texts.ts';
 
 /** The drill's part of the address. */
 export const PART = 'drill';
+
+/** The `result` of a saved attempt that has reached its debrief. */
+export const CLOSED = 'closed';
 
 export function casePath(lang: Lang, number: number): string {
   return `${pagePath(lang, 'drills/ticket')}${fragmentTo(PART, { case: String(number) })}`;
@@ -16,25 +20,22 @@ export function attemptKey(drillId: string): string {
   return `drill:${drillId}`;
 }
 
-export function isSolved(record: LearnerRecord, drillId: string): boolean {
-  return readEntry(record, 'drills', drillId)?.isSolved === true;
-}
-
-/** An attempt at one of these drills that is not finished. */
-export function openCase(record: LearnerRecord, drillIds: readonly string[]): DrillCase | undefined {
-  const attempt = drillIds
+/** An attempt at one of this ticket's drills that is not finished. */
+export function openCase(record: LearnerRecord, ticket: TicketEntry): DrillCase | undefined {
+  const attempt = ticket.drills
     .map((id) => readEntry(record, 'runs', attemptKey(id)))
-    .find((fields) => fields !== undefined && fields.result === undefined);
-  return parseCase(attempt?.case ?? '');
+    .find((fields) => fields !== undefined && fields.result !== CLOSED);
+  return parseCase([ticket], attempt?.case ?? '');
 }
 
 /** A fresh case number. Prefers drills that were never finished, then those that are unsolved. */
-export function drawCase(record: LearnerRecord, drillIds: readonly string[]): number {
+export function drawCase(record: LearnerRecord, tickets: readonly TicketEntry[]): number {
+  const drillIds = tickets.flatMap(({ drills }) => drills);
   const pools = [
     drillIds.filter((id) => readEntry(record, 'drills', id) === undefined),
-    drillIds.filter((id) => !isSolved(record, id)),
+    drillIds.filter((id) => !readEntry(record, 'drills', id)?.isSolved),
   ];
   const pool = pools.find(({ length }) => length > 0) ?? drillIds;
   const draw = (count: number) => Math.floor(Math.random() * count);
-  return caseNumberOf(pool[draw(pool.length)] ?? '', draw(1e6));
+  return caseNumberOf(tickets, pool[draw(pool.length)] ?? '', draw(1e6));
 }

@@ -1,5 +1,6 @@
 /** The progress page: next step, totals and the mastery of each module. */
-import { cardsDue, masteryOf, solvedDrills } from '../../../course/progress.ts';
+import { cardsDue, masteryOf } from '../../../course/progress.ts';
+import { drillTally } from '../../../course/record/drills.ts';
 import { type LearnerRecord, readSection } from '../../../course/record/record.ts';
 import { bestExam } from '../../../course/record/summary.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
@@ -25,12 +26,20 @@ function Totals({ lang, modules, drillIds, record }: Props & { readonly record: 
     all.reduce((total, mastery) => total + mastery[part][key], 0);
   const of = (total: number) => text('of', { total });
   const exam = bestExam(record);
-  const solved = solvedDrills(record).filter((id) => drillIds.includes(id)).length;
+  const drills = drillTally(record, drillIds);
+  const drillNotes = (['unaided', 'helped'] as const)
+    .filter((kind) => drills[kind] > 0)
+    .map((kind) => text(`drills.${kind}`, { count: drills[kind] }));
   const learned = readSection(record, 'cards').size;
   const tiles = [
     { slug: '', name: 'lessons', value: sum('lessons', 'done'), note: of(sum('lessons', 'total')) },
     { slug: 'labs', name: 'labs', value: sum('labs', 'done'), note: of(sum('labs', 'total')) },
-    { slug: 'drills', name: 'drills', value: solved, note: of(drillIds.length) },
+    {
+      slug: 'drills',
+      name: 'drills',
+      value: drills.solved,
+      note: [of(drillIds.length), ...drillNotes].join(' · '),
+    },
     {
       slug: 'flash-cards',
       name: 'cards',

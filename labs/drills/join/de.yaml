@@ -1,0 +1,26 @@
+title: Ein Node kann nicht beitreten
+intro: Der Cluster soll einen dritten Node bekommen, aber der Beitritt bricht ab.
+from: Serverteam
+steps:
+  ticket:
+    task: '{c} soll der dritte Node im Cluster `{cluster}` werden, aber `pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}` bricht ab. Falls auf {c} noch etwas läuft, darf es kurz ausfallen, aber nicht verloren gehen.'
+    hints:
+      - Wiederholen Sie den Beitritt auf {c} und lesen Sie jede Zeile der Fehlermeldung. Ein Beitritt ersetzt dort das ganze `/etc/pve`.
+    goals:
+      guests: Jede VM ist erreichbar und läuft nur auf dem Node, auf dem ihre Konfiguration liegt
+variants:
+  has-guests:
+    label: Auf dem Node gab es schon einen Gast.
+    cause: Auf {c} lief bereits VM {vm2}. Weil der Beitritt `/etc/pve` ersetzt, lehnt Proxmox VE Nodes mit Gästen ab.
+    fix: Fahren Sie die VM herunter, sichern und entfernen Sie sie. Treten Sie bei und stellen Sie die VM wieder her.
+    trap: Mit `--force` gelingt der Beitritt, und die Konfiguration der VM verschwindet.
+
+  removed-member:
+    label: Der Node war früher schon Mitglied.
+    cause: '{c} war früher schon Mitglied, wurde mit `pvecm delnode` entfernt und unverändert wieder eingeschaltet. Der Node hielt sich noch für einen Teil des Clusters.'
+    fix: 'Installieren Sie den Node neu oder trennen Sie ihn ab: Löschen Sie im lokalen Modus (`pmxcfs -l`) die Corosync-Konfiguration und die Verzeichnisse der anderen Nodes. Treten Sie dann bei.'
+    trap: Mit `pvecm expected 1` wird {c} zu einem zweiten Cluster mit demselben Namen, denselben Schlüsseln und einer veralteten Konfiguration.
+wrongCauses:
+  no-quorum: Der bestehende Cluster hatte kein Quorum.
+  link-address: Dem Node fehlte eine Link-Adresse.
+  version: Der Node hatte eine zu alte Version.

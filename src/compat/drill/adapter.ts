@@ -1,0 +1,87 @@
+/** Turns a ticket written in TypeScript into an exercise whose goals and harms are checks of its own. */
+import de from '../../../content/i18n/checks.de.json' with { type: 'json' };
+import en from '../../../content/i18n/checks.en.json' with { type: 'json' };
+import { inLanguage, type Lang } from '../../availability/notation/language.ts';
+import type { Ticket as AdaptedTicket } from '../../course/drill/incident.ts';
+import type { Setting } from '../../course/drill/layout.ts';
+import { compileExercise } from '../../course/exercise/compile.ts';
+import type { ExerciseCode, World } from '../../course/exercise/exercise.ts';
+import { eventsSinceStart, takeoverMs } from '../../course/exercise/facts/since-start.ts';
+import type { ExerciseFile } from '../../course/exercise/schema.ts';
+import type { Texts } from '../../course/exercise/texts-schema.ts';
+import { HARMS } from './harms.ts';
+import type { BothLanguages, Finding, Ticket } from './types.ts';
+
+/** Version 0.2 had the title, the teaser and the position in a list. A ticket may now export them. */
+export interface TicketModule {
+  readonly ticket: Ticket;
+  readonly title?: BothLanguages;
+  readonly teaser?: BothLanguages;
+  readonly position?: number;
+}
+
+/** Used where the module exports none. */
+export interface Heading {
+  readonly id: string;
+  readonly title: string;
+  readonly teaser: string;
+}
+
+const findingsOf = ({ goals, harms = [] }: Ticket) => [...goals, ...harms];
+
+function idOf(ticket: Ticket, finding: Finding): string {
+  const standard = Object.values(HARMS).find((harm) => harm === finding);
+  return standard?.id ?? `own-${findingsOf(ticket).indexOf(finding) + 1}`;
+}
+
+/** Empty lines were never part of a Start. */
+const withoutEmptyLines = (script: string) => script.replace(/^\s*\n/gm, '');
+
+function textsOf({ ticket, title, teaser }: TicketModule, heading: Heading, lang: Lang): Texts {
+  const say = (both: BothLanguages) => inLanguage({ ...both }, lang) ?? both.en;
+  const sentence = (finding: Finding) => [idOf(ticket, finding), say(finding.text).replace(/\.$/, '')];
+  const variants = ticket.drills.map(({ cause, fix, trap }, index) => [
+    `cause-${index + 1}`,
+    { label: say(cause), cause: say(cause), fix: say(fix), trap: say(trap.text) },
+  ]);
+  return {
+    title: title ? say(title) : heading.title,
+    intro: teaser ? say(teaser) : heading.teaser,
+    from: say(ticket.from),
+    steps: { ticket: { task: say(ticket.text), hints: [say(ticket.hint)] } },
+    checks: Object.fromEntries(findingsOf(ticket).map(sentence)),
+    variants: Object.fromEntries(variants),
+  };
+}
+
+function logicOf(ticket: Ticket, id: string): ExerciseFile {
+  const own = (finding: Finding) => ({ id: idOf(ticket, finding), own: idOf(ticket, finding) });
+  return {
+    ...{ format: 'quorate-exercise', version: 1, id, kind: 'drill', layout: ticket.layout },
+    steps: [{ id: 'ticket', goals: ticket.goals.map(own) }],
+    harms: ticket.harms?.map(own),
+    variants: ticket.drills.map(
+      ({ lesson, layout, setup, deadNode, clues, solution, unavoidable, trap }, index) => ({
+        ...{ id: `cause-${index + 1}`, lesson, layout, deadNode, solution },
+        setup: withoutEmptyLines(setup),
+        clues: clues.map(([run, shows]) => ({ run, shows })),
+        unavoidable: unavoidable?.map((harm) => idOf(ticket, harm)),
+        trap: { script: trap.script, harm: idOf(ticket, trap.harm) },
+      }),
+    ),
+  };
+}
+
+function codeOf(ticket: Ticket, setting: Setting): ExerciseCode {
+  const check = (finding: Finding) => (world: World) =>
+    finding.holds({ ...setting, world, startMs: takeoverMs(world), events: eventsSinceStart(world) });
+  return { checks: Object.fromEntries(findingsOf(ticket).map((one) => [idOf(ticket, one), check(one)])) };
+}
+
+export function adaptTicket(module: TicketModule, heading: Heading, lang: Lang): AdaptedTicket {
+  const file = { ...logicOf(module.ticket, heading.id), texts: { [lang]: textsOf(module, heading, lang) } };
+  return {
+    compiled: compileExercise(file, lang, { sentences: inLanguage({ de, en }, lang) ?? en }),
+    code: (setting) => codeOf(module.ticket, setting),
+  };
+}

@@ -1,0 +1,63 @@
+/** A ticket as version 0.2 had it: a `Ticket` exported by `labs/drills/<name>.ts`. */
+import type { Names } from '../../course/drill/names.ts';
+import type { Layout, NodeRole } from '../../course/exercise/drill-schema.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import type { SimEvent } from '../../simulator/kernel/types.ts';
+
+export type { Layout, NodeRole };
+
+export interface BothLanguages {
+  readonly de: string;
+  readonly en: string;
+}
+
+/** What goals and harms are judged on. */
+export interface Evidence {
+  readonly world: Readonly<ShellWorld>;
+  readonly names: Names;
+  readonly layout: Layout;
+  readonly nodes: readonly string[];
+  readonly vmids: readonly string[];
+  /** Virtual time at which the learner took over, and the events since. */
+  readonly startMs: number;
+  readonly events: readonly SimEvent[];
+}
+
+/** A goal or a harm: a statement and whether it is true. */
+export interface Finding {
+  readonly text: BothLanguages;
+  readonly holds: (evidence: Evidence) => boolean;
+}
+
+export interface Drill {
+  /** Id of the lesson to reread. */
+  readonly lesson: string;
+  /** Differences from the ticket's layout. */
+  readonly layout?: Partial<Layout>;
+  /** Script that breaks the cluster. A line that begins with `?` may fail. */
+  readonly setup: string;
+  /** A node that cannot be switched on again. */
+  readonly deadNode?: NodeRole;
+  /** Each is a script line, followed by any answers that it needs, and a text that it prints. */
+  readonly clues: readonly (readonly [line: string, output: string])[];
+  readonly cause: BothLanguages;
+  readonly fix: BothLanguages;
+  /** One script that reaches the goals without harm. */
+  readonly solution: string;
+  /** Harms that no fix can avoid. They are not held against the learner. */
+  readonly unavoidable?: readonly Finding[];
+  /** The tempting fix and the harm that it does. */
+  readonly trap: { readonly text: BothLanguages; readonly script: string; readonly harm: Finding };
+}
+
+/** A symptom. Its text, goals and first hint must be true for every one of its causes. */
+export interface Ticket {
+  readonly from: BothLanguages;
+  readonly text: BothLanguages;
+  readonly layout: Layout;
+  readonly goals: readonly Finding[];
+  readonly hint: BothLanguages;
+  /** Harms beyond those that every drill checks. */
+  readonly harms?: readonly Finding[];
+  readonly drills: readonly Drill[];
+}

@@ -1,0 +1,65 @@
+/** Which clues the learner found: the command was typed on the clue's host, in any spelling, and printed the clue. */
+import type { World } from '../exercise/exercise.ts';
+import type { Clue } from './incident.ts';
+import { type Call, callsOf, hostNamed, typedCommands } from './typed-commands.ts';
+
+export interface ClueResult extends Clue {
+  /** The learner's own line, if there was one. */
+  readonly typed: string | undefined;
+  readonly isFound: boolean;
+}
+
+const FILE_READERS = ['cat', 'less', 'more', 'head', 'tail', 'grep', 'egrep'];
+const WITH_SUBCOMMAND = [
+  'qm',
+  'pct',
+  'pvecm',
+  'pvesm',
+  'pvesr',
+  'pvenode',
+  'ha-manager',
+  'systemctl',
+  'zfs',
+  'zpool',
+  'ip',
+];
+const WITH_TARGET = ['ping', 'ssh'];
+
+const operandsOf = ({ words }: Call) => words.slice(1).filter((word) => !word.startsWith('-'));
+const fileName = (path: string) => path.replace(/\/$/, '').replace(/.*\//, '');
+
+/** The same file, by any path, or a file in the directory that the clue searches. */
+function readsSameFile(typed: Call, wanted: Call): boolean {
+  const path = operandsOf(wanted).at(-1) ?? '';
+  return operandsOf(typed).some((word) => fileName(word) === fileName(path) || word.startsWith(`${path}/`));
+}
+
+/** Options do not count, and a subcommand may be abbreviated, as in `ip a`. */
+function isSameCall(world: World, typed: Call, wanted: Call): boolean {
+  const [program = ''] = wanted.words;
+  const [typedProgram = ''] = typed.words;
+  if (typed.host !== wanted.host) return false;
+  if (FILE_READERS.includes(program))
+    return FILE_READERS.includes(typedProgram) && readsSameFile(typed, wanted);
+  if (typedProgram !== program) return false;
+  if (WITH_TARGET.includes(program)) {
+    const targetOf = (call: Call) => call.words.map((word) => hostNamed(world, word)).find(Boolean);
+    return targetOf(typed) === targetOf(wanted);
+  }
+  if (!WITH_SUBCOMMAND.includes(program)) return true;
+  const [subcommand = ''] = operandsOf(wanted);
+  const [typedSubcommand] = operandsOf(typed);
+  return typedSubcommand !== undefined && subcommand.startsWith(typedSubcommand);
+}
+
+export function clueResults(clues: readonly Clue[], world: World): ClueResult[] {
+  const commands = typedCommands(world);
+  return clues.map((clue) => {
+    const [wanted] = callsOf(world, clue.command.host, clue.command.text);
+    const tries = commands.filter(
+      ({ calls }) => wanted && calls.some((call) => isSameCall(world, call, wanted)),
+    );
+    const found = tries.find(({ output }) => output.includes(clue.shows));
+    return { ...clue, typed: (found ?? tries.at(-1))?.line, isFound: found !== undefined };
+  });
+}

@@ -1,0 +1,53 @@
+/** The results of drills and the help taken for them. Help outlasts an attempt: a cause that was shown stays known. */
+import { type Help, type HelpKind, helpVerdict, NO_HELP, withHelp } from '../exercise/help.ts';
+import { type LearnerRecord, readEntry, withEntry } from './record.ts';
+import type { DrillResult } from './sections.ts';
+
+/** All help so far, over every case of the drill. Whoever has a result has seen the solution in its debrief. */
+export function drillHelp(record: LearnerRecord, drillId: string): Help {
+  const { since: _, ...counted } = readEntry(record, 'help', drillId) ?? { since: 0 };
+  const help: Help = { ...NO_HELP, ...counted };
+  return readEntry(record, 'drills', drillId) && !help.solutions ? withHelp(help, 'solutions') : help;
+}
+
+export function withDrillHelp(
+  record: LearnerRecord,
+  drillId: string,
+  kind: HelpKind,
+  nowMs: number,
+): LearnerRecord {
+  const { since = nowMs } = readEntry(record, 'help', drillId) ?? {};
+  return withEntry(record, 'help', drillId, { ...withHelp(drillHelp(record, drillId), kind), since }, nowMs);
+}
+
+/** `help` is what was taken before the ticket was closed. The debrief then counts as a shown solution. */
+export function withDrillResult(
+  record: LearnerRecord,
+  drillId: string,
+  result: DrillResult,
+  help: Help,
+  nowMs: number,
+): LearnerRecord {
+  const verdict = helpVerdict(help);
+  const aid = verdict === 'unknown' ? {} : { isUnaided: verdict === 'unaided' };
+  const seen = withDrillHelp(record, drillId, 'solutions', nowMs);
+  return withEntry(seen, 'drills', drillId, { ...result, ...aid, finishedAt: nowMs }, nowMs);
+}
+
+/** The best result. It is not unaided if a merged record shows earlier help, such as a try on another computer. */
+export function drillResult(record: LearnerRecord, drillId: string): DrillResult | undefined {
+  const result = readEntry(record, 'drills', drillId);
+  const since = readEntry(record, 'help', drillId)?.since ?? Number.POSITIVE_INFINITY;
+  return result?.isUnaided && since < (result.finishedAt ?? 0) ? { ...result, isUnaided: false } : result;
+}
+
+/** Results of released versions count as solved, and neither as unaided nor as helped. */
+export function drillTally(record: LearnerRecord, drillIds: readonly string[]) {
+  const solved = drillIds.map((id) => drillResult(record, id)).filter((result) => result?.isSolved);
+  return {
+    solved: solved.length,
+    unaided: solved.filter((result) => result?.isUnaided === true).length,
+    helped: solved.filter((result) => result?.isUnaided === false).length,
+    named: solved.filter((result) => result?.isCauseRight === true).length,
+  };
+}

@@ -1,0 +1,97 @@
+/** The top of a debrief: the result, the help that was taken, the cost, and what is still wrong. */
+import { CircleCheck, CircleX, TriangleAlert } from 'lucide-preact';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Debrief } from '../../../course/drill/debrief.ts';
+import { HELP_KINDS, helpVerdict } from '../../../course/exercise/help.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Figures } from '../../ui/readouts/Figures.tsx';
+import { Words } from '../../ui/text/Words.tsx';
+import { drillTexts } from './texts.ts';
+import type { Closing } from './ticket-work.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly closing: Closing;
+}
+
+const ICONS = { solved: CircleCheck, harmed: TriangleAlert, patched: TriangleAlert, unsolved: CircleX };
+
+function resultOf({ isRestored, remains, harms }: Debrief): keyof typeof ICONS {
+  if (!isRestored) return 'unsolved';
+  if (remains.length > 0) return 'patched';
+  return harms.length > 0 ? 'harmed' : 'solved';
+}
+
+function helpText({ help, debrief }: Closing, lang: Lang): string | undefined {
+  const text = drillTexts(lang);
+  const verdict = helpVerdict(help);
+  if (verdict !== 'helped') return verdict === 'unaided' && debrief.isRestored ? text('unaided') : undefined;
+  const taken = HELP_KINDS.flatMap((kind) =>
+    help[kind] && kind !== 'retries' ? [text(`help.${kind}`, { count: help[kind] })] : [],
+  );
+  return text('helped', { help: taken.join(', ') });
+}
+
+function Costs({ lang, closing: { debrief } }: Props) {
+  const text = drillTexts(lang);
+  const { elapsedMs, downtimeMs, lost } = debrief;
+  const figures = [
+    [text('elapsed'), spanText(elapsedMs, lang)],
+    [text('downtime'), downtimeMs === 0 ? text('noDowntime') : spanText(downtimeMs, lang)],
+    [
+      text('lost'),
+      typeof lost === 'string' ? text(`lost.${lost}`) : lost === 0 ? text('lost.none') : spanText(lost, lang),
+    ],
+  ] as const;
+  return <Figures class="drill-figures" figures={figures} />;
+}
+
+function Warnings({ title, items }: { readonly title: string; readonly items: readonly string[] }) {
+  if (items.length === 0) return null;
+  return (
+    <>
+      <h3>{title}</h3>
+      <ul class="drill-harms">
+        {items.map((item) => (
+          <li key={item}>
+            <TriangleAlert />{' '}
+            <span>
+              <Words text={item} />
+            </span>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+export function Verdict({ lang, closing }: Props) {
+  const text = drillTexts(lang);
+  const { harms, remains, dataErrors, downBefore } = closing.debrief;
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
+  const result = resultOf(closing.debrief);
+  const Icon = ICONS[result];
+  const help = helpText(closing, lang);
+  const notes = [
+    ...downBefore.map(({ vmid, ms }) => text('downBefore', { vmid, span: spanText(ms, lang) })),
+    ...(harms.length === 0 ? [text(closing.help.undos ? 'noHarmLeft' : 'noHarm')] : []),
+  ];
+  const sentences = (found: readonly { readonly text: string }[]) => found.map((one) => `${one.text}.`);
+  return (
+    <>
+      <h2 ref={heading} tabIndex={-1} data-result={result}>
+        <Icon /> {text(`result.${result}`)}
+      </h2>
+      {help && <p class="drill-help">{help}</p>}
+      <Costs {...{ lang, closing }} />
+      {notes.length > 0 && <p class="drill-label">{notes.join(' ')}</p>}
+      <Warnings title={text('harm')} items={sentences(harms)} />
+      <Warnings
+        title={text('remains')}
+        items={[...sentences(remains), ...dataErrors.map((errors) => text('dataErrors', errors))]}
+      />
+    </>
+  );
+}

@@ -1,0 +1,188 @@
+/** The learner's work on one case: hints, closing the ticket, naming the cause, and its place in the learner record. */
+import { batch, signal } from '@preact/signals';
+import type { DrillCase } from '../../../course/drill/case-number.ts';
+import { type Debrief, debriefOf, isFixed } from '../../../course/drill/debrief.ts';
+import type { Incident } from '../../../course/drill/incident.ts';
+import { type Help, type HelpKind, readHelp, writeHelp } from '../../../course/exercise/help.ts';
+import { drillHelp, withDrillHelp, withDrillResult } from '../../../course/record/drills.ts';
+import { decodeRun } from '../../../course/saved-run.ts';
+import { isSameStart, toStart } from '../../../course/start/start.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import type { RecordStore } from '../../ui/record/store.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import type { AttemptStore } from '../../workbench/useExercise.ts';
+import { attemptKey, CLOSED } from './cases.ts';
+
+/** After the ticket's own hints come the commands that show the cause, and then the fix. */
+const GENERATED_HINTS = 2;
+/** The `result` of a saved attempt whose ticket is closed, until the learner names the cause. */
+const ASKING = 'asking';
+
+export interface Closing {
+  readonly debrief: Debrief;
+  /** Taken before the ticket was closed, in this and in earlier cases of the drill. */
+  readonly help: Help;
+  readonly isAsking: boolean;
+  /** The id of the cause that the learner named; empty for none. Undefined if the question was never asked. */
+  readonly answer?: string | undefined;
+}
+
+/** A saved run carries the script that broke its cluster. One that cannot be read is left to the scene, which says so. */
+function hasOtherSetup(saved: string, { start }: Incident): boolean {
+  const read = decodeRun(saved);
+  return read.ok && !isSameStart({ ...start, setup: toStart(read.run.scenario).setup }, start);
+}
+
+export class TicketWork implements AttemptStore {
+  readonly hintsMax: number;
+  readonly hints = signal(0);
+  /** Set once the ticket is closed. What the learner tries afterwards is neither judged nor saved. */
+  readonly closing = signal<Closing | undefined>(undefined);
+  readonly isReady = signal(false);
+  /** The saved attempt at this case met a fault that the drill no longer has, so a new attempt has begun. */
+  readonly outdated = signal<'unfinished' | 'finished' | undefined>(undefined);
+
+  readonly #case: DrillCase;
+  readonly #incident: Incident;
+  readonly #scene: ClusterScene;
+  readonly #store: RecordStore;
+  #resumed: Fields | undefined;
+  /** False for an attempt that began in a version that counted only hints. */
+  #isCounted = true;
+  #hasClaimed = false;
+  #isClosingSaved = false;
+
+  constructor(drillCase: DrillCase, incident: Incident, scene: ClusterScene, store: RecordStore) {
+    this.#case = drillCase;
+    this.#incident = incident;
+    this.#scene = scene;
+    this.#store = store;
+    this.hintsMax = incident.step.hints.length + GENERATED_HINTS;
+    const saved = this.#saved;
+    if (saved?.case !== String(drillCase.number) || saved.run === undefined) return;
+    if (hasOtherSetup(saved.run, incident)) {
+      this.outdated.value = saved.result === CLOSED ? 'finished' : 'unfinished';
+      return;
+    }
+    this.#resumed = saved;
+    this.#isCounted = saved.counted !== undefined;
+    this.hints.value = Math.min(this.hintsMax, readHelp(saved).hints ?? 0);
+  }
+
+  read(): Fields | undefined {
+    return this.#resumed;
+  }
+
+  write(fields: Fields): void {
+    this.#claim();
+    this.#isClosingSaved = fields.result !== undefined;
+    this.#store.set('runs', attemptKey(this.#case.drillId), fields);
+  }
+
+  /** What is saved beside the run; undefined once the run of the closed ticket is saved. */
+  fields(): Fields | undefined {
+    if (this.#isClosingSaved) return undefined;
+    const counted: Fields = this.#isCounted ? { counted: '1' } : {};
+    return {
+      case: String(this.#case.number),
+      hints: String(this.hints.peek()),
+      ...counted,
+      ...this.#closingFields(),
+    };
+  }
+
+  /** Call it when the scene has its first run. */
+  opened(): void {
+    const saved = this.#resumed;
+    if (saved?.result !== undefined && !this.#scene.isIncomplete) {
+      this.#isClosingSaved = true;
+      this.#judge({ help: readHelp(saved), isAsking: saved.result === ASKING, answer: saved.answer });
+    }
+    this.isReady.value = true;
+  }
+
+  /** Trying things out after the debrief is no help for a result. */
+  count(kind: HelpKind): void {
+    if (this.closing.peek()) return;
+    this.#store.update((record) => withDrillHelp(record, this.#case.drillId, kind, Date.now()));
+  }
+
+  showHint(): void {
+    if (this.hints.peek() === this.hintsMax) return;
+    this.hints.value++;
+    this.count('hints');
+  }
+
+  /** Ends the attempt, solved or not. There is no way back, because the question shows the possible causes. */
+  close(): void {
+    this.#claim();
+    const counted = drillHelp(this.#store.record, this.#case.drillId);
+    const hints = Math.max(counted.hints ?? 0, this.hints.peek());
+    const known = Object.entries(counted).filter(([, count]) => this.#isCounted || count > 0);
+    batch(() => {
+      this.#judge({ help: { ...Object.fromEntries(known), hints }, isAsking: true });
+      if (this.#incident.choices.length < 2) this.answer(undefined);
+    });
+  }
+
+  /** Records the result and shows the debrief. */
+  answer(answer: string | undefined): void {
+    const closing = this.closing.peek();
+    if (!closing?.isAsking) return;
+    const { debrief, help } = closing;
+    this.closing.value = { ...closing, isAsking: false, answer };
+    const result = {
+      isSolved: isFixed(debrief),
+      isHarmless: debrief.harms.length === 0,
+      ...(answer === undefined ? {} : { isCauseRight: answer === this.#incident.cause.id }),
+    };
+    this.#store.update((record) => withDrillResult(record, this.#case.drillId, result, help, Date.now()));
+    const saved = this.#saved;
+    if (this.#isClosingSaved && saved?.case === String(this.#case.number))
+      this.write({ ...saved, ...this.#closingFields() });
+  }
+
+  async restart(): Promise<void> {
+    // The scene reports a reset only if the run has inputs.
+    const isUnreported = !this.#scene.canUndo.peek() && (this.closing.peek()?.isAsking || !this.#isCounted);
+    this.closing.value = undefined;
+    if (isUnreported) this.count('resets');
+    if (this.#saved?.case === String(this.#case.number))
+      this.#store.set('runs', attemptKey(this.#case.drillId), undefined);
+    this.#resumed = undefined;
+    this.hints.value = 0;
+    this.outdated.value = undefined;
+    this.#isCounted = true;
+    this.#isClosingSaved = false;
+    await this.#scene.begin(this.#incident.start);
+  }
+
+  get #saved(): Fields | undefined {
+    return this.#store.get('runs', attemptKey(this.#case.drillId));
+  }
+
+  #closingFields(): Fields {
+    const closing = this.closing.peek();
+    if (!closing) return {};
+    const { help, isAsking, answer } = closing;
+    return {
+      ...writeHelp(help),
+      result: isAsking ? ASKING : CLOSED,
+      ...(answer === undefined ? {} : { answer }),
+    };
+  }
+
+  /** Leaving an unfinished case of the same drill for this one is a reset. */
+  #claim(): void {
+    const saved = this.#saved;
+    const isAbandoned = saved && saved.case !== String(this.#case.number) && saved.result !== CLOSED;
+    if (isAbandoned && !this.#hasClaimed) this.count('resets');
+    this.#hasClaimed = true;
+  }
+
+  #judge(closing: Omit<Closing, 'debrief'>): void {
+    const { world } = this.#scene;
+    this.#scene.setPace('paused');
+    this.closing.value = world && { ...closing, debrief: debriefOf(this.#incident, world) };
+  }
+}
