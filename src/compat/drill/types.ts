@@ -3,13 +3,9 @@ import type { Names } from '../../course/drill/names.ts';
 import type { Layout, NodeRole } from '../../course/exercise/drill-schema.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { SimEvent } from '../../simulator/kernel/types.ts';
+import type { BothLanguages } from '../labs/screenplay.ts';
 
-export type { Layout, NodeRole };
-
-export interface BothLanguages {
-  readonly de: string;
-  readonly en: string;
-}
+export type { BothLanguages, Layout, NodeRole };
 
 /** What goals and harms are judged on. */
 export interface Evidence {
