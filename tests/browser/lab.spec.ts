@@ -79,7 +79,7 @@ test('a paper lab is reached by its old anchor and keeps its answers', async ({ 
 
 test('a lab begins after a failed download, and no state of it breaks a rule', async ({ page, network }) => {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  const restore = await network.fail('**/guide.*.js');
+  const restore = await network.fail('**/guide-parts.*.js');
   await page.goto('/en/labs/lab-02/');
   const retry = page.getByRole('button', { name: /^(Retry|Try again)/ });
   await expect(retry).toBeVisible(PATIENT);

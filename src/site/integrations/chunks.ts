@@ -22,6 +22,9 @@ export const WORKBENCH_RUNTIME = [
   'src/widgets/workbench/timeline/story-view.ts',
 ];
 
+/** What a lab imports lazily, but always needs, besides its own exercise. */
+export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
+
 const PAGE = 'src/site/scripts/page.ts';
 const WORKBENCH = 'src/widgets/workbench/Workbench.tsx';
 const SCENES = 'src/widgets/workbench/scene/page-scenes.ts';
@@ -50,9 +53,27 @@ const SIMULATOR_BASICS = [
   'hardware/disk-name',
   'story/span-text',
 ].map((name) => `src/simulator/${name}.ts`);
-const WIDGET_FRAME = ['CopyButton.tsx', 'CopyLink.tsx', 'kept-part.ts', 'useScrollStop.ts'].map(
-  (path) => `src/widgets/ui/frame/${path}`,
-);
+/** Nearly every widget uses several of these. */
+const WIDGET_FRAME = [
+  'browser/saves-data.ts',
+  'controls/Button.tsx',
+  'frame/CopyButton.tsx',
+  'frame/CopyLink.tsx',
+  'frame/kept-part.ts',
+  'frame/useScrollStop.ts',
+  'record/useRecord.ts',
+  'text/Words.tsx',
+].map((path) => `src/widgets/ui/${path}`);
+const NUMBER_FORMAT = 'src/availability/notation/format-number.ts';
+/** What labs, drills, the demo and the exam share. */
+const EXERCISES = [
+  'src/course/exercise/credit.ts',
+  'src/course/exercise/facts/power-cut.ts',
+  'src/course/exercise/progress.ts',
+  'src/course/script/stage.ts',
+  'src/widgets/workbench/exercises.ts',
+  'src/widgets/workbench/scene/scene-stage.ts',
+];
 /** Those of the workbench and the labs. Imports do not tell, because they all go through the package's index. */
 const ICONS =
   `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down ellipsis hourglass pause play power
@@ -103,7 +124,7 @@ interface Layer {
 /** A module goes to the first layer that takes it. */
 const LAYERS: readonly Layer[] = [
   { name: 'page-base', roots: [PAGE, ...WIDGET_BASICS, ...SIMULATOR_BASICS] },
-  { name: 'widget-frame', roots: WIDGET_FRAME },
+  { name: 'widget-frame', roots: [...WIDGET_FRAME, NUMBER_FORMAT] },
   { name: 'icons', roots: ICONS },
   { name: 'zfs-basics', roots: ZFS_BASICS },
   { name: 'starts', roots: STARTS },
@@ -125,6 +146,7 @@ const LAYERS: readonly Layer[] = [
     roots: [WORKBENCH, 'src/widgets/workbench/useExercise.ts'],
     onlyWith: [SCENES],
   },
+  { name: 'exercises', roots: EXERCISES, onlyWith: [] },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */

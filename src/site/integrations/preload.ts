@@ -1,9 +1,14 @@
 /** Lets pages that consist of a workbench request all of its scripts at once, instead of one import after the other. */
+
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { moduleId, reachable, WORKBENCH_RUNTIME } from './chunks.ts';
+import { type CatalogEntry, readCatalog } from '../../../labs/catalog.ts';
+import { labName } from '../../../labs/name.ts';
+import { splitLanguage } from '../../availability/notation/language.ts';
+import { LAB_RUNTIME, moduleId, reachable, WORKBENCH_RUNTIME } from './chunks.ts';
+import { exerciseModuleId } from './exercises.ts';
 
 const WORKBENCH_PAGE = /<[^<>]* data-workbench[^<>]* data-layout="page"/;
 const EAGER_ISLAND = /<astro-island [^>]*client="load"[^>]*>/g;
@@ -18,11 +23,29 @@ const LARGE_FILES = 2;
 interface ClientFiles {
   readonly scripts: Map<string, { readonly imports: readonly string[]; readonly bytes: number }>;
   readonly styleSheets: Set<string>;
-  /** The scripts that contain `WORKBENCH_RUNTIME`. */
-  readonly runtime: string[];
+  /** The script that contains each module. */
+  readonly scriptOf: Map<string, string>;
 }
 
-function withPreloads(html: string, base: string, { scripts, runtime }: ClientFiles): string {
+/** The modules that the page at `path` imports lazily, but always needs. */
+function lazyModules(path: string, catalog: readonly CatalogEntry[]): readonly string[] {
+  const { lang, rest } = splitLanguage(path.replaceAll('\\', '/'));
+  const lab = catalog.find(({ id, kind }) => kind === 'lab' && rest === `labs/${labName(id)}/index.html`);
+  const ofLab = lab ? [...LAB_RUNTIME.map(moduleId), exerciseModuleId(lab.folder, lang)] : [];
+  return [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab];
+}
+
+function withPreloads(
+  html: string,
+  base: string,
+  modules: readonly string[],
+  { scripts, scriptOf }: ClientFiles,
+): string {
+  const runtime = modules.map((id) => {
+    const script = scriptOf.get(id);
+    if (!script) throw new Error(`No script contains ${id}, which a page should preload.`);
+    return script;
+  });
   const islands = (html.match(EAGER_ISLAND) ?? []).flatMap((tag) => tag.match(ISLAND_SCRIPT) ?? []);
   const bytesOf = (file: string) => scripts.get(file)?.bytes ?? 0;
   const withImports = (roots: readonly string[]) =>
@@ -49,7 +72,7 @@ function withoutRepeatedStyles(html: string, { styleSheets }: ClientFiles): stri
 }
 
 export function preloadWorkbench(): AstroIntegration {
-  const client: ClientFiles = { scripts: new Map(), styleSheets: new Set(), runtime: [] };
+  const client: ClientFiles = { scripts: new Map(), styleSheets: new Set(), scriptOf: new Map() };
   let base = '/';
 
   return {
@@ -64,13 +87,14 @@ export function preloadWorkbench(): AstroIntegration {
                 name: 'quorate-chunk-graph',
                 applyToEnvironment: ({ name }) => name === 'client',
                 writeBundle(_options, bundle) {
-                  const runtime = WORKBENCH_RUNTIME.map(moduleId);
                   for (const file of Object.values(bundle)) {
                     if (file.fileName.endsWith('.css')) client.styleSheets.add(file.fileName);
                     if (file.type !== 'chunk') continue;
                     client.scripts.set(file.fileName, { imports: file.imports, bytes: file.code.length });
-                    const ids = [file.facadeModuleId, ...file.moduleIds];
-                    if (runtime.some((id) => ids.includes(id))) client.runtime.push(file.fileName);
+                    for (const id of file.moduleIds)
+                      if (!client.scriptOf.has(id)) client.scriptOf.set(id, file.fileName);
+                    // A script that only re-exports the module is the one that its import asks for.
+                    if (file.facadeModuleId) client.scriptOf.set(file.facadeModuleId, file.fileName);
                   }
                 },
               },
@@ -81,11 +105,12 @@ export function preloadWorkbench(): AstroIntegration {
       'astro:build:done': async ({ dir }) => {
         const root = fileURLToPath(dir);
         const pages = (await readdir(root, { recursive: true })).filter((name) => name.endsWith('.html'));
+        const catalog = readCatalog();
         for (const page of pages) {
           const html = withoutRepeatedStyles(await readFile(join(root, page), 'utf8'), client);
           await writeFile(
             join(root, page),
-            WORKBENCH_PAGE.test(html) ? withPreloads(html, base, client) : html,
+            WORKBENCH_PAGE.test(html) ? withPreloads(html, base, lazyModules(page, catalog), client) : html,
           );
         }
       },

@@ -2,6 +2,7 @@
 
 import { Hourglass, RotateCcw } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import type { GuideProps } from './guide-props.ts';
 import { HintButton } from './Hints.tsx';
 import { labTexts } from './texts.ts';
@@ -56,7 +57,7 @@ export function Actions(props: GuideProps) {
       {isReached || guide.isPredicting ? null : <GoalActions {...props} step={step} />}
       <div class="button-row">
         <HintButton lang={lang} hints={step.hints} shown={hints} onShow={() => guide.showHint()} />
-        <button type="button" class="button" onClick={() => guide.solve()}>
+        <button type="button" class="button" onClick={() => loadAllPrograms().then(() => guide.solve())}>
           {text('solve')}
         </button>
         <button

@@ -1,15 +1,16 @@
 /** A lab on its own page: the workbench with the lab's guide. */
+
 import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
 import { Words } from '../../ui/text/Words.tsx';
-import type { WorkbenchView } from '../../workbench/props.ts';
+import type { WorkbenchProps, WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import type { LessonLink } from './guide-props.ts';
-import { LabGuide } from './LabGuide.tsx';
 import { labTexts } from './texts.ts';
-import { useGuide } from './useGuide.ts';
+import { loadParts, useGuide } from './useGuide.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -21,15 +22,17 @@ interface Props {
   readonly start: Start;
   readonly hosts: readonly string[];
   readonly view: WorkbenchView;
+  readonly firstPicture: WorkbenchProps['firstPicture'];
   readonly canBeOlder: boolean;
   readonly lesson: LessonLink;
 }
 
 function Lab({ id, goal, start, lesson, ...workbench }: Props) {
   const { lang, name, hosts, canBeOlder } = workbench;
-  const scene = openScene(name, { scenario: start, lang, pace: 'paused' });
+  const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand' });
   const place = { scene, name, lang, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
   const { guide, link } = useGuide(id, place);
+  const LabGuide = useModule(loadParts, true)?.LabGuide;
   const step = guide?.lab.steps[guide.view.value.stepIndex];
   return (
     <Workbench
@@ -44,7 +47,7 @@ function Lab({ id, goal, start, lesson, ...workbench }: Props) {
       pane={step?.solution.every(({ kind }) => kind !== 'command') ? 'cluster' : 'terminal'}
       ownsClock
       guide={
-        guide?.view.value.isReady ? (
+        LabGuide && guide?.view.value.isReady ? (
           <LabGuide lang={lang} guide={guide} scene={scene} lesson={lesson} />
         ) : (
           <>

@@ -1,6 +1,8 @@
 /** The mistake that people usually make in a lab, to be looked at without making it. */
+
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import type { GuideProps } from './guide-props.ts';
 import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';
@@ -26,7 +28,7 @@ export function Mistake({ lang, guide, mistake }: Props) {
           type="button"
           class="button"
           disabled={aside !== undefined}
-          onClick={() => guide.showMistake()}
+          onClick={() => loadAllPrograms().then(() => guide.showMistake())}
         >
           {text('showMistake')}
         </button>
@@ -34,7 +36,7 @@ export function Mistake({ lang, guide, mistake }: Props) {
           type="button"
           class="button"
           disabled={aside !== 'mistake'}
-          onClick={() => guide.showWayBack()}
+          onClick={() => loadAllPrograms().then(() => guide.showWayBack())}
         >
           {text('showWayBack')}
         </button>

@@ -16,7 +16,8 @@ import { verifyProgress } from '../../../course/exercise/verify.ts';
 import type { SavedRun } from '../../../course/saved-run.ts';
 import type { Failure } from '../../../course/script/run.ts';
 import { commandsOf } from '../../../course/script/script.ts';
-import type { Task } from '../../../course/task.ts';
+import { type Task, withDownloads } from '../../../course/task.ts';
+import { download } from '../../ui/frame/download.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { isLearnerInput } from '../../workbench/scene/inputs.ts';
@@ -223,12 +224,8 @@ export class Guide {
   }
 
   *#verify(run: SavedRun, progress: Progress): Task<History> {
-    return yield* verifyProgress(
-      this.lab,
-      yield* buildCluster(this.#scene.start, this.lab.lang),
-      run,
-      progress,
-    );
+    const simulation = yield* buildCluster(this.#scene.start, this.lab.lang);
+    return yield* withDownloads(() => verifyProgress(this.lab, simulation, run, progress), download);
   }
 
   #resume(history: History, { step, answered, hints, predicted }: Progress): void {

@@ -1,4 +1,5 @@
 /** Brings a lab and the page's cluster together. */
+
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { download } from '../../ui/frame/download.ts';
@@ -18,6 +19,8 @@ interface LabPlace extends LinkedPlace {
   readonly lessonPath: string;
 }
 
+export const loadParts = () => import('./guide-parts.ts');
+
 /** The guide of a lab, undefined until it has loaded, and a link to the learner's attempt. */
 export function useGuide(id: string, place: LabPlace) {
   const { scene, name, lang, hosts, canBeOlder, lessonPath } = place;
@@ -32,22 +35,22 @@ export function useGuide(id: string, place: LabPlace) {
   useEffect(() => {
     let stop: (() => void) | undefined;
     let isGone = false;
-    const parts = Promise.all([
-      download(() => import('./guide.ts')),
-      download(() => import('./record-events.ts')),
-      download(() => import('../../workbench/exercises.ts')).then(({ loadExercise }) =>
-        loadExercise(id, lang),
-      ),
+    const desk = deskOf(scene, hosts);
+    const release = desk.hold();
+    const all = Promise.all([
+      download(loadParts).then(async (parts) => ({ ...parts, lab: await parts.loadExercise(id, lang) })),
       session.open().then(() => (canBeOlder ? followRelease(scene) : undefined)),
     ]);
-    void parts.then(([{ Guide: LabGuide }, { recordEvents }, lab]) => {
+    void all.then(([{ Guide: LabGuide, recordEvents, loadWhenIdle, lab }]) => {
       if (isGone) return;
       const record = recordEvents(lab, scene);
-      guide.value = new LabGuide(lab, scene, deskOf(scene, hosts), (event) => {
+      guide.value = new LabGuide(lab, scene, desk, (event) => {
         record(event);
         session.save();
       });
       stop = guide.value.begin(() => linkedFields(place));
+      release();
+      void loadWhenIdle(lab);
     });
     return () => {
       isGone = true;

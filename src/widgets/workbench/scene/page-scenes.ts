@@ -44,6 +44,11 @@ export function openScene(name: string, options: SceneOptions): ClusterScene {
   return scene;
 }
 
+/** A script that is played at once, such as a solution, cannot wait for a download halfway. */
+export function loadAllPrograms(): Promise<unknown> {
+  return download(() => import('../../../shell/programs/index.ts'));
+}
+
 function makeScene({ scenario, lang, seed, pace = '1', programs = 'all' }: SceneOptions): ClusterScene {
   return new Scene<ShellWorld>({
     start: toStart(scenario, seed),
@@ -51,7 +56,7 @@ function makeScene({ scenario, lang, seed, pace = '1', programs = 'all' }: Scene
     async load() {
       const [{ clusterRuntime }] = await Promise.all([
         download(() => import('./cluster-scene.ts')),
-        programs === 'all' && download(() => import('../../../shell/programs/index.ts')),
+        programs === 'all' && loadAllPrograms(),
       ]);
       return clusterRuntime(lang);
     },

@@ -41,6 +41,7 @@ export class Desk {
   readonly #lines = new Map<string, Signal<Line>>();
   /** Lines given before the simulator was there. */
   readonly #early: (() => void)[] = [];
+  #isHeld = false;
   #size = { columns: 80, rows: 24 };
 
   constructor(scene: ClusterScene, hosts: readonly string[]) {
@@ -50,10 +51,23 @@ export class Desk {
       if (status !== 'ready') return;
       queueMicrotask(async () => {
         stop();
-        for (const act of this.#early.splice(0)) act();
+        this.#runEarly();
         await loadCompletion();
       });
     });
+  }
+
+  /** Keeps entered lines waiting until the returned function is called, for a guide that must see them. */
+  hold(): () => void {
+    this.#isHeld = true;
+    return () => {
+      this.#isHeld = false;
+      this.#runEarly();
+    };
+  }
+
+  #runEarly(): void {
+    for (const act of this.#early.splice(0)) act();
   }
 
   /** The line being typed on a machine. */
@@ -280,7 +294,7 @@ export class Desk {
 
   #apply(session: string, input: Input): void {
     const state = this.#scene.world?.shell.sessions[session];
-    if (!state) {
+    if (!state || this.#isHeld) {
       this.#early.push(() => this.#apply(session, input));
       return;
     }

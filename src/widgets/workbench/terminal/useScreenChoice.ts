@@ -17,6 +17,8 @@ export type ScreenChoice = {
 
 const STORAGE_KEY = 'quorate-terminal';
 
+export const FULL_TERMINAL_MEDIA = '(pointer: fine) and (min-width: 48rem)';
+
 /** The screen to show, starting with the plain one, which needs nothing. */
 export function useScreenChoice(scene: ClusterScene): ScreenChoice {
   const hasCommand = useComputed(
@@ -31,7 +33,7 @@ export function useScreenChoice(scene: ClusterScene): ScreenChoice {
   useEffect(() => {
     // The full terminal is a fifth of the download. Unless it was chosen, it does not delay the first command.
     const isDue = hasCommand || !onDemandScenes.has(scene);
-    const fits = matchMedia('(pointer: fine) and (min-width: 48rem)').matches;
+    const fits = matchMedia(FULL_TERMINAL_MEDIA).matches;
     const choice = chosen.current ?? remembered(STORAGE_KEY) ?? (fits && isDue ? 'rich' : 'plain');
     if (choice === 'rich') setWanted('rich');
   }, [hasCommand]);

@@ -1,0 +1,6 @@
+/** What a lab needs once its cluster runs. The workbench does not wait for it. */
+export { loadExercise } from '../../workbench/exercises.ts';
+export { loadWhenIdle } from '../../workbench/load-when-idle.ts';
+export { Guide } from './guide.ts';
+export { LabGuide } from './LabGuide.tsx';
+export { recordEvents } from './record-events.ts';
