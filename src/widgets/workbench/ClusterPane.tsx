@@ -1,5 +1,5 @@
 /** The views of the cluster. All but the picture are downloaded when they are first opened. */
-import { useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { ErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { ClusterPicture } from './picture/ClusterPicture.tsx';
@@ -24,6 +24,10 @@ export function ClusterPane(props: Props) {
   const text = workbenchTexts(lang);
   const [isCollapsed, setCollapsed] = useState(false);
   const [isDescribed, setDescribed] = useState(false);
+  // The first picture takes no clicks: the run that opens may be a saved one, in another state.
+  const [isPreview, setPreview] = useState(props.firstPicture !== undefined);
+  const hasRun = scene.runs.value > 0;
+  useEffect(() => void (hasRun && setPreview(false)), [hasRun]);
   const canDescribe = view === 'cluster' && !picture && !conceal;
   const Description = useModule(() => import('./picture/Description.tsx'), isDescribed)?.Description;
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
@@ -79,7 +83,7 @@ export function ClusterPane(props: Props) {
       <button type="button" class="button-link wb-collapse" onClick={() => setCollapsed(!isCollapsed)}>
         {text(isCollapsed ? 'expand' : 'collapse')}
       </button>
-      <div key={view} class={view === 'web' ? 'wb-view is-scrolling' : 'wb-view'}>
+      <div key={view} inert={isPreview} class={view === 'web' ? 'wb-view is-scrolling' : 'wb-view'}>
         <ErrorBoundary lang={lang}>{(view === 'cluster' && picture) || content}</ErrorBoundary>
       </div>
     </div>
