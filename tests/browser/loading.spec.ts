@@ -3,9 +3,12 @@ import { expect, type Page, type Response } from '@playwright/test';
 import { weightOf } from '../../tools/bench/page-weights.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/network.ts';
+import { chooseInMenu } from './support/workbench.ts';
 
 /** Gzipped kilobytes: the sizes in docs/code/performance.md, plus a few percent. */
-const BUDGET_KB = { landing: 250, firstCommand: 395, withFullTerminal: 482, lesson: 35 };
+const BUDGET_KB = { landing: 250, firstCommand: 395, withFullTerminal: 482, lesson: 30, lab: 430 };
+/** Pages, style sheets and scripts up to the first command. */
+const REQUESTS = { terminal: 32, lab: 48 };
 
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
@@ -22,6 +25,16 @@ function watchScripts(page: Page): () => Promise<number> {
     test.info().annotations.push({ type: 'kB', description: String(kilobytes) });
     return kilobytes;
   };
+}
+
+const requestCount = (page: Page) => page.evaluate(() => 1 + performance.getEntriesByType('resource').length);
+
+/** Runs in the page, and leaves the prepared World as a download that broke off would. */
+function cutPreparedWorld(): void {
+  document.addEventListener('readystatechange', () => {
+    const element = document.querySelector('script[data-prepared-start]');
+    if (element) element.textContent = element.textContent.slice(0, 1000);
+  });
 }
 
 async function enter(page: Page, line: string): Promise<void> {
@@ -43,12 +56,55 @@ test('the terminal page stays within its budgets', async ({ page, network }) => 
   await page.goto('/terminal/', { waitUntil: 'networkidle' });
   await expect(page.locator('[data-node=PMX1]')).toBeVisible();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.firstCommand);
+  expect(await requestCount(page)).toBeLessThanOrEqual(REQUESTS.terminal);
   const release = await network.hold('**/*.js');
   await enter(page, 'pvecm status');
   await expect(log(page)).toContainText(/Total votes:\s+3/);
   release();
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.withFullTerminal);
+});
+
+for (const lab of ['lab-02', 'lab-09', 'lab-10']) {
+  test(`${lab} answers its first command within its budget`, async ({ page, network }) => {
+    // What loads when the page is idle is not needed for the first command.
+    await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
+    const kilobytes = watchScripts(page);
+    await page.goto(`/labs/${lab}/`, { waitUntil: 'networkidle' });
+    expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.lab);
+    expect(await requestCount(page)).toBeLessThanOrEqual(REQUESTS.lab);
+    await network.hold('**/*.js');
+    await enter(page, 'pvecm status');
+    await expect(log(page)).toContainText('Total votes');
+    await expect(page.locator('.lab-progress')).toBeVisible();
+  });
+}
+
+test('a lab gives the same run with its prepared World and with a damaged one', async ({ browser }) => {
+  const linkOfStart = async (isDamaged: boolean) => {
+    const page = await browser.newPage({ permissions: ['clipboard-read', 'clipboard-write'] });
+    await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+    if (isDamaged) await page.addInitScript(cutPreparedWorld);
+    await page.goto('/en/labs/lab-09/');
+    await expect(page.locator('.lab-progress')).toBeVisible({ timeout: 60_000 });
+    await chooseInMenu(page, 'Copy link');
+    await expect(page.getByText('Link copied')).toBeVisible();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    await page.close();
+    return link;
+  };
+  // A link holds the fingerprint of the whole World.
+  expect(await linkOfStart(true)).toBe(await linkOfStart(false));
+});
+
+test('a lesson prefetches its lab when the reader comes to the card', async ({ page }) => {
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(new URL(request.url()).pathname));
+  await page.goto('/en/clustering/what-a-cluster-is/', { waitUntil: 'networkidle' });
+  expect(fetched).not.toContain('/en/labs/lab-01/');
+  await page.locator('a[data-lab]').scrollIntoViewIfNeeded();
+  await expect.poll(() => fetched).toContain('/en/labs/lab-01/');
+  await expect.poll(() => fetched.some((path) => /guide-parts\..*\.en\.js$/.test(path))).toBe(true);
 });
 
 test('a demo at the bottom edge of the window starts when the reader scrolls to it', async ({ page }) => {

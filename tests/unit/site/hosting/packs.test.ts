@@ -38,6 +38,14 @@ it.each([
   for (const [path, file] of files) expect(Buffer.from(await file.arrayBuffer())).toEqual(site.get(path));
 });
 
+it('leaves out prepared Worlds', async () => {
+  const page =
+    '<p>a</p><script type="application/json" data-prepared-start="{}">{"world":{}}</script><p>b</p>';
+  const { content } = packOf(new Map([['index.html', Buffer.from(page)]]), 'de');
+  const [[, file]] = await Array.fromAsync(unpack(new Response(content)));
+  expect(await file.text()).toBe('<p>a</p><p>b</p>');
+});
+
 it('changes the version of a language only when one of its files changes', () => {
   const changed = new Map([...site, ['en/index.html', Buffer.from('new')]]);
   expect(packOf(changed, 'de').version).toBe(packOf(site, 'de').version);
