@@ -19,8 +19,8 @@ async function openWeb(page: Page, id: string, isPhone = false): Promise<Locator
 test('a node is isolated under HA without a terminal @main', async ({ page }) => {
   const lab = await openWeb(page, 'lab-10');
   const dialog = page.getByRole('dialog');
-  const observe = async (answer: string) => {
-    await lab.getByRole('button', { name: 'Let time run' }).click();
+  const letTimeRun = () => lab.getByRole('button', { name: 'Let time run' }).click();
+  const choose = async (answer: string) => {
     await lab.getByRole('radio', { name: answer }).check(PATIENT);
     await page.keyboard.press('Enter');
   };
@@ -42,16 +42,20 @@ test('a node is isolated under HA without a terminal @main', async ({ page }) =>
   await dialog.getByRole('button', { name: 'Add' }).click();
 
   await step(2);
+  await choose('PMX1 shuts it down cleanly.');
   await lab.getByRole('button', { name: 'Disconnect PMX1' }).click();
   await lab.getByLabel('Connected to').selectOption('PMX2');
-  await observe('The watchdog reset PMX1.');
+  await letTimeRun();
   await step(3);
-  await observe('The agent lock of PMX1');
+  await expect(lab).toContainText('What happened: It stops because PMX1 resets itself.');
+  await choose('One to six minutes');
+  await letTimeRun();
+  await choose('The agent lock of PMX1');
   await step(4);
   const resource = lab.getByRole('row', { name: /vm:100/ }).first();
   await expect(resource).toContainText('PMX2');
   await expectNoViolations(page, { within: '#lab-10', state: 'the lab with its web interface' });
-  await lab.getByRole('button', { name: 'Reconnect PMX1' }).click();
+  await lab.getByRole('button', { name: 'Reconnect the networks' }).click();
   await expect(lab).toContainText('Lab complete', PATIENT);
   await expect(resource).toContainText('PMX1');
 });
@@ -70,8 +74,9 @@ test.describe('on a phone', () => {
     await moveTo(/^100/, 'PMX2');
     await expect(lab.locator('.lab-progress')).toHaveText('Step 2 of 2', PATIENT);
     await expectNoSidewaysScroll(page);
+    await lab.getByRole('button', { name: 'Skip', exact: true }).tap();
     await moveTo(/^101/, 'PMX2');
-    await expect(lab.locator('.lab-goals')).toContainText('Reached: Container 101', PATIENT);
+    await expect(lab.locator('.lab-goals')).toContainText('Reached: CT 101', PATIENT);
     await expectNoViolations(page, { within: '#l1-2', state: 'the lab on a phone' });
   });
 });

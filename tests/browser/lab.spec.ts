@@ -51,9 +51,9 @@ test('an attempt survives a reload, a link to the lesson and a change of languag
   for (const step of joinCluster.steps.slice(0, 1)) await hands.solve(step);
   const { hash } = new URL(await hands.link());
   await page.getByRole('button', { name: 'Lösung zeigen' }).click();
-  await expect(page.locator('.lab-goals')).toContainText('Erreicht: PMX1 und PMX2');
+  await expect(page.locator('.lab-goals')).toContainText('Erreicht: PMX2 sieht');
   await page.reload();
-  await expect(page.locator('.lab-goals')).toContainText('Offen: PMX1 und PMX2', PATIENT);
+  await expect(page.locator('.lab-goals')).toContainText('Offen: PMX2 sieht', PATIENT);
 
   await page.goto(`/clustering/what-a-cluster-is/${hash}`, { waitUntil: 'commit' });
   await expect(page.locator('.lab-progress')).toHaveText('Schritt 2 von 3', PATIENT);
@@ -85,13 +85,16 @@ test('a lab begins after a failed download, and no state of it breaks a rule', a
   await expect(retry).toBeVisible(PATIENT);
   restore();
   await retry.click();
-  await page.getByRole('button', { name: /^Hint/ }).click(PATIENT);
+  await expect(page.locator('.lab-predict')).toBeVisible(PATIENT);
+  await expectNoViolations(page);
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await page.getByRole('button', { name: /^Hint/ }).click();
   await page.getByRole('button', { name: 'Show solution' }).click();
   await expectNoViolations(page);
   await page.getByRole('button', { name: 'Back to my attempt' }).click();
   await page.getByText('Common mistake').click();
   await page.getByRole('button', { name: 'Power off PMX2' }).click();
-  await page.getByRole('radio', { name: 'No', exact: true }).check(PATIENT);
+  await page.getByRole('radio', { name: 'cluster not ready' }).check(PATIENT);
   await expectNoViolations(page);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('Enter');

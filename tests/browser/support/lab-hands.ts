@@ -44,7 +44,10 @@ export class LabHands {
     if (step.prediction) await this.#predict();
     for (const line of step.solution) if (line.kind === 'fault') await this.#pressFault(step, line.fault);
     if (step.clock === 'manual') await this.#wait();
-    for (const line of step.solution) if (line.kind === 'command') await this.#type(line);
+    for (const line of step.solution) {
+      if (line.kind === 'until') await this.#untilPaused();
+      if (line.kind === 'command') await this.#type(line);
+    }
     if (step.questions.length > 0) await this.#answer(step, step.questions);
     const next = this.#lab.steps.indexOf(step) + 2;
     const isDone =

@@ -25,8 +25,6 @@ async function missingAfter(
   );
 }
 
-const FULL = 'zfs set quota=$(zfs get -Hpo value used tank) tank';
-
 describe('other ways that count', () => {
   it.each<[string, string, string[]]>([
     ['LAB-01', 'create', ['PMX1# pvecm create c1 --link0 10.10.20.11 --link1 10.10.10.11']],
@@ -73,12 +71,10 @@ describe('near misses, from which the next step could not be done', () => {
     ],
     ['LAB-05', 'small', ['double'], ['PMX1# zfs create -b 4k -V 256M z2/v8']],
     ['LAB-07', 'remove', ['right-one'], ['PMX1# zpool remove -w m2 mirror-0']],
-    ['LAB-08', 'without', ['two', 'service'], ['PMX1# pvecm qdevice remove', '@ advance 10s']],
-    ['LAB-08', 'without', ['service'], ['zeuge# poweroff', '@ advance 60s']],
+    ['LAB-08', 'without', ['service', 'two'], ['PMX1# pvecm qdevice remove', '@ advance 10s']],
+    ['LAB-08', 'without', ['host-off'], ['zeuge# poweroff', '@ advance 60s']],
     ['LAB-09', 'job', ['interval'], ['PMX1# pvesr create-local-job 100-0 PMX2', '@ advance 2m']],
-    ['LAB-09', 'break', ['source'], [`PMX1# ${FULL}`, '@ advance 7m']],
-    ['LAB-10', 'isolate', ['cut-off'], ['PMX1# poweroff', '@ advance 5m']],
-    ['LAB-10', 'isolate', ['cut-off'], ['PMX1# qm stop 100', '@ advance 30s']],
+    ['LAB-10', 'isolate', ['cut-off', 'ended'], ['PMX1# poweroff', '@ advance 5m']],
     [
       'LAB-10',
       'isolate',

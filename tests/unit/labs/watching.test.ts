@@ -17,13 +17,12 @@ function pressButtons(learner: Learner): void {
 
 function watchAndAnswer(learner: Learner): void {
   const { guide } = learner;
+  expect(guide.isPredicting).toBe(true);
   pressButtons(learner);
-  expect(guide.isConcealed).toBe(false);
   guide.clock.wait();
   learner.untilPaused();
-  expect(guide.isConcealed).toBe(true);
-  learner.answer();
   expect(guide.isConcealed).toBe(false);
+  learner.answer();
 }
 
 it('LAB-10 shows the failover, and keeps its downtime after the failback', async () => {
@@ -41,7 +40,7 @@ it('LAB-10 shows the failover, and keeps its downtime after the failback', async
   ]);
 });
 
-it('LAB-12 conceals the failover only while it asks about it', async () => {
+it('LAB-12 asks for a prediction and then shows the failover', async () => {
   const learner = await openLab('LAB-12');
   watchAndAnswer(learner);
   watchAndAnswer(learner);
@@ -67,16 +66,16 @@ it('L5.2 loses lines even if the loop was interrupted just before the power cut'
   expect(learner.view().questions).toHaveLength(1);
 });
 
-it('L1.4 hides the guests while it asks about them, then follows the restart of VM 100', async () => {
+it('L1.4 asks for a prediction in a step without goals, then follows the restart of VM 100', async () => {
   const learner = await openLab('L1.4');
   const { guide, stage, scene } = learner;
   const story = () => storyView(stage.world, 'en', scene.startMs.peek());
-  expect([guide.isConcealed, guide.hidesGuests, story()]).toEqual([true, true, undefined]);
-  expect(JSON.stringify(clusterView(stage.world, 'en', 'guests'))).not.toMatch(/VM 10\d/);
+  expect([guide.isPredicting, guide.isConcealed, story()]).toEqual([true, false, undefined]);
+  guide.predict('both');
+  expect(guide.isPredicting).toBe(false);
   expect(clusterView(stage.world, 'en').nodes[1]?.guests).toMatchObject([{ status: 'running' }]);
   typeSolution(learner);
   learner.answer();
-  expect(guide.hidesGuests).toBe(false);
   pressButtons(learner);
   typeSolution(learner);
   expect(story()?.phases.map(({ kind }) => kind)).toEqual(

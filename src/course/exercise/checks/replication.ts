@@ -2,13 +2,14 @@
 import { localJobs } from '../../../simulator/replication/due.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
-import { isUp, replicationIntervalS, secondsSinceSync } from '../facts/cluster.ts';
+import { isQuorate, isUp, replicationIntervalS, secondsSinceSync } from '../facts/cluster.ts';
 import { availableBytes, hasPool } from '../facts/pools.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
-/** Each job with the node that runs it. */
+/** Each job with the node that runs it. A node that is booting or cut off may still list jobs that it has lost. */
 function jobsOf(world: World, guest: string, to?: string) {
-  return hostsOf(world)
+  const quorate = hostsOf(world).filter((host) => isUp(world, host) && isQuorate(world, host));
+  return (quorate.length > 0 ? quorate : hostsOf(world))
     .flatMap((host) => localJobs(world, host).map((local) => ({ ...local, host })))
     .filter(({ job }) => job.guest === guest && job.target === (to ?? job.target));
 }

@@ -28,7 +28,8 @@ export function meanOutageMs(world: World, vmid: string): number {
   return lengths.reduce((sum, length) => sum + length, 0) / Math.max(1, lengths.length);
 }
 
-function pastOutages(world: World, vmid: string): readonly number[] {
+/** The lengths of a guest's outages that are over, in milliseconds, oldest first. */
+export function pastOutages(world: World, vmid: string): readonly number[] {
   return downtimes(answeredSpans(world, vmid)).flatMap(({ sinceMs, untilAtMs }) =>
     untilAtMs === undefined ? [] : [untilAtMs - sinceMs],
   );

@@ -35,9 +35,9 @@ describe('the guide of a lab', () => {
   it('explains a near miss and accepts any way to the goal', async () => {
     const learner = await openLab(joinCluster);
     learner.type('PMX1', 'pvecm create mein-cluster');
-    expect(learner.warnings()).toEqual([expect.stringContaining('two links')]);
+    expect(learner.warnings()).toEqual([expect.stringContaining('other links')]);
     learner.guide.resetStep();
-    expect(missing(learner)).toEqual(['cluster']);
+    expect(missing(learner)).toEqual(['cluster', 'links']);
     learner.type('PMX1', CREATE);
     expect(learner.view().stepIndex).toBe(1);
   });

@@ -1,0 +1,40 @@
+title: Investigate an outage from the other node
+intro: The phone is ringing, and `https://pmx1:8006` does not answer. Work from PMX2.
+onHardware: You see the same at `https://pmx2:8006`. Bookmark all of your nodes today.
+steps:
+  who:
+    title: Check the VMs from PMX2
+    task: 'PMX1 is off. On PMX2, list the VMs of the cluster: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E "name|node|status"`. Then try to change the VM that runs on PMX2: `qm set 101 --description test`'
+    predict:
+      question: Which of the two commands will work without PMX1?
+      options:
+        both: Both
+        reads: Only the list
+        neither: Neither
+      why: PMX2 can read its own copy of `/etc/pve`. To write to it, PMX2 needs quorum, even for its own VM.
+    hints:
+      - In the list, the `status` of each VM follows its `node`.
+      - 'On PMX2: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E "name|node|status"`, then `qm set 101 --description test`'
+    questions:
+      hit:
+        question: Which status does PMX2 report for the two VMs of PMX1?
+        why: "Read the lines below `node: PMX1`. PMX2 cannot tell whether that node is off or only unreachable."
+        options:
+          running: "`running`"
+          stopped: "`stopped`"
+          unknown: "`unknown`"
+      write:
+        question: What does `qm set` print?
+        why: Read the end of the last line. Writing to `/etc/pve` requires quorum, although the message does not say so.
+        options:
+          accepted: Only `update VM 101`
+          locked: "`VM is locked`"
+          denied: "`Permission denied`"
+    done: PMX2 does not need PMX1 for this. Guest ownership is stored in `/etc/pve`, and every node has a copy.
+  back:
+    title: Restart VM 100
+    task: Power on PMX1. Once it has booted, start VM 100 (erp) there with `qm start`. You can do this from PMX2 over SSH.
+    hints:
+      - "VM 100 does not start by itself: nobody has set `onboot`."
+      - "`ssh PMX1 qm start 100`, as soon as PMX1 is up."
+    done: The web interface also forwards requests to the node that owns the guest. Either way, PMX1 must be running.

@@ -1,0 +1,52 @@
+title: Replikation einrichten und kaputtmachen
+intro: Sie replizieren VM 100 nach PMX2, lassen den Ziel-Pool volllaufen und reparieren den Job.
+onHardware: "Die Befehle sind dieselben. Für die Replikation lohnt sich ein eigenes Netz: Datacenter → Options → Migration Settings gilt auch für sie."
+steps:
+  job:
+    title: Replikationsjob anlegen
+    task: Legen Sie auf PMX1 mit `pvesr` den Job 100-0 an, der VM 100 alle fünf Minuten nach PMX2 repliziert. Warten Sie den ersten Lauf ab.
+    warnings:
+      other-interval: Der Job läuft nicht alle fünf Minuten. Ändern Sie das mit `pvesr update 100-0 --schedule '*/5'`.
+      other-guest: Ihr Job repliziert Container 101. Die ID eines Jobs beginnt mit der seines Gasts; VM 100 braucht also den Job 100-0.
+    hints:
+      - Der Zeitplan `*/5` bedeutet „alle fünf Minuten“. Der Scheduler startet Jobs zur vollen Minute.
+      - "`pvesr create-local-job JOB ZIEL --schedule '*/5'`"
+    done: Der erste Lauf überträgt alles, jeder weitere nur das Delta. `pvesr status` zeigt FailCount 0.
+  break:
+    title: Den Ziel-Pool füllen
+    task: "Simulieren Sie einen vollen Pool: Setzen Sie auf PMX2 die `quota` von tank auf den aktuell belegten Platz. Prüfen Sie nach dem nächsten Lauf `pvesr status` auf PMX1."
+    predict:
+      question: Was wird mit VM 100 passieren, wenn der Pool auf PMX2 voll ist?
+      options:
+        pauses: Sie pausiert, bis wieder Platz ist.
+        continues: Sie läuft weiter, und ihr Replikat veraltet.
+        frees: Sie läuft weiter, und der Job schafft auf PMX2 Platz.
+      why: Die Replikation ist asynchron, die VM wartet also nie auf PMX2. Der Job schlägt fehl, und das Replikat wird mit jeder Minute älter.
+    goals:
+      failed: Job 100-0 ist bei vollem Pool gelaufen
+    warnings:
+      source: Sie haben den Pool auf PMX1 begrenzt, wo die VM läuft. Führen Sie dort `zfs set quota=none tank` aus und setzen Sie die Quota auf PMX2.
+      target-off: PMX2 läuft nicht; das ist ein anderer Fehler als ein voller Pool. Setzen Sie den Schritt zurück.
+    hints:
+      - "`zfs get -Hpo value used tank` zeigt den belegten Platz in Byte. Eine kleinere Quota lehnt ZFS ab."
+      - "Auf PMX2: `zfs set quota=$(zfs get -Hpo value used tank) tank`. Auf PMX1 zieht `pvesr schedule-now 100-0` den nächsten Lauf vor."
+    questions:
+      failures:
+        question: Welchen FailCount hat Job 100-0 jetzt?
+        why: FailCount zählt die Fehlschläge seit dem letzten erfolgreichen Lauf.
+    done: Der Job wird nach 5, 10 und 15 Minuten wiederholt, danach alle 30 Minuten. Die VM läuft unbeeindruckt weiter.
+  mend:
+    title: Die Replikation reparieren
+    task: Entfernen Sie die Quota auf PMX2. Stoßen Sie dann auf PMX1 den Job an, statt auf die Wiederholung zu warten.
+    hints:
+      - Der Wert `none` entfernt eine Quota.
+      - "Auf PMX2: `zfs set quota=none POOL`. Auf PMX1: `pvesr schedule-now JOB`"
+    done: FailCount ist wieder 0. Der Lauf ging vom alten gemeinsamen Snapshot aus, nichts musste neu übertragen werden.
+mistake:
+  title: Replikation ohne Überwachung
+  task: Der Pool auf PMX2 ist voll, und eine gute halbe Stunde lang fällt es niemandem auf.
+  done: Fiele PMX1 jetzt aus, fehlte mehr als eine halbe Stunde, und nicht fünf Minuten.
+wayBack:
+  title: Reparieren und benachrichtigen lassen
+  task: Schaffen Sie Platz, stoßen Sie den Job an und richten Sie Benachrichtigungen ein.
+  done: Proxmox VE meldet gescheiterte Läufe per Mail. Jemand muss sie lesen.

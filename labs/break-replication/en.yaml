@@ -1,0 +1,52 @@
+title: Set up and break replication
+intro: Replicate VM 100 to PMX2, fill up the target pool, then repair the job.
+onHardware: "The commands are the same. A dedicated network is worthwhile: Datacenter → Options → Migration Settings also applies to replication."
+steps:
+  job:
+    title: Create the replication job
+    task: On PMX1, use `pvesr` to create job 100-0, which replicates VM 100 to PMX2 every five minutes. Wait for the first run.
+    warnings:
+      other-interval: The job does not run every five minutes. Change that with `pvesr update 100-0 --schedule '*/5'`.
+      other-guest: Your job replicates container 101. The ID of a job begins with that of its guest, so VM 100 needs job 100-0.
+    hints:
+      - The schedule `*/5` means “every five minutes”. The scheduler starts jobs on the minute.
+      - "`pvesr create-local-job JOB TARGET --schedule '*/5'`"
+    done: The first run sends everything, every later one only the delta. `pvesr status` shows FailCount 0.
+  break:
+    title: Fill the target pool
+    task: "Simulate a full pool: on PMX2, set the `quota` of tank to the space it currently uses. After the next run, check `pvesr status` on PMX1."
+    predict:
+      question: What will happen to VM 100 when the pool on PMX2 is full?
+      options:
+        pauses: It pauses until there is space again.
+        continues: It keeps running, and its replica falls behind.
+        frees: It keeps running, and the job makes room on PMX2.
+      why: Replication is asynchronous, so the VM never waits for PMX2. The job fails, and the replica gets older with every minute.
+    goals:
+      failed: Job 100-0 has run while the pool was full
+    warnings:
+      source: You have limited the pool on PMX1, where the VM runs. Run `zfs set quota=none tank` there, and set the quota on PMX2.
+      target-off: PMX2 is down, which is a different fault from a full pool. Reset the step.
+    hints:
+      - "`zfs get -Hpo value used tank` prints the used space in bytes. ZFS rejects a smaller quota."
+      - "On PMX2: `zfs set quota=$(zfs get -Hpo value used tank) tank`. On PMX1, `pvesr schedule-now 100-0` brings the next run forward."
+    questions:
+      failures:
+        question: What is the FailCount of job 100-0 now?
+        why: FailCount counts the failures since the last successful run.
+    done: The job is retried after 5, 10 and 15 minutes, then every 30 minutes. The VM itself is unaffected.
+  mend:
+    title: Repair replication
+    task: Remove the quota on PMX2. Then trigger the job on PMX1 instead of waiting for the retry.
+    hints:
+      - The value `none` removes a quota.
+      - "On PMX2: `zfs set quota=none POOL`. On PMX1: `pvesr schedule-now JOB`"
+    done: FailCount is back to 0. The job resumed from the last common snapshot, so no full transfer was needed.
+mistake:
+  title: Unmonitored replication
+  task: The pool on PMX2 is full, and for more than half an hour nobody notices.
+  done: If PMX1 failed now, more than half an hour would be missing, not five minutes.
+wayBack:
+  title: Repair the job and set up alerts
+  task: Free up space, trigger the job and set up notifications.
+  done: Proxmox VE reports failed runs by mail. Somebody has to read it.

@@ -1,0 +1,41 @@
+title: Build a Ceph cluster
+intro: Create monitors, OSDs and a pool, and follow your progress with `ceph -s`.
+onHardware: Run `pveceph install` on each node first. Creating an OSD erases the disk. Plan for a dedicated network of at least 10 Gbit/s and enterprise SSDs; consumer SSDs make synchronous writes slow.
+steps:
+  monitors:
+    title: Create the monitors
+    task: Ceph is installed but not configured. Run `pveceph init` on PMX1 for the network 10.10.20.0/24. Then create a monitor on each node.
+    warnings:
+      network: Ceph was initialised for another network. Reset the step and run `pveceph init --network 10.10.20.0/24`.
+    hints:
+      - "`pveceph init` runs once for the whole cluster, `pveceph mon create` on each node."
+      - "On PMX1: `pveceph init --network NETWORK`. Then on each node: `pveceph mon create`"
+    done: "Two of the three monitors form a majority. Ceph cannot store anything yet: “OSD count 0”."
+  disks:
+    title: Create the OSDs
+    task: On each node, use `pveceph` to create an OSD (object storage daemon) on `/dev/nvme0n1`.
+    warnings:
+      first-disk: The OSD of PMX1 is on another disk. Run `pveceph osd create /dev/nvme0n1` there, or reset the step.
+      second-disk: The OSD of PMX2 is on another disk. Run `pveceph osd create /dev/nvme0n1` there, or reset the step.
+      third-disk: The OSD of PMX3 is on another disk. Run `pveceph osd create /dev/nvme0n1` there, or reset the step.
+    hints:
+      - The command only affects the local node, so run it three times.
+      - "`pveceph osd create /dev/nvme0n1`"
+    done: "`ceph osd tree` now shows one OSD per host. CRUSH distributes the copies across these hosts."
+  pool:
+    title: Create a pool
+    task: Use `pveceph` to create the pool vm_nvme. It should keep three copies and accept writes while at least two are available.
+    warnings:
+      other-size: The pool has other settings. Correct them with `pveceph pool set vm_nvme --size 3 --min_size 2`.
+    hints:
+      - The two numbers are called `size` and `min_size`.
+      - "`pveceph pool create NAME --size 3 --min_size 2`"
+    done: All placement groups are active+clean. Ceph acknowledges a write only after three nodes have stored it.
+mistake:
+  title: All disks in one node
+  task: PMX1 has three free disks, so someone creates all three OSDs there.
+  done: The pool does not accept a single byte. Two copies in the same server would be lost with it, so CRUSH puts only one there, and one is less than `min_size`.
+wayBack:
+  title: Spread them over the nodes
+  task: Give PMX2 and PMX3 an OSD each. There is nothing else to do.
+  done: "Ceph rebalances automatically. Still, give each node the same capacity: the smallest node limits the pool."

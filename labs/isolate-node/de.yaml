@@ -1,0 +1,75 @@
+title: HA einschalten und Node isolieren
+intro: VM 100 läuft auf PMX1, ihre Disk wird alle fünf Minuten nach PMX2 repliziert. Ohne dieses Replikat könnte HA sie dort nicht starten. Sie nehmen die VM in HA auf und trennen dann PMX1 vom Netz.
+onHardware: "Ziehen Sie alle Netzkabel eines Nodes, nicht nur eines: Mit zwei Corosync-Links merkt der Cluster den Ausfall eines einzelnen kaum. Üben Sie das, bevor wichtige VMs darauf laufen."
+steps:
+  arm:
+    title: HA einschalten
+    task: "Nehmen Sie `vm:100` mit `ha-manager add` in HA auf. Eine Node-Affinity-Regel bevorzugt den Node mit der höheren Priorität. Legen Sie diese an: `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`"
+    warnings:
+      other-node: Ihre Regel bevorzugt PMX2. Korrigieren Sie sie mit `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1`.
+      other-state: HA soll VM 100 nicht am Laufen halten. Ändern Sie das mit `ha-manager set vm:100 --state started`.
+    hints:
+      - Legen Sie erst die Ressource an, dann die Regel. Deren Name ist frei wählbar.
+      - "`ha-manager add vm:100 --state started`, dann `ha-manager rules add node-affinity NAME --resources vm:100 --nodes PMX1:2,PMX2:1`"
+    done: HA verwaltet jetzt VM 100. `ha-manager status` zeigt, welcher Node Master ist.
+  isolate:
+    title: PMX1 isolieren
+    task: Trennen Sie PMX1 von allen Netzen. Lassen Sie dann die Zeit laufen und beobachten Sie den Node und sein Terminal.
+    predict:
+      question: Was wird mit VM 100 auf dem isolierten Node passieren?
+      options:
+        continues: Sie läuft weiter, bis das Netz zurück ist.
+        shutdown: PMX1 fährt sie sauber herunter.
+        reset: Sie endet, weil PMX1 sich selbst hart neu startet.
+        powered-off: Sie endet, weil PMX2 den Node ausschaltet.
+      why: "PMX1 hat das Quorum verloren, und etwa eine Minute später hat ihn sein Watchdog neu gestartet. Das ist Self-Fencing: Die VM wird nicht sauber heruntergefahren."
+    goals:
+      ended: PMX1 hat auf seine Isolation reagiert
+    warnings:
+      wanted: HA soll VM 100 nicht mehr am Laufen halten. Setzen Sie den Schritt zurück und überlassen Sie die VM HA.
+      powered-off: PMX1 ist ausgeschaltet statt isoliert. Setzen Sie den Schritt zurück.
+    buttons:
+      partition PMX1 PMX2,zeuge: PMX1 vom Netz trennen
+    hints:
+      - Beobachten Sie mindestens 70 s Cluster-Zeit. Sie müssen nichts eingeben.
+      - Wählen Sie „PMX1 vom Netz trennen“, dann „Zeit laufen lassen“. Danach zeigt `explain` auf PMX2, was passiert ist.
+    done: Ohne Quorum setzt der Local Resource Manager (LRM) den Watchdog nicht mehr zurück. 70 s nach dem letzten Zurücksetzen startet der Watchdog den Node neu.
+  recover:
+    title: Den Failover verfolgen
+    task: Öffnen Sie auf PMX2 mit `journalctl -fu pve-ha-crm` das Log des Cluster Resource Managers (CRM). Lassen Sie die Zeit laufen, bis VM 100 dort antwortet. Strg-C beendet die Anzeige.
+    predict:
+      question: Wie lange wird VM 100 ab dem Neustart von PMX1 ausfallen?
+      options:
+        seconds: Weniger als eine Minute
+        minutes: Eine bis sechs Minuten
+        longer: Mehr als sechs Minuten
+      why: PMX2 kann nicht sehen, dass PMX1 neu gestartet wurde. Er wartet, bis das sicher ist, und dann muss die VM noch booten.
+    warnings:
+      wanted: HA soll VM 100 nicht mehr am Laufen halten. Setzen Sie den Schritt zurück und überlassen Sie die VM HA.
+      too-early: Sie haben PMX1 wieder verbunden, bevor der Failover abgeschlossen war. Setzen Sie den Schritt zurück und lassen Sie die Zeit laufen.
+    hints:
+      - Achten Sie auf die Zeilen direkt vor „recover service“.
+      - "Auf PMX2: `journalctl -fu pve-ha-crm`. Ohne `f` sehen Sie das ganze bisherige Log."
+    questions:
+      recovery:
+        question: Worauf hat PMX2 laut Log gewartet?
+        why: "Das steht in der Zeile „fencing: acknowledged“."
+        options:
+          reply: Auf eine Antwort von PMX1
+          replication: Auf die nächste Replikation
+          lock: Auf den Agent-Lock von PMX1
+    done: Erst der abgelaufene Lock beweist, dass PMX1 nichts mehr schreibt. Dann startet PMX2 die VM vom letzten Replikat. Der Failover dauert 120 bis 150 s; war PMX1 auch Master, etwa eine Minute länger.
+  heal:
+    title: PMX1 wieder verbinden
+    task: Verbinden Sie PMX1 wieder mit den Netzen und warten Sie, bis HA die VM zurückmigriert hat.
+    hints:
+      - Wählen Sie „Netze verbinden“. `ha-manager status` zeigt, wo die VM läuft.
+    done: HA hat die VM live zurückmigriert, weil Ihre Regel PMX1 bevorzugt. Mit `--failback 0` an der Ressource verhindern Sie das.
+mistake:
+  title: Das QDevice war aus
+  task: Das QDevice wurde beim Umräumen ausgeschaltet, und niemand hat es gemerkt. Dann fällt das Netz zwischen den Nodes aus.
+  done: Jede Seite hat nur eine von drei Stimmen. PMX1 startet neu, PMX2 darf nicht übernehmen, und die VM bleibt aus.
+wayBack:
+  title: Netz und QDevice wiederherstellen
+  task: Verbinden Sie die Nodes wieder und schalten Sie das QDevice ein. HA startet die VM von selbst.
+  done: Der Ausfall des QDevice fällt im Betrieb nicht auf. Nehmen Sie es in Ihr Monitoring auf.

@@ -1,0 +1,75 @@
+title: Enable HA and isolate a node
+intro: VM 100 runs on PMX1, and its disk is replicated to PMX2 every five minutes. Without that replica, HA could not start it there. Put the VM under HA, then disconnect PMX1 from the network.
+onHardware: "Pull all network cables of a node, not just one: with two Corosync links the cluster hardly notices the loss of one. Practise it before important VMs run there."
+steps:
+  arm:
+    title: Enable HA
+    task: "Add `vm:100` to HA with `ha-manager add`. A node affinity rule prefers the node with the higher priority. Create this one: `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`"
+    warnings:
+      other-node: Your rule prefers PMX2. Correct it with `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1`.
+      other-state: HA is not meant to keep VM 100 running. Change that with `ha-manager set vm:100 --state started`.
+    hints:
+      - Add the resource first, then the rule. The rule can have any name.
+      - "`ha-manager add vm:100 --state started`, then `ha-manager rules add node-affinity NAME --resources vm:100 --nodes PMX1:2,PMX2:1`"
+    done: HA now manages VM 100. Run `ha-manager status` to see which node is the master.
+  isolate:
+    title: Isolate PMX1
+    task: Disconnect PMX1 from all networks. Then let time run and watch the node and its terminal.
+    predict:
+      question: What will happen to VM 100 on the isolated node?
+      options:
+        continues: It keeps running until the network is back.
+        shutdown: PMX1 shuts it down cleanly.
+        reset: It stops because PMX1 resets itself.
+        powered-off: It stops because PMX2 powers off PMX1.
+      why: "PMX1 lost quorum, and its watchdog reset it about a minute later. This is self-fencing: the VM gets no clean shutdown."
+    goals:
+      ended: PMX1 has reacted to its isolation
+    warnings:
+      wanted: HA is no longer meant to keep VM 100 running. Reset the step and leave the VM to HA.
+      powered-off: PMX1 is powered off, not isolated. Reset the step.
+    buttons:
+      partition PMX1 PMX2,zeuge: Disconnect PMX1
+    hints:
+      - Watch for at least 70 s of cluster time. You do not need to type anything.
+      - Select “Disconnect PMX1”, then “Let time run”. Afterwards, `explain` on PMX2 shows what happened.
+    done: Without quorum, the local resource manager (LRM) stops updating the watchdog. It resets the node 70 s after the last update.
+  recover:
+    title: Follow the failover
+    task: On PMX2, follow the cluster resource manager (CRM) log with `journalctl -fu pve-ha-crm`. Let time run until VM 100 responds there. Press Ctrl-C to stop following.
+    predict:
+      question: Counted from the reset of PMX1, how long will VM 100 be down?
+      options:
+        seconds: Less than a minute
+        minutes: One to six minutes
+        longer: More than six minutes
+      why: PMX2 cannot see that PMX1 has been reset. It waits until that is certain, and then the VM has to boot.
+    warnings:
+      wanted: HA is no longer meant to keep VM 100 running. Reset the step and leave the VM to HA.
+      too-early: You have reconnected PMX1 before the failover was complete. Reset the step and let time run.
+    hints:
+      - Look at the lines just before “recover service”.
+      - "On PMX2: `journalctl -fu pve-ha-crm`. Leave out the `f` to see the whole log so far."
+    questions:
+      recovery:
+        question: According to the log, what did PMX2 wait for?
+        why: "See the line “fencing: acknowledged”."
+        options:
+          reply: A reply from PMX1
+          replication: The next replication run
+          lock: The agent lock of PMX1
+    done: Only the expired lock proves that PMX1 has stopped writing. PMX2 then starts the VM from the last replica. Failover takes 120 to 150 s, or about a minute longer if PMX1 was also the master.
+  heal:
+    title: Reconnect PMX1
+    task: Reconnect PMX1 to the networks and wait until HA has migrated the VM back.
+    hints:
+      - Select “Reconnect the networks”. `ha-manager status` shows where the VM is running.
+    done: HA live-migrated the VM back because your rule prefers PMX1. Set `--failback 0` on the resource to prevent this.
+mistake:
+  title: The QDevice was off
+  task: The QDevice was unplugged during an office move, and nobody noticed. Then the network between the nodes fails.
+  done: Each side has only one of three votes. PMX1 resets, PMX2 cannot take over, and the VM stays down.
+wayBack:
+  title: Restore the network and QDevice
+  task: Reconnect the nodes and power on the QDevice. HA starts the VM automatically.
+  done: A failed QDevice goes unnoticed in normal operation. Add it to your monitoring.

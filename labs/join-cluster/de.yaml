@@ -1,0 +1,47 @@
+title: Cluster erstellen und beitreten
+intro: Sie verbinden zwei Nodes zu einem Cluster mit zwei getrennten Corosync-Netzen.
+onHardware: Die Befehle sind dieselben. Prüfen Sie vorher Uhrzeit, Hostnamen und Latenz (unter 5 ms). Geben Sie jedem Corosync-Netz eigene Ports und einen eigenen Switch.
+steps:
+  create:
+    title: Cluster anlegen
+    task: Legen Sie auf PMX1 mit `pvecm create` einen Cluster an. Verwenden Sie 10.10.10.11 als Corosync-Link 0 und 10.10.20.11 als Link 1.
+    warnings:
+      free: PMX2 hat einen eigenen Cluster und kann keinem anderen mehr beitreten. Setzen Sie den Schritt zurück und legen Sie den Cluster auf PMX1 an.
+      other-links: Der Cluster wurde mit anderen Links angelegt, und anlegen lässt er sich nur einmal. Setzen Sie den Schritt zurück und führen Sie `pvecm create` im Terminal mit `--link0` und `--link1` aus.
+    hints:
+      - Der Name ist frei wählbar. `pvecm help create` zeigt die Optionen.
+      - "`pvecm create NAME --link0 ADRESSE --link1 ADRESSE`"
+    done: Ein Cluster aus einem Node hat immer Quorum. Sein Name lässt sich später nicht ändern.
+  join:
+    title: PMX2 hinzufügen
+    task: Treten Sie auf PMX2 mit `pvecm add` dem Cluster von PMX1 (192.0.2.11) bei. Verwenden Sie die Links 10.10.10.12 und 10.10.20.12. Das root-Passwort ist „proxmox“.
+    warnings:
+      own-cluster: PMX2 hat einen eigenen Cluster und kann keinem anderen mehr beitreten. Setzen Sie den Schritt zurück und verwenden Sie `pvecm add`.
+      other-links: PMX2 ist mit anderen Link-Adressen beigetreten. Setzen Sie den Schritt zurück und verwenden Sie `--link0 10.10.10.12 --link1 10.10.20.12`.
+    hints:
+      - Wechseln Sie ins Terminal von PMX2. Bestätigen Sie den Fingerprint mit `yes`. Jeder Link muss im selben Netz liegen wie der Link mit dieser Nummer auf PMX1.
+      - "`pvecm add 192.0.2.11 --link0 ADRESSE --link1 ADRESSE`"
+    done: "PMX2 hat dabei sein eigenes `/etc/pve` gegen das des Clusters getauscht. Ab jetzt sind zwei Stimmen nötig: Beide Nodes müssen da sein."
+  share:
+    title: Das Cluster-Dateisystem testen
+    task: Legen Sie auf PMX1 die Datei `/etc/pve/probe.txt` an. Suchen Sie sie dann auf PMX2.
+    warnings:
+      local-file: Sie haben `/root/probe.txt` angelegt. Geteilt werden nur Dateien unter `/etc/pve`.
+    hints:
+      - "Auf PMX1: `echo TEXT > DATEI`. Auf PMX2: `cat DATEI`"
+    questions:
+      visible:
+        question: Zeigt `ls /etc/pve` die Datei auch auf PMX2?
+        why: Prüfen Sie, ob `ls /etc/pve` im Terminal von PMX2 `probe.txt` auflistet.
+        options:
+          listed: Ja
+          missing: Nein
+    done: Der Cluster hält `/etc/pve` auf allen Nodes gleich. Storages, Benutzer und Gäste konfigurieren Sie deshalb nur einmal.
+mistake:
+  title: Beitreten mit Gast
+  task: Auf PMX2 gibt es schon eine VM, und trotzdem soll er beitreten.
+  done: Der Beitritt wird abgelehnt. Die VM könnte dieselbe ID haben wie eine im Cluster, und das `/etc/pve` von PMX2 wird ohnehin ersetzt.
+wayBack:
+  title: Erst leeren, dann beitreten
+  task: Eine echte VM sichern Sie mit `vzdump` und spielen sie nach dem Beitritt unter einer freien ID zurück. Diese hier ist leer und kann weg.
+  done: Ein Node darf beim Beitritt keine Gäste haben.

@@ -1,0 +1,47 @@
+title: Create and join a cluster
+intro: Join two standalone nodes into a cluster with two separate Corosync networks.
+onHardware: The commands are the same. Check clocks, host names and latency (below 5 ms) first. Give each Corosync network its own ports and switch.
+steps:
+  create:
+    title: Create the cluster
+    task: Create a cluster on PMX1 with `pvecm create`. Use 10.10.10.11 for Corosync link 0 and 10.10.20.11 for link 1.
+    warnings:
+      free: PMX2 has a cluster of its own and can no longer join another. Reset the step and create the cluster on PMX1.
+      other-links: The cluster was created with other links, and it can be created only once. Reset the step, then run `pvecm create` with `--link0` and `--link1` in the terminal.
+    hints:
+      - Choose any name. `pvecm help create` lists the options.
+      - "`pvecm create NAME --link0 ADDRESS --link1 ADDRESS`"
+    done: A one-node cluster always has quorum. Its name cannot be changed later.
+  join:
+    title: Add PMX2
+    task: On PMX2, use `pvecm add` to join the cluster on PMX1 (192.0.2.11). Use the links 10.10.10.12 and 10.10.20.12. The root password is “proxmox”.
+    warnings:
+      own-cluster: PMX2 has a cluster of its own and can no longer join another. Reset the step and use `pvecm add`.
+      other-links: PMX2 has joined with other link addresses. Reset the step and use `--link0 10.10.10.12 --link1 10.10.20.12`.
+    hints:
+      - Switch to the PMX2 terminal. Confirm the fingerprint with `yes`. Each link must be in the same network as the link with that number on PMX1.
+      - "`pvecm add 192.0.2.11 --link0 ADDRESS --link1 ADDRESS`"
+    done: PMX2 has replaced its `/etc/pve` with the cluster’s. Quorum now takes two votes, so both nodes must be online.
+  share:
+    title: Test the cluster file system
+    task: Create the file `/etc/pve/probe.txt` on PMX1. Then look for it on PMX2.
+    warnings:
+      local-file: You have created `/root/probe.txt`. Only files below `/etc/pve` are shared.
+    hints:
+      - "On PMX1: `echo TEXT > FILE`. On PMX2: `cat FILE`"
+    questions:
+      visible:
+        question: Does `ls /etc/pve` list the file on PMX2 too?
+        why: Check whether `ls /etc/pve` lists `probe.txt` in the PMX2 terminal.
+        options:
+          listed: Yes
+          missing: No
+    done: The cluster keeps `/etc/pve` identical on all nodes, so you configure storage, users and guests only once.
+mistake:
+  title: Joining with a guest
+  task: PMX2 already has a VM when someone tries to add it to the cluster.
+  done: Joining is refused. The VM might have the same ID as one in the cluster, and the `/etc/pve` of PMX2 is replaced anyway.
+wayBack:
+  title: Empty it first, then join
+  task: Back up a real VM with `vzdump`, and restore it with an unused ID after joining. This one is empty and can go.
+  done: A node must have no guests when it joins.

@@ -1,0 +1,87 @@
+title: Ceph-Ausfalltest
+intro: VM 100 läuft unter HA auf PMX2, ihre Disk liegt auf Ceph. Sie schalten erst einen, dann zwei der drei Nodes aus und beobachten Storage, VM und Wiederherstellung.
+onHardware: Befehle und Timeouts sind dieselben. Mit echten Datenmengen dauert die Wiederherstellung Minuten bis Stunden; so lange fehlt die dritte Kopie. Setzen Sie vor geplanter Wartung `ceph osd set noout`.
+steps:
+  one:
+    title: Den ersten Node ausschalten
+    task: Trennen Sie PMX2 vom Strom. Lassen Sie dann die Zeit laufen und prüfen Sie `ceph -s` auf PMX1.
+    predict:
+      question: Was wird mit den Schreibzugriffen der beiden anderen Nodes auf Ceph passieren?
+      options:
+        continue: Sie laufen ohne Pause weiter.
+        stall: Sie stocken kurz und laufen dann weiter.
+        stop: Sie warten, bis PMX2 zurück ist.
+      why: Ein Schreibzugriff wartet auf jedes OSD, das als up gilt. Sobald das stumme OSD als down markiert war, genügten zwei Kopien.
+    goals:
+      degraded: Ceph hat auf den Ausfall von PMX2 reagiert
+    warnings:
+      two-off: Zwei Nodes sind aus, in diesem Schritt soll aber nur PMX2 ausfallen. Setzen Sie den Schritt zurück.
+    hints:
+      - Wählen Sie „PMX2 vom Strom trennen“, dann „Zeit laufen lassen“.
+      - "`watch ceph -s` zeigt, wie sich der Zustand ändert. Strg-C beendet es."
+    questions:
+      osds:
+        question: Wie viele OSDs meldet `ceph -s` als „up“?
+        why: Die Zahl steht in der Zeile „osd:“.
+    done: Schreibzugriffe hingen etwa eine halbe Minute, bis die Monitore osd.1 als down markiert haben. Jetzt arbeitet Ceph mit zwei Kopien und meldet HEALTH_WARN.
+  restart:
+    title: Die Ausfallzeit messen
+    task: Lassen Sie die Zeit laufen, bis HA VM 100 auf PMX3 gestartet hat. Lesen Sie dann auf PMX1 mit dem Simulator-Befehl `explain` die Ausfallzeit ab.
+    predict:
+      question: Welche Daten werden VM 100 fehlen, wenn sie auf PMX3 startet?
+      options:
+        nothing: Nichts von dem, was die Disk bestätigt hatte
+        since-replication: Alles seit der letzten Replikation
+        third: Ein Drittel der Daten
+      why: Ceph hatte jeden bestätigten Schreibzugriff auf allen drei Nodes gespeichert. Nur was noch im Arbeitsspeicher der VM stand, ist weg.
+    warnings:
+      too-early: Für diesen Failover muss PMX2 aus bleiben, und die beiden anderen Nodes müssen laufen. Setzen Sie den Schritt zurück und lassen Sie die Zeit laufen.
+    hints:
+      - "`ha-manager status` zeigt den Fortschritt. HA braucht 120 bis 150 s, bei Ausfall des Masters länger. Danach bootet die VM."
+      - "`explain` nennt die Ausfallzeit am Ende der Ausgabe."
+    questions:
+      downtime:
+        question: Wie lange war VM 100 nicht erreichbar?
+        why: "Ceph ändert an der Ausfallzeit nichts: Fencing, Übernahme und Booten dauern so lange wie mit ZFS."
+        errors:
+          stall: So lange stockten die Schreibzugriffe der anderen Gäste. VM 100 war ganz aus.
+    done: PMX3 verwendet dieselbe Disk wie zuvor PMX2. Anders als bei der Replikation fehlen deshalb keine Daten.
+  two:
+    title: Den zweiten Node ausschalten
+    task: Trennen Sie auch PMX3 vom Strom. Führen Sie dann auf PMX1 `pvecm status` und `ceph -s` aus. Strg-C bricht einen Befehl ab.
+    predict:
+      question: Zwei der drei Ceph-Nodes werden ausfallen. Was wird mit den Zugriffen passieren?
+      options:
+        continues: Sie laufen auf der letzten Kopie weiter.
+        read-only: Lesen geht weiter, Schreiben endet mit einem Fehler.
+        blocks: Lesen und Schreiben warten.
+      why: Ceph braucht die Mehrheit seiner Monitore und `min_size` Kopien. Fehlen sie, hält es die Zugriffe an, bis sie zurück sind.
+    goals:
+      blocked: PMX1 hat den zweiten Ausfall erkannt
+    warnings:
+      second-back: PMX2 ist wieder eingeschaltet, dieser Schritt braucht aber zwei ausgefallene Nodes. Setzen Sie den Schritt zurück.
+    hints:
+      - Wählen Sie „PMX3 vom Strom trennen“. Führen Sie auf PMX1 `pvecm status` und `ceph -s` aus. Strg-C bricht einen Befehl ab.
+    questions:
+      status:
+        question: Zeigt `ceph -s` noch einen Status an?
+        why: Prüfen Sie, ob `ceph -s` auf PMX1 antwortet. Der Befehl braucht eine Mehrheit der Monitore.
+        options:
+          prints: Ja
+          hangs: Nein
+    done: Ein Monitor von dreien hat kein Quorum, und eine Kopie genügt nicht. Ceph blockiert alle Zugriffe, verliert aber keine Daten. PMX1 startet nur deshalb nicht neu, weil er keinen HA-Gast hat.
+  return:
+    title: Beide Nodes einschalten
+    task: Schalten Sie PMX2 und PMX3 wieder ein, und warten Sie auf HEALTH_OK und auf VM 100.
+    hints:
+      - Wählen Sie „PMX2 einschalten“ und „PMX3 einschalten“.
+      - Verfolgen Sie den Fortschritt auf PMX1 mit `watch ceph -s`. Strg-C beendet die Anzeige.
+    done: Niemand musste etwas reparieren. Die beiden haben nur nachgeholt, was während ihrer Abwesenheit geschrieben wurde.
+mistake:
+  title: min_size auf 1
+  task: PMX2 ist aus. Damit nichts mehr stehen kann, setzt jemand min_size auf 1. Dann fällt die NVMe von PMX3 aus.
+  done: Es wird weiter geschrieben und bestätigt, aber nur noch auf eine einzige Disk. Fällt auch die aus, sind bestätigte Daten weg.
+wayBack:
+  title: min_size zurücksetzen
+  task: Setzen Sie min_size wieder auf 2, und stecken Sie die NVMe von PMX3 wieder ein.
+  done: Bis die Disk zurück ist, steht der Pool. Danach liegt jede Änderung wieder auf zwei Nodes.

@@ -1,0 +1,87 @@
+title: Ceph failure test
+intro: VM 100 runs under HA on PMX2, with its disk on Ceph. Power off one, then two of the three nodes, and watch the storage, the VM and the recovery.
+onHardware: The commands and timeouts are the same. With real data, recovery takes minutes or hours, and the third copy is missing until then. Run `ceph osd set noout` before planned maintenance.
+steps:
+  one:
+    title: Fail the first node
+    task: Cut the power to PMX2. Then let time run and check `ceph -s` on PMX1.
+    predict:
+      question: What will happen to writes to Ceph from the other two nodes?
+      options:
+        continue: They continue without a pause.
+        stall: They stall briefly, then continue.
+        stop: They wait until PMX2 is back.
+      why: A write waits for every OSD that counts as up. Once the silent OSD was marked down, two copies were enough.
+    goals:
+      degraded: Ceph has reacted to the failure of PMX2
+    warnings:
+      two-off: Two nodes are off, but only PMX2 should fail in this step. Reset the step.
+    hints:
+      - Select “Cut power to PMX2”, then “Let time run”.
+      - "`watch ceph -s` shows how the state changes. Ctrl-C ends it."
+    questions:
+      osds:
+        question: How many OSDs does `ceph -s` report as “up”?
+        why: The number is in the “osd:” line.
+    done: Writes stalled for about half a minute, until the monitors marked osd.1 down. Ceph now runs with two copies and reports HEALTH_WARN.
+  restart:
+    title: Measure the downtime
+    task: Let time run until HA has started VM 100 on PMX3. Then run the simulator command `explain` on PMX1 to see the downtime.
+    predict:
+      question: Which data will VM 100 have lost when it starts on PMX3?
+      options:
+        nothing: Nothing that the disk had acknowledged
+        since-replication: Everything since the last replication
+        third: A third of the data
+      why: Ceph had stored every acknowledged write on all three nodes. Only what was still in the memory of the VM is gone.
+    warnings:
+      too-early: For this failover, PMX2 must stay off and the other two nodes on. Reset the step and let time run.
+    hints:
+      - "`ha-manager status` shows the progress. HA takes 120 to 150 s, or longer if the master failed. Then the VM boots."
+      - "`explain` prints the downtime at the end of its output."
+    questions:
+      downtime:
+        question: How long was VM 100 down?
+        why: "Ceph does not change the downtime: fencing, recovery and booting take as long as with ZFS."
+        errors:
+          stall: That is how long other guests’ writes stalled. VM 100 was down for longer.
+    done: PMX3 uses the same disk that PMX2 did. Unlike with replication, no data is missing.
+  two:
+    title: Fail the second node
+    task: Cut the power to PMX3 too. Then run `pvecm status` and `ceph -s` on PMX1. Ctrl-C cancels a command.
+    predict:
+      question: Two of the three Ceph nodes will be down. What will happen to I/O?
+      options:
+        continues: It continues on the last copy.
+        read-only: Reads continue, and writes fail with an error.
+        blocks: Reads and writes wait.
+      why: Ceph needs a majority of its monitors and `min_size` copies. With less, it holds I/O until they are back.
+    goals:
+      blocked: PMX1 has detected the second failure
+    warnings:
+      second-back: PMX2 is powered on again, but this step needs two failed nodes. Reset the step.
+    hints:
+      - Select “Cut power to PMX3”. On PMX1, run `pvecm status` and `ceph -s`. Ctrl-C cancels a command.
+    questions:
+      status:
+        question: Does `ceph -s` still print a status?
+        why: Check whether `ceph -s` responds on PMX1. It needs a majority of the monitors.
+        options:
+          prints: Yes
+          hangs: No
+    done: One of three monitors has no quorum, and one copy is not enough. Ceph blocks all I/O but loses no data. PMX1 avoids self-fencing only because it has no HA guest.
+  return:
+    title: Power on both nodes
+    task: Power on PMX2 and PMX3, and wait for Ceph and VM 100 to recover.
+    hints:
+      - Select “Power on PMX2” and “Power on PMX3”.
+      - Follow the recovery on PMX1 with `watch ceph -s`. Press Ctrl-C to stop.
+    done: No manual repair was needed. Both nodes caught up on the writes they had missed.
+mistake:
+  title: min_size set to 1
+  task: PMX2 is off. To keep I/O from blocking, someone sets min_size to 1. Then the NVMe disk in PMX3 fails.
+  done: Writes are still acknowledged, but stored on one disk only. If that disk fails too, the data is lost.
+wayBack:
+  title: Restore min_size
+  task: Set min_size back to 2, and reinsert the NVMe disk in PMX3.
+  done: The pool blocks I/O until the disk is back. After that, every write is stored on two nodes again.

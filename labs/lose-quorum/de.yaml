@@ -1,0 +1,69 @@
+title: Quorum verlieren und zurückgewinnen
+intro: Sie schalten einen von zwei Nodes aus und prüfen, was der andere noch kann. VM 100 ist eine gestoppte Test-VM ohne Disk auf PMX1.
+onHardware: "Sehen Sie nach, ob der andere Node wirklich aus ist: an der Fernwartung (IPMI, iDRAC, iLO), am Netzteil, im Rack. Ein Ping beweist es nicht."
+steps:
+  lose:
+    title: Einen Node ausschalten
+    task: Schalten Sie PMX2 aus. Prüfen Sie dann auf PMX1 `pvecm status` und versuchen Sie `qm start 100`.
+    predict:
+      question: Was wird passieren, wenn PMX2 aus ist und Sie VM 100 auf PMX1 starten?
+      options:
+        starts: Die VM startet, denn sie braucht PMX2 nicht.
+        refuses: PMX1 läuft weiter, lehnt den Start aber ab.
+        reboots: PMX1 startet neu, bevor Sie es versuchen können.
+      why: PMX1 hat nur eine von zwei Stimmen und startet deshalb keinen Gast. Neu startet er nicht, weil HA nicht in Gebrauch ist.
+    warnings:
+      unforced: Sie haben die erwarteten Stimmen schon gesenkt. Machen Sie das rückgängig und beantworten Sie zuerst die Frage.
+      disconnected: PMX2 ist vom Netz getrennt, läuft aber noch. Schalten Sie ihn aus, bevor Sie fortfahren.
+    buttons:
+      power-off PMX2: PMX2 ausschalten
+    hints:
+      - Die Zeile „Quorate“ in `pvecm status` zeigt, ob PMX1 Quorum hat.
+      - "Auf PMX2: `poweroff`. Dann auf PMX1: `qm start 100`"
+    questions:
+      starts:
+        question: Was meldet `qm start 100` auf PMX1?
+        why: Die Meldung steht im Terminal von PMX1 direkt unter dem Befehl.
+        options:
+          started: "`VM 100 already running`"
+          not-ready: "`cluster not ready - no quorum?`"
+          locked: "`VM is locked`"
+    done: Eine von zwei Stimmen ist keine Mehrheit. `/etc/pve` ist nur noch lesbar, und kein Gast startet. Laufende Gäste laufen weiter.
+  expected:
+    title: Das Quorum erzwingen
+    task: PMX2 ist nachweislich aus. Senken Sie auf PMX1 mit `pvecm` die erwarteten Stimmen auf 1.
+    warnings:
+      off: PMX2 ist wieder eingeschaltet. Das Quorum dürfen Sie nur erzwingen, solange er aus ist. Setzen Sie den Schritt zurück.
+    hints:
+      - "`pvecm expected ANZAHL`"
+    done: Sie haben den Quorum-Schutz außer Kraft gesetzt. Das ist nur sicher, weil PMX2 wirklich aus ist.
+  start:
+    title: Die VM starten
+    task: Starten Sie VM 100 auf PMX1.
+    hints:
+      - "`qm start VMID`"
+    done: Mit Quorum funktioniert der Befehl, der eben noch abgelehnt wurde.
+  return:
+    title: PMX2 wieder einschalten
+    task: Schalten Sie PMX2 ein. Prüfen Sie `pvecm status`, sobald er wieder im Cluster ist.
+    predict:
+      question: Was wird aus Ihrem Eingriff, wenn PMX2 zurückkehrt?
+      options:
+        stays: Er gilt, bis Sie ihn zurücknehmen.
+        ends: Er endet automatisch.
+      why: Corosync erhöht die erwarteten Stimmen, sobald es mehr Stimmen zählt. `pvecm expected` ändert die Konfiguration nicht.
+    hints:
+      - Wählen Sie „PMX2 einschalten“. Lesen Sie danach in `pvecm status` die Zeile „Quorum“.
+    questions:
+      quorum:
+        question: Wie viele Stimmen sind jetzt für das Quorum nötig?
+        why: Die Zahl steht in der Zeile „Quorum“.
+    done: Ihr Eingriff galt nur, solange PMX2 fehlte.
+mistake:
+  title: Quorum bei Netzausfall erzwingen
+  task: PMX2 scheint aus zu sein, aber nur das Netz ist ausgefallen. Jemand erzwingt auf beiden Seiten das Quorum.
+  done: VM 100 läuft zweimal. Mit einer gemeinsamen Disk wären die Daten jetzt zerstört. Genau davor schützt das Quorum.
+wayBack:
+  title: Erst eine Kopie stoppen, dann das Netz reparieren
+  task: Beenden Sie die VM auf einer Seite, bevor die Nodes sich wiedersehen.
+  done: Was die beendete Kopie geschrieben hat, müssen Sie von Hand vergleichen. Das nimmt Ihnen niemand ab.

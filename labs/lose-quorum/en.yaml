@@ -1,0 +1,69 @@
+title: Lose and regain quorum
+intro: Power off one of two nodes and find out what the other can still do. VM 100 is a stopped test VM on PMX1 and has no disk.
+onHardware: Verify that the other node is really off, through remote management (IPMI, iDRAC, iLO) or at the rack. A failed ping is no proof.
+steps:
+  lose:
+    title: Power off a node
+    task: Power off PMX2. Then check `pvecm status` on PMX1 and try `qm start 100`.
+    predict:
+      question: Once PMX2 is off, what will happen when you start VM 100 on PMX1?
+      options:
+        starts: The VM starts, because it does not need PMX2.
+        refuses: PMX1 keeps running but refuses to start it.
+        reboots: PMX1 reboots before you can try.
+      why: PMX1 has only one of two votes, so it starts no guest. It does not reboot, because HA is not in use.
+    warnings:
+      unforced: You have already lowered the expected votes. Undo that and answer the question first.
+      disconnected: PMX2 is disconnected but still running. Power it off before you go on.
+    buttons:
+      power-off PMX2: Power off PMX2
+    hints:
+      - The “Quorate” line of `pvecm status` shows whether PMX1 has quorum.
+      - "On PMX2: `poweroff`. Then on PMX1: `qm start 100`"
+    questions:
+      starts:
+        question: What does `qm start 100` report on PMX1?
+        why: The message is printed directly below the command in the PMX1 terminal.
+        options:
+          started: "`VM 100 already running`"
+          not-ready: "`cluster not ready - no quorum?`"
+          locked: "`VM is locked`"
+    done: One of two votes is not a majority. `/etc/pve` is read-only and no guest can start. Running guests keep running.
+  expected:
+    title: Force quorum
+    task: You know that PMX2 is off. On PMX1, use `pvecm` to lower the expected votes to 1.
+    warnings:
+      off: PMX2 is powered on again. Forcing quorum is safe only while it is off. Reset the step.
+    hints:
+      - "`pvecm expected NUMBER`"
+    done: You have overridden the quorum safeguard. This is safe only because PMX2 really is off.
+  start:
+    title: Start the VM
+    task: Start VM 100 on PMX1.
+    hints:
+      - "`qm start VMID`"
+    done: With quorum restored, the command that failed earlier succeeds.
+  return:
+    title: Bring PMX2 back
+    task: Power on PMX2. Once it has rejoined, check `pvecm status`.
+    predict:
+      question: What will become of your override when PMX2 returns?
+      options:
+        stays: It stays in force until you undo it.
+        ends: It ends automatically.
+      why: Corosync raises the expected votes as soon as it counts more votes. `pvecm expected` does not change the configuration.
+    hints:
+      - Select “Power on PMX2”. Then read the “Quorum” line of `pvecm status`.
+    questions:
+      quorum:
+        question: How many votes are needed for quorum now?
+        why: The number is in the “Quorum” line.
+    done: Your override only lasted while PMX2 was missing.
+mistake:
+  title: Forcing quorum during a network split
+  task: PMX2 appears to be off, but only the network has failed. Someone forces quorum on both sides.
+  done: VM 100 is running twice. On a shared disk, this would corrupt its data. Quorum exists to prevent exactly this.
+wayBack:
+  title: Stop one copy, then repair the network
+  task: Stop the VM on one side before the nodes reconnect.
+  done: You have to reconcile the data of the two copies manually.

@@ -1,0 +1,63 @@
+title: Die eigene MTTR messen
+intro: VM 100 läuft unter HA auf PMX2, ihre Disk wird alle fünf Minuten nach PMX1 repliziert. PMX1 ist HA-Master. Sie messen zwei Failover und berechnen die mittlere Wiederherstellungszeit (MTTR).
+onHardware: "Messen Sie es an Ihrem Cluster, bevor er in Betrieb geht: Ziehen Sie zehnmal den Stecker und stoppen Sie die Zeit. Die Wartezeiten sind dieselben, nur Ihre VM bootet anders."
+steps:
+  other:
+    title: Den ersten Failover messen
+    task: Trennen Sie PMX2 vom Strom und warten Sie, bis VM 100 auf PMX1 antwortet. Der Simulator-Befehl `explain` zeigt dort die Ausfallzeit.
+    predict:
+      question: Wie lange wird VM 100 nicht erreichbar sein?
+      options:
+        seconds: Weniger als eine Minute
+        minutes: Eine bis sechs Minuten
+        longer: Mehr als sechs Minuten
+      why: PMX1 bemerkt den Ausfall nach Sekunden, muss aber etwa zwei Minuten warten, bis der Lock von PMX2 abläuft. Dann bootet die VM von ihrem Replikat.
+    warnings:
+      failover: VM 100 wurde migriert, es gibt also keinen Failover zu messen. Setzen Sie den Schritt zurück und trennen Sie PMX2 vom Strom.
+      wrong-node: Sie haben PMX1 ausgeschaltet, VM 100 lief aber auf PMX2. Setzen Sie den Schritt zurück und trennen Sie PMX2 vom Strom.
+    hints:
+      - Die Uhr hält an, sobald die VM wieder antwortet.
+      - "Auf PMX1: `explain`. Die Ausfallzeit steht am Ende der Ausgabe."
+    questions:
+      downtime:
+        question: Wie lange war VM 100 nicht erreichbar?
+        why: Die Ausfallzeit reicht vom Stromausfall bis zur ersten Antwort, einschließlich Booten.
+    done: HA braucht 120 bis 150 s, dazu kommt das Booten der VM. Planen Sie mit 140 s plus Bootzeit.
+  back:
+    title: PMX2 wieder einschalten
+    task: Schalten Sie PMX2 ein. Warten Sie, bis er wieder im Cluster ist und ein neues Replikat von VM 100 erhalten hat.
+    hints:
+      - Wählen Sie „PMX2 einschalten“. Auf PMX1 zeigt `pvecm status` die Stimmen und `pvesr status` die Replikation. Ein fehlgeschlagener Job wird nach fünf Minuten wiederholt, mit `pvesr schedule-now 100-0` früher.
+    done: VM 100 bleibt auf PMX1, der zugleich Master ist. Die Replikation läuft jetzt von PMX1 nach PMX2.
+  master:
+    title: Den Ausfall des Masters messen
+    task: Trennen Sie nun PMX1 vom Strom. Führen Sie `explain` auf PMX2 aus, sobald VM 100 dort antwortet.
+    predict:
+      question: Diesmal fällt auch der HA-Master aus. Wie wird die Ausfallzeit im Vergleich zur ersten sein?
+      options:
+        shorter: Deutlich kürzer
+        same: Etwa gleich
+        longer: Deutlich länger
+      why: Fällt der Master aus, muss der andere Node erst dessen Rolle übernehmen. Erst danach beginnt seine Wartezeit von 60 Sekunden vor dem Fencing.
+    warnings:
+      failover: VM 100 wurde migriert, es gibt also keinen Failover zu messen. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
+      wrong-node: Sie haben PMX2 ausgeschaltet, VM 100 lief aber auf PMX1. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
+    hints:
+      - Die erste Messung finden Sie im erledigten Schritt 1.
+      - "`explain` zeigt den letzten Ausfall, `explain 2` den davor. MTTF = MTTR · A / (1 − A); ein Tag hat 86.400 s."
+    questions:
+      downtime:
+        question: Wie lange war VM 100 nicht erreichbar?
+        why: Die Ausfallzeit reicht vom Stromausfall bis zur ersten Antwort, einschließlich Booten.
+      mean:
+        question: Wie lang ist das Mittel aus beiden Ausfällen?
+        why: Das ist Ihre gemessene MTTR.
+        errors:
+          sum: Das ist die Summe.
+      mttf:
+        question: Wie viele Tage müssen für 99,99 % Verfügbarkeit im Mittel zwischen zwei solchen Ausfällen liegen?
+        why: Die mittlere Zeit bis zum Ausfall ist MTTF = MTTR · A / (1 − A), also etwa das Zehntausendfache der MTTR.
+        errors:
+          hours: Das sind die Stunden.
+          three-nines: Das reicht für 99,9 %.
+    done: "Zwei Messungen sind wenig. In der Lektion stehen fünfzig: Sie häufen sich bei genau diesen beiden Werten."

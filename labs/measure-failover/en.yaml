@@ -1,0 +1,63 @@
+title: Measure your own MTTR
+intro: VM 100 runs under HA on PMX2, and its disk is replicated to PMX1 every five minutes. PMX1 is the HA master. Time two failovers and calculate the mean time to recovery (MTTR).
+onHardware: "Measure it on your cluster before it goes into production: pull the plug ten times and time each failover. The timeouts are the same, but your VM’s boot time will differ."
+steps:
+  other:
+    title: Time the first failover
+    task: Cut the power to PMX2 and wait until VM 100 responds on PMX1. Run the simulator command `explain` there to see the downtime.
+    predict:
+      question: How long will VM 100 be down?
+      options:
+        seconds: Less than a minute
+        minutes: One to six minutes
+        longer: More than six minutes
+      why: PMX1 notices the failure within seconds, but must wait about two minutes for the lock of PMX2 to expire. Then the VM boots from its replica.
+    warnings:
+      failover: VM 100 was migrated, so there is no failover to measure. Reset the step and cut the power to PMX2.
+      wrong-node: You have powered off PMX1, but VM 100 was running on PMX2. Reset the step and cut the power to PMX2.
+    hints:
+      - The clock pauses once the VM responds again.
+      - "On PMX1: `explain`. The downtime is at the end of the output."
+    questions:
+      downtime:
+        question: How long was VM 100 down?
+        why: Downtime runs from the power cut to the first response, including the boot.
+    done: HA takes 120 to 150 s, and then the VM has to boot. Plan for 140 s plus boot time.
+  back:
+    title: Bring PMX2 back
+    task: Power on PMX2. Wait until it has rejoined the cluster and has received a new replica of VM 100.
+    hints:
+      - Select “Power on PMX2”. On PMX1, `pvecm status` shows the votes and `pvesr status` the replication. A failed job is retried after five minutes, or sooner with `pvesr schedule-now 100-0`.
+    done: VM 100 stays on PMX1, which is also the master. Replication now runs from PMX1 to PMX2.
+  master:
+    title: Time the failure of the master
+    task: Now cut the power to PMX1. Once VM 100 responds on PMX2, run `explain` there.
+    predict:
+      question: This time the HA master fails too. How will the downtime compare with the first?
+      options:
+        shorter: Clearly shorter
+        same: About the same
+        longer: Clearly longer
+      why: If the master fails, the other node must first take over its role. Only then does it begin its 60-second wait before fencing.
+    warnings:
+      failover: VM 100 was migrated, so there is no failover to measure. Reset the step and cut the power to PMX1.
+      wrong-node: You have powered off PMX2, but VM 100 was running on PMX1. Reset the step and cut the power to PMX1.
+    hints:
+      - Your first measurement is listed under the completed step 1.
+      - "`explain` shows the latest outage, `explain 2` the one before. MTTF = MTTR · A / (1 − A); a day has 86,400 s."
+    questions:
+      downtime:
+        question: How long was VM 100 down?
+        why: Downtime runs from the power cut to the first response, including the boot.
+      mean:
+        question: What is the mean of both outages?
+        why: That is the MTTR you have measured.
+        errors:
+          sum: That is the sum.
+      mttf:
+        question: How many days must pass between two such outages, on average, for an availability of 99.99 %?
+        why: The mean time to failure is MTTF = MTTR · A / (1 − A), which is about ten thousand times the MTTR.
+        errors:
+          hours: Those are the hours.
+          three-nines: That is enough for 99.9 %.
+    done: Two measurements are a small sample. The lesson shows fifty, which cluster around these two values.

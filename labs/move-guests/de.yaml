@@ -1,0 +1,44 @@
+title: PMX1 für die Wartung räumen
+intro: VM 100 und Container 101 laufen auf PMX1, der neue Firmware braucht. Sie ziehen beide nach PMX2 um. Ihre Disks liegen auf lokalem ZFS-Storage und werden alle fünf Minuten dorthin repliziert.
+onHardware: Die Befehle sind dieselben. Bei viel Arbeitsspeicher dauert der Umzug länger, und unterstützt ist die Live-Migration nur zwischen CPUs desselben Herstellers.
+steps:
+  vm:
+    title: Die VM live migrieren
+    task: Migrieren Sie VM 100 mit `qm migrate` im laufenden Betrieb nach PMX2. Ihre Disk liegt auf lokalem Storage.
+    warnings:
+      unnoticed: VM 100 war zwischendurch nicht erreichbar. Setzen Sie den Schritt zurück und migrieren Sie live.
+      stopped: VM 100 ist aus, und das merken ihre Anwender. Setzen Sie den Schritt zurück und migrieren Sie mit `--online --with-local-disks`.
+    hints:
+      - "`--online` migriert die laufende VM, `--with-local-disks` nimmt lokale Disks mit."
+      - "`qm migrate VMID ZIEL --online --with-local-disks`"
+    done: Das Log nennt unter „downtime“ eine Pause von Millisekunden. Von der Disk wurden nur die Änderungen seit der letzten Replikation übertragen.
+  container:
+    title: Den Container migrieren
+    task: "Migrieren Sie Container 101 mit `pct migrate` nach PMX2. Er schreibt jede Sekunde die Zeit in eine Datei. Lesen Sie danach auf PMX2 deren Ende: `pct exec 101 -- tail -n 30 /root/heartbeat`"
+    predict:
+      question: Was werden die Anwender des Containers von seiner Migration merken?
+      options:
+        nothing: Nichts, wie bei der VM
+        seconds: Einen Ausfall von einigen Sekunden
+        minutes: Einen Ausfall von mehr als einer Minute
+      why: Ein Container kann nicht live migrieren. Er wird heruntergefahren, verschoben und wieder gestartet, was normalerweise einige Sekunden dauert.
+    warnings:
+      cleared: VM 100 läuft wieder auf PMX1. Ziehen Sie sie mit `qm migrate 100 PMX2 --online --with-local-disks` um.
+    hints:
+      - Lehnt `pct migrate` ab, lesen Sie die Meldung. `pct help migrate` zeigt die Optionen für einen laufenden Container.
+      - "Auf PMX1: `pct migrate VMID ZIEL --restart`. Auf PMX2: `pct exec 101 -- tail -n ZEILEN /root/heartbeat`. Vergleichen Sie die Zeitstempel."
+    questions:
+      gap:
+        question: Wie lange war der Container nicht erreichbar?
+        why: So lange dauerten Herunterfahren, Umzug und Start.
+        errors:
+          none: Das gilt für die VM. In der Heartbeat-Datei des Containers fehlen Zeilen.
+    done: PMX1 ist jetzt frei für die Wartung. Container starten bei der Migration neu; planen Sie dafür ein Wartungsfenster.
+mistake:
+  title: Unnötig offline migrieren
+  task: "Der erste Versuch wird abgelehnt: „can’t live migrate attached local disks“. Also fährt jemand die VM herunter und zieht sie ausgeschaltet um."
+  done: Die VM war nicht erreichbar, bis Windows neu gestartet war. Mit `--with-local-disks` wäre das vermeidbar gewesen.
+wayBack:
+  title: Live zurückmigrieren
+  task: Nach der Wartung zieht die VM mit beiden Optionen zurück.
+  done: Diesmal merkt es niemand.

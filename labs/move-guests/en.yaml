@@ -1,0 +1,44 @@
+title: Clear PMX1 for maintenance
+intro: VM 100 and container 101 run on PMX1, which needs new firmware. Move both to PMX2. Their disks are on local ZFS storage and are replicated there every five minutes.
+onHardware: The commands are the same. With a lot of memory the move takes longer, and live migration is supported only between CPUs from the same vendor.
+steps:
+  vm:
+    title: Live-migrate the VM
+    task: Use `qm migrate` to move VM 100 to PMX2 while it is running. Its disk is on local storage.
+    warnings:
+      unnoticed: VM 100 had an outage. Reset the step and migrate it live.
+      stopped: VM 100 is off, and its users will notice. Reset the step and migrate it with `--online --with-local-disks`.
+    hints:
+      - "`--online` migrates a running VM, and `--with-local-disks` includes its local disks."
+      - "`qm migrate VMID TARGET --online --with-local-disks`"
+    done: The log shows a “downtime” of milliseconds. Only the disk changes since the last replication were transferred.
+  container:
+    title: Migrate the container
+    task: "Move container 101 to PMX2 with `pct migrate`. It logs the time to a file every second. Afterwards, read the end of that file on PMX2: `pct exec 101 -- tail -n 30 /root/heartbeat`"
+    predict:
+      question: What will the users of the container notice when it migrates?
+      options:
+        nothing: Nothing, as with the VM
+        seconds: An outage of several seconds
+        minutes: An outage of more than a minute
+      why: A container cannot migrate live. It is shut down, moved and started again, which normally takes a few seconds.
+    warnings:
+      cleared: VM 100 is running on PMX1 again. Move it with `qm migrate 100 PMX2 --online --with-local-disks`.
+    hints:
+      - If `pct migrate` refuses, read its message. `pct help migrate` lists the options for a running container.
+      - "On PMX1: `pct migrate VMID TARGET --restart`. On PMX2: `pct exec 101 -- tail -n LINES /root/heartbeat`. Compare the timestamps."
+    questions:
+      gap:
+        question: How long was the container down?
+        why: That is how long shutting down, moving and starting took.
+        errors:
+          none: That applies to the VM. The container’s heartbeat file has a gap.
+    done: PMX1 is ready for maintenance. Containers restart when they migrate, so schedule a maintenance window.
+mistake:
+  title: Migrating offline unnecessarily
+  task: "The first attempt is refused: “can’t live migrate attached local disks”. So somebody shuts the VM down and moves it while it is off."
+  done: The VM was down until Windows had booted again. `--with-local-disks` would have avoided that.
+wayBack:
+  title: Migrate back live
+  task: After the maintenance the VM moves back with both options.
+  done: Nobody notices this time.

@@ -1,0 +1,87 @@
+title: Failover messen und Daten retten
+intro: Auf PMX1 laufen zwei replizierte Gäste unter HA, dann verliert er den Strom. Sie messen Ausfallzeit und Datenverlust und retten die nicht replizierten Daten.
+onHardware: Die Befehle sind dieselben. Stellen Sie im BIOS ein, dass der Server nach einem Stromausfall aus bleibt. Sonst startet die Replikation, bevor Sie eingreifen können.
+steps:
+  plug:
+    title: Den Stecker ziehen
+    task: VM 100 und Container 101 werden alle fünf Minuten repliziert. Trennen Sie PMX1 vom Strom. Sobald beide auf PMX2 antworten, zeigt `explain` dort Ausfallzeit und Datenverlust.
+    predict:
+      question: Wie lange wird VM 100 nicht erreichbar sein?
+      options:
+        seconds: Weniger als eine Minute
+        minutes: Eine bis sechs Minuten
+        longer: Mehr als sechs Minuten
+      why: HA braucht 120 bis 150 s, bei Ausfall des Masters etwa eine Minute mehr. Danach muss Windows booten.
+    warnings:
+      failover: VM 100 wurde migriert, es gibt also keinen Failover zu messen. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
+    hints:
+      - "`ha-manager status` auf PMX2 zeigt den Fortschritt."
+      - "Auf PMX2: `explain`. Beide Werte stehen am Ende der Ausgabe bei VM 100."
+    questions:
+      downtime:
+        question: Wie lange war VM 100 nicht erreichbar?
+        why: Die Ausfallzeit reicht vom Stromausfall bis zur ersten Antwort, nicht nur bis „started“.
+        errors:
+          container: Das ist Container 101. Er bootet schneller.
+          data-loss: Das ist der Datenverlust, nicht die Ausfallzeit.
+      delta:
+        question: Wie viele Sekunden an Daten fehlen VM 100 auf PMX2?
+        why: Es fehlt alles zwischen dem letzten replizierten Snapshot und dem Stromausfall.
+        errors:
+          downtime: Das ist die Ausfallzeit. In ihr hat die VM nichts geschrieben, also fehlt daraus auch nichts.
+          sum: Das reicht bis zum Neustart. Geschrieben hat die VM nur, bis der Strom weg war.
+    done: Die Gäste sind vom letzten Replikat gestartet. Was sie danach noch geschrieben hatten, liegt nur auf PMX1.
+  hold:
+    title: Replikation und Failback abschalten
+    task: Lassen Sie PMX1 aus. Deaktivieren Sie auf PMX2 die Replikationsjobs 100-0 und 101-0. Schalten Sie für `vm:100` und `ct:101` die HA-Option `failback` ab, damit sie nicht zurückmigrieren.
+    warnings:
+      off: Sie haben PMX1 zu früh eingeschaltet; die Replikation kann seine Disks überschreiben. Setzen Sie den Schritt zurück.
+    hints:
+      - Jobs verwalten Sie mit `pvesr`, HA-Optionen mit `ha-manager set`.
+      - "Für jeden der beiden Gäste: `pvesr disable JOB` und `ha-manager set RESSOURCE --failback 0`"
+    done: Die fehlenden Minuten liegen auf den Disks von PMX1. Der nächste Replikationslauf hätte sie überschrieben.
+  power-on:
+    title: PMX1 wieder einschalten
+    task: Schalten Sie PMX1 ein und warten Sie, bis er wieder im Cluster ist.
+    predict:
+      question: PMX1 hat noch die alte Disk von VM 100. Was wird er nach dem Booten tun?
+      options:
+        starts: Die VM von dieser Disk starten
+        keeps: Die Disk behalten und nichts starten
+        deletes: Die Disk löschen
+      why: HA hat die Konfiguration der VM nach PMX2 verschoben. PMX1 erfährt das beim Wiedereintritt, bevor er einen Gast starten darf.
+    warnings:
+      held: Die Replikation ist wieder aktiv und wird die alten Disks auf PMX1 überschreiben. Setzen Sie den Schritt zurück.
+    hints:
+      - Wählen Sie „PMX1 einschalten“. `pvecm status` zeigt die Stimmen.
+    done: PMX1 startet die Gäste nicht, denn sie gehören jetzt PMX2. Die alten Disks sind noch vorhanden.
+  rescue:
+    title: Nicht replizierte Daten retten
+    task: Melden Sie sich mit Enter wieder an PMX1 an. Erstellen Sie dort einen Snapshot von tank/vm-100-disk-0 und kopieren Sie ihn nach tank/rescue-100.
+    warnings:
+      held: Die Replikation ist wieder aktiv und wird die alten Disks auf PMX1 überschreiben. Setzen Sie den Schritt zurück.
+      old-snapshot: Sie haben den Replikations-Snapshot kopiert, den auch PMX2 hat. Entfernen Sie die Kopie mit `zfs destroy -r tank/rescue-100` und senden Sie einen neuen Snapshot.
+    hints:
+      - Erstellen Sie einen neuen Snapshot. Dem Replikations-Snapshot fehlen die letzten Änderungen.
+      - "`zfs snapshot DATASET@rescue`, dann `zfs send DATASET@rescue | zfs recv tank/rescue-100`"
+    done: Die Fachabteilung kann die geretteten Daten jetzt vergleichen und nachtragen oder verwerfen. Das Dataset des Containers ließe sich genauso retten.
+  replicate:
+    title: Die Replikation fortsetzen
+    task: Aktivieren Sie auf PMX2 die Jobs 100-0 und 101-0 und warten Sie ihren nächsten Lauf ab.
+    hints:
+      - "Für beide Jobs: `pvesr enable JOB`, dann `pvesr schedule-now JOB`"
+    done: Die alten Disks auf PMX1 sind jetzt überschrieben. Ihre Kopie in tank/rescue-100 bleibt erhalten.
+  home:
+    title: Die Gäste zurückmigrieren
+    task: Migrieren Sie `vm:100` und `ct:101` mit `ha-manager` zurück nach PMX1.
+    hints:
+      - "`ha-manager migrate RESSOURCE NODE`"
+    done: Die VM wurde live migriert, der Container mit einem Neustart. `failback` steht weiterhin auf 0.
+mistake:
+  title: PMX1 zu früh einschalten
+  task: Jemand schaltet PMX1 ein, ohne vorher die Replikation zu deaktivieren.
+  done: Alles ist grün, die Gäste sind sogar von selbst zurückgekehrt. Dabei wurden die alten Disks auf PMX1 überschrieben, und mit ihnen die Minuten vor dem Ausfall. Jetzt hilft nur noch ein Backup.
+wayBack:
+  title: Festhalten, was noch da ist
+  task: Was fehlt, tragen die Anwender nach. Legen Sie vorher eine Kopie des jetzigen Stands beiseite, damit sich beides vergleichen lässt.
+  done: Führen Sie künftig `pvesr disable` aus, bevor Sie den Node einschalten. Nehmen Sie das in Ihren Notfallplan auf.

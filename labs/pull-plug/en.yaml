@@ -1,0 +1,87 @@
+title: Measure a failover and rescue data
+intro: PMX1 runs two replicated guests under HA and loses power. Measure the downtime and data loss, then rescue the unreplicated data.
+onHardware: The commands are the same. Set the BIOS to keep the server off after a power cut. Otherwise replication resumes before you can intervene.
+steps:
+  plug:
+    title: Pull the plug
+    task: VM 100 and container 101 are replicated every five minutes. Cut the power to PMX1. Once both respond on PMX2, run `explain` there to see the downtime and data loss.
+    predict:
+      question: How long will VM 100 be down?
+      options:
+        seconds: Less than a minute
+        minutes: One to six minutes
+        longer: More than six minutes
+      why: HA takes 120 to 150 s, or about a minute longer if the master has failed. Then Windows has to boot.
+    warnings:
+      failover: VM 100 was migrated, so there is no failover to measure. Reset the step and cut the power to PMX1.
+    hints:
+      - "`ha-manager status` on PMX2 shows the progress."
+      - "On PMX2: `explain`. Both values are listed for VM 100 at the end of the output."
+    questions:
+      downtime:
+        question: How long was VM 100 down?
+        why: Downtime runs from the power cut to the first response, not just to “started”.
+        errors:
+          container: That is container 101. It boots faster.
+          data-loss: That is the data loss, not the downtime.
+      delta:
+        question: How many seconds of data is VM 100 missing on PMX2?
+        why: Everything between the last replicated snapshot and the power cut is missing.
+        errors:
+          downtime: That is the downtime. The VM wrote nothing while it was down.
+          sum: That includes the downtime. The VM stopped writing when the power failed.
+    done: The guests restarted from the last replica. Anything they had written after it exists only on PMX1.
+  hold:
+    title: Disable replication and failback
+    task: Leave PMX1 off. On PMX2, disable the replication jobs 100-0 and 101-0. Turn off the HA option `failback` for `vm:100` and `ct:101` so that they do not migrate back.
+    warnings:
+      off: You have powered on PMX1 too early, so replication may overwrite its disks. Reset the step.
+    hints:
+      - Use `pvesr` for the jobs and `ha-manager set` for HA options.
+      - "For each of the two guests: `pvesr disable JOB` and `ha-manager set RESOURCE --failback 0`"
+    done: The missing minutes are on the disks of PMX1. The next replication run would have overwritten them.
+  power-on:
+    title: Bring PMX1 back
+    task: Power on PMX1 and wait until it has rejoined the cluster.
+    predict:
+      question: PMX1 still has the old disk of VM 100. What will it do after booting?
+      options:
+        starts: Start the VM from that disk
+        keeps: Keep the disk and start nothing
+        deletes: Delete the disk
+      why: HA has moved the configuration of the VM to PMX2. PMX1 learns this when it rejoins, before it may start any guest.
+    warnings:
+      held: Replication is enabled again and will overwrite the old disks on PMX1. Reset the step.
+    hints:
+      - Select “Power on PMX1”. `pvecm status` shows the votes.
+    done: PMX1 does not start the guests, because PMX2 owns them now. Their old disks are still there.
+  rescue:
+    title: Rescue the unreplicated data
+    task: Press Enter to log in to PMX1 again. Take a snapshot of tank/vm-100-disk-0 there and copy it to tank/rescue-100.
+    warnings:
+      held: Replication is enabled again and will overwrite the old disks on PMX1. Reset the step.
+      old-snapshot: You have copied the replication snapshot, which PMX2 has too. Remove the copy with `zfs destroy -r tank/rescue-100`, then send a new snapshot.
+    hints:
+      - Take a new snapshot. The replication snapshot does not contain the latest changes.
+      - "`zfs snapshot DATASET@rescue`, then `zfs send DATASET@rescue | zfs recv tank/rescue-100`"
+    done: The data’s owners can now review the rescued changes and merge or discard them. The container’s dataset could be rescued the same way.
+  replicate:
+    title: Resume replication
+    task: On PMX2, enable the jobs 100-0 and 101-0 and wait for their next run.
+    hints:
+      - "For both jobs: `pvesr enable JOB`, then `pvesr schedule-now JOB`"
+    done: The old disks on PMX1 have now been overwritten. Your copy in tank/rescue-100 is safe.
+  home:
+    title: Migrate the guests back
+    task: Use `ha-manager` to migrate `vm:100` and `ct:101` back to PMX1.
+    hints:
+      - "`ha-manager migrate RESOURCE NODE`"
+    done: The VM migrated live and the container restarted. Remember that `failback` is still 0.
+mistake:
+  title: Powering on PMX1 too early
+  task: Someone powers on PMX1 without disabling replication first.
+  done: Everything is green, and the guests have even moved back by themselves. That has overwritten the old disks on PMX1, and with them the minutes before the failure. Only a backup helps now.
+wayBack:
+  title: Keep what is still there
+  task: Users have to re-enter the lost data. Save a copy of the current state first, for comparison.
+  done: Next time, run `pvesr disable` before you power on the node. Add this to your emergency procedure.

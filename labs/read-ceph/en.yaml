@@ -1,0 +1,39 @@
+title: Find Ceph problems in a quorate cluster
+intro: The cluster has quorum, but its storage has two problems. Find and fix both.
+onHardware: "The commands are the same. If the disk is really dead, replace its OSD: `ceph osd out`, `pveceph osd destroy`, new disk, `pveceph osd create`. Before the next disk, wait for HEALTH_OK and ask `ceph osd ok-to-stop`. After ten minutes Ceph takes a missing OSD out by itself; with three nodes that does not help, as there is no fourth place for the third copy."
+steps:
+  disk:
+    title: Read the status of Ceph
+    task: "`pvecm status` says “Quorate: Yes” on PMX1, but a disk has come loose. Run `ceph -s` and `ceph osd tree` to see how Ceph reports this and which OSD (object storage daemon) is affected. Then plug the disk back in."
+    predict:
+      question: What will Ceph need once the disk is back?
+      options:
+        catches-up: "Nothing: it catches up by itself."
+        recreate: You have to recreate the OSD.
+        repair: You have to start a repair.
+      why: The OSD started again and fetched the writes it had missed from the other two.
+    warnings:
+      lowered: The pool vm_nvme is no longer set to three copies. Run `ceph osd pool set vm_nvme size 3`.
+    buttons:
+      plug-disk PMX3 nvme0n1: Plug the disk back in
+    hints:
+      - In `ceph osd tree`, one OSD says “down”.
+      - "`ceph osd tree` lists each OSD below its host. Select “Plug the disk back in” and follow `watch ceph -s`; press Ctrl-C to stop."
+    done: Without the disk, Ceph kept running on two copies. `pvecm status` does not show such problems.
+  pool:
+    title: Fix an unsafe pool setting
+    task: Compare the pools with `ceph osd pool ls detail`. `min_size` is the number of copies required for writes. Correct the pool that differs with `ceph osd pool set`.
+    warnings:
+      other-setting: The pools still differ. Check `ceph osd pool ls detail`, and use `ceph osd pool set` to give each of them `size` 3 and `min_size` 2.
+    hints:
+      - Look for `min_size 1`.
+      - "`ceph osd pool set POOL min_size 2`"
+    done: "`min_size 1` is harmless while everything works. After a second failure, it puts acknowledged data at risk."
+mistake:
+  title: Lowering size to silence the warning
+  task: Someone lowers the `size` of vm_nvme to 2 so that Ceph stops reporting the missing copy.
+  done: "The pool keeps writing and no longer counts as degraded. That is the danger: from now on it keeps only two copies, even once the disk is back, and the next failed disk stops it."
+wayBack:
+  title: Back to three
+  task: Set `size` back to 3, so that Ceph restores the third copy when the disk returns.
+  done: The pool counts as degraded again because a copy is still missing. The warning clears when the disk returns.
