@@ -7,7 +7,7 @@ steps:
     task: "Verknüpfen Sie die drei Bytes mit XOR (⊕): Schreiben Sie sie binär untereinander und zählen Sie pro Spalte die Einsen."
     hints:
       - Ungerade viele Einsen geben 1, gerade viele 0.
-      - "In der Shell: printf '0x%02X\\n' $(({d1} ^ {d2} ^ {d3}))"
+      - "In der Shell: `printf '0x%02X\\n' $(({d1} ^ {d2} ^ {d3}))`"
     questions:
       p:
         question: Welches Paritätsbyte steht auf der vierten Disk?

@@ -7,7 +7,7 @@ steps:
     task: "Combine the three bytes with XOR (⊕): write them in binary, one per row, and count the ones in each column."
     hints:
       - An odd number of ones gives 1, an even number gives 0.
-      - "In a shell: printf '0x%02X\\n' $(({d1} ^ {d2} ^ {d3}))"
+      - "In a shell: `printf '0x%02X\\n' $(({d1} ^ {d2} ^ {d3}))`"
     questions:
       p:
         question: Which parity byte is stored on the fourth disk?
