@@ -4,7 +4,7 @@ import './disk.css';
 import './pool.css';
 import { Status, type Tone } from './Sign.tsx';
 
-export interface Selection {
+interface Selection {
   readonly isSelected: boolean;
   readonly select: () => void;
   /** -1 where arrow keys lead to the button. */
