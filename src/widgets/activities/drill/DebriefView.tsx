@@ -43,9 +43,11 @@ function Answer({ lang, incident, closing: { answer } }: Pick<Props, 'lang' | 'i
   return (
     <p class="drill-answer" data-result={isRight ? 'solved' : 'unsolved'}>
       {isRight ? <CircleCheck /> : <CircleX />}{' '}
-      <Words
-        text={named ? text(isRight ? 'answer.right' : 'answer.wrong', { named }) : text('answer.none')}
-      />
+      <span>
+        <Words
+          text={named ? text(isRight ? 'answer.right' : 'answer.wrong', { named }) : text('answer.none')}
+        />
+      </span>
     </p>
   );
 }
