@@ -16,7 +16,10 @@ function Guest({ controls, guest }: { readonly controls: Controls; readonly gues
       details={ha ? [ha] : []}
     >
       <Sign />
-      <b>{guest.label}</b> <span class="pic-guest-status">{guest.status}</span>{' '}
+      <b>{guest.label}</b>{' '}
+      <span class="pic-guest-status">
+        <span>{guest.status}</span>
+      </span>{' '}
       {ha && <span class="pic-ha">{ha}</span>}
     </Part>
   );
