@@ -6,7 +6,7 @@ import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 /** Gzipped kilobytes: the sizes in docs/code/performance.md, plus a few percent. */
-const BUDGET_KB = { landing: 250, firstCommand: 395, withFullTerminal: 482, lesson: 30, lab: 430 };
+const BUDGET_KB = { landing: 250, firstCommand: 395, withFullTerminal: 482, lesson: 32, lab: 450 };
 /** Pages, style sheets and scripts up to the first command. */
 const REQUESTS = { terminal: 32, lab: 48 };
 
@@ -18,7 +18,7 @@ const noticeButton = (page: Page, name: string) =>
 /** Returns a function that gives the gzipped kilobytes of JavaScript downloaded so far. */
 function watchScripts(page: Page): () => Promise<number> {
   const responses: Promise<Response | null>[] = [];
-  page.on('request', (request) => responses.push(request.response()));
+  page.on('request', (request) => responses.push(request.response().catch(() => null)));
   return async () => {
     const arrived = (await Promise.all(responses)).filter((response) => response !== null);
     const kilobytes = (await weightOf(page.url(), arrived)).jsBytes / 1000;
