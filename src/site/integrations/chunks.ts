@@ -87,7 +87,7 @@ const STARTS = [
   'src/shell/lineeditor/paste-problems.ts',
   'src/widgets/workbench/scene/notice.ts',
   'src/widgets/workbench/scene/task-runner.ts',
-  'src/widgets/workbench/terminal/bench-link.ts',
+  'src/widgets/workbench/scene/bench-link.ts',
 ];
 const SCHEMAS = 'node_modules/zod/mini/index.js';
 const SAVED_RUNS = ['src/course/saved-run.ts', 'src/shell/session/inputs.ts'];

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isOf } from '../../../src/simulator/story/readings.ts';
-import { decodeBenchStart, startWithBench } from '../../../src/widgets/workbench/terminal/bench-link.ts';
+import { decodeBenchStart, startWithBench } from '../../../src/widgets/workbench/scene/bench-link.ts';
 import { fieldsOf, listedHosts, type Sample, SECOND_RELEASE, samplesOf } from '../../released/samples.ts';
 import { openRun } from '../course/open-run.ts';
 

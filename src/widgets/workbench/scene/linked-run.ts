@@ -1,7 +1,7 @@
 /** Plays what the address, or the work that was kept for it, brings for a scene. */
 import type { Fields, PartReading } from '../../ui/frame/fragment.ts';
 import { firstPart } from '../../ui/frame/kept-part.ts';
-import { benchFields, decodeBenchStart, startWithBench } from '../terminal/bench-link.ts';
+import { benchFields, decodeBenchStart, startWithBench } from './bench-link.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /** The field of a link that holds a run. */

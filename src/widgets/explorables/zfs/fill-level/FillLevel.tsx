@@ -5,7 +5,7 @@ import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { terminalLink } from '../../../workbench/terminal/bench-link.ts';
+import { terminalLink } from '../../../workbench/scene/bench-link.ts';
 import { Controls } from './Controls.tsx';
 import { fillStart } from './terminal-start.ts';
 import './fill-level.css';

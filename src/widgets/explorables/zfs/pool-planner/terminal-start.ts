@@ -2,7 +2,7 @@
 
 import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../course/models/pool-planner/model.ts';
-import type { BenchStart } from '../../../workbench/terminal/bench-link.ts';
+import type { BenchStart } from '../../../workbench/scene/bench-link.ts';
 import { poolLines } from '../../../workbench/terminal/pool-lines.ts';
 
 export function journeyStart(journey: Journey): BenchStart {

@@ -12,7 +12,7 @@ import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { terminalLink } from '../../../workbench/terminal/bench-link.ts';
+import { terminalLink } from '../../../workbench/scene/bench-link.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { CaseRows } from './CaseRows.tsx';
 import { PoolTree } from './PoolTree.tsx';

@@ -5,7 +5,7 @@ import { layoutOfKind } from '../../../../course/models/pool-design/edit.ts';
 import type { RemoveCase } from '../../../../course/models/remove-check/case.ts';
 import { groupsOf, isAuxiliary, poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
-import type { BenchStart } from '../../../workbench/terminal/bench-link.ts';
+import type { BenchStart } from '../../../workbench/scene/bench-link.ts';
 import { type LineVdev, poolLines } from '../../../workbench/terminal/pool-lines.ts';
 
 type Disks = LineVdev['disks'];

@@ -2,7 +2,7 @@
 
 import { writeCommand } from '../../../../course/models/pool-design/command-line.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { BenchStart } from '../../../workbench/terminal/bench-link.ts';
+import type { BenchStart } from '../../../workbench/scene/bench-link.ts';
 
 /** The rack's disks and the command that makes the pool; undefined while there is no vdev. */
 export function builderStart(design: Design): BenchStart | undefined {

@@ -10,7 +10,7 @@ import {
   decodeBenchStart,
   encodeBenchStart,
   startWithBench,
-} from '../../../../../src/widgets/workbench/terminal/bench-link.ts';
+} from '../../../../../src/widgets/workbench/scene/bench-link.ts';
 import { openScene } from '../scene/open-scene.ts';
 
 const disk = 4_000_787_030_016;

@@ -25,12 +25,12 @@ import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level
 import { journeyStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
 import { removeStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
 import { builderStart } from '../../../../../src/widgets/explorables/zfs/vdev-builder/terminal-start.ts';
-import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import {
   type BenchStart,
   decodeBenchStart,
   encodeBenchStart,
-} from '../../../../../src/widgets/workbench/terminal/bench-link.ts';
+} from '../../../../../src/widgets/workbench/scene/bench-link.ts';
+import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 
 /** The terminal's node after the link's lines were typed there. */
 function begun(start: BenchStart | undefined) {
