@@ -65,4 +65,3 @@ export const drillFields = {
 
 export type Layout = Readonly<z.infer<typeof layout>>;
 export type NodeRole = z.infer<typeof role>;
-export type VariantFile = z.infer<typeof variant>;
