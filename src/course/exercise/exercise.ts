@@ -5,7 +5,6 @@ import type { Fault } from '../../simulator/hardware/types.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
 import type { Start } from '../start/start.ts';
-import type { ExerciseFile } from './schema.ts';
 
 export type World = Readonly<ShellWorld>;
 
@@ -61,7 +60,7 @@ export interface Step {
   readonly clock?: 'manual' | undefined;
   /** A demo plays it once the goals are met, to show the outcome. */
   readonly verify?: readonly ScriptLine[] | undefined;
-  readonly view?: ExerciseFile['view'];
+  readonly view?: Exercise['view'];
   /** The step changes the cluster, so its goals tell whether it has been played. */
   readonly isMilestone?: boolean | undefined;
   readonly showsOutage?: boolean | undefined;
@@ -76,8 +75,14 @@ export interface Mistake {
   readonly wayBack: Step;
 }
 
-export interface Exercise
-  extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson' | 'minutes' | 'view' | 'needsNewest' | 'tool'> {
+export interface Exercise {
+  readonly id: string;
+  readonly kind: 'lab' | 'drill' | 'demo' | 'exam';
+  readonly lesson?: string | undefined;
+  readonly minutes?: number | undefined;
+  readonly view?: 'cluster' | 'pool' | undefined;
+  readonly needsNewest?: boolean | undefined;
+  readonly tool?: 'arena' | 'block-builder' | undefined;
   readonly lang: Lang;
   readonly title: string;
   readonly intro: string;
