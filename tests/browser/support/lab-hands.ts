@@ -1,19 +1,22 @@
 /** Somebody who does a lab with the keyboard alone: no click, no focus that Tab does not give. */
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import { labName } from '../../../labs/index.ts';
+import { labName, loadSetup } from '../../../labs/index.ts';
 import type { Exercise, Question, Step } from '../../../src/course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
+import { decodeRun, type SavedRun } from '../../../src/course/saved-run.ts';
 import type { Command } from '../../../src/course/script/script.ts';
+import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { toStart } from '../../../src/course/start/start.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
-import { openRun } from '../../unit/course/open-run.ts';
 import { typeOver } from './widgets.ts';
 
 /** Some steps let minutes of the cluster pass. */
 const PATIENT = { timeout: 60_000 };
+const REPLAY_STEP_MS = 60_000;
 
 function oneOf(texts: readonly string[]): RegExp {
   return new RegExp(texts.map((text) => text.replace(/[[\]]/g, '\\$&')).join('|'));
@@ -62,7 +65,7 @@ export class LabHands {
     for (let presses = 0; presses < 60; presses++) {
       const way = await element.evaluate((node) => {
         const here = document.activeElement;
-        if (here === node) return 'there';
+        if (node.contains(here)) return 'there';
         const isBehind = ((here?.compareDocumentPosition(node) ?? 0) & Node.DOCUMENT_POSITION_FOLLOWING) > 0;
         return { isBehind, isTyping: here?.closest('.term-entry') !== null };
       });
@@ -75,7 +78,7 @@ export class LabHands {
   }
 
   async #predict(): Promise<void> {
-    await this.#reach(this.#frame.locator('.lab-predict input').first());
+    await this.#reach(this.#frame.locator('.lab-predict fieldset'));
     await this.#page.keyboard.press('Space');
     await this.#page.keyboard.press('Enter');
   }
@@ -184,6 +187,11 @@ export class LabHands {
   async #world(): Promise<Readonly<ShellWorld>> {
     const { hash } = new URL(await this.link());
     const part = readPart(parseFragment(hash), labName(this.#lab.id));
-    return (await openRun(part.kind === 'fields' ? (part.fields.run ?? '') : '')).world;
+    const decoded = decodeRun(part.kind === 'fields' ? (part.fields.run ?? '') : '');
+    if (!decoded.ok) throw new Error(`The link holds no run: ${decoded.problem}`);
+    const simulation = await loadSimulation(toStart(decoded.run.scenario, decoded.run.seed), loadSetup);
+    simulation.load(decoded.run as SavedRun);
+    while (simulation.isInPast) simulation.replayStep(REPLAY_STEP_MS);
+    return simulation.world;
   }
 }
