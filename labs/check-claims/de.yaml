@@ -47,6 +47,9 @@ steps:
       apart: Die Nodes sind getrennt und das QDevice hat entschieden
     warnings:
       no-tie: "Das ist kein Gleichstand: Beide Nodes müssen laufen und das QDevice erreichen. Setzen Sie den Schritt zurück und schalten Sie nur die beiden Corosync-Switches aus."
+    buttons:
+      switch-off corosync0: Switch „Corosync 1“ ausschalten
+      switch-off corosync1: Switch „Corosync 2“ ausschalten
     hints:
       - Der Cluster verwendet den Algorithmus `ffsplit`.
       - Suchen Sie in `man corosync-qdevice` mit `/ffsplit`. Vergleichen Sie auf beiden Nodes die Zeile „Quorate“ von `pvecm status`.

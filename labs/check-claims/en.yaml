@@ -47,6 +47,9 @@ steps:
       apart: The nodes are separated and the QDevice has decided
     warnings:
       no-tie: "This is not a tie: both nodes must be running and reach the QDevice. Reset the step and power off only the two Corosync switches."
+    buttons:
+      switch-off corosync0: Power off switch “Corosync 1”
+      switch-off corosync1: Power off switch “Corosync 2”
     hints:
       - This cluster uses the `ffsplit` algorithm.
       - Search `man corosync-qdevice` with `/ffsplit`. Compare the “Quorate” line of `pvecm status` on both nodes.
