@@ -1,5 +1,5 @@
 /** Puts checks and faults into words, from the templates in `content/i18n/checks.<lang>.json`. */
-import type { Lang } from '../../availability/notation/language.ts';
+import { type Lang, LOCALES } from '../../availability/notation/language.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Check, NamedCheck } from './check.ts';
 import { type ArgumentKind, kindOf, listOf, vmidOf } from './checks/define.ts';
@@ -19,7 +19,7 @@ export function fill(template: string, values: Values): string {
 }
 
 const joined = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
-  new Intl.ListFormat(lang === 'en' ? 'en-GB' : lang, { type }).format(parts);
+  new Intl.ListFormat(LOCALES[lang], { type }).format(parts);
 
 function argumentText(kind: ArgumentKind, value: unknown, { lang, sentences }: Wording): string {
   if (kind === 'hosts') return joined(listOf(value), lang);

@@ -1,16 +1,16 @@
 /** A lab on its own page: the workbench with the lab's guide. */
 
+import { useRef } from 'preact/hooks';
 import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { useModule } from '../../ui/frame/useModule.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { WorkbenchProps, WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import type { LessonLink } from './guide-props.ts';
 import { labTexts } from './texts.ts';
-import { loadParts, useGuide } from './useGuide.ts';
+import { loadLab, useGuide } from './useGuide.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -29,10 +29,14 @@ interface Props {
 
 function Lab({ id, goal, start, lesson, ...workbench }: Props) {
   const { lang, name, hosts, canBeOlder } = workbench;
-  const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand' });
-  const place = { scene, name, lang, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
-  const { guide, link } = useGuide(id, place);
-  const LabGuide = useModule(loadParts, true)?.LabGuide;
+  const loading = useRef<ReturnType<typeof loadLab>>();
+  const loadMore = () => {
+    loading.current ??= loadLab(id, lang);
+    return loading.current;
+  };
+  const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand', loadMore });
+  const place = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
+  const { guide, LabGuide, link } = useGuide(loadMore, place);
   const step = guide?.lab.steps[guide.view.value.stepIndex];
   return (
     <Workbench

@@ -1,15 +1,16 @@
 /** Finds the work that is kept for a lab, from any page. The entries are those of `frame/kept-part.ts`. */
+
 import { rememberByTab, rememberedByTab } from '../../ui/browser/browser-memory.ts';
 import { workId } from '../../ui/frame/kept-part.ts';
+import { inRootLanguage } from '../../ui/frame/page-path.ts';
 import { recordStore } from '../../ui/record/store.ts';
 
 const keyOf = (path: string, name: string) => `quorate-kept ${path} ${name}`;
-const withoutLanguage = (path: string) => path.replace('/en/', '/');
 
 /** The first release kept a lab's work under its lesson's path. Moves it, unless the lab page has newer work. */
 export function moveLessonWork(name: string, lessonPath: string, labPath: string): boolean {
   const from = keyOf(lessonPath, name);
-  const to = keyOf(withoutLanguage(labPath), name);
+  const to = keyOf(inRootLanguage(labPath), name);
   const work = rememberedByTab(from);
   if (work === null || rememberedByTab(to) !== null) return false;
   rememberByTab(to, work);
@@ -21,7 +22,7 @@ export function moveLessonWork(name: string, lessonPath: string, labPath: string
 /** The address that opens the lab with its kept work; undefined when there is none. */
 export function resumeAddress(name: string, labPath: string): string | undefined {
   if (recordStore.get('runs', workId(labPath, name))) return labPath;
-  const [openedWith, fragment] = rememberedByTab(keyOf(withoutLanguage(labPath), name))?.split('\n') ?? [];
+  const [openedWith, fragment] = rememberedByTab(keyOf(inRootLanguage(labPath), name))?.split('\n') ?? [];
   if (fragment === undefined) return undefined;
   // Work that continued from a link is not restored at the plain address.
   return openedWith === JSON.stringify({ kind: 'absent' }) ? labPath : `${labPath}${fragment}`;

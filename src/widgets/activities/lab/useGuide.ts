@@ -1,7 +1,7 @@
 /** Brings a lab and the page's cluster together. */
 
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
@@ -12,19 +12,25 @@ import type { Guide } from './guide.ts';
 import { moveLessonWork } from './kept-work.ts';
 
 interface LabPlace extends LinkedPlace {
-  readonly lang: Lang;
   readonly hosts: readonly string[];
   /** May the nodes run an older Proxmox VE? */
   readonly canBeOlder: boolean;
   readonly lessonPath: string;
 }
 
-export const loadParts = () => import('./guide-parts.ts');
+/** The guide's code and the exercise. The scene waits for them, so that both are there for the first input. */
+export async function loadLab(id: string, lang: Lang) {
+  const parts = await download(() => import('./guide-parts.ts'));
+  return { ...parts, lab: await parts.loadExercise(id, lang) };
+}
+
+type LoadedLab = Awaited<ReturnType<typeof loadLab>>;
 
 /** The guide of a lab, undefined until it has loaded, and a link to the learner's attempt. */
-export function useGuide(id: string, place: LabPlace) {
-  const { scene, name, lang, hosts, canBeOlder, lessonPath } = place;
+export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
+  const { scene, name, hosts, canBeOlder, lessonPath } = place;
   const guide = useSignal<Guide | undefined>(undefined);
+  const pane = useRef<LoadedLab['LabGuide']>();
   useEffect(() => void moveLessonWork(name, lessonPath, location.pathname), [name]);
   const session = useExercise({
     ...place,
@@ -38,13 +44,14 @@ export function useGuide(id: string, place: LabPlace) {
     const desk = deskOf(scene, hosts);
     const release = desk.hold();
     const all = Promise.all([
-      download(loadParts).then(async (parts) => ({ ...parts, lab: await parts.loadExercise(id, lang) })),
+      load(),
       session.open().then(() => (canBeOlder ? followRelease(scene) : undefined)),
     ]);
-    void all.then(([{ Guide: LabGuide, recordEvents, loadWhenIdle, lab }]) => {
+    void all.then(([{ Guide, LabGuide, recordEvents, loadWhenIdle, lab }]) => {
       if (isGone) return;
       const record = recordEvents(lab, scene);
-      guide.value = new LabGuide(lab, scene, desk, (event) => {
+      pane.current = LabGuide;
+      guide.value = new Guide(lab, scene, desk, (event) => {
         record(event);
         session.save();
       });
@@ -56,6 +63,6 @@ export function useGuide(id: string, place: LabPlace) {
       isGone = true;
       stop?.();
     };
-  }, [id, scene]);
-  return { guide: guide.value, link: session.link };
+  }, [scene]);
+  return { guide: guide.value, LabGuide: pane.current, link: session.link };
 }

@@ -74,6 +74,7 @@ export function ClusterPicture(props: Props) {
       return adapt?.(view) ?? view;
     },
     [conceal, adapt],
+    initial !== undefined,
   );
   return (
     <PictureFrame

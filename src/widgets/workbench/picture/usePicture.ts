@@ -43,6 +43,8 @@ export function usePicture<View>(
   lang: Lang,
   build: (model: Model, world: World) => View,
   dependencies: readonly unknown[],
+  /** A view is shown already, so the first update can give way to a command that is waiting. */
+  hasInitialView = false,
 ): Picture<View> {
   const [view, setView] = useState<View>();
   const [error, setError] = useState<string>();
@@ -72,7 +74,8 @@ export function usePicture<View>(
       report(cause);
     };
     const schedule = () => {
-      timer ??= setTimeout(() => update().catch(fail), nextAtMs - performance.now());
+      const delayMs = hasInitialView && shown === '' ? MIN_INTERVAL_MS : nextAtMs - performance.now();
+      timer ??= setTimeout(() => update().catch(fail), delayMs);
     };
     refresh.current = () => {
       clearTimeout(timer);

@@ -21,6 +21,8 @@ export interface SceneOptions {
   readonly pace?: Exclude<Pace, 'event'>;
   /** With `on-demand`, an input that needs a missing program takes effect after its download, not within `apply`. */
   readonly programs?: 'all' | 'on-demand';
+  /** Loads what else must be there when the first run begins. */
+  readonly loadMore?: () => Promise<unknown>;
 }
 
 const scenes = new Map<string, ClusterScene>();
@@ -49,7 +51,14 @@ export function loadAllPrograms(): Promise<unknown> {
   return download(() => import('../../../shell/programs/index.ts'));
 }
 
-function makeScene({ scenario, lang, seed, pace = '1', programs = 'all' }: SceneOptions): ClusterScene {
+function makeScene({
+  scenario,
+  lang,
+  seed,
+  pace = '1',
+  programs = 'all',
+  loadMore,
+}: SceneOptions): ClusterScene {
   return new Scene<ShellWorld>({
     start: toStart(scenario, seed),
     pace,
@@ -57,6 +66,7 @@ function makeScene({ scenario, lang, seed, pace = '1', programs = 'all' }: Scene
       const [{ clusterRuntime }] = await Promise.all([
         download(() => import('./cluster-scene.ts')),
         programs === 'all' && loadAllPrograms(),
+        loadMore?.(),
       ]);
       return clusterRuntime(lang);
     },
