@@ -8,7 +8,7 @@ import { chooseInMenu } from './support/workbench.ts';
 /** Gzipped kilobytes: the sizes in docs/code/performance.md, plus a few percent. */
 const BUDGET_KB = { landing: 250, firstCommand: 395, withFullTerminal: 482, lesson: 32, lab: 450 };
 /** Pages, style sheets and scripts up to the first command. */
-const REQUESTS = { terminal: 32, lab: 48 };
+const REQUESTS = { terminal: 32, lab: 46 };
 
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
