@@ -102,9 +102,11 @@ export function useExercise(options: ExerciseOptions): ExerciseSession {
     save: () => autosave.soon(0),
     link() {
       const run = scene.save();
-      const more = latest.current.fields?.() ?? linkedFields(latest.current);
+      const own = latest.current.fields?.();
+      // The fields that came with the run include the run as it was then.
+      const linked = own ? undefined : linkedFields(latest.current);
       // Until the cluster has arrived, the address says what it will be.
-      return run === undefined ? location.href : linkWith(name, { [RUN_FIELD]: run, ...more });
+      return run === undefined ? location.href : linkWith(name, { ...linked, [RUN_FIELD]: run, ...own });
     },
   };
 }
