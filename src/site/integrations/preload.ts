@@ -55,6 +55,9 @@ function withPreloads(
   const links = [...new Set([...files, ...withImports(html.match(PAGE_SCRIPT) ?? [])])].map(
     (file) => `<link rel="modulepreload" href="${base}${file}">`,
   );
+  // Otherwise the browser lays out and paints the half-parsed workbench several times.
+  const id = / id="([^"]+)"/.exec(WORKBENCH_PAGE.exec(html)?.[0] ?? '')?.[1];
+  if (id) links.push(`<link rel="expect" href="#${id}" blocking="render">`);
   return html.replace('</head>', () => `${links.join('')}</head>`);
 }
 
