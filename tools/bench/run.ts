@@ -77,7 +77,10 @@ function site(): Promise<string> {
 const parts = new Map<string, () => unknown>([
   ['pages', async () => weighPages(await site(), PAGES)],
   ['lessons', async () => measureLessons(await site())],
-  ['cold-load', async () => measureColdLoad(await site(), values.beside && (await serve(values.beside)), values.only)],
+  [
+    'cold-load',
+    async () => measureColdLoad(await site(), values.beside && (await serve(values.beside)), values.only),
+  ],
   ['interactions', async () => measureInteractions(await site())],
   ['demo-heap', async () => measureDemoHeap(await site())],
   ['deck', async () => measureDeck(await site())],

@@ -11,7 +11,7 @@ export interface Problem {
   readonly message: string;
 }
 
-export class ExerciseError extends Error implements Problem {
+class ExerciseError extends Error implements Problem {
   readonly path: Path;
   readonly row: number | undefined;
 

@@ -1,7 +1,10 @@
 /** What has happened since the learner took over, and what it has cost the guests. */
+
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
+import { guestConfig, locateGuest } from '../../../simulator/guests/config.ts';
 import { downtimes } from '../../../simulator/guests/heartbeat.ts';
 import type { EventType, SimEvent } from '../../../simulator/kernel/types.ts';
+import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
 import type { World } from '../exercise.ts';
@@ -32,8 +35,27 @@ export function lossesOf(world: World, vmid: string) {
   return (world.guests.lostData[vmid] ?? []).filter(({ foundAtMs }) => foundAtMs >= takeoverMs(world));
 }
 
-/** Is a disk of the guest in a pool of this host that is imported, or still has a label on a data disk? */
+/** False for a guest without a disk, and for one on Ceph. */
+function hasUsedZfs(world: World, vmid: string): boolean {
+  const guest = locateGuest(world, vmid);
+  if (!guest) return true;
+  const values = Object.values(guestConfig(world, guest.host, guest.type, vmid, guest.node) ?? {}).map(
+    String,
+  );
+  const storages = storagesOf(world, guest.host).filter(({ type }) => type === 'zfspool');
+  const pools = Object.values(world.zfs).flatMap((host) => Object.values(host.pools));
+  return (
+    storages.some(({ id }) => values.some((value) => value.startsWith(`${id}:`))) ||
+    pools.some(({ history }) => history.some(({ line }) => line.includes(`-${vmid}-disk-`)))
+  );
+}
+
+/**
+ * Is a disk of the guest in a pool of this host that is imported, or still has a label on a data disk?
+ * A guest that never had a disk on ZFS lacks none.
+ */
 export function hasDiskOn(world: World, host: string, vmid: string): boolean {
+  if (!hasUsedZfs(world, vmid)) return true;
   const { pools = {}, labels = {} } = world.zfs[host] ?? {};
   const labelled = new Set(Object.values(labels).map((written) => written.at(-1)?.vdevGuid));
   const exists = (pool: Pool) =>
@@ -43,7 +65,7 @@ export function hasDiskOn(world: World, host: string, vmid: string): boolean {
     (pool) =>
       pool.state !== 'destroyed' &&
       exists(pool) &&
-      Object.keys(pool.content.datasets).some((name) => name.includes(`/vm-${vmid}-disk-`)),
+      Object.keys(pool.content.datasets).some((name) => name.includes(`-${vmid}-disk-`)),
   );
 }
 

@@ -16,6 +16,9 @@ import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import releasedSteps from '../../../released/lab-steps.json' with { type: 'json' };
 
+const ZFS = 'zpool create t sda; pvesm add zfspool vmdata --pool t';
+const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
+
 const play = (simulation, script) => expect(runAtOnce(parseSolution(script), simulation)).toBeUndefined();
 
 describe('a check', () => {
@@ -79,6 +82,21 @@ describe('a check', () => {
     play(simulation, `${script}\n@ advance 2m`);
     expect(holds(simulation.world)).toBe(!before);
   });
+});
+
+it.each([
+  ['without a disk', 'pair', 'qm create 100', false],
+  ['on Ceph', 'trio-ceph', 'qm status 100', false],
+  ['in a container', 'pair', `${ZFS}; pct create 100 ${TEMPLATE} --rootfs vmdata:4`, false],
+  [
+    'whose disk was deleted',
+    'pair',
+    `${ZFS}; qm create 100 --scsi0 vmdata:4; qm disk unlink 100 --idlist scsi0 --force`,
+    true,
+  ],
+])('says whether a guest %s has lost data', (_, cluster, command, hasLost) => {
+  const { world } = simulationOf({ cluster, setup: command.split('; ').map((part) => `PMX1# ${part}`) });
+  expect(predicateOf(readCheck({ 'guest-lost-data': 100 }), {})(world)).toBe(hasLost);
 });
 
 describe('an attempt', () => {

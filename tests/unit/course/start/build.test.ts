@@ -94,7 +94,7 @@ describe('a setup', () => {
     const load = (...setup: SetupEntry[]) => loadSimulation({ cluster: 'empty-pair', setup }, loadSetup);
     expect(memberCount((await load({ demo: 'join' })).world, 'PMX1')).toBe(1);
     expect(memberCount((await load({ lab: 'LAB-02' })).world, 'PMX1')).toBe(2);
-    await expect(load({ lab: 'LAB-99' })).rejects.toThrow("no cluster lab 'LAB-99'");
+    await expect(load({ lab: 'LAB-99' })).rejects.toThrow("no exercise 'LAB-99'");
     await expect(load('@ fault power-off PMX2', { lab: 'LAB-02' })).rejects.toThrow('PMX2 is down');
   }, 30_000);
 });
