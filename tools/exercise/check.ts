@@ -1,6 +1,6 @@
 /** Validates an exercise and plays it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { codeOf, compileSource, type ExerciseSource, MAIN_FILE, readExercise } from '../../labs/files.ts';
 import { FALLBACK_LANGUAGE } from '../../src/availability/notation/language.ts';
 import { rehearseTicket } from '../../src/course/drill/rehearse.ts';
@@ -12,6 +12,8 @@ const DEPTH_MAX = 3;
 
 /** The path itself, or the exercise folders and `*.exercise.yaml` files below it. */
 export function exercisesAt(path: string, depth = 0): readonly string[] {
+  const isTexts = /(^|[\\/])[a-z]{2,3}\.yaml$/.test(path) && existsSync(join(dirname(path), MAIN_FILE));
+  if (isTexts) return [dirname(path)];
   if (!statSync(path, { throwIfNoEntry: false })?.isDirectory() || existsSync(join(path, MAIN_FILE)))
     return [path];
   return readdirSync(path, { withFileTypes: true }).flatMap((entry) => {

@@ -1,10 +1,13 @@
 /** `npm run exercise`: the `check` of the installed command, and what needs the repository. */
+
 import { writeFileSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { LABS_FOLDER } from '../../labs/files.ts';
 import { exercise } from './command.ts';
 import { generatedFiles } from './generated.ts';
 import { createLab } from './new.ts';
+import { repositoryProblems } from './repository.ts';
 import { CHECK_OPTIONS, CHECK_USAGE } from './usage.ts';
 
 const DEFAULT_LESSON = 'L0.1';
@@ -16,6 +19,13 @@ const USAGE = `Usage:
 
 ${CHECK_OPTIONS}`;
 
+async function check(paths: readonly string[]): Promise<void> {
+  await exercise(['check', ...paths]);
+  const isBuiltIn = paths.some((path) => !relative(resolve(LABS_FOLDER), resolve(path)).startsWith('..'));
+  const problems = isBuiltIn ? await repositoryProblems() : [];
+  if (problems.length > 0) throw new Error(problems.join('\n'));
+}
+
 async function main(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArgs({
     args: [...args],
@@ -24,7 +34,7 @@ async function main(args: readonly string[]): Promise<void> {
   });
   const [action, name, ...more] = positionals;
   if (values.help) console.log(USAGE);
-  else if (action === 'check' && name) await exercise(positionals);
+  else if (action === 'check' && name) await check(positionals.slice(1));
   else if (action === 'new' && name && more.length === 0)
     console.log(createLab(LABS_FOLDER, name, values.lesson));
   else if (action === 'schema')

@@ -1,24 +1,30 @@
-/** Finds hosts and guests that an exercise names but that never exist when it is played. */
+/** Finds hosts, guests, pools and units that an exercise names but that never exist when it is played. */
+
 import { whyRefused } from '../../simulator/hardware/faults.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
+import { unitDefinition, unitName } from '../../simulator/os/unit-table.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { kindOf, listOf, vmidOf } from './checks/define.ts';
 import type { Values, World } from './exercise.ts';
 import type { Path, Problem } from './problem.ts';
 import { fill } from './sentence.ts';
+import { suggestion } from './suggestion.ts';
 
 export interface PlacedCheck {
   readonly check: WrittenCheck;
   readonly path: Path;
 }
 
-function* named(checks: readonly PlacedCheck[], wanted: 'host' | 'guest', values: Values) {
+function* named(checks: readonly PlacedCheck[], wanted: 'host' | 'guest' | 'pool' | 'unit', values: Values) {
   for (const { check, path } of checks)
     for (const leaf of leavesOf(readCheck(check))) {
       if (leaf.kind === 'own') continue;
       for (const [parameter, kind] of Object.entries(leaf.definition.parameters))
-        if (kindOf(kind).startsWith(wanted) && leaf.args[parameter] !== undefined)
+        if (
+          (kindOf(kind).startsWith(wanted) || (parameter === wanted && !leaf.name.startsWith('ceph-'))) &&
+          leaf.args[parameter] !== undefined
+        )
           for (const name of listOf(leaf.args[parameter]))
             yield { name: fill(name, values), path: [...path, leaf.name] };
     }
@@ -56,6 +62,25 @@ export function unknownGuests(
       path,
       message: `There is no guest ${name} after the setup or any solution. ${others}`,
     }));
+}
+
+export function unknownPools(
+  checks: readonly PlacedCheck[],
+  existing: ReadonlySet<string>,
+  values: Values,
+): readonly Problem[] {
+  return [...named(checks, 'pool', values)]
+    .filter(({ name }) => !existing.has(name))
+    .map(({ name, path }) => ({
+      path,
+      message: `There is no pool '${name}' after the setup or any solution.${suggestion(name, [...existing])}`,
+    }));
+}
+
+export function unknownUnits(checks: readonly PlacedCheck[], values: Values): readonly Problem[] {
+  return [...named(checks, 'unit', values)]
+    .filter(({ name }) => !unitDefinition(unitName(name)))
+    .map(({ name, path }) => ({ path, message: `The simulator has no service '${name}'.` }));
 }
 
 export function whyNoFault(world: World, fault: Fault): string | undefined {

@@ -11,8 +11,9 @@ export const DEMO_ID = 'live-demo';
 export function playStep(
   { solution, goals, guards, timeoutMs }: Step,
   stage: Pick<Stage, 'world' | 'apply'>,
+  isStrict = false,
 ): Failure | undefined {
-  return runAtOnce(solution, stage, { goals: [...goals, ...guards], timeoutMs });
+  return runAtOnce(solution, stage, { goals: [...goals, ...guards], timeoutMs, isStrict });
 }
 
 /** The id of the exercise that a Start refers to. */

@@ -1,5 +1,5 @@
 /** Reads one YAML file of an exercise within fixed limits, and finds the line of a place in it. */
-import { isMap, isNode, isScalar, isSeq, Lexer, LineCounter, Parser, parseDocument } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, Lexer, LineCounter, Parser, parseDocument, visit } from 'yaml';
 import { isObject } from '../record/sections.ts';
 import type { Path } from './problem.ts';
 
@@ -11,6 +11,15 @@ const ALIASES_MAX = 200;
 
 const TOO_DEEP = `The file is nested more than ${DEPTH_MAX} levels deep.`;
 const TOO_MANY_ALIASES = 'The aliases of the file expand to too many values.';
+
+const QUOTE = 'Put a text in quotes if it contains ": " or begins with a symbol such as a backtick.';
+
+/** By error code of the parser. */
+const ADVICE: Readonly<Record<string, string>> = {
+  BLOCK_AS_IMPLICIT_KEY: `${QUOTE} Otherwise check the indentation.`,
+  BAD_SCALAR_START: QUOTE,
+  MULTILINE_IMPLICIT_KEY: "Check the indentation, and write '|' before a script of several lines.",
+};
 
 export class YamlError extends Error {
   readonly line: number;
@@ -69,10 +78,21 @@ function offsetOf(
   return (rest.length > 0 && offsetOf(child, rest)) || { offset: head.range[0], isBlock };
 }
 
+/** Undoes what copying from a web page or a chat does: a code fence, and no-break spaces in the indentation. */
+function normalised(text: string): string {
+  return text
+    .replace(/^\ufeff+/, '')
+    .replace(/\r*\n|\r/g, '\n')
+    .replace(/^```\w* *$/gm, '')
+    .replace(/^[ \u00a0]*(?:-[ \u00a0]+)?(?:[\w-]+:[ \u00a0]+)?/gm, (start) =>
+      start.replaceAll('\u00a0', ' '),
+    );
+}
+
 /** @throws YamlError that names the line. */
 export function readYaml(text: string): YamlFile {
   if (text.length > BYTES_MAX) throw new YamlError('The file is larger than 1 MB.');
-  const source = text.replace(/^\ufeff+/, '').replace(/\r*\n|\r/g, '\n');
+  const source = normalised(text);
   checkShape(source);
   const lineCounter = new LineCounter();
   const document = parseDocument(source, {
@@ -84,8 +104,20 @@ export function readYaml(text: string): YamlFile {
   const [error] = [...document.errors, ...document.warnings];
   if (error) {
     const message = error.code === 'MULTIPLE_DOCS' ? 'The file holds more than one document' : error.message;
-    throw new YamlError(`This is not valid YAML: ${message}.`, lineCounter.linePos(error.pos[0]).line);
+    throw new YamlError(
+      `This is not valid YAML: ${message}. ${ADVICE[error.code] ?? ''}`.trim(),
+      lineCounter.linePos(error.pos[0]).line,
+    );
   }
+  visit(document, {
+    Scalar(_, { type, comment = '', range }) {
+      if (type === 'PLAIN' && /^\d/.test(comment ?? ''))
+        throw new YamlError(
+          "YAML drops everything from ' #' on. Put the text in quotes.",
+          lineCounter.linePos(range?.[0] ?? 0).line,
+        );
+    },
+  });
   let data: unknown;
   try {
     data = document.toJS({ maxAliasCount: ALIASES_MAX });

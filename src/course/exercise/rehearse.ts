@@ -5,13 +5,20 @@ import { clusterGuests } from '../../simulator/guests/config.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { describeFailure, runAtOnce } from '../script/run.ts';
-import type { ScriptLine } from '../script/script.ts';
+import { ScriptError, type ScriptLine } from '../script/script.ts';
 import { buildStart } from '../start/build.ts';
 import type { Start } from '../start/start.ts';
 import { runAsync } from '../task.ts';
 import type { Exercise, Question, Step, Values, World } from './exercise.ts';
 import { checksOf } from './lint.ts';
-import { unknownGuests, unknownHosts, unknownParts, whyNoFault } from './names.ts';
+import {
+  unknownGuests,
+  unknownHosts,
+  unknownParts,
+  unknownPools,
+  unknownUnits,
+  whyNoFault,
+} from './names.ts';
 import { playStep, referencedSetup } from './play.ts';
 import { type Path, type Problem, problemOf } from './problem.ts';
 import type { ExerciseFile } from './schema.ts';
@@ -24,9 +31,14 @@ const SCRIPT_MS_MAX = 86_400_000;
 const isDone = ({ goals, guards }: Step, world: World) =>
   [...goals, ...guards].every(({ isMet }) => isMet(world));
 
+function whyUnfilled(text: string): string | undefined {
+  const [placeholder] = /\{\w+\}/.exec(text.replace(/`[^`]*`/g, '')) ?? [];
+  return placeholder && `The placeholder ${placeholder} has no value.`;
+}
+
 function whyUnsound(asked: LocalQuestion): string | undefined {
-  const unfilled = /\{\w+\}/.exec(JSON.stringify(asked).replace(/`[^`]*`/g, ''));
-  if (unfilled) return `The placeholder ${unfilled[0]} has no value.`;
+  const unfilled = whyUnfilled(JSON.stringify(asked));
+  if (unfilled) return unfilled;
   if (asked.type === 'numeric') {
     if (asked.typical.some(({ why }) => why === '')) return 'A typical error has no text.';
     return Number.isFinite(asked.value) ? undefined : 'The answer is not a number.';
@@ -83,17 +95,33 @@ function verify({ verify: lines = [], timeoutMs }: Step, run: Run, path: Path): 
   return failure && { path, row: failure.row, message: describeFailure(failure) };
 }
 
+function printedSince({ output }: World, from: number, streams: readonly string[]): readonly string[] {
+  const chunks = output.slice(from).filter(({ stream }) => streams.includes(stream));
+  return chunks
+    .map(({ text }) => text)
+    .join('')
+    .split(/\r?\n/)
+    .filter((line) => line !== '');
+}
+
+/** A solution's commands may fail, so their errors matter only when it misses its goals. */
+function errorsSince(world: World, from: number): string {
+  const [first] = printedSince(world, from, ['stderr']);
+  return first === undefined ? '' : ` Its first error was: ${first}`;
+}
+
 /** Plays a step's solution on the run. */
 export function solve(step: Step, run: Run, path: Path): Problem | undefined {
   const place = [...path, 'solution'];
   if (totalWait(step.solution) > SCRIPT_MS_MAX)
     return { path: place, message: 'A solution may wait for at most 24 hours.' };
   try {
-    const failure = playStep(step, run);
+    const from = run.world.output.length;
+    const failure = playStep(step, run, true);
     if (!failure) return verify(step, run, [...path, 'verify']);
     const isAtEnd = failure.kind === 'check' && failure.row === undefined;
     const message = isAtEnd
-      ? `The solution does not reach its goals. Not met: ${failure.reasons.join('; ')}.`
+      ? `The solution does not reach its goals. Not met: ${failure.reasons.join('; ')}.${errorsSince(run.world, from)}`
       : describeFailure(failure);
     return { path: place, row: failure.row, message };
   } catch (error) {
@@ -119,20 +147,35 @@ function guestsIn(world: World): readonly string[] {
 }
 
 function* stepProblems(exercise: Exercise, file: ExerciseFile, run: Run, values: Values): Generator<Problem> {
-  const guests = new Set(guestsIn(run.world));
+  const guests = new Set<string>();
+  const pools = new Set<string>();
+  const note = (world: World) => {
+    for (const guest of guestsIn(world)) guests.add(guest);
+    for (const host of Object.values(world.zfs))
+      for (const { name } of Object.values(host.pools)) pools.add(name);
+  };
+  note(run.world);
   for (const [index, step] of exercise.steps.entries()) {
     const path = ['steps', index];
     const { waiting = false, solution } = file.steps[index] ?? {};
     if (exercise.mistake?.at === step.id) {
       const copy = run.fork();
       yield* mistakeProblems(exercise, copy);
-      for (const guest of guestsIn(copy.world)) guests.add(guest);
+      note(copy.world);
     }
     const onlyAsks = step.questions.length > 0 && solution === undefined;
     const message = exercise.kind === 'demo' ? undefined : whyTooEasy(step, run, waiting || onlyAsks);
     if (message) yield { path, message };
+    for (const [number, { id, goal, isMet }] of step.advice.entries()) {
+      const isOpen = step.goals.some((one) => one.id === (goal ?? one.id) && !one.isMet(run.world));
+      if (isOpen && isMet(run.world))
+        yield {
+          path: [...path, 'advice', number],
+          message: `The advice '${id}' is shown before the learner has done anything.`,
+        };
+    }
     const failed = solve(step, run, path);
-    for (const guest of guestsIn(run.world)) guests.add(guest);
+    note(run.world);
     if (failed) {
       const own = checksOf(file).filter((check) => check.path[0] === 'steps' && check.path[1] === index);
       yield* [...unknownGuests(own, guests, values), failed];
@@ -141,6 +184,7 @@ function* stepProblems(exercise: Exercise, file: ExerciseFile, run: Run, values:
     yield* questionProblems(step, run.world, path);
   }
   yield* unknownGuests(checksOf(file), guests, values);
+  yield* unknownPools(checksOf(file), pools, values);
 }
 
 function nameProblems(
@@ -153,6 +197,7 @@ function nameProblems(
   return [
     ...unknownParts(setups[file.revision ?? 1] ?? [], world, ['start', 'setup']),
     ...unknownHosts(checksOf(file), world, values),
+    ...unknownUnits(checksOf(file), values),
     ...steps.flatMap(({ solution, verify: lines = [], buttons }, index) => [
       ...unknownParts(solution, world, ['steps', index, 'solution']),
       ...unknownParts(lines, world, ['steps', index, 'verify']),
@@ -172,6 +217,20 @@ function build(exercise: Exercise, start: Start): Promise<Run> {
   return runAsync(buildStart(start, { define: shellDefinition, loadSetup }));
 }
 
+function unfilledTexts({ title, intro, steps }: Exercise): readonly Problem[] {
+  const texts = [
+    { path: ['texts'], text: `${title} ${intro}` },
+    ...steps.map((step, index) => ({
+      path: ['steps', index],
+      text: [step.title, step.task, step.done, ...step.hints].join(' '),
+    })),
+  ];
+  return texts.flatMap(({ path, text }) => {
+    const message = whyUnfilled(text);
+    return message ? [{ path, message }] : [];
+  });
+}
+
 /** `exercise` is `file` bound with `values`. */
 export async function rehearse(
   exercise: Exercise,
@@ -179,6 +238,8 @@ export async function rehearse(
   values: Values = {},
 ): Promise<readonly Problem[]> {
   const { start, steps } = exercise;
+  const unfilled = unfilledTexts(exercise);
+  if (unfilled.length > 0) return unfilled;
   if (!start) return steps.flatMap((step, index) => [...questionProblems(step, undefined, ['steps', index])]);
   let place: Path = ['start', 'cluster'];
   let run: Run;
@@ -186,13 +247,17 @@ export async function rehearse(
     const { workload: _, setup: __, ...bare } = start;
     const misnamed = nameProblems(exercise, file, (await build(exercise, bare)).world, values);
     if (misnamed.length > 0) return misnamed;
-    place = ['start'];
+    place = ['start', 'workload'];
+    const prepared = await build(exercise, { ...start, setup: [] });
+    place = ['start', 'setup'];
+    const setup = exercise.setups[file.revision ?? 1] ?? [];
+    if (totalWait(setup) > SCRIPT_MS_MAX) throw new Error('A setup may take at most 24 hours.');
+    const failure = runAtOnce(setup, prepared, { isStrict: true });
+    if (failure) throw new ScriptError(describeFailure(failure), failure.row);
     run = await build(exercise, start);
   } catch (error) {
     const { row, message } = problemOf(error, place);
-    return [
-      { path: row === undefined ? place : ['start', 'setup'], row, message: `The setup fails: ${message}` },
-    ];
+    return [{ path: place, row, message: `The setup fails: ${message}` }];
   }
   return [...stepProblems(exercise, file, run, values)];
 }

@@ -1,12 +1,20 @@
 /** The exercise format. `docs/authoring/exercises.md` describes it, and `npm run exercise -- schema` derives the JSON Schema. */
+
 import { z } from 'zod';
+import { RELEASES } from '../../simulator/scenarios/releases.ts';
 import { answerUnits } from '../quiz/unit.ts';
 import { startSchema } from '../start/schema.ts';
 import { drillFields } from './drill-schema.ts';
 import { check, checkWith, fields, id, lesson, listById, questionId, script, span } from './schema-parts.ts';
 import { textsSchema } from './texts-schema.ts';
 
-const { cluster, release, seed, workload } = startSchema.shape;
+const { cluster, seed, workload } = startSchema.shape;
+
+/** YAML reads `8.4` as a number. */
+const release = z
+  .literal([...RELEASES, ...RELEASES.map(Number)], `Expected one of ${RELEASES.join(', ')}.`)
+  .transform((written) => RELEASES.find((known) => known === String(written)))
+  .optional();
 
 const start = fields({ cluster, release, seed, workload, setup: script.optional() });
 
@@ -73,7 +81,7 @@ const demonstration = { solution: script.optional(), goals, timeout };
 export const exerciseSchema = fields({
   $schema: z.string().optional(),
   format: z.literal('quorate-exercise', "Expected 'format: quorate-exercise'."),
-  version: z.literal(1, 'Expected version 1. A higher version needs a newer Quorate.'),
+  version: z.literal([1, '1'], 'Expected version 1. A higher version needs a newer Quorate.'),
   id: z.string().regex(/^[a-z][a-z\d.-]{0,62}$/i, 'Expected an id of letters, digits, dots and hyphens.'),
   kind: z.enum(['lab', 'drill', 'demo', 'exam']),
   lesson: lesson.optional(),

@@ -2,18 +2,17 @@
 import { z } from 'zod';
 import { fields, id, questionId } from './schema-parts.ts';
 
+const TEXT = 'Expected a text. Put it in quotes if it contains ": ", or is true, false or a decimal number.';
 const text = z
-  .string('Expected a text. Put it in quotes if it contains ": " or is a number.')
-  .trim()
-  .min(1)
-  .max(10_000);
+  .union([z.string().trim().min(1).max(10_000), z.int().transform(String)], TEXT)
+  .meta({ id: 'text' });
 const byId = <Value extends z.ZodType>(value: Value) => z.record(id, value);
 
 const question = fields({
   question: text,
   /** Follows the right answer. For a choice, it follows every option that has no `why` of its own. */
   why: text,
-  options: byId(z.union([text, fields({ text, why: text.optional() })])),
+  options: byId(z.union([text, fields({ text, why: text.optional() })], TEXT)),
   errors: byId(text),
   pairs: byId(fields({ left: text, right: text, why: text })),
 })

@@ -1,5 +1,7 @@
 /** Checks data against the exercise schema and names the place of each problem. */
+
 import type { z } from 'zod';
+import { isObject } from '../record/sections.ts';
 import type { Path, Problem } from './problem.ts';
 import { type ExerciseFile, exerciseSchema } from './schema.ts';
 
@@ -22,9 +24,11 @@ function problemsOf(issue: z.core.$ZodIssue, parent: Path): readonly Problem[] {
   const name = path.findLast((key) => typeof key === 'string');
   if (name === undefined && issue.code === 'invalid_type')
     return [{ path, message: "This is not an exercise. One begins with 'format: quorate-exercise'." }];
-  return [
-    { path, message: isMissing ? `'${name}' is missing.` : `${name ? `${name}: ` : ''}${issue.message}` },
-  ];
+  if (isMissing) return [{ path, message: `'${name}' is missing.` }];
+  const isPlaceholder = isObject(issue.input) && Object.values(issue.input).every((value) => value === null);
+  const cause = issue.message === 'Invalid input' ? 'This kind of value is not allowed here.' : issue.message;
+  const advice = isPlaceholder ? " Put a value that begins with '{' in quotes." : '';
+  return [{ path, message: `${name ? `${name}: ` : ''}${cause}${advice}` }];
 }
 
 export function validateExercise(

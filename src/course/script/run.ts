@@ -48,6 +48,8 @@ export interface RunOptions {
   readonly host?: string;
   /** Virtual time that each command, and each wait for a condition, may take. */
   readonly timeoutMs?: number | undefined;
+  /** A command must not be typed as the answer to a question of the one before it. */
+  readonly isStrict?: boolean | undefined;
   /** Waited for after the last line. */
   readonly goals?: readonly Condition[];
 }
@@ -60,9 +62,11 @@ class Runner {
   /** By host: commands whose end is still to be checked. One may be waiting for a `HOST< answer` line. */
   readonly #running = new Map<string, Running>();
   readonly #recorded: Command[] = [];
+  readonly #isStrict: boolean;
   #host: string;
 
-  constructor(target: Target, { host, timeoutMs = DEFAULT_TIMEOUT_MS }: RunOptions) {
+  constructor(target: Target, { host, timeoutMs = DEFAULT_TIMEOUT_MS, isStrict = false }: RunOptions) {
+    this.#isStrict = isStrict;
     this.#target = target;
     this.#timeoutMs = timeoutMs;
     this.#host = host ?? Object.keys(target.world.hardware.hosts)[0] ?? '';
@@ -138,6 +142,9 @@ class Runner {
     const earlier = this.#running.get(host);
     const failure = earlier && (yield* this.#settle(earlier));
     if (failure) return failure;
+    const { mode, promptText: question = '' } = this.#session(host) ?? {};
+    if (this.#isStrict && earlier && this.#running.has(host) && mode !== 'prompt')
+      return { kind: 'question', session: host, question, ...placeOf(earlier) };
     if (exit !== 'any' || command.isFresh) ensureSession(this.#target, host);
     if (command.isFresh) tidySession(this.#target, host);
     if (exit !== 'any' && !this.#running.has(host)) {
@@ -183,11 +190,13 @@ class Runner {
     // A command such as `reboot` ends its own session and leaves no exit code.
     if (session?.mode !== 'prompt' || typeof expected !== 'number' || session.lastExit === expected)
       return undefined;
-    const stderr = this.#target.world.output
-      .slice(outputFrom)
-      .filter((chunk) => chunk.session === host && chunk.stream === 'stderr')
-      .map(({ text }) => text)
-      .join('');
+    const printed = (stream: string) =>
+      this.#target.world.output
+        .slice(outputFrom)
+        .filter((chunk) => chunk.session === host && chunk.stream === stream)
+        .map(({ text }) => text)
+        .join('');
+    const stderr = printed('stderr') || printed('stdout').slice(-ERROR_LENGTH_MAX);
     return {
       kind: 'exit',
       code: session.lastExit,

@@ -40,7 +40,7 @@ export const POOL_CHECKS = {
   }),
   'pool-state': defineCheck({
     parameters: { node: 'host', pool: 'text', state: 'text' },
-    holds: (world, { node, pool, state }) => poolStateOf(world, node, pool) === state,
+    holds: (world, { node, pool, state }) => poolStateOf(world, node, pool) === state.toUpperCase(),
     evidence: ['zpool status'],
     part: 'pool',
   }),

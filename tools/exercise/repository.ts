@@ -1,0 +1,28 @@
+/** What a built-in exercise must fit: the other exercises and the course. */
+
+import { readCatalog } from '../../labs/catalog.ts';
+import { collectTickets } from '../../labs/tickets.ts';
+import { FALLBACK_LANGUAGE, LANGUAGES } from '../../src/availability/notation/language.ts';
+import { LESSONS } from '../../src/site/course-map.ts';
+
+/** The catalogue itself refuses an id that is used twice. */
+export async function repositoryProblems(): Promise<readonly string[]> {
+  const catalog = readCatalog();
+  const problems = catalog.flatMap(({ source }) => {
+    if (!source) return [];
+    const { lesson, kind, texts = {} } = source.file;
+    const isPlaced = kind !== 'lab' || LESSONS.some(({ id }) => id === lesson);
+    return [
+      ...(isPlaced
+        ? []
+        : [{ path: ['lesson'], message: "'lesson' must name a lesson of content/course.yaml." }]),
+      ...LANGUAGES.filter((lang) => !texts[lang]).map((lang) => ({
+        path: [],
+        message: `${lang}.yaml is missing.`,
+      })),
+    ].map(source.describe);
+  });
+  // Loading the tickets refuses a position that is used twice.
+  await collectTickets(catalog, new Map(), FALLBACK_LANGUAGE);
+  return problems;
+}
