@@ -86,3 +86,12 @@ it('L1.4 asks for a prediction in a step without goals, then follows the restart
   expect(downtime?.label).toBe('VM 100 downtime');
   expect(downtime?.ms).toBeGreaterThan(90_000);
 });
+
+it('LAB-10 keeps the whole failover on the timeline although replication fails too', async () => {
+  const learner = await openLab('LAB-10');
+  for (let step = 0; step < 3; step++) learner.solve();
+  const { phases } = storyView(learner.stage.world, 'en', learner.scene.startMs.peek());
+  expect(phases.map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(['partition', 'watchdog-reset', 'fence', 'guest-answers']),
+  );
+});

@@ -131,9 +131,16 @@ export function phasesOf(events: readonly PhaseStart[], startMs: number): readon
       phases[phases.length - 1] = { ...last, about: names };
     } else if (!(isImmediate && isConsequence)) phases.push({ kind, state: PHASE_STATES[kind], atMs, about });
   }
-  const lastFault = phases.findLastIndex(({ state }) => state === 'failed');
-  const first = phases.length > PHASES_MAX ? Math.max(lastFault, phases.length - PHASES_MAX) : 0;
-  return [opening(first > 0 ? 'earlier' : 'start', startMs), ...phases.slice(first)];
+  // Replication fails in every failover, and must not push the failover itself off the strip.
+  const kept = phases.filter(
+    ({ kind }, at) =>
+      phases.length <= PHASES_MAX || at === phases.length - 1 || !kind.startsWith('replication-'),
+  );
+  const lastFault = kept.findLastIndex(
+    ({ kind, state }) => state === 'failed' && kind !== 'replication-failed',
+  );
+  const first = kept.length > PHASES_MAX ? Math.max(lastFault, kept.length - PHASES_MAX) : 0;
+  return [opening(first > 0 ? 'earlier' : 'start', startMs), ...kept.slice(first)];
 }
 
 /** A generous average for the system fonts, and a segment's border and padding. */
