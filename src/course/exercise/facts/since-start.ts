@@ -35,27 +35,25 @@ export function lossesOf(world: World, vmid: string) {
   return (world.guests.lostData[vmid] ?? []).filter(({ foundAtMs }) => foundAtMs >= takeoverMs(world));
 }
 
-/** False for a guest without a disk, and for one on Ceph. */
-function hasUsedZfs(world: World, vmid: string): boolean {
+/** Its disk is on Ceph, or the cluster has no pool that could have held one. */
+function isBeyondZfs(world: World, vmid: string): boolean {
+  if (Object.values(world.zfs).every(({ pools }) => Object.keys(pools).length === 0)) return true;
   const guest = locateGuest(world, vmid);
-  if (!guest) return true;
+  if (!guest) return false;
   const values = Object.values(guestConfig(world, guest.host, guest.type, vmid, guest.node) ?? {}).map(
     String,
   );
-  const storages = storagesOf(world, guest.host).filter(({ type }) => type === 'zfspool');
-  const pools = Object.values(world.zfs).flatMap((host) => Object.values(host.pools));
-  return (
-    storages.some(({ id }) => values.some((value) => value.startsWith(`${id}:`))) ||
-    pools.some(({ history }) => history.some(({ line }) => line.includes(`-${vmid}-disk-`)))
+  return storagesOf(world, guest.host).some(
+    ({ id, type }) => type === 'rbd' && values.some((value) => value.startsWith(`${id}:`)),
   );
 }
 
 /**
  * Is a disk of the guest in a pool of this host that is imported, or still has a label on a data disk?
- * A guest that never had a disk on ZFS lacks none.
+ * A guest that does not depend on ZFS lacks none.
  */
 export function hasDiskOn(world: World, host: string, vmid: string): boolean {
-  if (!hasUsedZfs(world, vmid)) return true;
+  if (isBeyondZfs(world, vmid)) return true;
   const { pools = {}, labels = {} } = world.zfs[host] ?? {};
   const labelled = new Set(Object.values(labels).map((written) => written.at(-1)?.vdevGuid));
   const exists = (pool: Pool) =>

@@ -86,7 +86,7 @@ describe('a check', () => {
 
 it.each([
   ['without a disk', 'pair', 'qm create 100', false],
-  ['on Ceph', 'trio-ceph', 'qm status 100', false],
+  ['on Ceph', 'trio-ceph', 'zpool create t sdf', false],
   ['in a container', 'pair', `${ZFS}; pct create 100 ${TEMPLATE} --rootfs vmdata:4`, false],
   [
     'whose disk was deleted',
