@@ -58,10 +58,10 @@ steps:
           reply: Auf eine Antwort von PMX1
           replication: Auf die nächste Replikation
           lock: Auf den Agent-Lock von PMX1
-    done: Erst der abgelaufene Lock beweist, dass PMX1 nichts mehr schreibt. Dann startet PMX2 die VM vom letzten Replikat. Der Failover dauert 120 bis 150 s; war PMX1 auch Master, etwa eine Minute länger.
+    done: Erst der abgelaufene Lock beweist, dass PMX1 nichts mehr schreibt. Dann startet PMX2 die VM vom letzten Replikat. Von der Trennung bis zum Start der VM dauert der Failover 120 bis 150 s; war PMX1 auch Master, etwa eine Minute länger.
   heal:
     title: PMX1 wieder verbinden
-    task: Verbinden Sie PMX1 wieder mit den Netzen und warten Sie, bis HA die VM zurückmigriert hat.
+    task: Verbinden Sie PMX1 wieder mit den Netzen und warten Sie, bis HA die VM zurückmigriert hat. HA führt sie noch bis zu zwei Minuten als „starting“, bis PMX1 seinen Lock wieder hält.
     hints:
       - Wählen Sie „Netze verbinden“. `ha-manager status` zeigt, wo die VM läuft.
     done: HA hat die VM live zurückmigriert, weil Ihre Regel PMX1 bevorzugt. Mit `--failback 0` an der Ressource verhindern Sie das.

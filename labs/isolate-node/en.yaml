@@ -33,7 +33,7 @@ steps:
     hints:
       - Watch for at least 70 s of cluster time. You do not need to type anything.
       - Select “Disconnect PMX1”, then “Let time run”. Afterwards, `explain` on PMX2 shows what happened.
-    done: Without quorum, the local resource manager (LRM) stops updating the watchdog. It resets the node 70 s after the last update.
+    done: Without quorum, the local resource manager (LRM) stops updating the watchdog. 70 s after the last update, the watchdog resets the node.
   recover:
     title: Follow the failover
     task: On PMX2, follow the cluster resource manager (CRM) log with `journalctl -fu pve-ha-crm`. Let time run until VM 100 responds there. Press Ctrl-C to stop following.
@@ -58,10 +58,10 @@ steps:
           reply: A reply from PMX1
           replication: The next replication run
           lock: The agent lock of PMX1
-    done: Only the expired lock proves that PMX1 has stopped writing. PMX2 then starts the VM from the last replica. Failover takes 120 to 150 s, or about a minute longer if PMX1 was also the master.
+    done: Only the expired lock proves that PMX1 has stopped writing. PMX2 then starts the VM from the last replica. From the disconnection to the start of the VM, failover takes 120 to 150 s, or about a minute longer if PMX1 was also the master.
   heal:
     title: Reconnect PMX1
-    task: Reconnect PMX1 to the networks and wait until HA has migrated the VM back.
+    task: Reconnect PMX1 to the networks and wait until HA has migrated the VM back. HA lists it as “starting” for up to two more minutes, until PMX1 holds its own lock again.
     hints:
       - Select “Reconnect the networks”. `ha-manager status` shows where the VM is running.
     done: HA live-migrated the VM back because your rule prefers PMX1. Set `--failback 0` on the resource to prevent this.

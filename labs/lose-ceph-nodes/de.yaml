@@ -30,9 +30,9 @@ steps:
     predict:
       question: Welche Daten werden VM 100 fehlen, wenn sie auf PMX3 startet?
       options:
-        nothing: Nichts von dem, was die Disk bestätigt hatte
-        since-replication: Alles seit der letzten Replikation
-        third: Ein Drittel der Daten
+        nothing: Kein bestätigter Schreibzugriff fehlt
+        since-replication: Alles seit der letzten Replikation fehlt
+        third: Ein Drittel der Daten fehlt
       why: Ceph hatte jeden bestätigten Schreibzugriff auf allen drei Nodes gespeichert. Nur was noch im Arbeitsspeicher der VM stand, ist weg.
     warnings:
       too-early: Für diesen Failover muss PMX2 aus bleiben, und die beiden anderen Nodes müssen laufen. Setzen Sie den Schritt zurück und lassen Sie die Zeit laufen.

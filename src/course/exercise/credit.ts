@@ -22,23 +22,36 @@ function tasksOf({ steps }: LabOutline): readonly string[] {
   return steps.flatMap(({ id, questions = [] }) => [id, ...questions.map((one) => taskName(id, one.id))]);
 }
 
-/** The lab counts as finished once every step and question was done. Only the first pass can be a first try, so its result stays. */
+const tallyKey = (id: string) => `lab:${id}`;
+
+/** Help counts until the lab is first finished. Only that pass can be a first try, so its result stays. */
+export function withLabHelp(record: LearnerRecord, id: string, kind: HelpKind, nowMs: number): LearnerRecord {
+  if (readEntry(record, 'labs', id)) return record;
+  const tally = readEntry(record, 'runs', tallyKey(id)) ?? writeHelp(NO_HELP);
+  return withEntry(
+    record,
+    'runs',
+    tallyKey(id),
+    { ...tally, ...writeHelp(withHelp(readHelp(tally), kind)) },
+    nowMs,
+  );
+}
+
+/** The lab counts as finished once every step and question was done. */
 export function withLabEvent(
   record: LearnerRecord,
   lab: LabOutline,
   event: LabEvent,
   nowMs: number,
 ): LearnerRecord {
-  if (readEntry(record, 'labs', lab.id)) return record;
-  const key = `lab:${lab.id}`;
-  const tally = readEntry(record, 'runs', key);
-  const before = tally ? readHelp(tally) : NO_HELP;
-  const help = event.kind === 'done' || event.kind === 'predicted' ? before : withHelp(before, event.kind);
-  const done = new Set(tally?.done ? tally.done.split('~') : []);
-  if (event.kind === 'done') done.add(taskName(event.step, event.question));
+  if (event.kind === 'predicted' || readEntry(record, 'labs', lab.id)) return record;
+  if (event.kind !== 'done') return withLabHelp(record, lab.id, event.kind, nowMs);
+  const key = tallyKey(lab.id);
+  const tally = readEntry(record, 'runs', key) ?? writeHelp(NO_HELP);
+  const done = new Set(tally.done ? tally.done.split('~') : []).add(taskName(event.step, event.question));
   if (!tasksOf(lab).every((task) => done.has(task)))
-    return withEntry(record, 'runs', key, { done: [...done].join('~'), ...writeHelp(help) }, nowMs);
-  const result = { finishedAt: nowMs, hints: 0, solutions: 0, ...help };
+    return withEntry(record, 'runs', key, { ...tally, done: [...done].join('~') }, nowMs);
+  const result = { finishedAt: nowMs, hints: 0, solutions: 0, ...readHelp(tally) };
   return withEntry(withEntry(record, 'runs', key, undefined, nowMs), 'labs', lab.id, result, nowMs);
 }
 
@@ -48,7 +61,7 @@ export function labStatus(
   id: string,
 ): 'new' | 'started' | 'finished' | 'helped' | 'unaided' {
   const result = readEntry(record, 'labs', id);
-  if (!result) return readEntry(record, 'runs', `lab:${id}`) ? 'started' : 'new';
+  if (!result) return readEntry(record, 'runs', tallyKey(id)) ? 'started' : 'new';
   const verdict = helpVerdict(result);
   return verdict === 'unknown' ? 'finished' : verdict;
 }

@@ -5,7 +5,9 @@ import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
 import { fillPlaces } from '../../../src/widgets/ui/frame/texts.ts';
 
 const drawings = [
-  ...globSync('src/site/figures/*.astro').filter((file) => !/\b(Frame|FigureFrame|Value)\./.test(file)),
+  ...globSync('src/site/figures/*.astro').filter(
+    (file) => !/\b(Frame|FigureFrame|Value|RaidzEfficiency)\./.test(file),
+  ),
   ...globSync('src/compat/components/*.astro').filter((file) =>
     readFileSync(file, 'utf8').includes('<FigureFrame'),
   ),

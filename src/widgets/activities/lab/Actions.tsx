@@ -18,7 +18,7 @@ function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step:
         <button
           key={label}
           type="button"
-          class={isWaitNext ? 'button' : 'button button-primary'}
+          class={isWaitNext || guide.hasInjected(fault) ? 'button' : 'button button-primary'}
           onClick={() => scene.apply({ kind: 'hardware.fault', fault })}
         >
           {label}

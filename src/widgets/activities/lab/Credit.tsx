@@ -1,5 +1,8 @@
 /** Says at the end of a lab whether it counts. */
+
 import { labStatus } from '../../../course/exercise/credit.ts';
+import { HELP_KINDS, type Help } from '../../../course/exercise/help.ts';
+import { readEntry } from '../../../course/record/record.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
@@ -11,9 +14,13 @@ export function Credit({ lang, id }: { readonly lang: Lang; readonly id: string 
   if (!isLoaded) return null;
   const status = labStatus(record, id);
   if (status === 'new' || status === 'started') return <p class="lab-warning">{text('notCounted')}</p>;
+  const help: Help = readEntry(record, 'labs', id) ?? {};
+  const taken = HELP_KINDS.flatMap((kind) => (help[kind] ? text(`help.${kind}`, { count: help[kind] }) : []));
   return (
     <p>
-      {text(`status.${status}`)}. <a href={pagePath(lang, 'progress')}>{text('counted')}</a>
+      {text(`status.${status}`)}
+      {taken.length > 0 ? ` (${taken.join(', ')})` : ''}.{' '}
+      <a href={pagePath(lang, 'progress')}>{text('counted')}</a>
     </p>
   );
 }

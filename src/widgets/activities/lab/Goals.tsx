@@ -1,6 +1,7 @@
 /** The checklist of the current step, and advice after a near miss. */
 
 import { Square, SquareCheck } from 'lucide-preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -25,9 +26,12 @@ export function Goals({ lang, step, view: { settled, warnings, ...view } }: Prop
       isMet: answered >= questions,
     });
   }
+  const list = useRef<HTMLUListElement>(null);
+  const reached = goals.filter(({ isMet }) => isMet).length;
+  useLayoutEffect(() => reveal(reached > 0 && !view.isReached ? list.current : null), [reached]);
   return (
     <div aria-live="polite">
-      <ul class="lab-goals" aria-label={text('goals')}>
+      <ul class="lab-goals" aria-label={text('goals')} ref={list}>
         {goals.map(({ label, isMet }) => (
           <li key={label} data-met={isMet} aria-atomic="true">
             {isMet ? <SquareCheck /> : <Square />}

@@ -69,6 +69,16 @@ function Task({ lang, id, lesson, steps, stepIndex, children }: Props) {
   useLayoutEffect(() => reveal(ref.current), [stepIndex]);
   return (
     <div class="lab-task" ref={ref}>
+      {stepIndex > 0 ? (
+        <button
+          type="button"
+          class="lab-previous"
+          onClick={() => reveal(ref.current?.previousElementSibling?.lastElementChild ?? null)}
+        >
+          <Check />
+          {text('previous', { step: stepIndex })}
+        </button>
+      ) : null}
       <div class="lab-instruction" aria-live="polite" aria-atomic="true">
         {step ? (
           <p class="lab-progress">{text('progress', { step: stepIndex + 1, steps: steps.length })}</p>

@@ -14,9 +14,11 @@ import {
 } from '../../../course/exercise/progress.ts';
 import { verifyProgress } from '../../../course/exercise/verify.ts';
 import type { SavedRun } from '../../../course/saved-run.ts';
+import { faultWords } from '../../../course/script/directives.ts';
 import type { Failure } from '../../../course/script/run.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import { type Task, withDownloads } from '../../../course/task.ts';
+import type { Fault } from '../../../simulator/hardware/types.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
@@ -145,6 +147,14 @@ export class Guide {
     const marks = this.history.marks.map((mark) => ({ ...mark, atMs: mark.atMs - startMs }));
     const fields = writeProgress({ step: stepIndex, answered: settled, hints, marks, predicted }, this.lab);
     return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
+  }
+
+  /** Whether the learner has caused this fault in the current step, by its button or in the picture. */
+  hasInjected(fault: Fault): boolean {
+    const entries = this.#scene.run?.entries.slice(this.history.marks.at(-1)?.position) ?? [];
+    return entries.some(
+      ({ input }) => input.kind === 'hardware.fault' && faultWords(input.fault) === faultWords(fault),
+    );
   }
 
   showHint(): void {
