@@ -1,4 +1,5 @@
 /** Installs the package outside the checkout and runs it with the system's Node, not the one in `node_modules`. */
+
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { expect, type Page } from '@playwright/test';
 import manifest from '../../package.json' with { type: 'json' };
 import { readSite } from '../../src/site/integrations/site-files.ts';
 import { complaintsOf } from '../browser/support/complaints.ts';
+import { docExample } from '../unit/support/doc-examples.ts';
 import { LESSON, useLessonTerminal } from './support/journeys.ts';
 import { answers, portOf, test } from './support/servers.ts';
 
@@ -118,4 +120,15 @@ test('installed from the archive, it serves a lesson, exports the site and opens
   const shell = quorate(project, 'shell');
   shell.child.stdin?.end('pveversion\n:quit\n');
   expect((await shell).stdout).toContain('pve-manager/');
+});
+
+test('checks an exercise file and names the line of a fault', async () => {
+  const example = docExample('docs/authoring/exercises.md', 'keep-running.exercise.yaml');
+  writeFileSync(join(project, 'good.yaml'), example);
+  writeFileSync(join(project, 'bad.yaml'), example.replace('guest-runs', 'guest-run'));
+  expect((await quorate(project, 'exercise', 'check', 'good.yaml')).stdout).toBe('good.yaml: OK\n');
+  await expect(quorate(project, 'exercise', 'check', 'bad.yaml')).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^bad\.yaml:\d+: step 'start': Unknown check 'guest-run'/),
+  });
 });
