@@ -55,7 +55,7 @@ export function withLabEvent(
   return withEntry(withEntry(record, 'runs', key, undefined, nowMs), 'labs', lab.id, result, nowMs);
 }
 
-/** `finished`: by a version that did not count every kind of help. */
+/** `finished`: without hints or solutions, in a version that counted nothing else. */
 export function labStatus(
   record: LearnerRecord,
   id: string,
