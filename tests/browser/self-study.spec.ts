@@ -38,7 +38,7 @@ async function expectEverything(page: Page): Promise<void> {
   await page.goto('/en/labs/lab-01/');
   await expect(page.getByText('This lab counts towards your progress')).toBeVisible(PATIENT);
   await page.goto('/en/labs/');
-  await expect(page.locator('[data-lab-id="LAB-01"]')).toHaveText('Finished without help');
+  await expect(page.locator('[data-lab-id="LAB-01"]')).toHaveText('Finished on the first try, unaided');
   await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('1');
   await expect(page.locator('.next-step-link')).toContainText('Resume the exam');
@@ -88,7 +88,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await importFile(page, Buffer.alloc(5_000_001, ' '), 'larger than');
   await expect(page.locator('.next-step-link')).toContainText('Lesson 0.1');
 
-  await page.goto(unsolved.replace('step:0', 'step:9'));
+  await page.goto(unsolved.replace('step:create', 'step:9'));
   await expect(page.locator('.lab-progress')).toHaveText('Schritt 1 von 3', PATIENT);
   await page.goto('/about/');
   await page.goto(solved);
