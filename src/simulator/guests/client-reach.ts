@@ -36,12 +36,30 @@ function isOf<T extends SimEvent['type']>(event: SimEvent, type: T): event is Si
   return event.type === type;
 }
 
+interface Scan {
+  readonly length: number;
+  readonly last: SimEvent | undefined;
+  readonly found: readonly SimEvent[];
+}
+
+const scans = new WeakMap<readonly SimEvent[], Scan>();
+
+/** The picture asks on every tick, so only new events are read. A list that was cut back is read again. */
+function hardwareEvents(events: readonly SimEvent[]): readonly SimEvent[] {
+  const known = scans.get(events);
+  const before = known && events[known.length - 1] === known.last ? known : { length: 0, found: [] };
+  const added = events.slice(before.length).filter(({ type }) => type.startsWith('hardware.'));
+  const found = added.length > 0 ? [...before.found, ...added] : before.found;
+  scans.set(events, { length: events.length, last: events.at(-1), found });
+  return found;
+}
+
 /** When no client reached this host, from the events alone: at first everything is connected. */
 function cutSpans(events: readonly SimEvent[], host: string, network: string | undefined): readonly Span[] {
   const spans: Span[] = [];
   const broken = new Set<string>();
   let sinceMs = 0;
-  for (const event of events) {
+  for (const event of hardwareEvents(events)) {
     const cut = cutOf(event, host, network);
     if (!cut) continue;
     const wasWhole = broken.size === 0;
