@@ -31,8 +31,8 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
   await textOf('[data-counter=lost]').toMatch(/[1-9]/);
 
   await page.goto(nginx + LAB);
-  await textOf('.xterm-rows').toContain('root@');
-  await click('.xterm-screen');
+  await see('.lab-progress');
+  await click('.term-entry input');
   await page.keyboard.type('pveversion\n');
   await textOf('.xterm-rows').toContain('pve-manager/');
   const version = await page.$eval(

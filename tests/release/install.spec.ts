@@ -87,7 +87,7 @@ test('installed from a git URL, it serves a lesson with a terminal', async ({ pa
   await expectLesson(await install(folder, `git+file://${repository}`), page);
 });
 
-test('installed from the archive, it serves a lesson, exports the site and opens the shell', async ({
+test('installed from the archive, it serves a lesson, exports the site, opens the shell and checks an exercise', async ({
   page,
   folder,
 }) => {
@@ -120,15 +120,13 @@ test('installed from the archive, it serves a lesson, exports the site and opens
   const shell = quorate(project, 'shell');
   shell.child.stdin?.end('pveversion\n:quit\n');
   expect((await shell).stdout).toContain('pve-manager/');
-});
 
-test('checks an exercise file and names the line of a fault', async () => {
   const example = docExample('docs/authoring/exercises.md', 'keep-running.exercise.yaml');
   writeFileSync(join(project, 'good.yaml'), example);
   writeFileSync(join(project, 'bad.yaml'), example.replace('guest-runs', 'guest-run'));
   expect((await quorate(project, 'exercise', 'check', 'good.yaml')).stdout).toBe('good.yaml: OK\n');
   await expect(quorate(project, 'exercise', 'check', 'bad.yaml')).rejects.toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/^bad\.yaml:\d+: step 'start': Unknown check 'guest-run'/),
+    stderr: expect.stringMatching(/^bad\.yaml:\d+: step 'start': Unknown check 'guest-run'/m),
   });
 });

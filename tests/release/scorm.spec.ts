@@ -222,8 +222,8 @@ test('a lesson, search, a lab, a quiz and a drill work, and the next learner see
   await other.open(QUIZ);
   await expect(other.course.locator('.quiz-start button')).toBeEnabled();
   await other.open(LAB);
-  await expect(other.course.locator('.xterm-rows')).toContainText('root@');
-  await expect(other.course.locator('.xterm-rows')).not.toContainText('pveversion');
+  await expect(other.course.locator('.lab-progress')).toContainText('1');
+  await expect(other.course.locator('[data-pane=terminal]')).not.toContainText('pveversion');
   await other.close();
   expect(lms.missing).toEqual([]);
 });

@@ -23,9 +23,11 @@ export async function useLessonTerminal(view: View): Promise<void> {
   await runVersionCommand(view);
 }
 
-/** The first step asks for the version that the command prints. */
+/** The first step asks for the version that the command prints. The full terminal takes over after it. */
 export async function doLabStep(view: View): Promise<void> {
-  await runVersionCommand(view);
+  await view.locator('.term-entry input').fill('pveversion');
+  await keyboardOf(view).press('Enter');
+  await expect(view.locator('.xterm-rows:visible')).toContainText('pve-manager/');
   await view.getByRole('radio', { name: /^\d+\.\d+\.\d+$/ }).check();
   await view.locator('form.question button[type=submit]').click();
   await expect(view.locator('.lab-progress')).toContainText('2');
