@@ -3,9 +3,8 @@ import { z } from 'zod';
 import { fields, id, questionId } from './schema-parts.ts';
 
 const TEXT = 'Expected a text. Put it in quotes if it contains ": ", or is true, false or a decimal number.';
-const text = z
-  .union([z.string().trim().min(1).max(10_000), z.int().transform(String)], TEXT)
-  .meta({ id: 'text' });
+const prose = z.string().trim().min(1).max(10_000);
+const text = z.union([prose, z.int().transform(String)], TEXT).meta({ id: 'text' });
 const byId = <Value extends z.ZodType>(value: Value) => z.record(id, value);
 
 const question = fields({
