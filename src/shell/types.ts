@@ -94,7 +94,34 @@ export interface LoginRecord {
   readonly endedAtMs?: number;
 }
 
+/** What the web interface asks a node to do. */
+export interface Request {
+  readonly host: string;
+  /** The command line that does the same. */
+  readonly line: string;
+  /** For the command's questions, in order. Those that it does not ask for are dropped. */
+  readonly answers?: readonly string[] | undefined;
+  /** Runs the line as this task, where Proxmox VE starts one and the command does not. */
+  readonly task?: { readonly type: string; readonly id: string } | undefined;
+}
+
+export interface RequestState extends Request {
+  /** Counts the requests of a run, from 1. */
+  readonly number: number;
+  /** The lengths of `world.events` and `world.output` when it was made. */
+  readonly eventsFrom: number;
+  readonly outputFrom: number;
+  /** The output up to here is in the log of its own task. */
+  readonly loggedTo: number;
+  /** The first task that it started. */
+  readonly upid?: string | undefined;
+  /** Absent while it runs. */
+  readonly exitCode?: number;
+}
+
 export interface ShellState {
+  /** The latest requests, oldest first. */
+  requests?: readonly RequestState[];
   /** Oldest first. */
   logins?: readonly LoginRecord[];
   sessions: Record<string, SessionState>;

@@ -28,7 +28,7 @@ interface Opening {
   readonly lang?: Lang | undefined;
 }
 
-function newSession(
+export function newSession(
   openedAtMs: number,
   { session, host, columns, rows, lang }: Opening,
   before: SessionState | undefined,

@@ -3,6 +3,8 @@
 import * as z from 'zod/mini';
 import { LANGUAGES, type Lang } from '../../availability/notation/language.ts';
 
+import type { Request } from '../types.ts';
+
 /** Keys that are not text: what they do depends on what runs. */
 export type ControlKey = 'ctrl-c' | 'ctrl-d' | 'ctrl-z' | 'ctrl-l';
 
@@ -16,6 +18,8 @@ declare module '../../simulator/kernel/types.ts' {
     /** Bytes of keys, for a program that reads them one by one; ignored when none does. */
     'shell.type': { session: string; data: string };
     'shell.resize': { session: string; columns: number; rows: number };
+    /** What a click in the web interface does: a command line that runs beside the terminals. */
+    'shell.request': Request;
   }
 
   interface EventMap {
@@ -41,3 +45,14 @@ export const lineSchema = z.object({ session: name, text: z.string().check(z.max
 export const typeSchema = z.object({ session: name, data: z.string().check(z.maxLength(LINE_MAX)) });
 export const keySchema = z.object({ session: name, key: z.enum(['ctrl-c', 'ctrl-d', 'ctrl-z', 'ctrl-l']) });
 export const resizeSchema = z.object({ session: name, columns: size, rows: size });
+export const requestSchema = z.object({
+  host: name,
+  line: z.string().check(z.maxLength(LINE_MAX)),
+  answers: z.optional(z.array(z.string().check(z.maxLength(LINE_MAX))).check(z.maxLength(8))),
+  task: z.optional(
+    z.object({
+      type: z.string().check(z.regex(/^[a-z]{1,32}$/)),
+      id: z.string().check(z.regex(/^[\w.-]{0,255}$/)),
+    }),
+  ),
+});

@@ -10,10 +10,11 @@ import { resumeBackground } from './background.ts';
 import { builtins } from './builtins/index.ts';
 import { loseHost, openSession } from './connection.ts';
 import { executeAndOr, executeList, interpret } from './execute.ts';
-import { keySchema, lineSchema, openSchema, resizeSchema, typeSchema } from './inputs.ts';
+import { keySchema, lineSchema, openSchema, requestSchema, resizeSchema, typeSchema } from './inputs.ts';
 import { Jobs } from './jobs.ts';
 import { pressKey } from './keys.ts';
 import { killProcess } from './kill.ts';
+import { followRequests, startRequest } from './requests.ts';
 import type { Machine } from './shell.ts';
 import { endedStrand } from './strand.ts';
 import { Scheduler } from './strands.ts';
@@ -75,6 +76,7 @@ export function shellRoom(programs: ProgramTable | readonly Program[]): Room<She
     const run = () => {
       act(machine);
       machine.scheduler.run(ctx);
+      followRequests(machine);
     };
     failOnMissingCode(() => withWorkBudget(run));
     kept.terminal.flush(ctx.world);
@@ -119,6 +121,11 @@ export function shellRoom(programs: ProgramTable | readonly Program[]): Room<She
       'shell.type': {
         schema: typeSchema,
         apply: (ctx, { session, data }) => enter(ctx, (machine) => typeKeys(machine, session, data)),
+      },
+      'shell.request': {
+        schema: requestSchema,
+        apply: (ctx, { host, line, answers, task }) =>
+          enter(ctx, (machine) => startRequest(machine, { host, line, answers, task })),
       },
       'shell.resize': {
         schema: resizeSchema,

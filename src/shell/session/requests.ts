@@ -1,0 +1,95 @@
+/** Runs the web interface's requests, each in a session of its own, so that no terminal is in their way. */
+import { takePid } from '../../simulator/os/units.ts';
+import { endTask, startTask, writeTaskLog } from '../../simulator/tasks/tasks.ts';
+import { nextRequestNumber, requestError, requestOutput, requestSession } from '../requests.ts';
+import type { Request, RequestState, ShellWorld } from '../types.ts';
+import { newSession } from './connection.ts';
+import { pressKey } from './keys.ts';
+import type { Machine } from './shell.ts';
+import { typeLine } from './typing.ts';
+
+const KEPT = 50;
+/** As for a command that loses its terminal. */
+const HUNG_UP = 129;
+const QUESTIONS_MAX = 16;
+
+export function startRequest(machine: Machine, request: Request): void {
+  const { ctx } = machine;
+  const { world } = ctx;
+  const { host, line, task } = request;
+  const os = world.os[host];
+  if (os?.boot !== 'up') return;
+  const number = nextRequestNumber(world);
+  const session = newSession(ctx.nowMs, { session: requestSession({ number }), host }, undefined);
+  session.readerLang = world.shell.sessions[host]?.readerLang ?? session.readerLang;
+  session.pid = takePid(os);
+  session.mode = 'prompt';
+  world.shell.sessions[session.id] = session;
+  const { length } = world.output;
+  const positions = { eventsFrom: world.events.length, outputFrom: length, loggedTo: length };
+  const upid = task && startTask(ctx, host, task);
+  const kept = (world.shell.requests ?? []).filter(
+    (old) => old.exitCode === undefined || old.number > number - KEPT,
+  );
+  world.shell.requests = [...kept, { ...request, ...positions, number, upid }];
+  typeLine(machine, session.id, line);
+}
+
+/** The first task among the events that follow from the request's command. */
+function startedTask(world: ShellWorld, request: RequestState): string | undefined {
+  const own = new Set<number>();
+  for (const { seq, type, data, cause } of world.events.slice(request.eventsFrom)) {
+    const isCommand =
+      type === 'shell.command' && 'session' in data && data.session === requestSession(request);
+    if (!isCommand && (cause === undefined || !own.has(cause))) continue;
+    if (type === 'tasks.started' && 'upid' in data) return data.upid;
+    own.add(seq);
+  }
+  return undefined;
+}
+
+/** Answers what the command asks. Without an answer its input ends, and then it is interrupted. */
+function answerQuestions(machine: Machine, request: RequestState): readonly string[] {
+  const id = requestSession(request);
+  const answers = [...(request.answers ?? [])];
+  for (let asked = 1; asked <= QUESTIONS_MAX && machine.scheduler.reader(id); asked++) {
+    const answer = answers.shift();
+    if (answer === undefined) pressKey(machine, id, asked < QUESTIONS_MAX ? 'ctrl-d' : 'ctrl-c');
+    else typeLine(machine, id, answer);
+    machine.scheduler.run(machine.ctx);
+  }
+  return answers;
+}
+
+function follow(machine: Machine, before: RequestState): RequestState {
+  const { ctx } = machine;
+  const { world } = ctx;
+  const { host, task } = before;
+  const answers = answerQuestions(machine, before);
+  machine.terminal.flush(world);
+  const upid = before.upid ?? startedTask(world, before);
+  const printed = task ? requestOutput(world, before, { from: before.loggedTo }) : '';
+  if (upid !== undefined && printed !== '') writeTaskLog(ctx, host, upid, printed);
+  const request = { ...before, answers, upid, loggedTo: world.output.length };
+  const session = world.shell.sessions[requestSession(request)];
+  if (session && session.mode !== 'closed' && machine.scheduler.foreground(session.id).length > 0)
+    return request;
+  const ended = {
+    ...request,
+    answers: [],
+    exitCode: session?.mode === 'prompt' ? session.lastExit : HUNG_UP,
+  };
+  delete world.shell.sessions[requestSession(request)];
+  if (task && upid !== undefined)
+    endTask(ctx, host, upid, requestError(world, ended)?.split('\n').at(-1) ?? 'OK');
+  return ended;
+}
+
+/** Call it whenever commands have run. */
+export function followRequests(machine: Machine): void {
+  const { shell } = machine.ctx.world;
+  if (!shell.requests?.some(({ exitCode }) => exitCode === undefined)) return;
+  shell.requests = shell.requests.map((request) =>
+    request.exitCode === undefined ? follow(machine, request) : request,
+  );
+}
