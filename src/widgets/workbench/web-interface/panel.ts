@@ -1,98 +1,35 @@
 /** What panels are made of: pages with tiles and tables, and buttons with what they lead to. */
+import type { Action, Context } from '../../../course/clicks/action.ts';
+import type { Label } from '../../../course/clicks/labels.ts';
+import type { PageId, ResourceKind } from '../../../course/clicks/menus.ts';
 import type { Mark } from './marks.ts';
 
-/** A line for the terminal of a host. */
-interface LineOrder {
-  readonly kind: 'line';
-  readonly host: string;
-  readonly line: string;
-}
-
-/** A window that asks first. */
-interface AskOrder {
-  readonly kind: 'ask';
-  /** Where its line is typed. */
-  readonly host: string;
-  readonly form: Form;
-}
-
-/** The window with the log of a task. */
-interface TaskOrder {
-  readonly kind: 'task';
-  readonly node: string;
-  readonly upid: string;
-}
-
-/** What a button leads to. */
-export type Order = LineOrder | AskOrder | TaskOrder;
-
-/** A button; one above a table may be about the row that is chosen. Without an order it is grey. */
-export interface Tool {
+/** A button that is there for the look of the real interface, and says that it is not simulated. */
+interface DisabledTool {
   readonly label: string;
-  /** It is about the row that is chosen. */
-  readonly needsRow?: true;
-  readonly orderFor: (row?: string) => Order | undefined;
+  /** The drop-down button that it is an entry of. */
+  readonly menu?: Label;
 }
 
-/** What a form's fields hold, by name; switches hold `1` or `0`. */
-export type FormValues = Readonly<Record<string, string>>;
-
-export interface Option {
-  readonly value: string;
-  readonly label: string;
-}
-
-interface FieldBase {
-  readonly name: string;
-  readonly label: string;
-  readonly value: string;
-  readonly isRequired?: boolean;
-}
-
-export type Field = FieldBase &
-  (
-    | { readonly kind: 'text' | 'secret'; readonly placeholder?: string; readonly pattern?: string }
-    | { readonly kind: 'number'; readonly minimum: number; readonly maximum?: number }
-    | { readonly kind: 'choice'; readonly options: readonly Option[] }
-    | { readonly kind: 'switch' }
-    /** To be read only. */
-    | { readonly kind: 'fact' }
-  );
-
-/** Something to know before one goes on; an error keeps one from it. */
-export interface Note {
-  readonly mark: 'warning' | 'error';
-  readonly text: string;
-}
-
-/** A window with fields; one that only tells something has nothing to submit. */
-export interface Form {
-  readonly title: string;
-  readonly question?: string;
-  readonly fields: readonly Field[];
-  /** The word on its button. */
-  readonly submit?: string;
-  readonly notesFor?: (values: FormValues) => readonly Note[];
-  /** The command, and the answers to what it asks. */
-  readonly linesFor?: (values: FormValues) => readonly [string, ...string[]];
-  /** Where it is typed, if that depends on a field. */
-  readonly hostFor?: (values: FormValues) => string;
-}
+/** Tools with the same `menu` share one drop-down button, at the place of the first. */
+export type Tool = Action | DisabledTool;
 
 export interface Value {
   readonly text: string;
   readonly mark?: Mark;
   /** A part of a whole, 0 to 1: drawn as a bar. */
   readonly share?: number;
-  /** Makes the cell a button. */
-  readonly order?: Order;
 }
 
 export type Cell = string | Value;
 
 export interface Row {
-  /** What a tool is told when the row is chosen. */
+  /** Unique on its page. Actions get the selected one as `context.row`. */
   readonly id: string;
+  /** Indents the first cell, for a tree such as a pool's devices. */
+  readonly level?: number;
+  /** A double click or Enter opens this task's viewer. */
+  readonly upid?: string;
   readonly cells: readonly Cell[];
 }
 
@@ -103,6 +40,10 @@ export interface Table {
   readonly head?: readonly string[];
   readonly rows: readonly Row[];
   readonly tools?: readonly Tool[];
+  /** A double click on a row presses this button. */
+  readonly open?: Action;
+  /** The title is only the accessible name, as for a grid that fills its page. */
+  readonly hidesTitle?: boolean;
   /** Columns by their numbers that a phone goes without. */
   readonly minor?: readonly number[];
 }
@@ -128,28 +69,38 @@ export interface Tiles {
   readonly tiles: readonly Tile[];
 }
 
-export type Part = Table | Tiles;
-
-/** An entry of the menu that a panel has; what is on it is put together only when it is open. */
-export interface Page {
-  readonly id: string;
+/** Lines in a monospace font. It follows its end. */
+export interface Log {
+  readonly kind: 'log';
   readonly title: string;
-  /** Absent where this small version has only the name. */
-  readonly parts?: () => readonly Part[];
+  readonly lines: readonly string[];
 }
 
-/** An entry of the menu; one that leads nowhere is grey. */
-export interface MenuEntry extends Option {
-  readonly isOff: boolean;
+/** A sentence in place of a page, such as "Replication needs at least two nodes". */
+export interface Message {
+  readonly kind: 'message';
+  readonly title: string;
+  readonly mark?: Mark;
 }
 
-export interface Panel {
+export type Part = Table | Tiles | Log | Message;
+
+export interface WindowContent {
   readonly title: string;
-  readonly tools: readonly Tool[];
-  readonly menu: readonly MenuEntry[];
-  /** The entry of the menu that is open, and what is on it. */
-  readonly open: string;
   readonly parts: readonly Part[];
+}
+
+type ByKind<T> = Partial<Readonly<Record<ResourceKind, T>>>;
+
+/** What one subject adds to the interface. A menu entry that no area has a page for is not simulated. */
+export interface Area {
+  readonly pages: ByKind<Partial<Readonly<Record<PageId, (context: Context) => readonly Part[]>>>>;
+  /** For the actions that only show something, by their ids. */
+  readonly windows?: Readonly<Record<string, (context: Context) => WindowContent>>;
+  readonly headerTools?: readonly Tool[];
+  readonly titleTools?: ByKind<(context: Context) => readonly Tool[]>;
+  /** The tree's context menu, in groups. */
+  readonly contextMenus?: ByKind<(context: Context) => readonly (readonly Tool[])[]>;
 }
 
 /** A table of names and their values. */

@@ -1,0 +1,123 @@
+/** A button of the web interface, defined once: its dialog, the command that it runs, and the way back from that command. */
+import { clusterResources, type ResourceRow } from '../../shell/api/resources.ts';
+import type { Request, ShellWorld } from '../../shell/types.ts';
+import { isPveAtLeast } from '../../simulator/os/version-order.ts';
+import type { ParsedCommand } from './command-line.ts';
+import { type Form, fieldValue, problemOf, type Values } from './form.ts';
+import type { Label, LabelText } from './labels.ts';
+import type { PageId } from './menus.ts';
+
+/** The World, the node whose interface is open, and the reader's words. */
+export interface Viewer {
+  readonly world: ShellWorld;
+  readonly host: string;
+  readonly text: LabelText;
+}
+
+/** What a button is about: an entry of the tree, and the selected row of its page. */
+export interface Target {
+  readonly resource: string;
+  readonly row?: string | undefined;
+}
+
+export interface Context extends Viewer {
+  readonly resources: readonly ResourceRow[];
+  /** Undefined for the datacenter and for folders. */
+  readonly selected: ResourceRow | undefined;
+  /** The node of the selected resource, or else `host`. */
+  readonly node: string;
+  readonly row: string | undefined;
+}
+
+/** One visit to the interface: a page, and perhaps a button on it with the values for its dialog. */
+export interface Click extends Target {
+  /** The browser tab. */
+  readonly host: string;
+  /** Absent for a button in the header or the title bar. */
+  readonly page?: PageId | undefined;
+  readonly action?: string | undefined;
+  /** Fields that are not named keep their defaults. */
+  readonly values?: Values | undefined;
+}
+
+/** Stands for the text that an earlier click has copied. */
+export const COPIED = '\u0000copied';
+
+/** With neither `form` nor `request`, the button opens a window that only shows something. */
+export interface Action {
+  readonly id: string;
+  readonly label: Label;
+  /** The drop-down button that it is an entry of. */
+  readonly menu?: Label;
+  readonly needsRow?: boolean;
+  /** The task viewer opens when its request starts a task. */
+  readonly showsTask?: boolean;
+  readonly isEnabled?: (context: Context) => boolean;
+  /** `values` may lack fields. Without a form, the request is sent at once. */
+  readonly form?: (context: Context, values: Values) => Form;
+  /** `values` has every field of the form. */
+  readonly request?: (context: Context, values: Values) => Request;
+  /**
+   * The clicks that do what the command does, or undefined if it is another command or has an option without a field.
+   * The World may be from before earlier commands of the script, so only its hosts and releases can be relied on.
+   */
+  readonly recognize?: (command: ParsedCommand, world: ShellWorld) => readonly Click[] | undefined;
+  /** Its request joins commands with `&&`, and `recognize` reads all of them. */
+  readonly readsChain?: boolean;
+}
+
+export function contextOf(
+  viewer: Viewer,
+  { resource, row }: Target,
+  resources: readonly ResourceRow[] = clusterResources(viewer.world, viewer.host),
+): Context {
+  const selected = resources.find(({ id }) => id === resource);
+  const node = selected && 'node' in selected ? selected.node : viewer.host;
+  return { world: viewer.world, host: viewer.host, text: viewer.text, resources, selected, node, row };
+}
+
+/** Whether the host runs this release or a newer one. */
+export function isAtLeast({ world, host }: Pick<Viewer, 'world' | 'host'>, release: string): boolean {
+  return isPveAtLeast(world.os[host], release);
+}
+
+export function isEnabled(action: Action, context: Context): boolean {
+  return (!action.needsRow || context.row !== undefined) && (action.isEnabled?.(context) ?? true);
+}
+
+/** A form that only asks whether the user means it. */
+export function confirmation({ text }: Viewer, question: string): Form {
+  return { title: text('confirm'), question, fields: [], submit: text('yes') };
+}
+
+export interface FilledForm {
+  readonly form: Form;
+  readonly values: Values;
+  /** By field name. */
+  readonly problems: Values;
+  readonly isValid: boolean;
+}
+
+/** A default may depend on other fields, and those on others. */
+const DEFAULT_ROUNDS = 4;
+
+/** The action's dialog with what the user has entered; undefined if it has none. */
+export function fillForm(action: Action, context: Context, entered: Values): FilledForm | undefined {
+  if (!action.form) return undefined;
+  const read = ({ fields }: Form): Values =>
+    Object.fromEntries(fields.map((field) => [field.name, fieldValue(field, entered)]));
+  let form = action.form(context, entered);
+  let values = read(form);
+  for (let round = 0; round < DEFAULT_ROUNDS; round++) {
+    const before = JSON.stringify(values);
+    form = action.form(context, values);
+    values = read(form);
+    if (JSON.stringify(values) === before) break;
+  }
+  const problems = form.fields.flatMap((field) => {
+    const problem = problemOf(field, values[field.name] ?? '', context.text);
+    return problem === undefined ? [] : [[field.name, problem] as const];
+  });
+  const isValid = problems.length === 0 && !form.notes?.some(({ mark }) => mark === 'error');
+  return { form, values, problems: Object.fromEntries(problems), isValid };
+}

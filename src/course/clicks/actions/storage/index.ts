@@ -1,0 +1,3 @@
+import type { Action } from '../../action.ts';
+
+export const STORAGE_ACTIONS: readonly Action[] = [];

@@ -1,0 +1,20 @@
+/** The words of the web interface. `proxmox-ve*.json` has Proxmox VE's own labels, to the letter. */
+import type own from '../../../content/i18n/cluster-view.en.json';
+import type common from '../../../content/i18n/proxmox-ve.en.json';
+import type ceph from '../../../content/i18n/proxmox-ve-ceph.en.json';
+import type cluster from '../../../content/i18n/proxmox-ve-cluster.en.json';
+import type guests from '../../../content/i18n/proxmox-ve-guests.en.json';
+import type ha from '../../../content/i18n/proxmox-ve-ha.en.json';
+import type menus from '../../../content/i18n/proxmox-ve-menus.en.json';
+import type storage from '../../../content/i18n/proxmox-ve-storage.en.json';
+
+export type Label = keyof (typeof own &
+  typeof common &
+  typeof menus &
+  typeof cluster &
+  typeof storage &
+  typeof guests &
+  typeof ha &
+  typeof ceph);
+
+export type LabelText = (label: Label, values?: Readonly<Record<string, string | number>>) => string;

@@ -1,0 +1,170 @@
+/** What a gesture does to the browser. People, "Do it for me" and the demo all go through here. */
+import { proxyFailure } from '../../shell/api/proxy.ts';
+import { findRequest, nextRequestNumber, requestError } from '../../shell/requests.ts';
+import type { Request, ShellWorld } from '../../shell/types.ts';
+import { isMounted } from '../../simulator/pmxcfs/cluster-link.ts';
+import {
+  type Action,
+  type Context,
+  contextOf,
+  type FilledForm,
+  fillForm,
+  isEnabled,
+  type Viewer,
+} from './action.ts';
+import { findAction } from './actions/index.ts';
+import { type Browser, type Gesture, type NodeTab, type OpenDialog, tabOf, withTab } from './browser.ts';
+import type { Field, Values } from './form.ts';
+import type { LabelText } from './labels.ts';
+import { kindOf } from './menus.ts';
+
+export function isAnswering(world: ShellWorld, host: string): boolean {
+  return world.os[host]?.units.pveproxy?.active === 'active' && isMounted(world, host);
+}
+
+export interface ShownDialog {
+  readonly action: Action;
+  readonly context: Context;
+  /** Undefined for a window that only shows something. */
+  readonly filled: FilledForm | undefined;
+}
+
+export function readDialog(viewer: Viewer, dialog: OpenDialog): ShownDialog | undefined {
+  const action = findAction(dialog.action);
+  if (!action) return undefined;
+  const context = contextOf(viewer, dialog);
+  return { action, context, filled: fillForm(action, context, dialog.entered) };
+}
+
+interface Change {
+  readonly tab: Partial<NodeTab>;
+  readonly request?: Request;
+  readonly copied?: string;
+}
+
+function send(action: Action, context: Context, values: Values): Change {
+  const request = action.request?.(context, values);
+  if (!request) return { tab: { dialog: undefined } };
+  const error = proxyFailure(context.world, context.host, request.host);
+  if (error !== undefined) return { tab: { error } };
+  return { request, tab: { sent: { number: nextRequestNumber(context.world), action: action.id } } };
+}
+
+function pressButton(viewer: Viewer, { resource, row }: NodeTab, id: string): Change {
+  const action = findAction(id);
+  const context = contextOf(viewer, { resource, row });
+  if (!action || !isEnabled(action, context)) return { tab: {} };
+  if (action.request && !action.form) return send(action, context, {});
+  return { tab: { dialog: { action: id, resource, row, entered: {}, tab: 0, isAdvanced: false } } };
+}
+
+/** The dialog turned to a field, so that its message is in view. */
+function showing(dialog: OpenDialog, field: Field | undefined): OpenDialog {
+  if (!field) return dialog;
+  return { ...dialog, tab: field.tab ?? 0, isAdvanced: dialog.isAdvanced || field.isAdvanced === true };
+}
+
+function submit(viewer: Viewer, { dialog, sent }: NodeTab): Change {
+  const shown = dialog && readDialog(viewer, dialog);
+  if (!dialog || !shown?.filled || sent) return { tab: {} };
+  const { form, values, problems, isValid } = shown.filled;
+  if (form.copies !== undefined) return { tab: {}, copied: form.copies };
+  const goesOn = form.isWizard === true && dialog.tab < (form.tabs?.length ?? 0) - 1;
+  const invalid = form.fields.find(({ name, tab = 0 }) => name in problems && (!goesOn || tab <= dialog.tab));
+  if (invalid || (!goesOn && !isValid))
+    return { tab: { dialog: { ...showing(dialog, invalid), isChecked: true } } };
+  if (goesOn) return { tab: { dialog: { ...dialog, tab: dialog.tab + 1, isChecked: false } } };
+  return send(shown.action, shown.context, values);
+}
+
+function changeOf(viewer: Viewer, tab: NodeTab, gesture: Exclude<Gesture, { kind: 'tab' }>): Change {
+  const { dialog } = tab;
+  const inDialog = (change: Partial<OpenDialog>): Change => ({
+    tab: { dialog: dialog && { ...dialog, ...change } },
+  });
+  switch (gesture.kind) {
+    case 'view':
+      return { tab: { view: gesture.view } };
+    case 'tree':
+      return { tab: gesture.resource === tab.resource ? {} : { resource: gesture.resource, row: undefined } };
+    case 'page':
+      return { tab: { pages: { ...tab.pages, [kindOf(tab.resource)]: gesture.page }, row: undefined } };
+    case 'row':
+      return { tab: { row: gesture.row } };
+    case 'menu':
+      return { tab: { menu: gesture.menu } };
+    case 'task':
+      return { tab: { task: gesture.upid } };
+    case 'button':
+      return pressButton(viewer, tab, gesture.action);
+    case 'dialog-tab':
+      return inDialog({ tab: gesture.tab });
+    case 'advanced':
+      return inDialog({ isAdvanced: !dialog?.isAdvanced });
+    case 'field':
+      return inDialog({
+        entered: { ...dialog?.entered, [gesture.name]: gesture.value },
+        refusals: undefined,
+      });
+    case 'submit':
+      return submit(viewer, tab);
+    case 'close':
+      if (tab.error !== undefined) return { tab: { error: undefined } };
+      return { tab: tab.task === undefined ? { dialog: undefined, sent: undefined } : { task: undefined } };
+  }
+}
+
+/** The caller applies the request, if there is one, as a `shell.request` input. */
+export function press(
+  browser: Browser,
+  gesture: Gesture,
+  world: ShellWorld,
+  text: LabelText,
+): { readonly browser: Browser; readonly request?: Request | undefined } {
+  if (gesture.kind === 'tab') return { browser: { ...browser, front: gesture.host } };
+  const host = browser.front;
+  if (host === undefined || !isAnswering(world, host)) return { browser };
+  const { tab, request, copied } = changeOf({ world, host, text }, tabOf(browser, host), gesture);
+  const next = withTab(browser, host, { menu: undefined, ...tab });
+  return { browser: copied === undefined ? next : { ...next, copied }, request };
+}
+
+/** Sorts the lines of "400 Parameter verification failed." to their fields. */
+function refused(viewer: Viewer, dialog: OpenDialog, error: string): OpenDialog | undefined {
+  const fields = readDialog(viewer, dialog)?.filled?.form.fields ?? [];
+  if (fields.length === 0) return undefined;
+  const lines = error.split('\n');
+  const atFields = fields.flatMap((field) => {
+    const prefix = `${field.parameter ?? field.name}: `;
+    const line = lines.find((one) => one.startsWith(prefix));
+    return line === undefined ? [] : [{ field, message: line.slice(prefix.length) }];
+  });
+  const general = atFields.length > 0 ? (lines[0] ?? '') : error;
+  const refusals = {
+    ...Object.fromEntries(atFields.map(({ field, message }) => [field.name, message])),
+    '': general,
+  };
+  return { ...showing(dialog, atFields[0]?.field), refusals };
+}
+
+function answered(viewer: Viewer, { sent, dialog }: NodeTab): Partial<NodeTab> | undefined {
+  const { world, host } = viewer;
+  if (!isAnswering(world, host)) return sent && { sent: undefined, dialog: undefined };
+  const request = sent && findRequest(world, sent.number);
+  if (!sent || !request || (request.upid === undefined && request.exitCode === undefined)) return undefined;
+  const done = { sent: undefined, dialog: undefined };
+  const error = requestError(world, request);
+  if (request.upid !== undefined)
+    return findAction(sent.action)?.showsTask || error !== undefined ? { ...done, task: request.upid } : done;
+  if (error === undefined) return done;
+  const reopened = dialog && refused(viewer, dialog, error);
+  return reopened ? { ...done, dialog: reopened } : { ...done, error };
+}
+
+/** Closes the dialogs whose requests were accepted, and shows the errors of the others. Returns `browser` itself if nothing changes. */
+export function withAnswers(browser: Browser, world: ShellWorld, text: LabelText): Browser {
+  return Object.entries(browser.tabs).reduce((result, [host, tab]) => {
+    const change = tab.sent && answered({ world, host, text }, tab);
+    return change ? withTab(result, host, change) : result;
+  }, browser);
+}

@@ -1,0 +1,102 @@
+/** Plays a click path. Like the script runner, it applies inputs and leaves the pace to its caller. */
+import { findRequest, nextRequestNumber } from '../../shell/requests.ts';
+import { type Failure, type Pause, type RunOptions, runScript } from '../script/run.ts';
+import type { Condition, ScriptLine } from '../script/script.ts';
+import type { Stage } from '../script/stage.ts';
+import { contextOf, isEnabled } from './action.ts';
+import { findAction } from './actions/index.ts';
+import { type Browser, controlOf, type Gesture, tabOf } from './browser.ts';
+import type { LabelText } from './labels.ts';
+import { nextGesture } from './next-gesture.ts';
+import type { Move } from './path.ts';
+import { isAnswering, press, withAnswers } from './press.ts';
+
+export interface ClickStage extends Pick<Stage, 'world' | 'apply'> {
+  browser: Browser;
+  readonly text: LabelText;
+}
+
+/** `gesture` comes before it is made, and `shown` after a page or window was opened to be read. */
+export type ClickPause =
+  | Pause
+  | { readonly kind: 'gesture'; readonly gesture: Gesture }
+  | { readonly kind: 'shown' };
+export type ClickRun = Generator<ClickPause, Failure | undefined, void>;
+
+type ClickMove = Move & { readonly kind: 'click' };
+
+/** More than the longest wizard takes. */
+const GESTURES_MAX = 60;
+
+/** Makes one gesture. Returns the number of the request that it sent, if any. */
+export function makeGesture(stage: ClickStage, gesture: Gesture): number | undefined {
+  const { browser, request } = press(stage.browser, gesture, stage.world, stage.text);
+  const number = request && nextRequestNumber(stage.world);
+  stage.browser = browser;
+  if (request) stage.apply({ kind: 'shell.request', ...request });
+  stage.browser = withAnswers(stage.browser, stage.world, stage.text);
+  return number;
+}
+
+function waitFor(stage: ClickStage, condition: Condition, options: RunOptions): ClickRun {
+  return runScript([{ kind: 'until', conditions: [condition] }], stage, options);
+}
+
+/** The resource must be in the tree and the button enabled, which can take a moment after the click before. */
+function isReady({ world, text }: ClickStage, { click }: ClickMove): boolean {
+  if (!isAnswering(world, click.host)) return false;
+  const action = click.action === undefined ? undefined : findAction(click.action);
+  const context = contextOf({ world, host: click.host, text }, click);
+  if (click.resource.includes('/') && !context.selected) return false;
+  return !action || isEnabled(action, context);
+}
+
+function* playClick(stage: ClickStage, move: ClickMove, options: RunOptions): ClickRun {
+  const { click, command } = move;
+  const line = `${command.host}# ${command.text}`;
+  const unready = yield* waitFor(stage, { text: line, isMet: () => isReady(stage, move) }, options);
+  if (unready) return unready;
+  let last = '';
+  for (let count = 0; count < GESTURES_MAX; count++) {
+    const gesture = nextGesture(stage.browser, click, stage.world, stage.text);
+    if (!gesture) {
+      yield { kind: 'shown' };
+      return undefined;
+    }
+    last = controlOf(gesture);
+    yield { kind: 'gesture', gesture };
+    const before = stage.browser;
+    const number = makeGesture(stage, gesture);
+    if (number !== undefined) {
+      const hasEnded = () => {
+        stage.browser = withAnswers(stage.browser, stage.world, stage.text);
+        return findRequest(stage.world, number)?.exitCode !== undefined;
+      };
+      return yield* waitFor(stage, { text: line, isMet: hasEnded }, options);
+    }
+    const isCopy = gesture.kind === 'submit' && stage.browser.copied !== undefined;
+    const { dialog, error } = tabOf(stage.browser, click.host);
+    // An error window is a result, as a command that fails is.
+    if (error !== undefined || (isCopy && dialog === tabOf(before, click.host).dialog)) return undefined;
+  }
+  return { kind: 'check', reasons: [`${line} (${last})`] };
+}
+
+/** Consecutive lines go to the script runner together, because an answer belongs to the command before it. */
+export function* runClicks(moves: readonly Move[], stage: ClickStage, options: RunOptions = {}): ClickRun {
+  const { goals, ...each } = options;
+  let lines: ScriptLine[] = [];
+  for (const move of moves) {
+    if (move.kind !== 'click') {
+      lines.push(move.kind === 'shell' ? move.command : move.line);
+      continue;
+    }
+    const failure =
+      (yield* runScript(lines, stage, each)) ??
+      (yield* playClick(stage, move, each)) ??
+      (move.until && (yield* waitFor(stage, move.until, each)));
+    if (failure) return failure;
+    lines = [];
+  }
+  return yield* runScript(lines, stage, { ...each, goals: goals ?? [] });
+}

@@ -1,0 +1,16 @@
+/** Whether the learner works by clicking or by typing. The browser remembers it for all exercises. */
+import { type Signal, signal } from '@preact/signals';
+import { remember, remembered } from '../ui/browser/browser-memory.ts';
+
+export const INPUT_MODES = ['click', 'type'] as const;
+export type InputMode = (typeof INPUT_MODES)[number];
+
+const KEY = 'quorate-input-mode';
+
+/** Read it only after hydration: the build always renders `type`. */
+export const inputMode: Signal<InputMode> = signal(remembered(KEY) === 'click' ? 'click' : 'type');
+
+export function chooseInputMode(mode: InputMode): void {
+  inputMode.value = mode;
+  remember(KEY, mode);
+}

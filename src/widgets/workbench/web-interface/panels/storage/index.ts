@@ -1,0 +1,3 @@
+import type { Area } from '../../panel.ts';
+
+export const STORAGE_AREA: Area = { pages: {} };
