@@ -12,7 +12,7 @@ import type { Order, Page, Panel, Table, Tool } from './panel.ts';
 import { factsTable } from './panel.ts';
 import { datacenterPages, folderPages } from './panels/datacenter.ts';
 import { guestPages } from './panels/guest.ts';
-import { nodePages } from './panels/node.ts';
+import { nodePages } from './panels/node/summary.ts';
 import { storagePages } from './panels/storage.ts';
 import { clusterTaskTable, type TaskView, taskView } from './task-log.ts';
 import { clusterViewTexts } from './texts.ts';

@@ -6,8 +6,8 @@ import type { Viewer } from '../viewer.ts';
 import { cephPages } from './ceph.ts';
 import { clusterPage } from './cluster.ts';
 import { summaryPage } from './datacenter-summary.ts';
-import { haPage } from './ha.ts';
-import { replicationPage } from './replication.ts';
+import { replicationPage } from './ha/replication.ts';
+import { haPage } from './ha/status.ts';
 import { objectsTable, searchPage } from './search.ts';
 import { storageListPage } from './storage.ts';
 

@@ -9,7 +9,7 @@ import { taskTable } from '../task-log.ts';
 import { markOf } from '../tree/item.ts';
 import { cpuText, NOTHING, shareText, uptimeText } from '../values.ts';
 import type { Viewer } from '../viewer.ts';
-import { replicationStatusPage } from './replication.ts';
+import { replicationStatusPage } from './ha/replication.ts';
 
 function summaryParts({ text }: Viewer, row: GuestResourceRow): Part[] {
   const { name, vmid, status, hastate, node, mem, maxmem, maxdisk, cpu, uptime = 0, lock } = row;

@@ -4,13 +4,13 @@ import {
   type ReplicationStatusRow,
   replicationJobRows,
   replicationStatusRows,
-} from '../../../../shell/api/replication.ts';
-import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
-import { DEFAULT_SCHEDULE } from '../../../../simulator/replication/jobs.ts';
-import type { Cell, Page, Table } from '../panel.ts';
+} from '../../../../../shell/api/replication.ts';
+import type { GuestResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
+import { DEFAULT_SCHEDULE } from '../../../../../simulator/replication/jobs.ts';
+import type { Cell, Page, Table } from '../../panel.ts';
+import { NOTHING, yesCell } from '../../values.ts';
+import { momentText, type Viewer } from '../../viewer.ts';
 import { replicationTools } from '../tools/replication.ts';
-import { NOTHING, yesCell } from '../values.ts';
-import { momentText, type Viewer } from '../viewer.ts';
 
 function settingCells({ text }: Viewer, { schedule, rate, comment = '' }: ReplicationJobRow): Cell[] {
   return [schedule ?? DEFAULT_SCHEDULE, rate === undefined ? text('unlimited') : `${rate} MB/s`, comment];

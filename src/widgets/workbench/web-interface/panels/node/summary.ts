@@ -1,16 +1,16 @@
 /** A node: Summary, Disks, ZFS, Ceph, Replication and Task History. One that is silent has its name and its state. */
-import { nodeStatus } from '../../../../shell/api/node-status.ts';
-import type { NodeResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
-import { tasksOfNode } from '../../../../shell/api/tasks.ts';
-import type { Mark } from '../marks.ts';
-import { factsTable, type Page, type Part } from '../panel.ts';
-import { taskTable } from '../task-log.ts';
-import { markOf } from '../tree/item.ts';
-import { cpuText, shareText, uptimeText } from '../values.ts';
-import { isAtLeast, type Viewer } from '../viewer.ts';
-import { cephPages } from './ceph.ts';
-import { disksPage, zfsPage } from './disks.ts';
-import { replicationStatusPage } from './replication.ts';
+import { nodeStatus } from '../../../../../shell/api/node-status.ts';
+import type { NodeResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
+import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
+import type { Mark } from '../../marks.ts';
+import { factsTable, type Page, type Part } from '../../panel.ts';
+import { taskTable } from '../../task-log.ts';
+import { markOf } from '../../tree/item.ts';
+import { cpuText, shareText, uptimeText } from '../../values.ts';
+import { isAtLeast, type Viewer } from '../../viewer.ts';
+import { cephPages } from '../ceph.ts';
+import { disksPage, zfsPage } from '../disks.ts';
+import { replicationStatusPage } from '../ha/replication.ts';
 
 function summaryParts(viewer: Viewer, row: NodeResourceRow): Part[] {
   const { world, text } = viewer;

@@ -1,13 +1,18 @@
 /** Datacenter > HA: what the manager knows, its resources, and the rules or groups of the release. */
-import { haResourceRows, haStatusRows } from '../../../../shell/api/ha.ts';
-import { areGroupsRules, type HaRuleRow, haGroupRows, haRuleRows } from '../../../../shell/api/ha-rules.ts';
-import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
-import { isSet } from '../../../../simulator/pmxcfs/section-config.ts';
-import type { Cell, Page, Table } from '../panel.ts';
+import { haResourceRows, haStatusRows } from '../../../../../shell/api/ha.ts';
+import {
+  areGroupsRules,
+  type HaRuleRow,
+  haGroupRows,
+  haRuleRows,
+} from '../../../../../shell/api/ha-rules.ts';
+import type { GuestResourceRow } from '../../../../../shell/api/resources.ts';
+import { isSet } from '../../../../../simulator/pmxcfs/section-config.ts';
+import type { Cell, Page, Table } from '../../panel.ts';
+import { NOTHING, yesCell } from '../../values.ts';
+import { isAtLeast, type Viewer } from '../../viewer.ts';
 import { haTools, sidOf } from '../tools/ha.ts';
 import { ruleTools } from '../tools/ha-rules.ts';
-import { NOTHING, yesCell } from '../values.ts';
-import { isAtLeast, type Viewer } from '../viewer.ts';
 
 function resourceTable(viewer: Viewer, guests: readonly GuestResourceRow[]): Table {
   const { world, host, text } = viewer;
