@@ -13,7 +13,7 @@ import { factsTable } from './panel.ts';
 import { datacenterPages, folderPages } from './panels/datacenter.ts';
 import { guestPages } from './panels/guest.ts';
 import { nodePages } from './panels/node/summary.ts';
-import { storagePages } from './panels/storage.ts';
+import { storagePages } from './panels/storage/storage.ts';
 import { clusterTaskTable, type TaskView, taskView } from './task-log.ts';
 import { clusterViewTexts } from './texts.ts';
 import { guestTools } from './tools/guest.ts';

@@ -5,7 +5,7 @@ import type { Page, Part, Table, Tile, Tiles } from '../panel.ts';
 import { isGuest } from '../tree/item.ts';
 import { NOTHING, ofText, shareCell, uptimeText, yesCell } from '../values.ts';
 import type { Viewer } from '../viewer.ts';
-import { cephTile } from './ceph.ts';
+import { cephTile } from './ceph/status.ts';
 
 type MemberRow = Extract<ClusterStatusRow, { type: 'node' }>;
 

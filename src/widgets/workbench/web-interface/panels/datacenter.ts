@@ -3,13 +3,13 @@ import type { ResourceRow } from '../../../../shell/api/resources.ts';
 import type { Page } from '../panel.ts';
 import { isGuest } from '../tree/item.ts';
 import type { Viewer } from '../viewer.ts';
-import { cephPages } from './ceph.ts';
+import { cephPages } from './ceph/status.ts';
 import { clusterPage } from './cluster.ts';
 import { summaryPage } from './datacenter-summary.ts';
 import { replicationPage } from './ha/replication.ts';
 import { haPage } from './ha/status.ts';
 import { objectsTable, searchPage } from './search.ts';
-import { storageListPage } from './storage.ts';
+import { storageListPage } from './storage/storage.ts';
 
 type MenuName = 'notes' | 'options' | 'backup' | 'permissions' | 'users' | 'tokens' | 'factors';
 

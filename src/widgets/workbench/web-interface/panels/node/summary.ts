@@ -8,9 +8,9 @@ import { taskTable } from '../../task-log.ts';
 import { markOf } from '../../tree/item.ts';
 import { cpuText, shareText, uptimeText } from '../../values.ts';
 import { isAtLeast, type Viewer } from '../../viewer.ts';
-import { cephPages } from '../ceph.ts';
-import { disksPage, zfsPage } from '../disks.ts';
+import { cephPages } from '../ceph/status.ts';
 import { replicationStatusPage } from '../ha/replication.ts';
+import { disksPage, zfsPage } from '../storage/disks.ts';
 
 function summaryParts(viewer: Viewer, row: NodeResourceRow): Part[] {
   const { world, text } = viewer;

@@ -1,15 +1,15 @@
 /** Node > Disks, and ZFS below it with the devices of each pool. */
 
-import { diskRows } from '../../../../shell/api/disks.ts';
-import { zfsPoolRows } from '../../../../shell/api/zfs-pools.ts';
-import { labelFor } from '../../../../shell/programs/zpool/vdev-label.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
-import type { Pool } from '../../../../simulator/zfs/types.ts';
-import { poolTree, stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
-import type { Mark } from '../marks.ts';
-import type { Page, Row, Table, Value } from '../panel.ts';
+import { diskRows } from '../../../../../shell/api/disks.ts';
+import { zfsPoolRows } from '../../../../../shell/api/zfs-pools.ts';
+import { labelFor } from '../../../../../shell/programs/zpool/vdev-label.ts';
+import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import type { Pool } from '../../../../../simulator/zfs/types.ts';
+import { poolTree, stateName, type VdevView } from '../../../../../simulator/zfs/views/pool-tree.ts';
+import type { Mark } from '../../marks.ts';
+import type { Page, Row, Table, Value } from '../../panel.ts';
+import type { Viewer } from '../../viewer.ts';
 import { zfsTools } from '../tools/zfs.ts';
-import type { Viewer } from '../viewer.ts';
 
 const TYPES = { ssd: 'SSD', hdd: 'Hard Disk', nvme: 'nvme' } as const;
 

@@ -1,11 +1,11 @@
 /** Ceph, for those nodes that have it: health, monitors, OSDs, pools. */
 
-import { type CephReport, cephReport } from '../../../../shell/api/ceph.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
-import type { Mark } from '../marks.ts';
-import type { Page, Part, Table, Tile } from '../panel.ts';
-import { yesCell } from '../values.ts';
-import type { Viewer } from '../viewer.ts';
+import { type CephReport, cephReport } from '../../../../../shell/api/ceph.ts';
+import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import type { Mark } from '../../marks.ts';
+import type { Page, Part, Table, Tile } from '../../panel.ts';
+import { yesCell } from '../../values.ts';
+import type { Viewer } from '../../viewer.ts';
 
 const MARKS = { HEALTH_OK: 'online', HEALTH_WARN: 'warning' } as const;
 

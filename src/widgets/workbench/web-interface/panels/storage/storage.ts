@@ -1,15 +1,15 @@
 /** Datacenter > Storage, and a storage as one node has it. */
-import type { StorageResourceRow } from '../../../../shell/api/resources.ts';
-import { storageRows } from '../../../../shell/api/storage.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
-import { isSet, readList } from '../../../../simulator/pmxcfs/section-config.ts';
-import { storagesOf } from '../../../../simulator/storage/config.ts';
-import { volumesOf } from '../../../../simulator/storage/volumes.ts';
-import { factsTable, type Page, type Part, type Table } from '../panel.ts';
-import type { ClusterViewTexts } from '../texts.ts';
+import type { StorageResourceRow } from '../../../../../shell/api/resources.ts';
+import { storageRows } from '../../../../../shell/api/storage.ts';
+import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import { isSet, readList } from '../../../../../simulator/pmxcfs/section-config.ts';
+import { storagesOf } from '../../../../../simulator/storage/config.ts';
+import { volumesOf } from '../../../../../simulator/storage/volumes.ts';
+import { factsTable, type Page, type Part, type Table } from '../../panel.ts';
+import type { ClusterViewTexts } from '../../texts.ts';
+import { NOTHING, shareText, yesCell } from '../../values.ts';
+import type { Viewer } from '../../viewer.ts';
 import { storageTools } from '../tools/storage.ts';
-import { NOTHING, shareText, yesCell } from '../values.ts';
-import type { Viewer } from '../viewer.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   zfspool: 'ZFS',
