@@ -11,7 +11,7 @@ import { type Answer, answerTo, type Typed } from './answer.ts';
 import type { Order, Page, Panel, Table, Tool } from './panel.ts';
 import { factsTable } from './panel.ts';
 import { datacenterPages, folderPages } from './panels/datacenter.ts';
-import { guestPages } from './panels/guest.ts';
+import { guestPages } from './panels/guests/summary.ts';
 import { nodePages } from './panels/node/summary.ts';
 import { storagePages } from './panels/storage/storage.ts';
 import { clusterTaskTable, type TaskView, taskView } from './task-log.ts';

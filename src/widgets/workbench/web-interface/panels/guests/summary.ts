@@ -1,15 +1,15 @@
 /** A guest: Summary, Hardware, Task History and, for those with jobs, Replication. */
 
-import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
-import { tasksOfNode } from '../../../../shell/api/tasks.ts';
-import { guestConfig } from '../../../../simulator/guests/config.ts';
-import { bytesText } from '../../../../simulator/os/amounts.ts';
-import { factsTable, type Page, type Part } from '../panel.ts';
-import { taskTable } from '../task-log.ts';
-import { markOf } from '../tree/item.ts';
-import { cpuText, NOTHING, shareText, uptimeText } from '../values.ts';
-import type { Viewer } from '../viewer.ts';
-import { replicationStatusPage } from './ha/replication.ts';
+import type { GuestResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
+import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
+import { guestConfig } from '../../../../../simulator/guests/config.ts';
+import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import { factsTable, type Page, type Part } from '../../panel.ts';
+import { taskTable } from '../../task-log.ts';
+import { markOf } from '../../tree/item.ts';
+import { cpuText, NOTHING, shareText, uptimeText } from '../../values.ts';
+import type { Viewer } from '../../viewer.ts';
+import { replicationStatusPage } from '../ha/replication.ts';
 
 function summaryParts({ text }: Viewer, row: GuestResourceRow): Part[] {
   const { name, vmid, status, hastate, node, mem, maxmem, maxdisk, cpu, uptime = 0, lock } = row;
