@@ -1,17 +1,15 @@
-/** A guest: Summary, Hardware, Task History and, for those with jobs, Replication. */
-
-import type { GuestResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
-import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
-import { guestConfig } from '../../../../../simulator/guests/config.ts';
+/** A guest's Summary. */
+import type { Context } from '../../../../../course/clicks/action.ts';
+import { selectedGuest } from '../../../../../course/clicks/actions/guests/guest.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
-import { factsTable, type Page, type Part } from '../../panel.ts';
-import { taskTable } from '../../task-log.ts';
+import { factsTable, type Part } from '../../panel.ts';
 import { markOf } from '../../tree/item.ts';
 import { cpuText, NOTHING, shareText, uptimeText } from '../../values.ts';
-import type { Viewer } from '../../viewer.ts';
-import { replicationStatusPage } from '../ha/replication.ts';
 
-function summaryParts({ text }: Viewer, row: GuestResourceRow): Part[] {
+export function summaryPage(context: Context): Part[] {
+  const { text } = context;
+  const row = selectedGuest(context);
+  if (!row) return [];
   const { name, vmid, status, hastate, node, mem, maxmem, maxdisk, cpu, uptime = 0, lock } = row;
   const mark = markOf(row) ?? 'unknown';
   const title = `${name ?? vmid}${uptime ? ` (${text('uptime')}: ${uptimeText({ uptime }, text)})` : ''}`;
@@ -27,34 +25,5 @@ function summaryParts({ text }: Viewer, row: GuestResourceRow): Part[] {
       ],
       [text('bootdiskSize'), maxdisk ? bytesText(maxdisk) : NOTHING],
     ]),
-  ];
-}
-
-/** What stands in its file, as the tables Hardware and Resources name it. */
-function hardwareParts({ world, text }: Viewer, { type, vmid, node }: GuestResourceRow): Part[] {
-  const config = Object.entries(guestConfig(world, node, type, String(vmid)) ?? {});
-  return [factsTable(text(type === 'qemu' ? 'hardware' : 'resources'), config)];
-}
-
-/** Of a guest whose node is silent nobody knows more than the summary. */
-export function guestPages(viewer: Viewer, row: GuestResourceRow, rows: readonly ResourceRow[]): Page[] {
-  const { world, text } = viewer;
-  const { type, node, vmid } = row;
-  const summary: Page = { id: 'summary', title: text('summary'), parts: () => summaryParts(viewer, row) };
-  if (row.status === 'unknown') return [summary];
-  const tasks = () => tasksOfNode(world, node).filter(({ id }) => id === String(vmid));
-  return [
-    summary,
-    {
-      id: 'hardware',
-      title: text(type === 'qemu' ? 'hardware' : 'resources'),
-      parts: () => hardwareParts(viewer, row),
-    },
-    {
-      id: 'tasks',
-      title: text('taskHistory'),
-      parts: () => [taskTable(viewer, text('taskHistory'), tasks())],
-    },
-    replicationStatusPage(viewer, rows, node, row),
   ];
 }
