@@ -26,8 +26,10 @@ interface FieldBase {
   readonly isNotSimulated?: boolean;
   /** Shown only while "Advanced" is ticked. */
   readonly isAdvanced?: boolean;
-  /** Hidden behind an "Add" button until it is entered. */
-  readonly isAddable?: boolean;
+  /** While it is empty, an "Add" button stands in its place and gives it this value. */
+  readonly whenAdded?: string | undefined;
+  /** A short text beside the field. */
+  readonly hint?: string | undefined;
   /** The index of its tab. Default: the first. */
   readonly tab?: number;
   /** Default: the left one. Dialogs without a right column have only one. */

@@ -1,0 +1,75 @@
+/** A dialog's buttons, and the command that they will run. */
+import { useState } from 'preact/hooks';
+import type { Gesture, OpenDialog } from '../../../../course/clicks/browser.ts';
+import type { Form } from '../../../../course/clicks/form.ts';
+import type { LabelText } from '../../../../course/clicks/labels.ts';
+import type { Request } from '../../../../shell/types.ts';
+import { copyText } from '../../../ui/frame/copy-text.ts';
+
+interface Props {
+  readonly text: LabelText;
+  readonly formId: string;
+  readonly form: Form;
+  readonly dialog: OpenDialog;
+  /** Undefined while the input is invalid. */
+  readonly request: Request | undefined;
+  readonly isSending: boolean;
+  readonly onGesture: (gesture: Gesture) => void;
+}
+
+export function DialogFooter({ text, formId, form, dialog, request, isSending, onGesture }: Props) {
+  const { fields, isWizard, tabs = [], copies, question, notes = [] } = form;
+  const [copyResult, setCopyResult] = useState('');
+  const goesOn = isWizard && dialog.tab < tabs.length - 1;
+  const copy = (content: string) =>
+    copyText(content).then(
+      () => setCopyResult(text('dialog.copied')),
+      () => setCopyResult(text('dialog.copyRefused')),
+    );
+  return (
+    <>
+      {request && !goesOn ? (
+        <p class="pve-dialog-command">
+          {text('dialog.sameAs')} <code>{`${request.host}# ${request.line}`}</code>
+        </p>
+      ) : null}
+      <span role="status">{isSending ? text('dialog.sending') : copyResult}</span>
+      {fields.some(({ isAdvanced }) => isAdvanced) ? (
+        <label class="pve-advanced">
+          {text('advanced')}
+          <input
+            type="checkbox"
+            data-control="advanced"
+            checked={dialog.isAdvanced}
+            onChange={() => onGesture({ kind: 'advanced' })}
+          />
+        </label>
+      ) : null}
+      {isWizard ? (
+        <button
+          type="button"
+          class="pve-button is-primary"
+          aria-disabled={dialog.tab === 0}
+          onClick={() => onGesture({ kind: 'dialog-tab', tab: Math.max(0, dialog.tab - 1) })}
+        >
+          {text('back')}
+        </button>
+      ) : null}
+      <button
+        type="submit"
+        form={formId}
+        class="pve-button is-primary"
+        data-control="submit"
+        aria-disabled={isSending || (!goesOn && notes.some(({ mark }) => mark === 'error'))}
+        onClick={copies === undefined ? undefined : () => void copy(copies)}
+      >
+        {goesOn ? text('next') : form.submit}
+      </button>
+      {question !== undefined && fields.length === 0 ? (
+        <button type="button" class="pve-button is-primary" onClick={() => onGesture({ kind: 'close' })}>
+          {text('no')}
+        </button>
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,198 @@
+/** Draws any action's dialog from its form. */
+import { CircleAlert, Info, TriangleAlert } from 'lucide-preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import type { FilledForm } from '../../../../course/clicks/action.ts';
+import { controlOf, type Gesture, type OpenDialog } from '../../../../course/clicks/browser.ts';
+import { type Field, type Form, isEditable, type Note } from '../../../../course/clicks/form.ts';
+import type { LabelText } from '../../../../course/clicks/labels.ts';
+import type { ShownDialog } from '../../../../course/clicks/press.ts';
+import { DialogFooter } from './DialogFooter.tsx';
+import './dialog.css';
+import { FieldView } from './FieldView.tsx';
+import { focusWindow, Window } from './Window.tsx';
+
+interface Props {
+  readonly text: LabelText;
+  readonly dialog: OpenDialog;
+  readonly shown: ShownDialog & { readonly filled: FilledForm };
+  readonly isSending: boolean;
+  readonly takesFocus: boolean;
+  readonly onGesture: (gesture: Gesture) => void;
+}
+
+const NOTE_ICONS = { info: Info, warning: TriangleAlert, error: CircleAlert } as const;
+
+const isWide = ({ column, kind }: Field): boolean => column === 'wide' || kind === 'grid';
+
+/** A wide field is a block of its own; the fields between two of them share a block with two columns. */
+function blocksOf(fields: readonly Field[]): Field[][] {
+  const blocks: Field[][] = [];
+  for (const field of fields) {
+    const last = blocks.at(-1);
+    if (last?.[0] && !isWide(last[0]) && !isWide(field)) last.push(field);
+    else blocks.push([field]);
+  }
+  return blocks;
+}
+
+function sizeOf({ fields, tabs }: Form): 'narrow' | 'medium' | 'wide' {
+  if (tabs || fields.some(({ kind }) => kind === 'grid')) return 'wide';
+  return fields.some(({ column }) => column !== undefined) ? 'medium' : 'narrow';
+}
+
+function Fields({ text, dialog, shown, onGesture, fields }: Props & { readonly fields: readonly Field[] }) {
+  const { form, values, problems } = shown.filled;
+  const hasTwoColumns = form.fields.some(({ column }) => column === 'right');
+  const draw = (field: Field) => {
+    const { name } = field;
+    const isTyped = isEditable(field) && !('options' in field);
+    const isMarked = dialog.isChecked || name in dialog.entered || values[name] !== '';
+    return (
+      <FieldView
+        key={name}
+        text={text}
+        field={field}
+        value={(isTyped ? dialog.entered[name] : undefined) ?? values[name] ?? ''}
+        problem={(isMarked ? problems[name] : undefined) ?? dialog.refusals?.[name]}
+        onChange={(value) => onGesture({ kind: 'field', name, value })}
+      />
+    );
+  };
+  return (
+    <>
+      {blocksOf(fields).map((block) =>
+        hasTwoColumns && !block.some(isWide) ? (
+          <div key={block[0]?.name} class="pve-columns">
+            <div>{block.filter(({ column }) => column !== 'right').map(draw)}</div>
+            <div>{block.filter(({ column }) => column === 'right').map(draw)}</div>
+          </div>
+        ) : (
+          block.map(draw)
+        ),
+      )}
+    </>
+  );
+}
+
+function Tabs({ dialog, shown, onGesture }: Props) {
+  const { tabs = [], isWizard, fields } = shown.filled.form;
+  const invalidTabs = fields.filter(({ name }) => name in shown.filled.problems).map(({ tab = 0 }) => tab);
+  const lastOpen = isWizard ? Math.max(dialog.tab, Math.min(dialog.tab + 1, ...invalidTabs)) : tabs.length;
+  return (
+    <div class="pve-dialog-tabs">
+      {tabs.map((label, tab) => (
+        <button
+          key={label}
+          type="button"
+          data-control={controlOf({ kind: 'dialog-tab', tab })}
+          aria-current={tab === dialog.tab ? 'step' : undefined}
+          disabled={tab > lastOpen}
+          onClick={() => onGesture({ kind: 'dialog-tab', tab })}
+        >
+          {label}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Summary({ text, rows }: { readonly text: LabelText; readonly rows: NonNullable<Form['summary']> }) {
+  return (
+    <div class="pve-pick">
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{text('dialog.key')}</th>
+            <th scope="col">{text('dialog.value')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([key, value]) => (
+            <tr key={key}>
+              <td>{key}</td>
+              <td>{value}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Notes({ notes }: { readonly notes: readonly Note[] }) {
+  return (
+    <div role="status" class="pve-notes">
+      {notes.map(({ mark, text }) => {
+        const Icon = NOTE_ICONS[mark];
+        return (
+          <p key={text} data-mark={mark}>
+            <Icon />
+            <span>{text}</span>
+          </p>
+        );
+      })}
+    </div>
+  );
+}
+
+export function DialogView(props: Props) {
+  const { text, dialog, shown, isSending, takesFocus, onGesture } = props;
+  const { action, context, filled } = shown;
+  const { form } = filled;
+  const id = useId();
+  const element = useRef<HTMLFormElement>(null);
+  const onTab = form.fields.filter(({ tab = 0 }) => tab === dialog.tab);
+  const advanced = onTab.filter(({ isAdvanced }) => isAdvanced && dialog.isAdvanced);
+  const isLastTab = dialog.tab >= (form.tabs?.length ?? 1) - 1;
+  const refusal = dialog.refusals?.[''];
+  const notes: Note[] = [
+    ...(form.notes ?? []).filter(({ tab }) =>
+      tab === undefined ? !form.isWizard || isLastTab : tab === dialog.tab,
+    ),
+    ...(refusal ? [{ mark: 'error' as const, text: refusal }] : []),
+  ];
+  const focusProblem = () => {
+    const invalid = element.current?.querySelector<HTMLElement>(
+      '[aria-invalid="true"], button[data-invalid="true"], [data-invalid="true"] input',
+    );
+    invalid?.focus();
+    return Boolean(invalid);
+  };
+  useLayoutEffect(() => {
+    if (takesFocus && !focusProblem() && document.activeElement === document.body)
+      focusWindow(element.current?.closest('[role="dialog"]') ?? null);
+  }, [dialog.tab, dialog.isChecked, refusal]);
+  const onSubmit = (event: Event) => {
+    event.preventDefault();
+    focusProblem();
+    onGesture({ kind: 'submit' });
+  };
+  const request = filled.isValid ? action.request?.(context, filled.values) : undefined;
+  return (
+    <Window
+      title={form.title}
+      closeLabel={text('close')}
+      onClose={() => onGesture({ kind: 'close' })}
+      takesFocus={takesFocus}
+      size={sizeOf(form)}
+      header={form.tabs && <Tabs {...props} />}
+      footer={<DialogFooter {...{ text, form, dialog, request, isSending, onGesture }} formId={id} />}
+    >
+      <form
+        id={id}
+        ref={element}
+        class="pve-form"
+        data-has-tabs={form.tabs !== undefined}
+        noValidate
+        onSubmit={onSubmit}
+      >
+        {form.question ? <p>{form.question}</p> : null}
+        {form.summary && isLastTab ? <Summary text={text} rows={form.summary} /> : null}
+        <Fields {...props} fields={onTab.filter(({ isAdvanced }) => !isAdvanced)} />
+        {advanced.length > 0 ? <hr /> : null}
+        <Fields {...props} fields={advanced} />
+        <Notes notes={notes} />
+      </form>
+    </Window>
+  );
+}

@@ -1,0 +1,158 @@
+/** One field of a dialog, with its label and its message. */
+import { CircleAlert, Trash2 } from 'lucide-preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { controlOf } from '../../../../course/clicks/browser.ts';
+import type { Field } from '../../../../course/clicks/form.ts';
+import type { LabelText } from '../../../../course/clicks/labels.ts';
+import { Grid, MultiSelect, Radios, Select } from './Choices.tsx';
+import type { ControlProps } from './control-props.ts';
+
+interface Props {
+  readonly text: LabelText;
+  readonly field: Field;
+  readonly value: string;
+  readonly problem: string | undefined;
+  readonly onChange: (value: string) => void;
+}
+
+/** Longer facts get a box that scrolls. */
+const FACT_LENGTH_MAX = 120;
+
+function TextControl({
+  field,
+  value,
+  onChange,
+  attributes,
+}: ControlProps<'text' | 'secret' | 'lines' | 'number'>) {
+  const typed = {
+    ...attributes,
+    value,
+    placeholder: field.placeholder,
+    autocomplete: 'off',
+    autocapitalize: 'off' as const,
+    spellcheck: false,
+    'aria-required': field.isRequired,
+    onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
+      onChange(currentTarget.value),
+  };
+  if (field.kind === 'lines') return <textarea {...typed} rows={3} />;
+  if (field.kind === 'secret') return <input {...typed} type="password" />;
+  if (field.kind !== 'text' || !field.suggestions)
+    return <input {...typed} type="text" inputMode={field.kind === 'number' ? 'decimal' : undefined} />;
+  const list = `${attributes.id}-suggestions`;
+  return (
+    <>
+      <input {...typed} type="text" list={list} />
+      <datalist id={list}>
+        {field.suggestions.map((option) => (
+          <option key={option.value} value={option.value} label={option.label} />
+        ))}
+      </datalist>
+    </>
+  );
+}
+
+function Control({ field, ...props }: ControlProps) {
+  const { value, onChange, attributes } = props;
+  switch (field.kind) {
+    case 'choice':
+      return <Select {...props} field={{ ...field, kind: 'choice' }} />;
+    case 'radio':
+      return <Radios {...props} field={{ ...field, kind: 'radio' }} />;
+    case 'list':
+      return <MultiSelect {...props} field={field} />;
+    case 'grid':
+      return <Grid {...props} field={field} />;
+    case 'switch':
+      return (
+        <input
+          {...attributes}
+          type="checkbox"
+          checked={value === '1'}
+          onChange={() => onChange(value === '1' ? '0' : '1')}
+        />
+      );
+    case 'fact':
+      return value.length > FACT_LENGTH_MAX ? (
+        <textarea
+          id={attributes.id}
+          readOnly
+          rows={4}
+          value={value}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
+      ) : (
+        <output id={attributes.id} aria-live="off">
+          {value}
+        </output>
+      );
+    default:
+      return <TextControl {...props} field={field} />;
+  }
+}
+
+export function FieldView({ text, field, value, problem, onChange }: Props) {
+  const id = useId();
+  const { name, label, kind, hint, isNotSimulated = false, isDisabled = false, whenAdded } = field;
+  const control = controlOf({ kind: 'field', name, value });
+  const isHidden = whenAdded !== undefined && value === '';
+  const isSwapping = useRef(false);
+  const swap = (next: string) => {
+    isSwapping.current = true;
+    onChange(next);
+  };
+  // "Add" and the field replace each other, and pass the focus on.
+  useLayoutEffect(() => {
+    if (isSwapping.current) document.getElementById(id)?.focus();
+    isSwapping.current = false;
+  }, [isHidden]);
+  if (isHidden)
+    return (
+      <div class="pve-field">
+        <button
+          id={id}
+          type="button"
+          class="pve-button"
+          data-control={control}
+          aria-label={`${text('add')}: ${label}`}
+          onClick={() => swap(whenAdded)}
+        >
+          {text('add')}
+        </button>
+      </div>
+    );
+  const attributes = {
+    id,
+    disabled: isDisabled || isNotSimulated,
+    'data-control': control,
+    'aria-invalid': problem !== undefined,
+    'aria-describedby': `${id}-note`,
+  };
+  const notSimulated = text('dialog.notSimulated');
+  const isGroup = kind === 'grid' || kind === 'radio';
+  const Caption = isGroup ? 'span' : 'label';
+  return (
+    <div class="pve-field" data-kind={kind} data-off={attributes.disabled} data-column={field.column}>
+      <Caption class="pve-field-label" id={`${id}-label`} for={isGroup ? undefined : id}>
+        {label}
+      </Caption>
+      <div class="pve-field-control">
+        <Control {...{ field, value, onChange, attributes, notSimulated }} labelId={`${id}-label`} />
+        {whenAdded === undefined ? null : (
+          <button
+            type="button"
+            class="pve-button"
+            aria-label={`${text('remove')}: ${label}`}
+            onClick={() => swap('')}
+          >
+            <Trash2 />
+          </button>
+        )}
+        <span id={`${id}-note`} class="pve-field-note" data-problem={problem !== undefined}>
+          {problem === undefined ? null : <CircleAlert />}
+          {[problem, isNotSimulated ? notSimulated : hint].filter(Boolean).join(' · ')}
+        </span>
+      </div>
+    </div>
+  );
+}

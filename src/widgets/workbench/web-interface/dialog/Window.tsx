@@ -1,0 +1,78 @@
+/** A window over the web interface. The guide and the browser's tabs stay usable, so it is not modal to the page. */
+import { X } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
+import './window.css';
+
+interface Props {
+  readonly title: string;
+  readonly closeLabel: string;
+  readonly onClose: () => void;
+  readonly takesFocus: boolean;
+  readonly size?: 'narrow' | 'medium' | 'wide';
+  readonly children: ComponentChildren;
+  /** Stays in view above the content. */
+  readonly header?: ComponentChildren;
+  readonly footer?: ComponentChildren;
+}
+
+const FIRST_CONTROL = '.pve-window-body :is(input, select, textarea, button):not(:disabled, [readonly])';
+
+/** Moves the focus to the first field, or else to the window itself, so that its text is read. */
+export function focusWindow(window: HTMLElement | null): void {
+  (window?.querySelector<HTMLElement>(FIRST_CONTROL) ?? window)?.focus({ preventScroll: true });
+}
+
+export function Window({ title, closeLabel, onClose, takesFocus, size = 'medium', ...slots }: Props) {
+  const root = useRef<HTMLDivElement>(null);
+  const body = useScrollStop<HTMLDivElement>();
+  const id = useId();
+  // Read while rendering: the opener loses the focus as soon as it becomes inert.
+  const opener = useRef(typeof document === 'undefined' ? null : document.activeElement);
+  useLayoutEffect(() => {
+    if (!takesFocus) return undefined;
+    focusWindow(root.current);
+    return () =>
+      queueMicrotask(() => {
+        if (document.activeElement === document.body && opener.current instanceof HTMLElement)
+          opener.current.focus({ preventScroll: true });
+      });
+  }, []);
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    onClose();
+  };
+  return (
+    <div class="pve-mask">
+      <div
+        ref={root}
+        class="pve-window"
+        role="dialog"
+        aria-labelledby={id}
+        data-size={size}
+        tabIndex={-1}
+        onKeyDown={onKeyDown}
+      >
+        <div class="pve-window-title">
+          <p id={id}>{title}</p>
+          <button
+            type="button"
+            data-control="close"
+            aria-label={closeLabel}
+            title={closeLabel}
+            onClick={onClose}
+          >
+            <X />
+          </button>
+        </div>
+        {slots.header}
+        <div class="pve-window-body" ref={body.ref} tabIndex={body.tabIndex}>
+          {slots.children}
+        </div>
+        {slots.footer ? <div class="pve-window-footer">{slots.footer}</div> : null}
+      </div>
+    </div>
+  );
+}
