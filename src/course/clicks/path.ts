@@ -4,7 +4,7 @@ import type { Command, Condition, ScriptLine } from '../script/script.ts';
 import type { Click } from './action.ts';
 import { ACTIONS } from './actions/index.ts';
 import { type ParsedCommand, type Statement, statementsOf } from './command-line.ts';
-import { recognizeLook } from './looks.ts';
+import { type Gap, recognizeLook } from './looks.ts';
 import { type ShellReason, shellReason } from './shell-reasons.ts';
 
 export type Move =
@@ -14,6 +14,7 @@ export type Move =
       readonly click: Click;
       readonly command: Command;
       readonly until?: Condition | undefined;
+      readonly lacks?: Gap | undefined;
     }
   /** The web interface has no way. */
   | { readonly kind: 'shell'; readonly command: Command; readonly reason: ShellReason }
@@ -49,13 +50,14 @@ function movesOf(command: Command, world: ShellWorld): Move[] {
   }));
   const [first] = statements;
   if (first && statements.every(({ clicks }) => !clicks))
-    return [{ kind: 'shell', command, reason: shellReason(first) }];
+    return [{ kind: 'shell', command, reason: shellReason(first, command.host, world) }];
   return statements.flatMap((statement): Move[] => {
     const part = { ...command, text: statement.source };
     const [program, seconds] = statement.commands?.[0] ?? [];
     if (program === 'sleep' && Number(seconds) > 0)
       return [{ kind: 'line', line: { kind: 'advance', ms: Number(seconds) * 1000 } }];
-    if (!statement.clicks) return [{ kind: 'shell', command: part, reason: shellReason(statement) }];
+    if (!statement.clicks)
+      return [{ kind: 'shell', command: part, reason: shellReason(statement, command.host, world) }];
     return statement.clicks.map((click) => ({
       kind: 'click',
       click,

@@ -1,8 +1,53 @@
-/** Why a command has no click path. */
+/** Why a command has no click path. The sentences are `reason.<id>` in `content/i18n/click-path.*.json`. */
+import type texts from '../../../content/i18n/click-path.en.json';
+import type { ShellWorld } from '../../shell/types.ts';
 import type { Statement } from './command-line.ts';
 
-export type ShellReason = 'qdevice' | 'unknown';
+type IdOf<Key> = Key extends `reason.${infer Id}` ? Id : never;
+export type ShellReason = IdOf<keyof typeof texts>;
 
-export function shellReason({ source }: Statement): ShellReason {
-  return /qdevice|qnetd/.test(source) ? 'qdevice' : 'unknown';
+type Rule = readonly [command: RegExp, reason: ShellReason];
+
+/** These hold on every host. */
+const EVERYWHERE: readonly Rule[] = [
+  [/^explain\b/, 'explain'],
+  [/^pvecm qdevice\b|^apt(-get)? install .*corosync-q(device|netd)\b/, 'qdevice'],
+];
+
+/** The first that matches counts. */
+const ON_NODES: readonly Rule[] = [
+  [/^(for|while|until|if)\b/, 'script'],
+  [/^man\b/, 'manual'],
+  [/^pvecm (expected|e)\b/, 'expected'],
+  [/^pvecm delnode\b/, 'remove-node'],
+  [/^(pvecm (status|nodes)|corosync-(quorumtool|qdevice-tool))\b/, 'votes'],
+  [/^corosync-cfgtool\b/, 'links'],
+  [/^ping\b/, 'ping'],
+  [/^(timedatectl|chronyc)\b/, 'time'],
+  [/^(apt(-get)? (update|(full-|dist-)?upgrade)|dpkg -l|(zfs|zpool) version|pveversion -+v)/, 'updates'],
+  [/^(apt|apt-get|dpkg)\b/, 'packages'],
+  [/^systemctl\b/, 'services'],
+  [/^pct (exec|enter)\b/, 'container'],
+  [/^zpool create .* \/(?!dev\/)/, 'file-pool'],
+  [/^zpool (add|attach|detach|replace|remove|online|offline|split)\b/, 'pool-devices'],
+  [/^zpool (scrub|clear|trim|resilver|sync|wait|import|export|upgrade)\b/, 'pool-upkeep'],
+  [/^zpool (get|set|events|history|iostat)\b/, 'pool-properties'],
+  [/^zfs (send|recv|receive)\b/, 'send'],
+  [/^zfs (snapshot|rollback|diff|hold|release|destroy .*@|list .*-t snap)/, 'snapshots'],
+  [/^zfs rewrite\b/, 'files'],
+  [/^zfs\b/, 'datasets'],
+  [/\/(sys\/module|proc\/spl|etc\/modprobe\.d)\/|^arc_?(summary|stat)\b/, 'arc'],
+  [/^(sgdisk|mkfs\.\w+|mount|umount)\b/, 'partitions'],
+  [
+    /^(cat|cd|cmp|cp|dd|df|diff|du|echo|grep|head|ls|mkdir|mv|nano|rm|sed|sha256sum|sync|tail|touch|truncate|wc|yes)\b/,
+    'files',
+  ],
+];
+
+/** `host` is where the statement takes effect. */
+export function shellReason({ source, commands }: Statement, host: string, world: ShellWorld): ShellReason {
+  const line = commands?.[0]?.join(' ') ?? source;
+  const reasonIn = (rules: readonly Rule[]) => rules.find(([command]) => command.test(line))?.[1];
+  const isNode = world.os[host]?.pveVersion !== undefined;
+  return reasonIn(EVERYWHERE) ?? (isNode ? reasonIn(ON_NODES) : 'no-interface') ?? 'unknown';
 }

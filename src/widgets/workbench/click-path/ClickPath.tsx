@@ -1,0 +1,58 @@
+import './click-path.css';
+import type { PathStep } from './step.ts';
+
+interface Props {
+  readonly steps: readonly PathStep[];
+  /** `where` leaves out rows, values and commands. */
+  readonly detail: 'where' | 'all';
+}
+
+function hintOf({ tab, crumbs, note }: PathStep): PathStep {
+  return { tab, crumbs: crumbs.filter(({ isRow }) => !isRow), groups: [], note };
+}
+
+/** Steps that differ only in what a hint leaves out are one hint. */
+function hintsOf(steps: readonly PathStep[]): PathStep[] {
+  return [...new Map(steps.map(hintOf).map((hint) => [JSON.stringify(hint), hint])).values()];
+}
+
+function Step({ step, isNoteNew }: { readonly step: PathStep; readonly isNoteNew: boolean }) {
+  const { tab, crumbs, groups, submit, command, note } = step;
+  const labels = crumbs.map(({ label }) => label);
+  const hasFields = groups.length > 0;
+  return (
+    <li>
+      {tab} <b>{(hasFields || submit === undefined ? labels : [...labels, submit]).join('\u00a0→ ')}</b>
+      {groups.map(({ place, fields }) => (
+        <div class="click-path-group" key={place.join()}>
+          {place.length > 0 && <i>{place.join('\u00a0→ ')}</i>}
+          <dl>
+            {fields.map(({ label, value }) => (
+              <div key={label}>
+                <dt>{label}:</dt> <dd>{value}</dd>
+              </div>
+            ))}
+          </dl>
+        </div>
+      ))}
+      {hasFields && <b class="click-path-line">→ {submit}</b>}
+      {command !== undefined && (
+        <code class="click-path-line" translate={false}>
+          {command}
+        </code>
+      )}
+      {note !== undefined && isNoteNew && <small class="click-path-line">{note}</small>}
+    </li>
+  );
+}
+
+export function ClickPath({ steps, detail }: Props) {
+  const shown = detail === 'all' ? steps : hintsOf(steps);
+  return (
+    <ol class={shown.length === 1 ? 'click-path is-single' : 'click-path'}>
+      {shown.map((step, at) => (
+        <Step key={at} step={step} isNoteNew={shown.findIndex(({ note }) => note === step.note) === at} />
+      ))}
+    </ol>
+  );
+}

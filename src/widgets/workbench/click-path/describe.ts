@@ -1,0 +1,134 @@
+/** Puts a click path into words, with the labels of the dialogs themselves. */
+import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/click-path.en.json' with { type: 'json' };
+import {
+  type Action,
+  type Click,
+  COPIED,
+  type Context,
+  contextOf,
+  fillForm,
+} from '../../../course/clicks/action.ts';
+import { findAction } from '../../../course/clicks/actions/index.ts';
+import { type Field, type Form, isEditable, itemsOf } from '../../../course/clicks/form.ts';
+import { kindOf, MENUS } from '../../../course/clicks/menus.ts';
+import type { Move } from '../../../course/clicks/path.ts';
+import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+import { clusterViewTexts } from '../web-interface/texts.ts';
+import type { Crumb, FieldGroup, PathStep } from './step.ts';
+
+type PathTexts = Texts<keyof typeof en>;
+
+/** A guest that the script has yet to create gets a stand-in, so that its dialogs have their fields. */
+function contextFor(click: Click, world: ShellWorld, lang: Lang): Context {
+  const { host, resource } = click;
+  const rows = clusterResources(world, host);
+  const type = kindOf(resource);
+  const isMissing = (type === 'qemu' || type === 'lxc') && !rows.some(({ id }) => id === resource);
+  const standIn: ResourceRow[] = isMissing
+    ? [{ id: resource, type, vmid: Number(resource.split('/')[1]), node: host, status: 'running' }]
+    : [];
+  return contextOf({ world, host, text: clusterViewTexts(lang) }, click, [...rows, ...standIn]);
+}
+
+/** The entry of the resource tree. */
+function resourceLabel({ selected, text }: Context, resource: string): string {
+  const [, first = '', second = ''] = resource.split('/');
+  const kind = kindOf(resource);
+  if (kind === 'datacenter') return text('datacenter');
+  if (kind === 'storage') return `${second} (${first})`;
+  if (kind !== 'qemu' && kind !== 'lxc') return second || first;
+  const name = selected && 'name' in selected ? selected.name : undefined;
+  return name === undefined ? `${kind === 'qemu' ? 'VM' : 'CT'} ${first}` : `${first} (${name})`;
+}
+
+function crumbsOf(context: Context, { resource, page, row }: Click, action: Action | undefined): Crumb[] {
+  const parent = MENUS[kindOf(resource)].find(({ id }) => id === page)?.parent;
+  return [
+    { label: resourceLabel(context, resource) },
+    ...[parent, page].flatMap((id) => (id ? [{ label: context.text(`page.${id}`) }] : [])),
+    ...(row === undefined ? [] : [{ label: row, isRow: true }]),
+    ...[action?.menu, action?.label].flatMap((label) => (label ? [{ label: context.text(label) }] : [])),
+  ];
+}
+
+/** An option that the World does not offer yet is named by its value: a node, a storage or a guest's id. */
+function valueText(field: Field, value: string, text: PathTexts): string {
+  if (value === COPIED) return text('paste');
+  if (field.kind === 'switch') return text(value === '1' ? 'ticked' : 'unticked');
+  if (!('options' in field)) return value || text('empty');
+  const labelOf = (item: string) => field.options.find((option) => option.value === item)?.label;
+  if (field.kind === 'choice' || field.kind === 'radio') return labelOf(value) ?? (value || text('empty'));
+  const items = itemsOf(value).map((item) => {
+    const [, name = item, number] = /^(.*):(\d+)$/.exec(item) ?? [];
+    return field.kind === 'grid' && field.numberColumn !== undefined && number !== undefined
+      ? `${labelOf(name) ?? name} (${field.numberColumn} ${number})`
+      : (labelOf(item) ?? item);
+  });
+  return items.join(', ') || text('empty');
+}
+
+/**
+ * A dialog for something new starts with fixed defaults in its optional fields. All other initial values come from the
+ * World, which may have changed by the time of the click.
+ */
+function isFixedDefault({ resource, row }: Click, field: Field, value: string): boolean {
+  const isAboutExisting = row !== undefined || ['qemu', 'lxc'].includes(kindOf(resource));
+  return !isAboutExisting && !field.isRequired && value === field.initial;
+}
+
+/** By tab, and in each tab first what is in view without "Advanced". */
+function groupsOf(form: Form, click: Click, context: Context, text: PathTexts): FieldGroup[] {
+  const entered = form.fields.flatMap((field) => {
+    const value = click.values?.[field.name];
+    return value === undefined || !isEditable(field) || isFixedDefault(click, field, value)
+      ? []
+      : [{ field, label: field.label, value: valueText(field, value, text) }];
+  });
+  return (form.tabs ?? [undefined]).flatMap((tab, index) =>
+    [false, true].flatMap((isAdvanced) => {
+      const fields = entered
+        .filter(({ field }) => (field.tab ?? 0) === index && (field.isAdvanced ?? false) === isAdvanced)
+        .map(({ label, value }) => ({ label, value }));
+      const place = [...(tab === undefined ? [] : [tab]), ...(isAdvanced ? [context.text('advanced')] : [])];
+      return fields.length === 0 ? [] : [{ place, fields }];
+    }),
+  );
+}
+
+/** The form as it is once the click's values are in it, even those that this World does not offer yet. */
+function formOf(action: Action | undefined, context: Context, { values = {} }: Click): Form | undefined {
+  const filled = action && fillForm(action, context, values);
+  return filled && action.form?.(context, { ...filled.values, ...values });
+}
+
+/** `world` may be from before the guest or row exists. Undefined for a fault, a wait or a key. */
+export function describeMove(move: Move, world: ShellWorld, lang: Lang): PathStep | undefined {
+  if (move.kind === 'line') return undefined;
+  const text = textsFor(lang, { de, en });
+  if (move.kind === 'shell') {
+    const { host, text: command } = move.command;
+    const crumbs = [{ label: text('shell') }];
+    return { tab: text('on', { host }), crumbs, groups: [], command, note: text(`reason.${move.reason}`) };
+  }
+  const { click } = move;
+  const context = contextFor(click, world, lang);
+  const action = click.action === undefined ? undefined : findAction(click.action);
+  const form = formOf(action, context, click);
+  return {
+    tab: text('on', { host: click.host }),
+    crumbs: crumbsOf(context, click, action),
+    groups: form ? groupsOf(form, click, context, text) : [],
+    submit: form?.submit,
+    note: move.lacks && text(`lacks.${move.lacks}`),
+  };
+}
+
+/** The steps of a whole path. A page that was just opened is not named again. */
+export function describePath(moves: readonly Move[], world: ShellWorld, lang: Lang): PathStep[] {
+  const steps = moves.map((move) => describeMove(move, world, lang));
+  const isRepeat = (at: number) => JSON.stringify(steps[at]) === JSON.stringify(steps[at - 1]);
+  return steps.flatMap((step, at) => (step && !isRepeat(at) ? [step] : []));
+}

@@ -1,0 +1,26 @@
+/** A step of a click path in the reader's language, as plain data. */
+
+export interface Crumb {
+  readonly label: string;
+  /** A row of a table, which a mere hint leaves out. */
+  readonly isRow?: boolean;
+}
+
+export interface FieldGroup {
+  /** The dialog's tab and "Advanced", as far as they are needed to see the fields. */
+  readonly place: readonly string[];
+  readonly fields: readonly { readonly label: string; readonly value: string }[];
+}
+
+export interface PathStep {
+  /** "On PMX2:" */
+  readonly tab: string;
+  readonly crumbs: readonly Crumb[];
+  readonly groups: readonly FieldGroup[];
+  /** The dialog's final button. */
+  readonly submit?: string | undefined;
+  /** What to type. Only a Shell step has it. */
+  readonly command?: string;
+  /** Why it is a Shell step, or what the page does not show. */
+  readonly note?: string | undefined;
+}
