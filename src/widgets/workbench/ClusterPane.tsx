@@ -3,54 +3,47 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { ErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { ClusterPicture } from './picture/ClusterPicture.tsx';
-import { VIEWS, type WorkbenchProps, type WorkbenchView } from './props.ts';
+import { PICTURES, type PictureView, type WorkbenchProps } from './props.ts';
 import { Switcher } from './Switcher.tsx';
 import { workbenchTexts } from './texts.ts';
 
-type Shared = 'lang' | 'name' | 'scene' | 'hosts' | 'view' | 'conceal' | 'canFault';
+type Shared = 'lang' | 'scene' | 'conceal' | 'canFault';
 
 interface Props
   extends Required<Pick<WorkbenchProps, Shared>>,
     Pick<WorkbenchProps, 'picture' | 'firstPicture' | 'adaptPicture'> {
   /** The host whose terminal is in front. */
   readonly host: string;
-  readonly onView: (view: WorkbenchView) => void;
+  readonly view: PictureView;
+  readonly onView: (view: PictureView) => void;
 }
 
 export function ClusterPane(props: Props) {
-  const { lang, name, scene, hosts, host, conceal, canFault, picture, adaptPicture, onView } = props;
-  const views = VIEWS.filter((one) => !picture || one !== 'pool');
+  const { lang, scene, host, conceal, canFault, picture, adaptPicture, onView } = props;
+  const views = PICTURES.filter((one) => !picture || one !== 'pool');
   const view = views.includes(props.view) ? props.view : 'cluster';
   const text = workbenchTexts(lang);
   const [isCollapsed, setCollapsed] = useState(false);
   const [isDescribed, setDescribed] = useState(false);
   // The first picture takes no clicks: the run that opens may be a saved one, in another state.
-  const [isPreview, setPreview] = useState(props.firstPicture !== undefined);
+  const [isPreview, setPreview] = useState(props.firstPicture !== undefined && scene.runs.peek() === 0);
+  const [firstPicture] = useState(isPreview ? props.firstPicture : undefined);
   const hasRun = scene.runs.value > 0;
   useEffect(() => void (hasRun && setPreview(false)), [hasRun]);
   const canDescribe = view === 'cluster' && !picture && !conceal;
   const Description = useModule(() => import('./picture/Description.tsx'), isDescribed)?.Description;
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
-  const Web = useModule(() => import('./web-interface/ClusterView.tsx'), view === 'web')?.default;
   // Memoized, so that a change in the guide does not render the view again.
   const content = useMemo(() => {
     const shared = { lang, scene, conceal, canFault };
-    if (view === 'web')
-      return Web && <Web lang={lang} scene={name} scenario={scene.scenario} hosts={hosts} />;
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;
     const description = isDescribed && Description && <Description lang={lang} scene={scene} />;
     return (
-      <ClusterPicture
-        {...shared}
-        initial={props.firstPicture}
-        adapt={adaptPicture}
-        description={description}
-      />
+      <ClusterPicture {...shared} initial={firstPicture} adapt={adaptPicture} description={description} />
     );
   }, [
     lang,
     scene,
-    hosts,
     view === 'pool' && host,
     view,
     conceal,
@@ -58,7 +51,6 @@ export function ClusterPane(props: Props) {
     adaptPicture,
     isDescribed && Description,
     Pool,
-    Web,
   ]);
   return (
     <div data-pane="cluster" class={isCollapsed ? 'is-collapsed' : undefined}>
@@ -83,7 +75,7 @@ export function ClusterPane(props: Props) {
       <button type="button" class="button-link wb-collapse" onClick={() => setCollapsed(!isCollapsed)}>
         {text(isCollapsed ? 'expand' : 'collapse')}
       </button>
-      <div key={view} inert={isPreview} class={view === 'web' ? 'wb-view is-scrolling' : 'wb-view'}>
+      <div key={view} inert={isPreview} class="wb-view">
         <ErrorBoundary lang={lang}>{(view === 'cluster' && picture) || content}</ErrorBoundary>
       </div>
     </div>

@@ -5,6 +5,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { isSameStart, type Start } from '../../course/start/start.ts';
 import { guarded } from '../ui/frame/ErrorBoundary.tsx';
 import { firstPart } from '../ui/frame/kept-part.ts';
+import { showTab } from './browser.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
 import { type RunRequest, takeRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
@@ -44,6 +45,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
     const ready = scene.wake().then(() => (isFresh ? followRelease(scene) : undefined));
     return takeRequests(name, async ({ host, line, source, takesFocus }: RunRequest) => {
       if (layout === 'embedded') openDock(name, source);
+      showTab(scene, undefined);
       setRequests((count) => count + 1);
       await ready;
       // A cluster from a link or from the form may not have the host that the text names.
@@ -67,6 +69,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
         view={hasOwnDisks ? 'pool' : view}
         pane={isFree && requests === 0 ? 'cluster' : 'terminal'}
         paneKey={requests}
+        offersInputMode={isFree}
         menu={isFree ? <UseInTalk lang={lang} scene={scene} /> : undefined}
         onClose={isDocked ? () => closeDock() : undefined}
       />

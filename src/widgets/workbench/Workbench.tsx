@@ -1,13 +1,17 @@
-/** The one place where a cluster is operated: toolbar, guide, cluster picture, terminal and timeline. */
+/** The one place where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
 import { ArrowLeft, X } from 'lucide-preact';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
+import { BrowserTabs } from './BrowserTabs.tsx';
+import { showTab } from './browser.ts';
 import { ClockControls } from './ClockControls.tsx';
 import { ClusterPane } from './ClusterPane.tsx';
 import { runClockForCommands } from './command-time.ts';
 import { closeDock } from './dock.ts';
+import { InputModeChoice } from './InputModeChoice.tsx';
 import { Menu } from './Menu.tsx';
-import { PANES, type WorkbenchProps } from './props.ts';
+import { PANES, type PictureView, type WorkbenchProps } from './props.ts';
 import { Splitter } from './Splitter.tsx';
 import { Switcher } from './Switcher.tsx';
 import { Anew } from './scene/Anew.tsx';
@@ -19,6 +23,8 @@ import { useScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
 import { TimelinePane } from './timeline/TimelinePane.tsx';
 import { useChoice } from './useChoice.ts';
+import { useFrontTab } from './useFrontTab.ts';
+import { useNodes } from './web-interface/useNodes.ts';
 import './workbench.css';
 
 function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
@@ -41,7 +47,12 @@ export function Workbench(props: WorkbenchProps) {
   const desk = useMemo(() => deskOf(scene, hosts), [scene]);
   const host = hosts.find((one) => one === desk.active.value) ?? hosts[0] ?? '';
   const screen = useScreenChoice(scene);
-  const [view, setView] = useChoice(props.view ?? 'cluster');
+  const nodes = useNodes(scene, props.hosts);
+  const front = useFrontTab(props, nodes);
+  const node = front ?? (nodes.includes(host) ? host : nodes[0]);
+  const browser = useModule(() => import('./browser-view/index.ts'), front !== undefined);
+  const [isFullSize, setFullSize] = useState(false);
+  const [view, setView] = useChoice<PictureView>(props.view === 'pool' ? 'pool' : 'cluster');
   const [pane, setPane] = useChoice(props.pane ?? 'terminal', props.paneKey);
   const [isExpanded, setExpanded] = useChoice(false, props.paneKey);
   const hasDetails = (isExpanded || pane === 'timeline') && !conceal;
@@ -57,6 +68,54 @@ export function Workbench(props: WorkbenchProps) {
     return () => element.removeEventListener('click', takeOver);
   }, [layout]);
 
+  const terminal = (tabs: readonly string[], shown: string) => (
+    <div class="term" data-pane="terminal">
+      <SessionWindow
+        {...{ lang, scene, desk, screen }}
+        hosts={tabs}
+        host={shown}
+        panelId={`${name}-panel`}
+        highlight={props.highlight}
+        marksHighlight={props.marksHighlight}
+        outputFrom={props.outputFrom}
+        hideStates={Boolean(props.picture)}
+      />
+    </div>
+  );
+  const panes = (
+    <>
+      <Switcher
+        class="wb-pane-tabs"
+        label={text('panes')}
+        options={PANES}
+        value={pane}
+        labelOf={(one) => text(`pane.${one}`)}
+        onChange={setPane}
+      >
+        <button type="button" onClick={() => showTab(scene, node)}>
+          {text('view.web')}
+        </button>
+      </Switcher>
+      <ClusterPane
+        {...{ lang, scene, host, view, conceal, canFault }}
+        picture={props.picture}
+        firstPicture={props.firstPicture}
+        adaptPicture={props.adaptPicture}
+        onView={setView}
+      />
+      <Splitter label={text('resizeCluster')} orientation="horizontal" property="--cluster-size" />
+      {terminal(hosts, host)}
+      <TimelinePane
+        {...{ lang, scene, hasDetails }}
+        conceal={Boolean(conceal)}
+        onToggle={() => {
+          setExpanded(!hasDetails);
+          if (pane === 'timeline') setPane('cluster');
+        }}
+      />
+    </>
+  );
+
   return (
     <section
       ref={root}
@@ -65,6 +124,7 @@ export function Workbench(props: WorkbenchProps) {
       aria-labelledby={`${name}-title`}
       data-workbench
       data-layout={layout}
+      data-full-size={isFullSize ? '' : undefined}
       data-pagefind-ignore
     >
       <div class="wb-toolbar">
@@ -78,6 +138,7 @@ export function Workbench(props: WorkbenchProps) {
           <p class="wb-title" id={`${name}-title`}>
             {title}
           </p>
+          {props.offersInputMode ? <InputModeChoice {...{ lang, scene, node }} /> : null}
         </div>
         <Anew scene={scene}>
           <ClockControls lang={lang} scene={scene} transport={props.transport} />
@@ -97,44 +158,34 @@ export function Workbench(props: WorkbenchProps) {
       </div>
       <SceneNotice lang={lang} scene={scene} />
       <p class="paper-only">{text('onPaper')}</p>
-      <div class="wb-body">
+      <div class="wb-body" data-browser={front === undefined ? undefined : ''}>
         {guide ? <GuidePane lang={lang} guide={guide} /> : null}
-        <div class="wb-panes" data-front={pane} data-view={view} data-details={hasDetails}>
-          <Switcher
-            class="wb-pane-tabs"
-            label={text('panes')}
-            options={PANES}
-            value={pane}
-            labelOf={(one) => text(`pane.${one}`)}
-            onChange={setPane}
-          />
-          <ClusterPane
-            {...{ lang, name, scene, hosts, host, view, conceal, canFault }}
-            picture={props.picture}
-            firstPicture={props.firstPicture}
-            adaptPicture={props.adaptPicture}
-            onView={setView}
-          />
-          <Splitter label={text('resizeCluster')} orientation="horizontal" property="--cluster-size" />
-          <div class="term" data-pane="terminal">
-            <SessionWindow
-              {...{ lang, scene, desk, hosts, host, screen }}
-              panelId={`${name}-panel`}
-              highlight={props.highlight}
-              marksHighlight={props.marksHighlight}
-              outputFrom={props.outputFrom}
-              hideStates={Boolean(props.picture)}
-            />
-          </div>
-          <TimelinePane
-            {...{ lang, scene, hasDetails }}
-            conceal={Boolean(conceal)}
-            onToggle={() => {
-              setExpanded(!hasDetails);
-              if (pane === 'timeline') setPane('cluster');
+        <div class="wb-panes" data-front={pane} data-details={hasDetails}>
+          <BrowserTabs {...{ lang, scene, nodes, front }} hasTerminal hideStates={Boolean(conceal)}>
+            {browser && (front !== undefined || isFullSize) ? (
+              <browser.SizeButtons {...{ lang, layout, root, isFullSize }} onFullSize={setFullSize} />
+            ) : null}
+          </BrowserTabs>
+          {front === undefined ? (
+            panes
+          ) : browser ? (
+            <browser.BrowserPane {...{ lang, scene, front, desk, terminal }} />
+          ) : (
+            <p class="wb-loading" role="status">
+              {text('loadingWeb')}
+            </p>
+          )}
+        </div>
+        {browser && front !== undefined && !props.picture ? (
+          <browser.SmallPicture
+            {...{ lang, scene, conceal, canFault }}
+            adapt={props.adaptPicture}
+            onOpen={() => {
+              setPane('cluster');
+              showTab(scene, undefined);
             }}
           />
-        </div>
+        ) : null}
       </div>
     </section>
   );

@@ -27,7 +27,7 @@ export async function loadWhenIdle({ steps }: Exercise): Promise<void> {
         () =>
           registry.load(wordsIn(names)),
     ),
-    () => import('./web-interface/ClusterView.tsx'),
+    () => import('./browser-view/index.ts'),
   ];
   try {
     for (const load of parts) {

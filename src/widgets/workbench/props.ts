@@ -4,8 +4,10 @@ import type { Lang } from '../ui/frame/texts.ts';
 import type { ClusterView, Conceal } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
-export const VIEWS = ['cluster', 'pool', 'web'] as const;
-export type WorkbenchView = (typeof VIEWS)[number];
+export const PICTURES = ['cluster', 'pool'] as const;
+export type PictureView = (typeof PICTURES)[number];
+/** `web` opens the first node's web interface. */
+export type WorkbenchView = PictureView | 'web';
 
 export const PANES = ['cluster', 'terminal', 'timeline'] as const;
 export type WorkbenchPane = (typeof PANES)[number];
@@ -28,6 +30,8 @@ export interface WorkbenchProps {
   readonly pane?: WorkbenchPane;
   /** A new value brings `pane` to the front again. */
   readonly paneKey?: number;
+  /** Offers the choice between clicking and typing, and opens as the learner chose. Labs and the demo do that themselves. */
+  readonly offersInputMode?: boolean;
   /** Hides counters, explanations and timeline labels that would answer an open question. */
   readonly conceal?: Conceal;
   /** Replaces the cluster picture, and hides the pool view and the states in the terminal's tabs. */

@@ -5,6 +5,7 @@ import type { Incident } from '../../../course/drill/incident.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { recordStore } from '../../ui/record/store.ts';
+import { showTab } from '../../workbench/browser.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
@@ -49,6 +50,8 @@ export function DrillDesk({ lang, drillCase, incident, lessons }: Props) {
   };
   const closing = work.closing.value;
   const isDebrief = closing?.isAsking === false;
+  // The question and the debrief need the room, and the debrief refers to the timeline.
+  useEffect(() => closing && showTab(scene, undefined), [scene, Boolean(closing)]);
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
   const guide = !closing ? (
     <TicketView
@@ -69,6 +72,7 @@ export function DrillDesk({ lang, drillCase, incident, lessons }: Props) {
       back={{ href: pagePath(lang, 'drills'), label: text('queue') }}
       link={() => `${location.origin}${casePath(lang, number)}`}
       conceal={!isDebrief}
+      offersInputMode={!closing}
       picture={isDebrief ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
       onReset={() => void work.restart()}
     />

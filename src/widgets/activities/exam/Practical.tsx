@@ -47,6 +47,7 @@ export function Practical(props: Props) {
       title={text('practical')}
       layout="page"
       conceal
+      offersInputMode
       guide={
         isReady ? (
           <PracticalGuide {...props} scene={scene} exercise={exercise} />

@@ -3,6 +3,7 @@
 import { render } from 'preact';
 import { toLang } from '../../../availability/notation/language.ts';
 import type { Transcript } from '../../../course/script/transcript.ts';
+import { showTab } from '../../workbench/browser.ts';
 import { focusTerminal, openDock } from '../../workbench/dock.ts';
 import type { WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
@@ -38,6 +39,7 @@ export async function runStep(
   const block = source.closest('.sl-markdown-content > *') ?? source;
   if (block.nextElementSibling !== container) block.after(container);
   openDock(name, source);
+  showTab(scene, undefined);
   const playing = player.play(transcript, index, !matchMedia('(prefers-reduced-motion: reduce)').matches);
   const hosts = [...new Set(transcript.steps.map(({ host }) => host))];
   const pane = source.dataset.shows === 'cluster' ? 'cluster' : 'terminal';

@@ -1,0 +1,76 @@
+/** The browser's tabs: one for each node's web interface. */
+import { computed } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import '../ui/drawings/tones.css';
+import type { Lang } from '../ui/frame/texts.ts';
+import { showTab } from './browser.ts';
+import './browser-tabs.css';
+import type { ClusterScene } from './scene/page-scenes.ts';
+import { hostState } from './terminal/host-state.ts';
+import { workbenchTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly nodes: readonly string[];
+  /** The node whose tab is in front. */
+  readonly front: string | undefined;
+  /** Adds the tab that leads back to the terminal and the picture. */
+  readonly hasTerminal?: boolean;
+  /** Leaves the tab of a node that is down unmarked. */
+  readonly hideStates?: boolean;
+  /** Controls at the end of the row. */
+  readonly children?: ComponentChildren;
+}
+
+function DownMark({ lang, scene, node }: Pick<Props, 'lang' | 'scene'> & { readonly node: string }) {
+  const isDown = useMemo(
+    () =>
+      computed(() => {
+        void [scene.version.value, scene.generation.value];
+        const state = scene.world && hostState(scene.world, node);
+        return state === 'off' || state === 'boots';
+      }),
+    [scene, node],
+  );
+  if (!isDown.value) return null;
+  const label = workbenchTexts(lang)('tab.down');
+  return <span class="sign" data-tone="failed" role="img" aria-label={label} title={label} />;
+}
+
+export function BrowserTabs({ lang, scene, nodes, front, hasTerminal, hideStates, children }: Props) {
+  const text = workbenchTexts(lang);
+  return (
+    <div class="browser-bar">
+      <fieldset class="browser-tabs" aria-label={text('tabs')}>
+        {hasTerminal ? (
+          <button type="button" aria-pressed={front === undefined} onClick={() => showTab(scene, undefined)}>
+            <span>
+              {text('pane.terminal')}
+              <span class="browser-long"> {text('tab.andOverview')}</span>
+            </span>
+          </button>
+        ) : null}
+        <span class="browser-label browser-long">{text('view.web')}:</span>
+        {nodes.map((node) => (
+          <button
+            key={node}
+            type="button"
+            data-control={`tab:${node}`}
+            aria-pressed={node === front}
+            title={text('tab.node', { node })}
+            onClick={() => showTab(scene, node)}
+          >
+            <span>
+              <span class="browser-long">https://</span>
+              {node.toLowerCase()}:8006
+            </span>
+            {hideStates ? null : <DownMark lang={lang} scene={scene} node={node} />}
+          </button>
+        ))}
+      </fieldset>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+/** The switch between clicking and typing, for a workbench whose guide has none. */
+import { useEffect, useState } from 'preact/hooks';
+import { showTab } from './browser.ts';
+import { InputModeSwitch } from './InputModeSwitch.tsx';
+import { chooseInputMode, type InputMode, inputMode } from './input-mode.ts';
+import type { WorkbenchProps } from './props.ts';
+
+interface Props extends Pick<WorkbenchProps, 'lang' | 'scene'> {
+  /** The node whose web interface opens. */
+  readonly node: string | undefined;
+}
+
+export function InputModeChoice({ lang, scene, node }: Props) {
+  // The build renders `type`.
+  const [mode, setMode] = useState<InputMode>('type');
+  useEffect(() => inputMode.subscribe(setMode), []);
+  const choose = (next: InputMode) => {
+    chooseInputMode(next);
+    showTab(scene, next === 'click' ? node : undefined);
+  };
+  return <InputModeSwitch lang={lang} value={mode} onChange={choose} />;
+}

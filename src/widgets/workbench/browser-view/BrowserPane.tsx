@@ -1,0 +1,42 @@
+/** A node's web interface in the workbench. Its Shell page is the workbench's terminal. */
+import { computed } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { tabOf } from '../../../course/clicks/browser.ts';
+import { ErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { browserOf } from '../browser.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import type { Desk } from '../terminal/desk.ts';
+import WebInterface from '../web-interface/WebInterface.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly front: string;
+  readonly desk: Desk;
+  /** Renders the terminal with these tabs, showing one of them. */
+  readonly terminal: (tabs: readonly string[], shown: string) => ComponentChildren;
+}
+
+/** The shell belongs to the node that is selected in the tree, whichever node serves the page. */
+function NodeShell({ scene, front, desk, terminal }: Props) {
+  const selected = useMemo(
+    () => computed(() => tabOf(browserOf(scene).state.value, front).resource),
+    [scene, front],
+  );
+  const node = /^node\/(.+)$/.exec(selected.value)?.[1] ?? front;
+  useLayoutEffect(() => desk.choose(node), [desk, node]);
+  return <>{terminal([node], node)}</>;
+}
+
+export function BrowserPane(props: Props) {
+  const { lang, scene, front } = props;
+  return (
+    <div data-pane="web">
+      <ErrorBoundary lang={lang}>
+        <WebInterface lang={lang} scene={scene} host={front} shell={<NodeShell {...props} />} />
+      </ErrorBoundary>
+    </div>
+  );
+}

@@ -1,0 +1,105 @@
+/** The cluster at a glance, beside the web interface. Its parts fail and recover as in the full picture. */
+
+import { type Controls, Part, PowerButton, Sign } from '../picture/Part.tsx';
+import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
+import { usePicture } from '../picture/usePicture.ts';
+import type { ClusterView, NodeItem, Summary } from '../picture/view.ts';
+import { clockText } from '../scene/clock-text.ts';
+import { workbenchTexts } from '../texts.ts';
+import './small-picture.css';
+
+const HOUR_MS = 3_600_000;
+
+interface Props extends PictureProps {
+  readonly adapt: ((view: ClusterView) => ClusterView) | undefined;
+  /** Opens the full picture and the timeline. */
+  readonly onOpen: () => void;
+}
+
+function SmallNode({ controls, node }: { readonly controls: Controls; readonly node: NodeItem }) {
+  const guests = node.guests.filter(({ isReplica }) => !isReplica);
+  return (
+    <div
+      class="draw-node small-node"
+      data-node={node.label}
+      data-tone={node.tone}
+      data-power={node.isOn ? 'on' : 'off'}
+    >
+      <div class="draw-node-head">
+        <Part controls={controls} item={node} class="small-name" details={node.votes ? [node.votes] : []}>
+          <Sign />
+          <b>{node.label}</b>
+        </Part>
+        <PowerButton controls={controls} host={node} />
+      </div>
+      <div class="small-guests">
+        {guests.map((guest) => (
+          <Part key={guest.key} controls={controls} item={guest} class="draw-guest">
+            <Sign />
+            {guest.vmid}
+          </Part>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function Counters({ summary }: { readonly summary: Summary }) {
+  return (
+    <p class="small-counters">
+      {summary.counters.map(({ id, label, ms, tone }) => (
+        <span key={id} data-counter={id} data-tone={tone}>
+          {label} <b>{clockText(ms).replace(/^0/, '')}</b> {ms < HOUR_MS ? 'min' : 'h'}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+export function SmallPicture({ lang, scene, canFault = true, conceal = false, adapt, onOpen }: Props) {
+  const text = workbenchTexts(lang);
+  const picture = usePicture(
+    scene,
+    lang,
+    (model, world) => {
+      const view = model.clusterView(world, lang, conceal);
+      return adapt?.(view) ?? view;
+    },
+    [conceal, adapt],
+  );
+  return (
+    <section class="small-picture" aria-label={text('smallPicture')}>
+      <PictureFrame lang={lang} kind="cluster" canFault={canFault} picture={picture}>
+        {({ nodes, witnesses, networks, summary }, controls) => (
+          <>
+            <div class="small-nodes">
+              {nodes.map((node) => (
+                <SmallNode key={node.key} controls={controls} node={node} />
+              ))}
+            </div>
+            <div class="small-links">
+              {witnesses.map((witness) => (
+                <Part key={witness.key} controls={controls} item={witness} class="small-link">
+                  <span class="draw-qdevice">
+                    <Sign />
+                  </span>
+                  {witness.label}
+                </Part>
+              ))}
+              {networks.map((network) => (
+                <Part key={network.key} controls={controls} item={network} class="small-link">
+                  <Sign />
+                  {network.label}
+                </Part>
+              ))}
+            </div>
+            {summary && !conceal ? <Counters summary={summary} /> : null}
+          </>
+        )}
+      </PictureFrame>
+      <button type="button" class="button-link" onClick={onOpen}>
+        {text('openPicture')}
+      </button>
+    </section>
+  );
+}

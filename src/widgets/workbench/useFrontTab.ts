@@ -1,0 +1,38 @@
+/** Which browser tab of a workbench is in front. */
+import { computed } from '@preact/signals';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { rememberByTab, rememberedByTab } from '../ui/browser/browser-memory.ts';
+import { browserOf, showTab } from './browser.ts';
+import { inputMode } from './input-mode.ts';
+import type { WorkbenchProps } from './props.ts';
+
+/** Stands for the terminal in the browser tab's memory. */
+const NO_NODE = '';
+
+/** The node whose web interface is in front; undefined while the terminal and the picture are. */
+export function useFrontTab(
+  { scene, name, view, offersInputMode }: WorkbenchProps,
+  nodes: readonly string[],
+): string | undefined {
+  const chosen = useMemo(() => computed(() => browserOf(scene).state.value.front), [scene]);
+  useLayoutEffect(() => {
+    if (view !== 'web') return undefined;
+    showTab(scene, chosen.peek() ?? nodes[0]);
+    return () => showTab(scene, undefined);
+  }, [scene, view]);
+  useLayoutEffect(() => {
+    if (!offersInputMode) return undefined;
+    // After a reload the learner finds the tab they left, unless they have chosen the other mode since.
+    const key = () => `quorate-tab ${inputMode.peek()} ${location.pathname} ${name}`;
+    const kept = rememberedByTab(key()) ?? (inputMode.peek() === 'click' ? nodes[0] : undefined);
+    if (kept !== undefined && kept !== NO_NODE) showTab(scene, chosen.peek() ?? kept);
+    return chosen.subscribe((front) => rememberByTab(key(), front ?? NO_NODE));
+  }, [scene]);
+  const front = chosen.value;
+  // Another run may have other nodes.
+  const isGone = front !== undefined && !nodes.includes(front) && scene.runs.value > 0;
+  useLayoutEffect(() => {
+    if (isGone) showTab(scene, nodes[0]);
+  }, [isGone]);
+  return isGone ? nodes[0] : front;
+}
