@@ -2,10 +2,15 @@
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
-import type { ConfiguredNode } from '../../simulator/quorum/config-types.ts';
+import type { ConfiguredNode, CorosyncConfig } from '../../simulator/quorum/config-types.ts';
+
+/** Undefined on a host that stands alone. */
+export function corosyncConfig(world: World, host: string): CorosyncConfig | undefined {
+  const read = parseCorosyncConfig(readText(world, host, 'corosync.conf') ?? '');
+  return read.ok && read.config.nodes.length > 0 ? read.config : undefined;
+}
 
 /** The configured nodes by name; none on a host that stands alone. */
 export function configuredNodes(world: World, host: string): readonly ConfiguredNode[] {
-  const read = parseCorosyncConfig(readText(world, host, 'corosync.conf') ?? '');
-  return read.ok ? read.config.nodes.toSorted((a, b) => (a.name < b.name ? -1 : 1)) : [];
+  return corosyncConfig(world, host)?.nodes.toSorted((a, b) => (a.name < b.name ? -1 : 1)) ?? [];
 }
