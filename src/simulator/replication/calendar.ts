@@ -5,6 +5,14 @@ import { type CalendarEvent, type Field, LAST_YEAR, parseCalendarEvent } from '.
 /** What a text means, or why it means nothing. */
 export const readCalendarEvent = remembering(parseCalendarEvent);
 
+/** Why a job cannot have this schedule, in the words of the API. */
+export function scheduleProblem(text: string): string | undefined {
+  const event = readCalendarEvent(text);
+  return 'problem' in event
+    ? `invalid format - invalid calendar event '${text}' - ${event.problem}`
+    : undefined;
+}
+
 function has(field: Field, value: number): boolean {
   if (field === 'any') return true;
   return field.some(

@@ -4,6 +4,7 @@ import { CEPH_ACTIONS } from './ceph/index.ts';
 import { CLUSTER_ACTIONS } from './cluster/index.ts';
 import { GUEST_ACTIONS } from './guests/index.ts';
 import { HA_ACTIONS } from './ha/index.ts';
+import { NODE_ACTIONS } from './node/index.ts';
 import { REPLICATION_ACTIONS } from './replication.ts';
 import { STORAGE_ACTIONS } from './storage/index.ts';
 
@@ -13,6 +14,7 @@ export const ACTIONS: readonly Action[] = [
   ...GUEST_ACTIONS,
   ...REPLICATION_ACTIONS,
   ...HA_ACTIONS,
+  ...NODE_ACTIONS,
   ...CEPH_ACTIONS,
 ];
 

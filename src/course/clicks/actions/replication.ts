@@ -1,10 +1,11 @@
 /** Replication jobs: Add, Edit, Remove, Log and Schedule now. */
 import { replicationJobRows } from '../../../shell/api/replication.ts';
-import { readCalendarEvent } from '../../../simulator/replication/calendar.ts';
+import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
 import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';
 import { type Action, type Context, confirmation } from '../action.ts';
 import { changedOptions, commandLine, readArguments } from '../command-line.ts';
-import { type Field, optionsFor, type Values } from '../form.ts';
+import { type Field, type Option, optionsFor, type Values } from '../form.ts';
+import type { LabelText } from '../labels.ts';
 import { DATACENTER } from '../menus.ts';
 
 const SETTINGS = { options: ['schedule', 'rate', 'comment', 'delete'], switches: ['disable'] };
@@ -26,11 +27,41 @@ function toValues({ disable, ...options }: Values): Values {
   return disable === undefined ? options : { ...options, enabled: disable === '1' ? '0' : '1' };
 }
 
-function scheduleProblem(schedule: string): string | undefined {
-  const event = readCalendarEvent(schedule);
-  return 'problem' in event
-    ? `invalid format - invalid calendar event '${schedule}' - ${event.problem}`
-    : undefined;
+function suggestions(text: LabelText): Option[] {
+  const weekdays = text('mondayToFriday');
+  const quarterHours = text('everyMinutes', { count: 15 });
+  return Object.entries({
+    '*/30': text('everyMinutes', { count: 30 }),
+    '*/2:00': text('everyTwoHours'),
+    '21:00': `${text('everyDay')} 21:00`,
+    '2,22:30': `${text('everyDay')} 02:30, 22:30`,
+    'mon..fri 00:00': `${weekdays} 00:00`,
+    'mon..fri */1:00': `${weekdays}: ${text('hourly')}`,
+    'mon..fri 7..18:00/15': `${weekdays}, ${text('timeRange', { from: '07:00', to: '18:45' })}: ${quarterHours}`,
+    'sun 01:00': `${text('sunday')} 01:00`,
+    'sat *-1..7 15:00': `${text('firstSaturday')} 15:00`,
+  }).map(([value, label]) => ({ value, label }));
+}
+
+/** On the datacenter's page the guest's own node is offered too, and only the API refuses it. */
+function targetField({ text, resources, selected, node: own }: Context): Field {
+  const nodes = resources.filter((row) => row.type === 'node');
+  // Proxmox VE does not translate these messages.
+  const validate = (node: string) => {
+    if (selected && node === own) return `Node ${node} is not allowed for this action!`;
+    const isOnline = nodes.some((row) => row.node === node && row.status === 'online');
+    return isOnline ? undefined : `Node ${node} seems to be offline!`;
+  };
+  const names = nodes.map(({ node }) => node);
+  return {
+    kind: 'choice',
+    name: 'target',
+    label: text('target'),
+    initial: names.find((node) => validate(node) === undefined) ?? '',
+    isRequired: true,
+    options: optionsFor(names),
+    validate,
+  };
 }
 
 function settingFields(
@@ -44,6 +75,7 @@ function settingFields(
       label: text('schedule'),
       initial: schedule,
       placeholder: `${DEFAULT_SCHEDULE} - ${text('everyMinutes', { count: 15 })}`,
+      suggestions: suggestions(text),
       validate: scheduleProblem,
     },
     {
@@ -64,31 +96,16 @@ export const addJob: Action = {
   id: 'replication.add',
   label: 'add',
   isEnabled: ({ resources }) => resources.filter(({ type }) => type === 'node').length > 1,
-  form(context, { guest }) {
-    const { text, resources, selected } = context;
-    const guests = resources.filter((row) => 'vmid' in row);
-    const fixed = guests.find((row) => row === selected);
-    const source = (fixed ?? guests.find(({ vmid }) => String(vmid) === guest))?.node;
-    const targets = resources.flatMap((row) =>
-      row.type === 'node' && row.node !== source ? [row.node] : [],
-    );
-    const id = { name: 'guest', label: 'CT/VM ID', initial: String(fixed?.vmid ?? ''), isRequired: true };
-    const options = guests.map(({ vmid, name }) => ({
-      value: String(vmid),
-      label: `${vmid} (${name ?? vmid})`,
-    }));
+  form(context) {
+    const { text, selected } = context;
+    const id = { name: 'guest', label: 'CT/VM ID' };
     return {
       title: `${text('create')}: ${text('replicationJob')}`,
       fields: [
-        fixed ? { ...id, kind: 'fact' } : { ...id, kind: 'choice', options },
-        {
-          kind: 'choice',
-          name: 'target',
-          label: text('target'),
-          initial: targets[0] ?? '',
-          isRequired: true,
-          options: optionsFor(targets),
-        },
+        selected && 'vmid' in selected
+          ? { ...id, kind: 'fact', initial: String(selected.vmid) }
+          : { ...id, kind: 'number', initial: '', minimum: 100, maximum: 999_999_999, isRequired: true },
+        targetField(context),
         ...settingFields(context, {}),
       ],
       submit: text('create'),
@@ -135,7 +152,10 @@ export const editJob: Action = {
   }),
   recognize({ host, words }) {
     const enabled = { enable: '1', disable: '0' }[words[1] ?? ''];
-    const given = readArguments(words, `pvesr ${enabled === undefined ? 'update' : words[1]}`, SETTINGS);
+    const given =
+      enabled === undefined
+        ? readArguments(words, 'pvesr update', SETTINGS)
+        : readArguments(words, `pvesr ${words[1]}`);
     const row = given?.positional[0];
     if (!given || row === undefined) return undefined;
     const values = enabled === undefined ? toValues(given.options) : { enabled };
@@ -147,6 +167,7 @@ export const removeJob: Action = {
   id: 'replication.remove',
   label: 'remove',
   needsRow: true,
+  isEnabled: (context) => selectedJob(context) !== undefined,
   form: (context) => confirmation(context, context.text('removeEntry', { entry: context.row ?? '' })),
   request: ({ host, row = '' }) => ({ host, line: commandLine(['pvesr', 'delete', row]) }),
   recognize({ host, words }) {

@@ -1,7 +1,7 @@
 /** What the commands of `pvesr` share: job ids, settings, the lock of the list. */
 import { clusterGuests } from '../../../simulator/guests/config.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
-import { readCalendarEvent } from '../../../simulator/replication/calendar.ts';
+import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
 import { jobsOf } from '../../../simulator/replication/jobs.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type OptionDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
@@ -38,13 +38,6 @@ export const guestOption = {
   description: 'Only jobs of this guest.',
 } as const;
 
-function refuseBadSchedule(text: string): string | undefined {
-  const event = readCalendarEvent(text);
-  return 'problem' in event
-    ? `invalid format - invalid calendar event '${text}' - ${event.problem}`
-    : undefined;
-}
-
 function refuseBadRate(text: string): string | undefined {
   if (!/^\d+(\.\d+)?$/.test(text)) return `type check ('number') failed - got '${text}'`;
   return Number(text) < 1 ? 'value must have a minimum value of 1' : undefined;
@@ -65,7 +58,7 @@ export const settingOptions: readonly OptionDeclaration[] = [
     name: 'schedule',
     type: 'string',
     maxLength: 128,
-    refuse: refuseBadSchedule,
+    refuse: scheduleProblem,
     description: 'Calendar event; every 15 minutes unless given.',
   },
   { name: 'source', type: 'string', description: 'Internal: node that the guest was on.' },

@@ -1,3 +1,18 @@
 import type { Action } from '../../action.ts';
+import { createGroup, editGroup, removeGroup } from './groups.ts';
+import { addResource, editResource, manageHa, removeResource } from './resources.ts';
+import { NODE_RULE, RESOURCE_RULE } from './rules.ts';
 
-export const HA_ACTIONS: readonly Action[] = [];
+export { manageHa };
+
+export const HA_ACTIONS: readonly Action[] = [
+  addResource,
+  editResource,
+  removeResource,
+  manageHa,
+  ...Object.values(NODE_RULE),
+  ...Object.values(RESOURCE_RULE),
+  createGroup,
+  editGroup,
+  removeGroup,
+];

@@ -3,6 +3,14 @@ import { CEPH_AREA } from './ceph/index.ts';
 import { CLUSTER_AREA } from './cluster/index.ts';
 import { GUESTS_AREA } from './guests/index.ts';
 import { HA_AREA } from './ha/index.ts';
+import { NODE_AREA } from './node/index.ts';
 import { STORAGE_AREA } from './storage/index.ts';
 
-export const AREAS: readonly Area[] = [CLUSTER_AREA, STORAGE_AREA, GUESTS_AREA, HA_AREA, CEPH_AREA];
+export const AREAS: readonly Area[] = [
+  CLUSTER_AREA,
+  STORAGE_AREA,
+  GUESTS_AREA,
+  HA_AREA,
+  NODE_AREA,
+  CEPH_AREA,
+];

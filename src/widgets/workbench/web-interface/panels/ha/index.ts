@@ -1,3 +1,22 @@
+import { showJobLog } from '../../../../../course/clicks/actions/replication.ts';
 import type { Area } from '../../panel.ts';
+import { groupParts, ruleParts } from './placement.ts';
+import { datacenterJobs, jobLog, nodeJobs } from './replication.ts';
+import { statusParts } from './status.ts';
 
-export const HA_AREA: Area = { pages: {} };
+export const HA_AREA: Area = {
+  pages: {
+    datacenter: {
+      replication: datacenterJobs,
+      ha: statusParts,
+      'ha-rules': ruleParts,
+      'ha-groups': groupParts,
+      // Proxmox VE does not translate it.
+      fencing: () => [{ kind: 'message', title: 'Use watchdog based fencing.' }],
+    },
+    node: { replication: nodeJobs },
+    qemu: { replication: nodeJobs },
+    lxc: { replication: nodeJobs },
+  },
+  windows: { [showJobLog.id]: jobLog },
+};

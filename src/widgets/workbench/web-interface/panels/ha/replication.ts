@@ -1,103 +1,102 @@
 /** Replication of the datacenter, a node or a guest: the jobs, and on a node how each is going. */
+import type { Context } from '../../../../../course/clicks/action.ts';
+import {
+  addJob,
+  editJob,
+  removeJob,
+  scheduleJob,
+  showJobLog,
+} from '../../../../../course/clicks/actions/replication.ts';
+import { configuredNodes } from '../../../../../shell/api/cluster-config.ts';
 import {
   type ReplicationJobRow,
   type ReplicationStatusRow,
   replicationJobRows,
   replicationStatusRows,
 } from '../../../../../shell/api/replication.ts';
-import type { GuestResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
+import { breakDown, clockText, dateText, timezoneOf } from '../../../../../simulator/os/wall-clock.ts';
 import { DEFAULT_SCHEDULE } from '../../../../../simulator/replication/jobs.ts';
-import type { Cell, Page, Table } from '../../panel.ts';
+import { jobLogPath } from '../../../../../simulator/replication/state.ts';
+import type { Cell, Part, Row, Table, WindowContent } from '../../panel.ts';
 import { NOTHING, yesCell } from '../../values.ts';
-import { momentText, type Viewer } from '../../viewer.ts';
-import { replicationTools } from '../tools/replication.ts';
 
-function settingCells({ text }: Viewer, { schedule, rate, comment = '' }: ReplicationJobRow): Cell[] {
-  return [schedule ?? DEFAULT_SCHEDULE, rate === undefined ? text('unlimited') : `${rate} MB/s`, comment];
+function jobRow({ text }: Context, job: ReplicationJobRow, status: readonly Cell[] = []): Row {
+  const { id, disable, guest, jobnum, target, schedule = DEFAULT_SCHEDULE, comment = '' } = job;
+  return {
+    id,
+    cells: [yesCell(!disable, text), String(guest), String(jobnum), target, ...status, schedule, comment],
+  };
 }
 
-function settingHead({ text }: Viewer): string[] {
-  return [text('schedule'), text('rateLimit'), text('comment')];
-}
-
-/** Datacenter > Replication. */
-export function replicationPage(viewer: Viewer, rows: readonly ResourceRow[]): Page {
-  const { world, host, text } = viewer;
-  const title = text('replication');
-  const table = (): Table => ({
+function jobsPart(
+  { world, host, text }: Context,
+  statusHead: readonly string[],
+  table: Pick<Table, 'rows' | 'tools' | 'minor'>,
+): Part {
+  if (configuredNodes(world, host).length < 2) return { kind: 'message', title: text('needsTwoNodes') };
+  return {
     kind: 'table',
-    title,
-    head: [text('enabled'), text('guest'), text('job'), text('target'), ...settingHead(viewer)],
-    tools: replicationTools(viewer, rows),
-    rows: replicationJobRows(world, host).map((job) => ({
-      id: job.id,
-      cells: [
-        yesCell(!job.disable, text),
-        String(job.guest),
-        job.id,
-        job.target,
-        ...settingCells(viewer, job),
-      ],
-    })),
-  });
-  return { id: 'replication', title, parts: () => [table()] };
+    title: text('page.replication'),
+    hidesTitle: true,
+    head: [
+      text('enabled'),
+      text('guest'),
+      text('job'),
+      text('target'),
+      ...statusHead,
+      text('schedule'),
+      text('comment'),
+    ],
+    open: editJob,
+    ...table,
+  };
 }
 
-function stateCell({ text }: Viewer, { error, remove_job }: ReplicationStatusRow): Cell {
+export function datacenterJobs(context: Context): Part[] {
+  const rows = replicationJobRows(context.world, context.host).map((job) => jobRow(context, job));
+  return [jobsPart(context, [], { rows, tools: [addJob, editJob, removeJob], minor: [5] })];
+}
+
+function stateCell({ text }: Context, { error, remove_job, pid }: ReplicationStatusRow): Cell {
+  if (pid !== undefined) return { text: text('syncing'), mark: 'running' };
   if (remove_job) return { text: text('removalScheduled'), mark: 'warning' };
   return error ? { text: error, mark: 'error' } : { text: text('ok'), mark: 'available' };
 }
 
-function lastSyncText(viewer: Viewer, { pid, last_sync }: ReplicationStatusRow): string {
-  if (pid !== undefined) return viewer.text('syncing');
-  return last_sync === 0 ? NOTHING : momentText(viewer, last_sync);
+function timeText({ world, host }: Context, seconds: number): string {
+  if (seconds === 0) return NOTHING;
+  const time = breakDown(seconds * 1000, timezoneOf(world, host));
+  return `${dateText(time)} ${clockText(time)}`;
 }
 
-function nextSyncText(viewer: Viewer, { next_sync, disable }: ReplicationStatusRow): string {
-  const { world, text } = viewer;
+function nextSyncText(context: Context, { next_sync, disable }: ReplicationStatusRow): string {
+  const { kernel } = context.world;
   if (disable || next_sync === 0) return NOTHING;
-  const isDue = next_sync * 1000 <= world.kernel.startEpochMs + world.kernel.nowMs;
-  return isDue ? text('pending') : momentText(viewer, next_sync);
+  const isDue = next_sync * 1000 <= kernel.startEpochMs + kernel.nowMs;
+  return isDue ? context.text('pending') : timeText(context, next_sync);
 }
 
-/** Replication of a node, or of one guest on it. */
-export function replicationStatusPage(
-  viewer: Viewer,
-  rows: readonly ResourceRow[],
-  node: string,
-  guest?: GuestResourceRow,
-): Page {
-  const { world, text } = viewer;
-  const title = text('replication');
-  const table = (): Table => ({
-    kind: 'table',
-    title,
-    head: [
-      text('guest'),
-      text('job'),
-      text('target'),
-      text('status'),
-      text('lastSync'),
-      text('duration'),
-      text('nextSync'),
-      ...settingHead(viewer),
-    ],
-    tools: replicationTools(viewer, rows, { node, ...(guest ? { guest } : {}) }),
-    rows: replicationStatusRows(world, node)
-      .filter((job) => guest === undefined || job.guest === guest.vmid)
-      .map((job) => ({
-        id: job.id,
-        cells: [
-          String(job.guest),
-          job.id,
-          job.target,
-          stateCell(viewer, job),
-          lastSyncText(viewer, job),
-          job.duration === undefined ? NOTHING : `${job.duration.toFixed(1)}s`,
-          nextSyncText(viewer, job),
-          ...settingCells(viewer, job),
-        ],
-      })),
-  });
-  return { id: 'replication', title, parts: () => [table()] };
+/** The jobs of the selected node or guest. */
+export function nodeJobs(context: Context): Part[] {
+  const { world, text, node, selected } = context;
+  const vmid = selected && 'vmid' in selected ? selected.vmid : undefined;
+  const rows = replicationStatusRows(world, node)
+    .filter(({ guest }) => vmid === undefined || guest === vmid)
+    .map((job) =>
+      jobRow(context, job, [
+        stateCell(context, job),
+        timeText(context, job.last_sync),
+        job.duration === undefined ? NOTHING : `${job.duration.toFixed(1)}s`,
+        nextSyncText(context, job),
+      ]),
+    );
+  const head = [text('status'), text('lastSync'), text('duration'), text('nextSync')];
+  const tools = [addJob, editJob, removeJob, showJobLog, scheduleJob];
+  return [jobsPart(context, head, { rows, tools, minor: [2, 6, 9] })];
+}
+
+export function jobLog({ world, text, node, row = '' }: Context): WindowContent {
+  const title = text('replicationLog');
+  const log = world.os[node]?.files[jobLogPath(row)]?.content.trimEnd();
+  return { title, parts: [{ kind: 'log', title, lines: log ? log.split('\n') : ['no content'] }] };
 }

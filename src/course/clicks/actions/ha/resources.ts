@@ -1,0 +1,179 @@
+/** HA resources: Add, Edit and Remove, and a guest's "Manage HA". */
+import { configuredNodes } from '../../../../shell/api/cluster-config.ts';
+import { type HaResourceRow, haResourceRows } from '../../../../shell/api/ha.ts';
+import { groupSections } from '../../../../shell/api/ha-rules.ts';
+import type { Request, ShellWorld } from '../../../../shell/types.ts';
+import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
+import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
+import { type Field, type Form, type Note, optionsFor, type Values } from '../../form.ts';
+import { DATACENTER } from '../../menus.ts';
+import { commentField, guestLabel, guestsOf, sidOf, typedSid } from './fields.ts';
+
+const STATES = ['started', 'stopped', 'ignored', 'disabled'];
+const DEFAULTS: Values = {
+  state: 'started',
+  max_restart: '1',
+  max_relocate: '1',
+  failback: '1',
+  group: '',
+  comment: '',
+};
+const TRIES_MAX = 10;
+const ENOUGH_VOTES = 3;
+
+// Proxmox VE does not translate these two.
+const FEW_VOTES = 'At least three quorum votes are recommended for reliable HA.';
+const DISABLING = 'Disabling the resource will stop the guest system. See the online help for details.';
+
+function findResource({ world, host }: Context, sid: string | undefined): HaResourceRow | undefined {
+  return haResourceRows(world, host).find((row) => row.sid === sid);
+}
+
+function settingsOf(row: HaResourceRow | undefined): Values {
+  return Object.fromEntries(
+    Object.entries(DEFAULTS).map(([name, initial]) => [name, String(row?.[name] ?? initial)]),
+  );
+}
+
+/** Like the real dialog, it counts only the votes of nodes, so a QDevice does not end the hint. */
+function notesOf({ world, host }: Context, state: string | undefined): Note[] {
+  const votes = configuredNodes(world, host).reduce((sum, node) => sum + node.votes, 0);
+  const hints = [...(state === 'disabled' ? [DISABLING] : []), ...(votes < ENOUGH_VOTES ? [FEW_VOTES] : [])];
+  return hints.map((text) => ({ mark: 'warning', text }));
+}
+
+function resourceForm(context: Context, guest: Field, row: HaResourceRow | undefined, values: Values): Form {
+  const { world, host, text } = context;
+  const settings = settingsOf(row);
+  const setting = (name: string, label: string) => ({ name, label, initial: settings[name] ?? '' });
+  const tries = { kind: 'number', minimum: 0, maximum: TRIES_MAX, isRequired: true } as const;
+  const groups = optionsFor(groupSections(world, host).map(({ id }) => id));
+  return {
+    title: `${text(row ? 'edit' : 'add')}: ${text('haResource')}`,
+    fields: [
+      guest,
+      { ...tries, ...setting('max_restart', text('maxRestart')) },
+      { ...tries, ...setting('max_relocate', text('maxRelocate')) },
+      isAtLeast(context, '9')
+        ? { kind: 'switch', ...setting('failback', 'Failback'), column: 'right' }
+        : { kind: 'choice', ...setting('group', text('group')), options: groups, column: 'right' },
+      {
+        kind: 'choice',
+        ...setting('state', text('requestState')),
+        options: optionsFor(STATES),
+        isRequired: true,
+        column: 'right',
+      },
+      commentField(context, settings.comment),
+    ],
+    notes: notesOf(context, values.state),
+    submit: text(row ? 'ok' : 'add'),
+  };
+}
+
+/** The dialog of one guest. It edits the resource if there is one. */
+function guestForm(context: Context, sid: string, values: Values): Form {
+  const [type = '', vmid = ''] = sid.split(':');
+  const guest: Field = { kind: 'fact', name: 'guest', label: type.toUpperCase(), initial: vmid };
+  return resourceForm(context, guest, findResource(context, sid), values);
+}
+
+function resourceRequest(context: Context, sid: string, { guest: _, ...values }: Values): Request {
+  const row = findResource(context, sid);
+  const changed = changedOptions(settingsOf(row), values);
+  const options = row ? changed : { state: values.state, ...changed };
+  return { host: context.host, line: commandLine(['ha-manager', row ? 'set' : 'add', sid], options) };
+}
+
+function readResource({ host, words }: ParsedCommand, world: ShellWorld, verb: 'add' | 'set') {
+  const hasRules = isAtLeast({ world, host }, '9');
+  const given = readArguments(words, `ha-manager ${verb}`, {
+    options: ['state', 'max_restart', 'max_relocate', 'comment', 'delete', ...(hasRules ? [] : ['group'])],
+    switches: hasRules ? ['failback'] : [],
+  });
+  const typed = given?.positional[0];
+  if (!given || typed === undefined) return undefined;
+  const values: Values = Object.fromEntries(
+    Object.entries(given.options).map(([name, value]) => [
+      name,
+      name === 'state' && value === 'enabled' ? 'started' : value || (DEFAULTS[name] ?? ''),
+    ]),
+  );
+  const isTooMany = [values.max_restart, values.max_relocate].some((tries) => Number(tries) > TRIES_MAX);
+  return isTooMany ? undefined : { sid: typedSid(world, host, typed), values };
+}
+
+export const addResource: Action = {
+  id: 'ha.add',
+  label: 'add',
+  form(context, values) {
+    const managed = new Set(haResourceRows(context.world, context.host).map(({ sid }) => sid));
+    const options = guestsOf(context)
+      .filter((guest) => !guest.template && !managed.has(sidOf(guest)))
+      .map((guest) => ({ value: String(guest.vmid), label: guestLabel(guest) }));
+    const guest: Field = {
+      kind: 'choice',
+      name: 'guest',
+      label: 'VM',
+      initial: '',
+      isRequired: true,
+      options,
+    };
+    return resourceForm(context, guest, undefined, values);
+  },
+  request: (context, values) =>
+    resourceRequest(context, typedSid(context.world, context.host, values.guest ?? ''), values),
+  recognize(command, world) {
+    const given = readResource(command, world, 'add');
+    if (!given) return undefined;
+    const values = { guest: given.sid.replace(/^.*:/, ''), ...given.values };
+    return [{ host: command.host, resource: DATACENTER, page: 'ha', action: 'ha.add', values }];
+  },
+};
+
+const hasResource = (context: Context) => findResource(context, context.row) !== undefined;
+
+export const editResource: Action = {
+  id: 'ha.edit',
+  label: 'edit',
+  needsRow: true,
+  isEnabled: hasResource,
+  form: (context, values) => guestForm(context, context.row ?? '', values),
+  request: (context, values) => resourceRequest(context, context.row ?? '', values),
+  recognize(command, world) {
+    const given = readResource(command, world, 'set');
+    if (!given) return undefined;
+    const { sid: row, values } = given;
+    return [{ host: command.host, resource: DATACENTER, page: 'ha', row, action: 'ha.edit', values }];
+  },
+};
+
+export const removeResource: Action = {
+  id: 'ha.remove',
+  label: 'remove',
+  needsRow: true,
+  isEnabled: hasResource,
+  form: (context) => confirmation(context, context.text('removeEntry', { entry: context.row ?? '' })),
+  request: ({ host, row = '' }) => ({ host, line: commandLine(['ha-manager', 'remove', row]) }),
+  recognize({ host, words }, world) {
+    const typed = readArguments(words, 'ha-manager remove')?.positional[0];
+    if (typed === undefined) return undefined;
+    return [
+      { host, resource: DATACENTER, page: 'ha', row: typedSid(world, host, typed), action: 'ha.remove' },
+    ];
+  },
+};
+
+function selectedSid({ selected }: Context): string {
+  return selected && 'vmid' in selected ? sidOf(selected) : '';
+}
+
+/** Its commands are those of Add and Edit, so click paths lead to Datacenter > HA. */
+export const manageHa: Action = {
+  id: 'ha.manage',
+  label: 'manageHa',
+  menu: 'more',
+  isEnabled: ({ selected }) => selected !== undefined && 'vmid' in selected && !selected.template,
+  form: (context, values) => guestForm(context, selectedSid(context), values),
+  request: (context, values) => resourceRequest(context, selectedSid(context), values),
+};

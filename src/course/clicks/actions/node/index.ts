@@ -1,0 +1,12 @@
+import type { Action } from '../../action.ts';
+import { rebootNode, shutDownNode } from './power.ts';
+import { restartService, showServiceLog, startService, stopService } from './services.ts';
+
+export const NODE_ACTIONS: readonly Action[] = [
+  rebootNode,
+  shutDownNode,
+  startService,
+  stopService,
+  restartService,
+  showServiceLog,
+];

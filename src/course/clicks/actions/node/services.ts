@@ -1,0 +1,47 @@
+/** The buttons above a node's services. */
+import { serviceRows } from '../../../../shell/api/node-settings.ts';
+import type { Action, Context } from '../../action.ts';
+import { commandLine, readArguments } from '../../command-line.ts';
+
+type Verb = 'start' | 'stop' | 'restart';
+
+/** The interface needs these. It does not stop them, and while they are stopped it cannot start them. */
+const ESSENTIAL = ['pveproxy', 'pvedaemon', 'pve-cluster'];
+
+function isPossible(verb: Verb, { world, node, row }: Context): boolean {
+  const service = serviceRows(world, node).find(({ name }) => name === row);
+  if (!service || (verb === 'stop' && ESSENTIAL.includes(row ?? ''))) return false;
+  if (service.state === 'running') return verb !== 'start';
+  return verb === 'start' && service['unit-state'] !== 'masked';
+}
+
+function serviceAction(verb: Verb): Action {
+  const id = `service.${verb}`;
+  return {
+    id,
+    label: verb,
+    needsRow: true,
+    showsTask: true,
+    isEnabled: (context) => isPossible(verb, context),
+    request: ({ node, row = '' }) => ({
+      host: node,
+      line: commandLine(['systemctl', verb, row]),
+      task: { type: `srv${verb}`, id: row },
+    }),
+    recognize({ host, words }, world) {
+      const units = readArguments(words, `systemctl ${verb}`)?.positional ?? [];
+      if (units.length === 0 || !world.os[host]?.units.pveproxy) return undefined;
+      const rows = units.map((unit) => unit.replace(/\.service$/, '').replace(/^ssh$/, 'sshd'));
+      const listed = serviceRows(world, host).map(({ name }) => name);
+      const hasButton = (row: string) =>
+        listed.includes(row) && (verb === 'restart' || !ESSENTIAL.includes(row));
+      if (!rows.every(hasButton)) return undefined;
+      return rows.map((row) => ({ host, resource: `node/${host}`, page: 'system', row, action: id }));
+    },
+  };
+}
+
+export const startService = serviceAction('start');
+export const stopService = serviceAction('stop');
+export const restartService = serviceAction('restart');
+export const showServiceLog: Action = { id: 'service.log', label: 'page.syslog', needsRow: true };

@@ -1,0 +1,42 @@
+import { type Context, isAtLeast } from '../../../../../course/clicks/action.ts';
+import { rebootNode, shutDownNode } from '../../../../../course/clicks/actions/node/power.ts';
+import { showServiceLog } from '../../../../../course/clicks/actions/node/services.ts';
+import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
+import type { Area, Part, Tool } from '../../panel.ts';
+import { taskTable } from '../../task-log.ts';
+import { serviceLog, systemLog } from './journal.ts';
+import { summaryParts } from './summary.ts';
+import { hostsParts, networkParts, serviceParts, timeParts } from './system.ts';
+
+function bulkTools(context: Context): Tool[] {
+  const stop = isAtLeast(context, '8') ? 'bulkShutdown' : 'bulkStop';
+  return (['bulkStart', stop, 'bulkMigrate'] as const).map((label) => ({ label: context.text(label) }));
+}
+
+function taskHistory(context: Context): Part[] {
+  const table = taskTable(context, context.text('page.tasks'), tasksOfNode(context.world, context.node));
+  return [{ ...table, hidesTitle: true }];
+}
+
+export const NODE_AREA: Area = {
+  pages: {
+    node: {
+      summary: summaryParts,
+      system: serviceParts,
+      network: networkParts,
+      hosts: hostsParts,
+      time: timeParts,
+      syslog: systemLog,
+      tasks: taskHistory,
+    },
+  },
+  windows: { [showServiceLog.id]: serviceLog },
+  titleTools: {
+    node: (context) => [
+      rebootNode,
+      shutDownNode,
+      ...bulkTools(context).map((tool): Tool => ({ ...tool, menu: 'bulkActions' })),
+    ],
+  },
+  contextMenus: { node: (context) => [bulkTools(context), [{ label: 'Wake-on-LAN' }]] },
+};

@@ -1,0 +1,30 @@
+/** The end of a node's journal, whole or for one service. */
+import type { Context } from '../../../../../course/clicks/action.ts';
+import { formatEntry } from '../../../../../shell/programs/system/journal-text.ts';
+import { journalOf } from '../../../../../simulator/journal.ts';
+import type { Log, WindowContent } from '../../panel.ts';
+
+const LINES = 200;
+const FIRST_SPAN = 500;
+
+/** Reads further back only as far as needed, because the page is drawn again while the clock runs. */
+function lastLines({ world, node }: Context, unit?: string): string[] {
+  const { length } = world.events;
+  for (let span = FIRST_SPAN; ; span *= 4) {
+    const entries = journalOf(world, node, Math.max(0, length - span)).filter(
+      (entry) => unit === undefined || entry.unit === unit,
+    );
+    if (entries.length >= LINES || span >= length)
+      return entries.slice(-LINES).map((entry) => formatEntry(world, node, entry, 'short').trimEnd());
+  }
+}
+
+export function systemLog(context: Context): Log[] {
+  return [{ kind: 'log', title: context.text('page.syslog'), lines: lastLines(context) }];
+}
+
+export function serviceLog(context: Context): WindowContent {
+  const { text, row = '' } = context;
+  const title = `${text('page.syslog')}: ${row}`;
+  return { title, parts: [{ kind: 'log', title, lines: lastLines(context, row === 'sshd' ? 'ssh' : row) }] };
+}
