@@ -25,6 +25,8 @@ function inputWords(input: Input): string | undefined {
   switch (input.kind) {
     case 'shell.line':
       return `${input.session}# ${input.text}`;
+    case 'shell.request':
+      return `${input.host} (web interface)# ${input.line}`;
     case 'shell.key':
       return `${input.session} @ key ${input.key}`;
     case 'shell.type':

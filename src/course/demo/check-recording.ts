@@ -1,4 +1,5 @@
 /** Replays a recorded demo and finds the steps that no longer end as they did. */
+import { isRequestSession } from '../../shell/requests.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { isOf } from '../../simulator/story/readings.ts';
@@ -23,11 +24,12 @@ export function stepOutcome(
   step: Pick<RecordedStep, 'actions'>,
   firstEvent: number,
 ): StepOutcome {
-  const session = commandOf(step)?.on;
+  const isClick = step.actions[0]?.input.kind === 'shell.request';
+  const isOwn = (session: string) => (isClick ? isRequestSession(session) : session === commandOf(step)?.on);
   const exitCode = world.events
     .slice(firstEvent)
     .flatMap((event) =>
-      isOf(event, 'shell.command-ended') && event.data.session === session ? [event.data.exitCode] : [],
+      isOf(event, 'shell.command-ended') && isOwn(event.data.session) ? [event.data.exitCode] : [],
     )
     .at(-1);
   return { state: fingerprintOf(hostStates(world)), exitCode };

@@ -1,10 +1,10 @@
-/** Turns a run into the steps of a demo: one for each command and each fault. */
+/** Turns a run into the steps of a demo: one for each command, click and fault. */
 import type { ShellWorld } from '../../shell/types.ts';
-import type { JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
-import type { Input } from '../../simulator/kernel/types.ts';
+import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { isMilestone } from '../../simulator/story/milestones.ts';
 import type { Task } from '../task.ts';
 import { checkRecording, stepOutcome } from './check-recording.ts';
+import { clicksAsCommands, isAtPrompt, type Run } from './clicks-as-commands.ts';
 import { LOOK_MS } from './player.ts';
 import {
   ACTIONS_MAX,
@@ -22,12 +22,6 @@ const SLICE_MS = 1000;
 const RUN_MS_MAX = 6 * 3_600_000;
 
 export type RecordingProblem = 'empty' | 'too-many-steps' | 'too-long';
-
-interface Run {
-  readonly entries: readonly JournalEntry[];
-  readonly startMs: number;
-  readonly endMs: number;
-}
 
 /** The virtual time between two inputs, and how much of it had anything to show. */
 interface Gap {
@@ -62,15 +56,11 @@ function* advance(simulation: Simulation<ShellWorld>, untilMs: number, progress:
   return activeUntilMs;
 }
 
-function isAtPrompt(world: Readonly<ShellWorld>, input: Input): boolean {
-  const session = input.kind === 'shell.line' ? world.shell.sessions[input.session] : undefined;
-  return session?.mode === 'prompt' && session.pendingInput === '';
-}
-
 /** Answers, keys and continuation lines belong to the step before them, as do faults from the same click. */
 function beginsStep(world: Readonly<ShellWorld>, input: RecordedInput, draft: Draft): boolean {
-  if ('session' in input) return isAtPrompt(world, input);
+  if ('session' in input) return input.kind === 'shell.line' && isAtPrompt(world, input.session);
   const last = draft.inputs.at(-1);
+  if (input.kind === 'shell.request' || last?.input.kind === 'shell.request') return true;
   return !last || 'session' in last.input || last.gap.wholeMs > 0;
 }
 
@@ -96,7 +86,8 @@ function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]
     yield* passTime(entry.atMs, index / run.entries.length / 2);
     const { world } = simulation;
     const input = recordedInput.safeParse(entry.input).data;
-    const isBlank = input?.kind === 'shell.line' && input.text.trim() === '' && isAtPrompt(world, input);
+    const isBlank =
+      input?.kind === 'shell.line' && input.text.trim() === '' && isAtPrompt(world, input.session);
     if (input && !isBlank) {
       const draft = drafts.at(-1);
       if (!draft || beginsStep(world, input, draft)) {
@@ -138,7 +129,9 @@ export function* recordSteps(
 ): Task<RecordedStep[] | RecordingProblem> {
   if (run.endMs - run.startMs > RUN_MS_MAX) return 'too-long';
   if (run.entries.length > ACTIONS_MAX) return 'too-many-steps';
-  const drafts = yield* draftSteps(yield* begin(), run);
+  const hasClicks = run.entries.some(({ input }) => input.kind === 'shell.request');
+  const typed = hasClicks ? yield* clicksAsCommands(yield* begin(), run) : run;
+  const drafts = yield* draftSteps(yield* begin(), typed);
   if (drafts.length === 0) return 'empty';
   if (drafts.length > STEPS_MAX) return 'too-many-steps';
   const trimmed = toSteps(drafts, ({ wholeMs, activeMs }) => Math.min(wholeMs, activeMs + SETTLE_MS));

@@ -1,6 +1,6 @@
 /** A demo that a presenter has recorded, as plain data, and the steps that play it. */
 import * as z from 'zod/mini';
-import { keySchema, lineSchema, typeSchema } from '../../shell/session/inputs.ts';
+import { keySchema, lineSchema, requestSchema, typeSchema } from '../../shell/session/inputs.ts';
 import { faultSchema } from '../../simulator/hardware/faults.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { ScriptLine } from '../script/script.ts';
@@ -17,6 +17,7 @@ export const recordedInput = z.discriminatedUnion('kind', [
   z.extend(lineSchema, { kind: z.literal('shell.line') }),
   z.extend(keySchema, { kind: z.literal('shell.key') }),
   z.extend(typeSchema, { kind: z.literal('shell.type') }),
+  z.extend(requestSchema, { kind: z.literal('shell.request') }),
   z.object({ kind: z.literal('hardware.fault'), fault: faultSchema }),
   z.object({ kind: z.literal('zfs.fill'), host: name, pool: name, isFull: z.boolean() }),
   z.object({ kind: z.literal('guests.kill'), host: name, vmid: name }),
@@ -43,6 +44,7 @@ export type RecordedStep = z.infer<typeof recordedStep>;
 /** The line that begins the step; undefined for a fault. */
 export function commandOf({ actions }: Pick<RecordedStep, 'actions'>) {
   const first = actions[0]?.input;
+  if (first?.kind === 'shell.request') return { on: first.host, line: first.line };
   return first?.kind === 'shell.line' ? { on: first.session, line: first.text } : undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Which clues the learner found: the command was typed on the clue's host, in any spelling, and printed the clue. */
+/** Which clues the learner found: the command was typed or clicked on the clue's host, in any spelling, and printed the clue. */
 import type { World } from '../exercise/exercise.ts';
 import type { Clue } from './incident.ts';
 import { type Call, callsOf, hostNamed, typedCommands } from './typed-commands.ts';

@@ -1,5 +1,7 @@
-/** The command lines that the terminals show, each with the programs that it ran and with its own output. */
+/** The command lines that were typed or clicked, each with the programs that it ran and with its own output. */
 import { parse } from '../../shell/language/parser.ts';
+import { isRequestSession } from '../../shell/requests.ts';
+import { isOf } from '../../simulator/story/readings.ts';
 import type { World } from '../exercise/exercise.ts';
 
 export interface Call {
@@ -58,10 +60,28 @@ export function callsOf(world: World, host: string, line: string): Call[] {
   });
 }
 
+/** By session. A request has no prompt that would name its host. */
+function clickedCommands({ events }: World): Map<string, { host: string; line: string }> {
+  return new Map(
+    events.flatMap((event) =>
+      isOf(event, 'shell.command') && isRequestSession(event.data.session)
+        ? [[event.data.session, { host: event.host ?? '', line: event.data.line }] as const]
+        : [],
+    ),
+  );
+}
+
 export function typedCommands(world: World): readonly TypedCommand[] {
   const commands: { host: string; line: string | undefined; output: string }[] = [];
   const current = new Map<string, (typeof commands)[number]>();
+  const clicked = clickedCommands(world);
   for (const { session, stream, text } of world.output) {
+    const click = current.has(session) ? undefined : clicked.get(session);
+    if (click) {
+      const command = { ...click, output: '' };
+      commands.push(command);
+      current.set(session, command);
+    }
     const host = stream === 'prompt' ? PROMPT.exec(text)?.[1] : undefined;
     const command = host ? { host, line: undefined, output: '' } : current.get(session);
     if (!command) continue;

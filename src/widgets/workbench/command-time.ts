@@ -1,6 +1,15 @@
-/** While the clock is paused, a command that the user types still gets the time it needs to finish. */
+/** While the clock is paused, a typed command or a click still gets the time it needs to finish. */
+import type { Request } from '../../shell/types.ts';
+import type { Input } from '../../simulator/kernel/types.ts';
 import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
+
+/** A round of the cluster's HA manager and one of the node's, with time to spare. */
+const SETTLE_MS = 30_000;
+/** Replication jobs start at the full minute. */
+const SCHEDULER_MS = 60_000 + SETTLE_MS;
+/** A request that hangs cannot be interrupted, and must not keep the clock running for ever. */
+const REQUEST_MS_MAX = 3_600_000;
 
 /** Commands that run until they are interrupted. Starting the clock for them would never stop it again. */
 const ENDLESS = [
@@ -15,22 +24,63 @@ export function isEndless(line: string): boolean {
   return ENDLESS.some((pattern) => pattern.test(line));
 }
 
-/** Runs a paused clock until the typed command ends or asks for input. Returns a function that stops watching. */
+/**
+ * Call it right after a request. The function tells whether a request, or a task that has begun since, is at work.
+ * Such a task can also begin later: HA acts on a request only in its next round.
+ */
+export function watchRequest(scene: ClusterScene): () => boolean {
+  const tasks = () =>
+    Object.values(scene.world?.tasks ?? {}).flatMap((workers) => workers.map(({ upid }) => upid));
+  const own = scene.world?.shell.requests?.at(-1)?.upid;
+  const earlier = tasks().filter((upid) => upid !== own);
+  const endMs = scene.nowMs.peek() + REQUEST_MS_MAX;
+  const isWaiting = () => scene.world?.shell.requests?.some(({ exitCode }) => exitCode === undefined);
+  return () => scene.nowMs.peek() < endMs && (isWaiting() || tasks().some((upid) => !earlier.includes(upid)));
+}
+
+/** The web interface has no prompt to return to, so the clock runs on until the result can be seen. */
+function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
+  const isAtWork = watchRequest(scene);
+  const settleMs = line.startsWith('pvesr schedule-now') ? SCHEDULER_MS : SETTLE_MS;
+  let endMs = scene.nowMs.peek() + settleMs;
+  return () => {
+    const nowMs = scene.nowMs.peek();
+    if (isAtWork()) endMs = Math.max(endMs, nowMs + SETTLE_MS);
+    return nowMs < endMs;
+  };
+}
+
+/** Tells whether the input still needs time. Undefined if it needs none. */
+function needOf(scene: ClusterScene, input: Input): (() => boolean) | undefined {
+  if (input.kind === 'shell.request') return untilSettled(scene, input);
+  if (input.kind !== 'shell.line' || isEndless(input.text)) return undefined;
+  const isBusy = () => scene.world?.shell.sessions[input.session]?.mode === 'busy';
+  return isBusy() ? isBusy : undefined;
+}
+
+/** Runs a paused clock until the commands have ended or ask for input. Returns a function that stops watching. */
 export function runClockForCommands(scene: ClusterScene): () => void {
-  let running: string | undefined;
-  const isBusy = (session: string) => scene.world?.shell.sessions[session]?.mode === 'busy';
+  let needs: readonly (() => boolean)[] = [];
+  let position = 0;
+  const pauseWhenDone = () => {
+    if (needs.length === 0) return;
+    const isUndone = scene.mark().position < position;
+    needs = isUndone ? [] : needs.filter((needsTime) => needsTime());
+    if (needs.length === 0) scene.setPace('paused');
+  };
   const stops = [
     onLearnerInput(scene, (input) => {
-      if (input.kind !== 'shell.line' || scene.pace.peek() !== 'paused' || !isBusy(input.session)) return;
-      if (isEndless(input.text)) return;
-      scene.setPace('10');
-      running = input.session;
+      const isPaused = scene.pace.peek() === 'paused';
+      const need = isPaused || needs.length > 0 ? needOf(scene, input) : undefined;
+      if (!need) return;
+      if (isPaused) scene.setPace('10');
+      needs = [...needs, need];
+      position = scene.mark().position;
     }),
-    scene.version.subscribe(() => {
-      if (running !== undefined && !isBusy(running)) scene.setPace('paused');
-    }),
+    scene.version.subscribe(pauseWhenDone),
+    scene.nowMs.subscribe(pauseWhenDone),
     scene.pace.subscribe((pace) => {
-      if (pace === 'paused') running = undefined;
+      if (pace === 'paused') needs = [];
     }),
   ];
   return () => {

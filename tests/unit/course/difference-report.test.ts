@@ -33,6 +33,18 @@ describe('a report of a difference', () => {
     expect(journalLines(run)).toEqual(['+1.500 s  PMX1# pvecm status', '+2.000 s  @ fault power-off PMX2']);
   });
 
+  it('lists a click as its command, without its password', () => {
+    const input = {
+      kind: 'shell.request',
+      host: 'PMX2',
+      line: 'pvecm add PMX1',
+      answers: ['secret'],
+    } as const;
+    expect(journalLines({ ...run, entries: [{ atMs: 0, input }] })).toEqual([
+      '+0.000 s  PMX2 (web interface)# pvecm add PMX1',
+    ]);
+  });
+
   it('holds what is needed to see it again', () => {
     const lines = Array.from({ length: 100 }, (_, at) => `line ${at}`);
     const report = reportText({

@@ -48,3 +48,15 @@ it('does not credit a command with the output of the next one', () => {
     typed: expect.stringMatching(/^zfs get used/),
   });
 });
+
+it('credits a clicked command on the host that ran it', () => {
+  const incident = incidentFor('space-2');
+  const click = (host: string) => {
+    const run = begin(incident);
+    run.simulation.apply({ kind: 'shell.request', host, line: 'zfs get refreservation' });
+    run.simulation.apply({ kind: 'advance', ms: 5000 });
+    return run.debrief().clues[1];
+  };
+  expect(click(incident.names.a)).toMatchObject({ typed: 'zfs get refreservation', isFound: true });
+  expect(click(incident.names.b)).toMatchObject({ typed: undefined, isFound: false });
+});

@@ -9,6 +9,7 @@ import { release } from '../../../simulator/os/release.ts';
 import { hostnameOf } from '../../container.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
+import { isRequestSession } from '../../requests.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from './dates.ts';
 import { extraOperand, Failure, promptProgram, quoted } from './gnu.ts';
@@ -197,7 +198,11 @@ export function uptimeLine(process: Process): string {
   const { nowMs, startEpochMs } = process.ctx.world.kernel;
   const upSinceMs = upSinceOf(process);
   const users = Object.values(process.ctx.world.shell.sessions).filter(
-    (session) => !process.container && session.mode !== 'closed' && session.host === process.host,
+    (session) =>
+      !process.container &&
+      session.mode !== 'closed' &&
+      session.host === process.host &&
+      !isRequestSession(session.id),
   ).length;
   const clock = formatDate(process, startEpochMs + nowMs, '%T');
   const noun = users === 1 ? 'user' : 'users';

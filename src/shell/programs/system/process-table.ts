@@ -6,6 +6,7 @@ import { unitDefinition } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { parseUpid } from '../../../simulator/tasks/upid.ts';
+import { isRequestSession } from '../../requests.ts';
 import type { Process } from '../../types.ts';
 import { processName, unitFacts } from './unit-facts.ts';
 import { unitUsage } from './unit-usage.ts';
@@ -110,7 +111,7 @@ function manualPmxcfs(process: Process): ProcessView[] {
 /** Login shells on this host, in the order of their terminals. */
 export function loginsOf({ ctx, host }: Process) {
   return Object.values(ctx.world.shell.sessions)
-    .filter((session) => session.mode !== 'closed' && session.host === host)
+    .filter((session) => session.mode !== 'closed' && session.host === host && !isRequestSession(session.id))
     .map((session, index) => ({ session, terminal: `pts/${index}` }));
 }
 

@@ -91,6 +91,9 @@ export function DebriefView({ lang, drillCase, incident, closing, lessons }: Pro
             <Clue key={clue.command} {...{ lang, clue }} />
           ))}
         </ul>
+        {closing.debrief.clues.some(({ isFound }) => !isFound) ? (
+          <p class="drill-label">{text('cluesNote')}</p>
+        ) : null}
         <h3>{text('fix')}</h3>
         {paragraph(incident.fix)}
         <details class="drill-notes">

@@ -3,7 +3,7 @@
 import { effect, untracked } from '@preact/signals';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { isEndless } from '../../workbench/command-time.ts';
+import { isEndless, watchRequest } from '../../workbench/command-time.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
@@ -20,6 +20,8 @@ export class LabClock {
   readonly #openStep: () => Step | undefined;
   /** Sessions with a command that will end by itself. */
   readonly #commands = new Set<string>();
+  /** One for each click since the clock was started. */
+  #requests: (() => boolean)[] = [];
   /** Undefined while the clock is paused or the learner runs it from the toolbar. */
   #pauseAtMs: number | undefined;
   #limitMs = Number.POSITIVE_INFINITY;
@@ -45,6 +47,7 @@ export class LabClock {
         if (pace !== 'paused' && pace !== 'event') return;
         this.#pauseAtMs = undefined;
         this.#commands.clear();
+        this.#requests = [];
       }),
       // Undo and reset take back the action that the clock was running for.
       this.#scene.generation.subscribe(() => {
@@ -75,19 +78,20 @@ export class LabClock {
     if (input.kind === 'shell.line' && this.#isBusy(input.session) && !isEndless(input.text)) {
       this.#commands.add(input.session);
     }
+    if (input.kind === 'shell.request') this.#requests.push(watchRequest(this.#scene));
     const isRunByLearner = this.#scene.pace.peek() !== 'paused' && this.#pauseAtMs === undefined;
     const waitMs = this.#waitAfter(input);
     this.#afterCommandMs = waitMs;
-    if (!isRunByLearner && (waitMs > 0 || this.#commands.size > 0)) this.#runFor(waitMs);
+    if (!isRunByLearner && (waitMs > 0 || this.#commands.size > 0 || this.#hasRequest()))
+      this.#runFor(waitMs);
   }
 
   #waitAfter(input: Input): number {
     const step = this.#openStep();
     if (!step) return input.kind === 'hardware.fault' ? DEFAULT_WAIT_MS : 0;
     if (step.clock === 'manual') return 0;
-    // Faults and tasks of the web interface give no sign of when they are over.
-    const isTyped = input.kind === 'shell.line' || input.kind === 'shell.key' || input.kind === 'shell.type';
-    return isTyped ? (step.waitMs ?? DEFAULT_WAIT_MS) : step.timeoutMs;
+    // Faults give no sign of when they are over.
+    return input.kind.startsWith('shell.') ? (step.waitMs ?? DEFAULT_WAIT_MS) : step.timeoutMs;
   }
 
   #runFor(ms: number): void {
@@ -103,8 +107,14 @@ export class LabClock {
       this.#pauseAtMs = Math.max(this.#pauseAtMs, nowMs + this.#afterCommandMs);
       if (!this.#isBusy(session)) this.#commands.delete(session);
     }
-    const isDue = this.#commands.size === 0 && nowMs >= this.#pauseAtMs;
+    const hasRequest = this.#hasRequest();
+    if (hasRequest) this.#pauseAtMs = Math.max(this.#pauseAtMs, nowMs + this.#afterCommandMs);
+    const isDue = this.#commands.size === 0 && !hasRequest && nowMs >= this.#pauseAtMs;
     if (isDue || nowMs >= this.#limitMs) this.#scene.setPace('paused');
+  }
+
+  #hasRequest(): boolean {
+    return this.#requests.some((isAtWork) => isAtWork());
   }
 
   #isBusy(session: string): boolean {

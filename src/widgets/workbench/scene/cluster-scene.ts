@@ -10,6 +10,7 @@ import { definitionOf, shellDefinition } from '../../../shell/on-demand.ts';
 import { prefetchPrograms, registry, wordsIn } from '../../../shell/programs/registry.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { Simulation } from '../../../simulator/kernel/simulation.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
 import { isMilestone } from '../../../simulator/story/milestones.ts';
 import { download } from '../../ui/frame/download.ts';
 import { preparedWorld } from './prepared-world.ts';
@@ -51,11 +52,15 @@ export function buildCluster(start: Start, lang: Lang = FALLBACK_LANGUAGE): Task
   }, download);
 }
 
+function lineOf(input: Input): string {
+  if (input.kind === 'shell.request') return input.line;
+  return input.kind === 'shell.line' ? input.text : '';
+}
+
 export function clusterRuntime(lang: Lang): SceneRuntime<ShellWorld> {
   return {
     build: (start) => buildCluster(start, lang),
-    prefetch: (inputs) =>
-      prefetchPrograms(inputs.map((input) => (input.kind === 'shell.line' ? input.text : '')).join(' ')),
+    prefetch: (inputs) => prefetchPrograms(inputs.map(lineOf).join(' ')),
     prepare: (simulation) => openSessions(simulation, lang),
     isHousekeeping: ({ kind }) => kind === 'shell.open' || kind === 'shell.resize',
     isNoteworthy: (event, world) => event.type === 'shell.command-ended' || isMilestone(event, world),

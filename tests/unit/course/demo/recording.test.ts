@@ -129,3 +129,35 @@ it('refuses runs without inputs and past the limits', () => {
   expect(record(...Array(101).fill(line('PMX1', 'cd')))).toBe('too-many-steps');
   expect(runSync(recordSteps(begin, { entries: [], startMs: 0, endMs: 7 * 3_600_000 }))).toBe('too-long');
 });
+
+describe('recorded clicks', () => {
+  const click = (host, line, answers?) => ({ kind: 'shell.request', host, line, answers });
+  const inputsOf = (steps) => steps.map(({ actions }) => actions.map(({ input }) => input));
+
+  it('become commands on their hosts, with only the answers that were asked for', () => {
+    const asking = 'sleep 2; read name; echo "[$name]"';
+    const steps = record(
+      click('PMX2', 'qm start 999'),
+      wait(10),
+      click('PMX1', asking, ['first', 'poweroff']),
+      wait(10),
+    );
+    expect(inputsOf(steps)).toEqual([
+      [line('PMX2', 'qm start 999')],
+      [line('PMX1', asking), line('PMX1', 'first')],
+    ]);
+    expect(steps.map(({ exitCode }) => exitCode > 0)).toEqual([true, false]);
+    expect(play(steps).screen).toContain('[first]');
+    expect(check(steps)).toEqual([]);
+  });
+
+  it('run beside a terminal that is busy', () => {
+    const steps = record(line('PMX1', 'watch qm list'), wait(5), click('PMX1', 'qm start 999'), wait(10));
+    expect(steps.map(commandOf)).toEqual([
+      { on: 'PMX1', line: 'watch qm list' },
+      { on: 'PMX1', line: 'qm start 999' },
+    ]);
+    expect(steps[1].exitCode).toBeGreaterThan(0);
+    expect(check(steps)).toEqual([]);
+  });
+});

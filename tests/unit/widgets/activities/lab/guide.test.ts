@@ -105,6 +105,15 @@ describe('the guide of a lab', () => {
 });
 
 describe('the clock of a lab', () => {
+  it('runs as long for a click as for its command', async () => {
+    const [typing, clicking] = [await openLab(joinCluster), await openLab(joinCluster)];
+    typing.type('PMX1', 'sleep 40');
+    clicking.scene.apply({ kind: 'shell.request', host: 'PMX1', line: 'sleep 40' });
+    clicking.untilPaused();
+    expect(clicking.stage.world.shell.requests).toMatchObject([{ exitCode: 0 }]);
+    expect(Math.abs(clicking.scene.nowMs.value - typing.scene.nowMs.value)).toBeLessThan(2000);
+  });
+
   it('pauses soon after a command that reaches no goal', async () => {
     const { scene, type } = await openLab(healBitRot);
     type('PMX1', 'sleep 60');
