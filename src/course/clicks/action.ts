@@ -62,6 +62,8 @@ export interface Action {
    * The World may be from before earlier commands of the script, so only its hosts and releases can be relied on.
    */
   readonly recognize?: (command: ParsedCommand, world: ShellWorld) => readonly Click[] | undefined;
+  /** Stands in for the `COPIED` text in a written click path, if further fields appear only once that is pasted. */
+  readonly copiedSample?: (context: Context, values: Values) => string;
   /** Its request joins commands with `&&`, and `recognize` reads all of them. */
   readonly readsChain?: boolean;
 }

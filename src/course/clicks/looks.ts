@@ -1,14 +1,96 @@
-/** The pages that show what a read-only command prints. */
+/** The pages and windows that show what a read-only command prints. */
+import type texts from '../../../content/i18n/click-path.en.json';
+import { serviceRows } from '../../shell/api/node-settings.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Click } from './action.ts';
 import type { ParsedCommand } from './command-line.ts';
-import { DATACENTER } from './menus.ts';
+import { DATACENTER, type PageId } from './menus.ts';
+
+type IdOf<Key> = Key extends `lacks.${infer Id}` ? Id : never;
 
 /** What a command prints and its page does not show. */
-export type Gap = 'votes' | 'qdevice' | 'filter' | 'files';
+export type Gap = IdOf<keyof typeof texts>;
 
-export function recognizeLook({ host, words }: ParsedCommand, _world: ShellWorld): Click | undefined {
-  if (words.join(' ') === 'pvesr status') return { host, resource: `node/${host}`, page: 'replication' };
-  if (words.join(' ') === 'ha-manager status') return { host, resource: DATACENTER, page: 'ha' };
-  return undefined;
+export interface Look {
+  readonly click: Click;
+  readonly lacks?: Gap | undefined;
+}
+
+interface Rule {
+  /** For the whole command. Its first group is the `subject`: a guest, a storage or a row. */
+  readonly command: RegExp;
+  readonly resource: (host: string, subject: string) => string;
+  readonly page: PageId;
+  /** The button that opens the window for the subject's row. */
+  readonly action?: string;
+  readonly lacks?: Gap;
+}
+
+const datacenter = () => DATACENTER;
+const node = (host: string) => `node/${host}`;
+const storage = (host: string, id: string) => `storage/${host}/${id}`;
+const vm = (_: string, vmid: string) => `qemu/${vmid}`;
+const container = (_: string, vmid: string) => `lxc/${vmid}`;
+
+/** The first that matches counts. */
+const RULES: readonly Rule[] = [
+  { command: /^(?:pveversion|uptime|free(?: -[hmg])?)$/, resource: node, page: 'summary' },
+  { command: /^pvecm (?:status|nodes)$/, resource: datacenter, page: 'summary', lacks: 'votes' },
+  { command: /^pvesh get \/cluster\/resources(?: |$)/, resource: datacenter, page: 'search' },
+  { command: /^(?:qm list|pct list|pvesm status)$/, resource: node, page: 'search' },
+  { command: /^systemctl (?:status|is-active) ([\w-]+)$/, resource: node, page: 'system' },
+  {
+    command: /^journalctl(?: -[fbe])* -[fbe]*u ([\w-]+)(?: -n ?\d+| -o \S+| --?[a-tv-z][\w-]*)*$/,
+    resource: node,
+    page: 'system',
+    action: 'service.log',
+  },
+  { command: /^journalctl(?: .*)? (?:-[a-z]*[ut]|--unit)/, resource: node, page: 'syslog', lacks: 'filter' },
+  { command: /^journalctl(?: |$)/, resource: node, page: 'syslog' },
+  { command: /^pvenode task list$/, resource: node, page: 'tasks' },
+
+  { command: /^ha-manager (?:status|config)$/, resource: datacenter, page: 'ha' },
+  { command: /^ha-manager rules (?:list|config)$/, resource: datacenter, page: 'ha-rules' },
+  { command: /^ha-manager groupconfig$/, resource: datacenter, page: 'ha-groups' },
+  { command: /^pvesr status$/, resource: node, page: 'replication' },
+  { command: /^pvesr list$/, resource: datacenter, page: 'replication' },
+
+  { command: /^qm status (\d+)$/, resource: vm, page: 'summary' },
+  { command: /^qm config (\d+)$/, resource: vm, page: 'hardware' },
+  { command: /^qm listsnapshot (\d+)$/, resource: vm, page: 'snapshots' },
+  { command: /^pct status (\d+)$/, resource: container, page: 'summary' },
+  { command: /^pct config (\d+)$/, resource: container, page: 'resources' },
+  { command: /^pct listsnapshot (\d+)$/, resource: container, page: 'snapshots' },
+
+  { command: /^cat \/etc\/pve\/storage\.cfg$/, resource: datacenter, page: 'storage' },
+  { command: /^pveam list (\w[\w.-]*)$/, resource: storage, page: 'ct-templates' },
+  { command: /^lsblk(?: |$)/, resource: node, page: 'disks', lacks: 'mounts' },
+  { command: /^smartctl -[aAH] (\/dev\/\w+)$/, resource: node, page: 'disks', action: 'disk.smart' },
+  { command: /^zpool status(?: -[xP])? (\w[\w.:-]*)$/, resource: node, page: 'zfs', action: 'zfs.detail' },
+  { command: /^zpool (?:status(?: -x)?|list(?: -o \S+)?(?: \w\S*)?)$/, resource: node, page: 'zfs' },
+
+  { command: /^(?:ceph (?:-s|status|health(?: detail)?)|pveceph status)$/, resource: node, page: 'ceph' },
+  { command: /^ceph osd (?:tree|df(?: tree)?)$/, resource: node, page: 'osd' },
+  { command: /^ceph mon (?:stat|dump)$/, resource: node, page: 'monitor' },
+  { command: /^(?:ceph osd pool ls(?: detail)?|pveceph pool ls)$/, resource: node, page: 'pools' },
+];
+
+const WATCH = /^watch (?:-d |-n ?[\d.]+ )*/;
+
+/** Whoever filters `pvecm status` wants the votes, which no page has. */
+export function recognizeLook(
+  { host, words }: ParsedCommand,
+  isFiltered: boolean,
+  world: ShellWorld,
+): Look | undefined {
+  const line = words.join(' ').replace(WATCH, '');
+  const subjectOf = ({ command }: Rule) => command.exec(line)?.[1] ?? '';
+  const isListed = (rule: Rule) =>
+    rule.page !== 'system' || serviceRows(world, host).some(({ name }) => name === subjectOf(rule));
+  const rule = RULES.find((one) => one.command.test(line) && isListed(one));
+  if (!rule || (isFiltered && rule.lacks === 'votes')) return undefined;
+  const { resource, page, action, lacks } = rule;
+  const subject = subjectOf(rule);
+  const window = action === undefined ? {} : { row: subject, action };
+  return { click: { host, resource: resource(host, subject), page, ...window }, lacks };
 }

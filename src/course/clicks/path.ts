@@ -1,10 +1,12 @@
 /** Turns the commands of a script into clicks. Nobody writes a click path by hand. */
+import { nodesSeenBy } from '../../shell/api/membership.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Command, Condition, ScriptLine } from '../script/script.ts';
 import type { Click } from './action.ts';
 import { ACTIONS } from './actions/index.ts';
 import { type ParsedCommand, type Statement, statementsOf } from './command-line.ts';
-import { type Gap, recognizeLook } from './looks.ts';
+import { type Gap, type Look, recognizeLook } from './looks.ts';
+import { DATACENTER } from './menus.ts';
 import { type ShellReason, shellReason } from './shell-reasons.ts';
 
 export type Move =
@@ -24,47 +26,73 @@ export type Move =
 /** These only shorten output, which a page does not need. */
 const DISPLAY_FILTERS = ['grep', 'head', 'tail', 'cut', 'less'];
 
-function recognize(command: ParsedCommand, world: ShellWorld): readonly Click[] | undefined {
+/** A statement with the host that carries it out. */
+interface Placed extends Statement {
+  readonly host: string;
+}
+
+/** `ssh PMX1 qm start 100` is `qm start 100` on PMX1. */
+function placed(statement: Statement, host: string, world: ShellWorld): Placed {
+  const [[program, login = '', ...rest] = [], ...chain] = statement.commands ?? [];
+  const target = login.replace(/^root@/, '');
+  const isRemote = program === 'ssh' && chain.length === 0 && Object.hasOwn(world.os, target);
+  const [remote, ...others] = isRemote ? statementsOf(rest.join(' ')) : [];
+  if (!remote || others.length > 0) return { ...statement, host };
+  return { ...remote, filters: [...remote.filters, ...statement.filters], host: target };
+}
+
+/** A node passes requests about its cluster's nodes and guests on, but shows the datacenter as it sees it itself. */
+function fromTab(tab: string, click: Click, world: ShellWorld): Click {
+  const isPassedOn =
+    click.resource !== DATACENTER && nodesSeenBy(world, tab).some(({ name }) => name === click.host);
+  return isPassedOn ? { ...click, host: tab } : click;
+}
+
+function recognize(command: ParsedCommand, isFiltered: boolean, world: ShellWorld): Look[] | undefined {
+  const { chain } = command;
   for (const action of ACTIONS) {
-    const clicks =
-      command.chain.length === 0 || action.readsChain ? action.recognize?.(command, world) : undefined;
-    if (clicks) return clicks;
+    const clicks = chain.length === 0 || action.readsChain ? action.recognize?.(command, world) : undefined;
+    if (clicks) return clicks.map((click) => ({ click }));
   }
-  const look = command.chain.length === 0 ? recognizeLook(command, world) : undefined;
+  const look = chain.length === 0 ? recognizeLook(command, isFiltered, world) : undefined;
   return look && [look];
 }
 
-function clicksOf({ commands, filters }: Statement, { host, answers = [] }: Command, world: ShellWorld) {
+function clicksOf({ host, commands, filters }: Placed, { answers = [] }: Command, world: ShellWorld) {
   const [words, ...chain] = commands ?? [];
-  if (!words || filters.some((filter) => !DISPLAY_FILTERS.includes(filter))) return undefined;
-  const together = recognize({ host, words, chain, answers }, world);
+  const hasInterface = world.os[host]?.pveVersion !== undefined;
+  if (!hasInterface || !words || filters.some((filter) => !DISPLAY_FILTERS.includes(filter)))
+    return undefined;
+  const read = (part: Pick<ParsedCommand, 'words' | 'chain'>) =>
+    recognize({ host, answers, ...part }, filters.length > 0, world);
+  const together = read({ words, chain });
   if (together || chain.length === 0) return together;
-  const each = [words, ...chain].map((one) => recognize({ host, words: one, chain: [], answers }, world));
+  const each = [words, ...chain].map((one) => read({ words: one, chain: [] }));
   return each.includes(undefined) ? undefined : each.flatMap((clicks) => clicks ?? []);
 }
 
-function movesOf(command: Command, world: ShellWorld): Move[] {
-  const statements = statementsOf(command.text).map((one) => ({
-    ...one,
-    clicks: clicksOf(one, command, world),
+function statementMoves(statement: Statement, whole: Command, world: ShellWorld): Move[] {
+  const [program, seconds] = statement.commands?.length === 1 ? (statement.commands[0] ?? []) : [];
+  if (program === 'sleep' && Number(seconds) > 0)
+    return [{ kind: 'line', line: { kind: 'advance', ms: Number(seconds) * 1000 } }];
+  const command = { ...whole, text: statement.source };
+  const effective = placed(statement, command.host, world);
+  const clicks = clicksOf(effective, command, world);
+  if (!clicks) return [{ kind: 'shell', command, reason: shellReason(effective, effective.host, world) }];
+  return clicks.map(({ click, lacks }) => ({
+    kind: 'click',
+    click: effective.host === command.host ? click : fromTab(command.host, click, world),
+    command,
+    until: command.stopWhen,
+    lacks,
   }));
-  const [first] = statements;
-  if (first && statements.every(({ clicks }) => !clicks))
-    return [{ kind: 'shell', command, reason: shellReason(first, command.host, world) }];
-  return statements.flatMap((statement): Move[] => {
-    const part = { ...command, text: statement.source };
-    const [program, seconds] = statement.commands?.[0] ?? [];
-    if (program === 'sleep' && Number(seconds) > 0)
-      return [{ kind: 'line', line: { kind: 'advance', ms: Number(seconds) * 1000 } }];
-    if (!statement.clicks)
-      return [{ kind: 'shell', command: part, reason: shellReason(statement, command.host, world) }];
-    return statement.clicks.map((click) => ({
-      kind: 'click',
-      click,
-      command: part,
-      until: command.stopWhen,
-    }));
-  });
+}
+
+/** A line without any click stays in one piece. */
+function movesOf(command: Command, world: ShellWorld): Move[] {
+  const moves = statementsOf(command.text).flatMap((statement) => statementMoves(statement, command, world));
+  const typed = moves.find((move) => move.kind === 'shell');
+  return typed && moves.every(({ kind }) => kind !== 'click') ? [{ ...typed, command }] : moves;
 }
 
 /** `world` is the cluster before the script, or at any time during it. */

@@ -100,8 +100,11 @@ function groupsOf(form: Form, click: Click, context: Context, text: PathTexts): 
 
 /** The form as it is once the click's values are in it, even those that this World does not offer yet. */
 function formOf(action: Action | undefined, context: Context, { values = {} }: Click): Form | undefined {
-  const filled = action && fillForm(action, context, values);
-  return filled && action.form?.(context, { ...filled.values, ...values });
+  const pasted = (value: string) =>
+    value === COPIED ? (action?.copiedSample?.(context, values) ?? '') : value;
+  const entered = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, pasted(value)]));
+  const filled = action && fillForm(action, context, entered);
+  return filled && action.form?.(context, { ...filled.values, ...entered });
 }
 
 /** `world` may be from before the guest or row exists. Undefined for a fault, a wait or a key. */

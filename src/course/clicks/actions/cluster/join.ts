@@ -136,6 +136,13 @@ export const joinCluster: Action = {
     line: commandLine(['pvecm', 'add', hostname], { ...linksOf(values), fingerprint }),
     answers: [password],
   }),
+  copiedSample({ world }, values) {
+    const [config] = Object.keys(world.os).flatMap((host) => corosyncConfig(world, host) ?? []);
+    const links = Object.entries(linksOf(values)).map(([name, address]) => [name.slice(-1), address]);
+    const clusterName = config?.clusterName ?? '…';
+    const peerLinks = Object.fromEntries(links);
+    return encodeJoinInformation({ ipAddress: '', fingerprint: '', clusterName, peerLinks });
+  },
   recognize({ host, words, answers }, world) {
     const given = readArguments(words, 'pvecm add', { options: [...LINK_NAMES, 'fingerprint'] });
     const peer = given && peerAt(world, host, given.positional[0] ?? '');
