@@ -43,7 +43,7 @@ function waitFor(stage: ClickStage, condition: Condition, options: RunOptions): 
 }
 
 /** The resource must be in the tree and the button enabled, which can take a moment after the click before. */
-function isReady({ world, text }: ClickStage, { click }: ClickMove): boolean {
+export function isReady({ world, text }: ClickStage, { click }: ClickMove): boolean {
   if (!isAnswering(world, click.host)) return false;
   const action = click.action === undefined ? undefined : findAction(click.action);
   const context = contextOf({ world, host: click.host, text }, click);

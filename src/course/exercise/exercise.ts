@@ -58,6 +58,8 @@ export interface Step {
   /** How long the clock runs on after a command, if that is not the default. */
   readonly waitMs?: number | undefined;
   readonly clock?: 'manual' | undefined;
+  /** The click path is shown only as a hint. */
+  readonly hidesPath?: boolean | undefined;
   /** A demo plays it once the goals are met, to show the outcome. */
   readonly verify?: readonly ScriptLine[] | undefined;
   readonly view?: Exercise['view'];

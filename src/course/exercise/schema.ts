@@ -63,6 +63,8 @@ const step = fields({
   show: z.array(pattern).max(20).optional(),
   /** Waiting is the task, so the goals may be reached without doing anything. */
   waiting: z.boolean().optional(),
+  /** Where to click would give away what the learner is to find, so it is shown only as a hint. */
+  hidesPath: z.boolean().optional(),
   clock: z.literal('manual').optional(),
   wait: span.optional(),
   timeout,

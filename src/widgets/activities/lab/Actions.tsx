@@ -2,16 +2,21 @@
 
 import { Hourglass, RotateCcw } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import { browserOf } from '../../workbench/browser.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
+import { faultControl, WAIT_CONTROL } from './controls.ts';
 import type { GuideProps } from './guide-props.ts';
 import { HintButton } from './Hints.tsx';
 import { labTexts } from './texts.ts';
+import type { ClickMode } from './useClickMode.ts';
 
 /** Faults and waiting: what moves the cluster towards the goals. */
 function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step: Step }) {
   const isRunning = scene.pace.value !== 'paused';
   const hasActed = step.buttons.length === 0 || guide.view.value.goals.some(({ isMet }) => isMet);
   const isWaitNext = step.clock === 'manual' && hasActed;
+  const marked = browserOf(scene).marker.value?.control;
+  const control = (name: string) => ({ 'data-control': name, 'data-marked': name === marked });
   return (
     <div class="button-row">
       {step.buttons.map(({ label, fault }) => (
@@ -19,6 +24,7 @@ function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step:
           key={label}
           type="button"
           class={isWaitNext || guide.hasInjected(fault) ? 'button' : 'button button-primary'}
+          {...control(faultControl(fault))}
           onClick={() => scene.apply({ kind: 'hardware.fault', fault })}
         >
           {label}
@@ -27,6 +33,7 @@ function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step:
       <button
         type="button"
         class={isWaitNext && !isRunning ? 'button button-primary' : 'button'}
+        {...control(WAIT_CONTROL)}
         onClick={() => guide.clock.wait()}
       >
         <Hourglass />
@@ -36,7 +43,7 @@ function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step:
   );
 }
 
-export function Actions(props: GuideProps) {
+export function Actions({ mode, ...props }: GuideProps & { readonly mode: ClickMode | undefined }) {
   const { lang, guide } = props;
   const text = labTexts(lang);
   const { aside, hasFailed, stepIndex, isReached, hints } = guide.view.value;
@@ -55,8 +62,14 @@ export function Actions(props: GuideProps) {
   return (
     <>
       {isReached || guide.isPredicting ? null : <GoalActions {...props} step={step} />}
+      {mode && !guide.isPredicting ? <mode.HelpButtons {...props} clicks={mode.clicks} /> : null}
       <div class="button-row">
-        <HintButton lang={lang} hints={step.hints} shown={hints} onShow={() => guide.showHint()} />
+        <HintButton
+          lang={lang}
+          hints={mode?.hintsOf(step, { ...props, clicks: mode.clicks }) ?? step.hints}
+          shown={hints}
+          onShow={() => guide.showHint()}
+        />
         <button type="button" class="button" onClick={() => loadAllPrograms().then(() => guide.solve())}>
           {text('solve')}
         </button>

@@ -1,4 +1,5 @@
 /** The hints of a step, revealed one at a time. */
+import type { VNode } from 'preact';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { reveal } from './reveal.ts';
@@ -6,7 +7,7 @@ import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly hints: readonly string[];
+  readonly hints: readonly (string | VNode)[];
   readonly shown: number;
 }
 
@@ -14,8 +15,8 @@ export function Hints({ hints, shown }: Omit<Props, 'lang'>) {
   return (
     <ol class="lab-hints" aria-live="polite">
       {hints.slice(0, shown).map((hint) => (
-        <li key={hint} ref={reveal}>
-          <Words text={hint} />
+        <li key={typeof hint === 'string' ? hint : ''} ref={reveal}>
+          {typeof hint === 'string' ? <Words text={hint} /> : hint}
         </li>
       ))}
     </ol>

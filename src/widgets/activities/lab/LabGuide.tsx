@@ -1,6 +1,9 @@
 /** The guide pane of a cluster lab. */
 import { commandsOf } from '../../../course/script/script.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { showTab } from '../../workbench/browser.ts';
+import { InputModeSwitch } from '../../workbench/InputModeSwitch.tsx';
+import { chooseInputMode, type InputMode, inputMode } from '../../workbench/input-mode.ts';
 import { clockText } from '../../workbench/scene/clock-text.ts';
 import { Actions } from './Actions.tsx';
 import { Goals } from './Goals.tsx';
@@ -11,8 +14,10 @@ import { Predict, PredictionResult } from './Prediction.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
 import { labTexts } from './texts.ts';
+import { type ClickMode, useClickMode } from './useClickMode.ts';
 
-function CurrentStep({ lang, guide }: GuideProps) {
+function CurrentStep({ mode, ...props }: GuideProps & { readonly mode: ClickMode | undefined }) {
+  const { lang, guide } = props;
   const text = labTexts(lang);
   const view = guide.view.value;
   const step = guide.lab.steps[view.stepIndex];
@@ -23,6 +28,7 @@ function CurrentStep({ lang, guide }: GuideProps) {
   if (view.aside === 'mistake' || view.aside === 'way-back') return null;
   const { prediction } = step;
   const commands = commandsOf(step.solution);
+  const hints = mode?.hintsOf(step, { ...props, clicks: mode.clicks }) ?? step.hints;
   return (
     <>
       {view.isSetBack ? <p class="lab-warning">{text('setBack')}</p> : null}
@@ -36,6 +42,9 @@ function CurrentStep({ lang, guide }: GuideProps) {
       ) : (
         <Goals lang={lang} step={step} view={view} />
       )}
+      {mode && !view.aside && !guide.isPredicting ? (
+        <mode.Where {...props} clicks={mode.clicks} step={step} />
+      ) : null}
       {prediction ? (
         <PredictionResult
           {...{ lang, prediction }}
@@ -45,6 +54,11 @@ function CurrentStep({ lang, guide }: GuideProps) {
       ) : null}
       {view.aside && commands.length > 0 ? (
         <ul class="lab-hints">
+          {mode?.clicks.moves.some(({ kind }) => kind === 'click') ? (
+            <li>
+              <mode.Path {...props} clicks={mode.clicks} detail="all" />
+            </li>
+          ) : null}
           {commands.map(({ host: on, text: line }, index) => (
             <li key={`${index} ${line}`}>
               <Words text={`${on}: \`${line}\``} />
@@ -61,13 +75,18 @@ function CurrentStep({ lang, guide }: GuideProps) {
         onRight={(question) => guide.settle(question)}
         onWrong={() => guide.countHelp('retries')}
       />
-      <Hints hints={step.hints} shown={view.aside ? 0 : view.hints} />
+      <Hints hints={hints} shown={view.aside ? 0 : view.hints} />
     </>
   );
 }
 
 export function LabGuide({ lesson, ...props }: GuideProps & { readonly lesson: LessonLink }) {
-  const { lang, guide } = props;
+  const { lang, guide, scene } = props;
+  const mode = useClickMode(props);
+  const choose = (chosen: InputMode) => {
+    chooseInputMode(chosen);
+    if (chosen === 'type') showTab(scene, undefined);
+  };
   const { intro, steps, mistake } = guide.lab;
   const { stepIndex, canGoWrong, predicted } = guide.view.value;
   const { finished } = guide.history;
@@ -89,10 +108,11 @@ export function LabGuide({ lesson, ...props }: GuideProps & { readonly lesson: L
       id={guide.lab.id}
       goal={intro}
       asked={finished.map(({ questions }) => questions)}
-      actions={<Actions {...props} />}
+      inputMode={<InputModeSwitch lang={lang} value={inputMode.value} onChange={choose} />}
+      actions={<Actions {...props} mode={mode} />}
       extra={mistake && canGoWrong ? <Mistake mistake={mistake} {...props} /> : null}
     >
-      <CurrentStep {...props} />
+      <CurrentStep {...props} mode={mode} />
     </Steps>
   );
 }

@@ -26,6 +26,8 @@ interface Props {
   readonly asked: readonly (readonly LocalQuestion[])[];
   /** Shown above the explanation of a finished step. */
   readonly resultOf?: (index: number) => ComponentChildren;
+  /** The switch between clicking and typing, beside the number of the current step. */
+  readonly inputMode?: ComponentChildren;
   /** Follows the current task, or the closing heading. */
   readonly children: ComponentChildren;
   readonly actions: ComponentChildren;
@@ -62,7 +64,7 @@ function Finished({ lang, steps, stepIndex, asked, resultOf }: Props) {
   );
 }
 
-function Task({ lang, id, lesson, steps, stepIndex, children }: Props) {
+function Task({ lang, id, lesson, steps, stepIndex, inputMode, children }: Props) {
   const text = labTexts(lang);
   const step = steps[stepIndex];
   const ref = useRef<HTMLDivElement>(null);
@@ -79,6 +81,7 @@ function Task({ lang, id, lesson, steps, stepIndex, children }: Props) {
           {text('previous', { step: stepIndex })}
         </button>
       ) : null}
+      {step ? inputMode : null}
       <div class="lab-instruction" aria-live="polite" aria-atomic="true">
         {step ? (
           <p class="lab-progress">{text('progress', { step: stepIndex + 1, steps: steps.length })}</p>

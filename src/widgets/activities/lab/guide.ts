@@ -19,6 +19,7 @@ import type { Failure } from '../../../course/script/run.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import { type Task, withDownloads } from '../../../course/task.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
@@ -149,11 +150,17 @@ export class Guide {
     return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
   }
 
+  /** What has been done to the cluster since the current step began. */
+  get inputs(): readonly Input[] {
+    return (
+      this.#scene.run?.entries.slice(this.history.marks.at(-1)?.position).map(({ input }) => input) ?? []
+    );
+  }
+
   /** Whether the learner has caused this fault in the current step, by its button or in the picture. */
   hasInjected(fault: Fault): boolean {
-    const entries = this.#scene.run?.entries.slice(this.history.marks.at(-1)?.position) ?? [];
-    return entries.some(
-      ({ input }) => input.kind === 'hardware.fault' && faultWords(input.fault) === faultWords(fault),
+    return this.inputs.some(
+      (input) => input.kind === 'hardware.fault' && faultWords(input.fault) === faultWords(fault),
     );
   }
 

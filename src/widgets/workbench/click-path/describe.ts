@@ -34,7 +34,7 @@ function contextFor(click: Click, world: ShellWorld, lang: Lang): Context {
 }
 
 /** The entry of the resource tree. */
-function resourceLabel({ selected, text }: Context, resource: string): string {
+export function resourceLabel({ selected, text }: Context, resource: string): string {
   const [, first = '', second = ''] = resource.split('/');
   const kind = kindOf(resource);
   if (kind === 'datacenter') return text('datacenter');
@@ -68,6 +68,10 @@ function valueText(field: Field, value: string, text: PathTexts): string {
       : (labelOf(item) ?? item);
   });
   return items.join(', ') || text('empty');
+}
+
+export function describeValue(field: Field, value: string, lang: Lang): string {
+  return valueText(field, value, textsFor(lang, { de, en }));
 }
 
 /**

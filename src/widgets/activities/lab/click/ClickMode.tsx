@@ -1,0 +1,123 @@
+/** The parts of a lab's guide that only Click mode has. They load when it is chosen. */
+import { X } from 'lucide-preact';
+import type { VNode } from 'preact';
+import type { Step } from '../../../../course/exercise/exercise.ts';
+import { commandsOf } from '../../../../course/script/script.ts';
+import { Words } from '../../../ui/text/Words.tsx';
+import { ClickPath } from '../../../workbench/click-path/ClickPath.tsx';
+import { describePath } from '../../../workbench/click-path/describe.ts';
+import { loadAllPrograms } from '../../../workbench/scene/page-scenes.ts';
+import type { GuideProps } from '../guide-props.ts';
+import type { ClickGuide } from './click-guide.ts';
+import './click-mode.css';
+import { focusControl, focusTerminal } from './focus.ts';
+import { clickTexts } from './texts.ts';
+
+export { ClickGuide } from './click-guide.ts';
+
+interface Props extends GuideProps {
+  readonly clicks: ClickGuide;
+}
+
+export function Path({ lang, scene, clicks, detail }: Props & { readonly detail: 'where' | 'all' }) {
+  return scene.world ? (
+    <ClickPath steps={describePath(clicks.moves, scene.world, lang)} detail={detail} />
+  ) : null;
+}
+
+/** The click path takes the place of a last hint that gives the commands. */
+export function hintsOf({ hints, solution }: Step, props: Props): readonly (string | VNode)[] {
+  if (!props.clicks.moves.some(({ kind }) => kind === 'click')) return hints;
+  const programs = commandsOf(solution).map(({ text }) => `\`${text.split(' ')[0]}`);
+  const givesCommand = programs.some((program) => hints.at(-1)?.includes(program));
+  return [...(givesCommand ? hints.slice(0, -1) : hints), <Path key="path" {...props} detail="all" />];
+}
+
+function OpenButton({ lang, clicks }: Props) {
+  const front = clicks.elsewhere.value;
+  if (!front || clicks.activity.value) return null;
+  const open = () => {
+    clicks.bringToFront(front);
+    if (front.isTerminal) focusTerminal();
+    else focusControl(`tab:${front.host}`);
+  };
+  return (
+    <button type="button" class="lab-open" onClick={open}>
+      {clickTexts(lang)(front.isTerminal ? 'openTerminal' : 'openTab', { host: front.host })}
+    </button>
+  );
+}
+
+/** Where the step is done. This costs no hint. */
+export function Where({ step, ...props }: Props & { readonly step: Step }) {
+  const text = clickTexts(props.lang);
+  const kinds = props.clicks.moves.map(({ kind }) => kind);
+  if (kinds.every((kind) => kind === 'line')) return null;
+  const hasPath = kinds.includes('click') && props.guide.view.value.hints >= hintsOf(step, props).length;
+  return (
+    <section class="lab-where" aria-label={text('where')}>
+      {kinds.includes('click') ? null : <p>{text('onlyShell')}</p>}
+      {step.hidesPath && !hasPath ? <p>{text('hidden')}</p> : null}
+      {step.hidesPath || hasPath ? null : <Path {...props} detail="where" />}
+      <OpenButton {...props} />
+    </section>
+  );
+}
+
+/** The buttons keep their places while their jobs change, so that none loses the keyboard focus. */
+export function HelpButtons({ lang, clicks }: Props) {
+  const text = clickTexts(lang);
+  const activity = clicks.activity.value;
+  const { sentence = '', control, terminal } = clicks.instruction.value ?? {};
+  const goThere = () => {
+    if (control !== undefined) focusControl(control);
+    if (terminal === undefined) return;
+    clicks.bringToFront({ host: terminal, isTerminal: true });
+    focusTerminal();
+  };
+  const doIt = async () => {
+    await loadAllPrograms();
+    clicks.doIt(matchMedia('(prefers-reduced-motion: reduce)').matches);
+  };
+  const first = activity === 'showing' ? 'goThere' : 'show';
+  return (
+    <div class="lab-help">
+      <p role="status">
+        <Words text={sentence} />
+      </p>
+      <div class="button-row">
+        <button
+          type="button"
+          class="button"
+          title={text(`${first}.title`)}
+          aria-disabled={activity !== undefined && (control ?? terminal) === undefined}
+          onClick={activity === 'showing' ? goThere : () => clicks.showWhere()}
+        >
+          {text(first)}
+        </button>
+        <button
+          type="button"
+          class="button"
+          title={activity === 'doing' ? undefined : text('do.title')}
+          onClick={activity === 'doing' ? () => clicks.stop() : doIt}
+        >
+          {text(activity === 'doing' ? 'stop' : 'do')}
+        </button>
+        {activity === 'showing' ? (
+          <button
+            type="button"
+            class="button lab-reset"
+            aria-label={text('hide')}
+            title={text('hide')}
+            onClick={({ currentTarget }) => {
+              currentTarget.parentElement?.querySelector('button')?.focus();
+              clicks.stop();
+            }}
+          >
+            <X />
+          </button>
+        ) : null}
+      </div>
+    </div>
+  );
+}

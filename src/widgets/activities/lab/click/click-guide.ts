@@ -1,0 +1,266 @@
+/** A lab in Click mode: what is in front, "Show me where" and "Do it for me". */
+import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
+import { tabOf } from '../../../../course/clicks/browser.ts';
+import { nextGesture } from '../../../../course/clicks/next-gesture.ts';
+import type { Move } from '../../../../course/clicks/path.ts';
+import { isAnswering } from '../../../../course/clicks/press.ts';
+import type { Step } from '../../../../course/exercise/exercise.ts';
+import { browserOf, showTab } from '../../../workbench/browser.ts';
+import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.ts';
+import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
+import type { Desk } from '../../../workbench/terminal/desk.ts';
+import { clickStageOf } from '../../../workbench/web-interface/click-stage.ts';
+import type { Guide, LabView } from '../guide.ts';
+import { type Instruction, instructionFor } from './instruction.ts';
+import { isChange, openMoves } from './open-moves.ts';
+import { type Ending, type Performance, type Place, perform } from './performance.ts';
+import { stepPath } from './step-path.ts';
+import { clickTexts } from './texts.ts';
+
+/** A node's web interface, or a host's terminal. */
+export interface Front {
+  readonly host: string;
+  readonly isTerminal: boolean;
+}
+
+function frontOf(move: Move): Front[] {
+  if (move.kind === 'line') return [];
+  return [
+    { host: (move.kind === 'click' ? move.click : move.command).host, isTerminal: move.kind === 'shell' },
+  ];
+}
+
+export class ClickGuide {
+  readonly activity: Signal<'showing' | 'doing' | undefined> = signal(undefined);
+  /** What to do next, or how "Do it for me" has ended. */
+  readonly instruction: Signal<Instruction | undefined> = signal(undefined);
+  /** Where the next move is made, while something else is in front. */
+  readonly elsewhere: Signal<Front | undefined> = signal(undefined);
+  /** The first move that is still to be made. */
+  next: Move | undefined;
+  readonly #place: Place;
+  readonly #paths = new Map<Step, readonly Move[]>();
+  readonly #seen = new Set<Move>();
+  /** The page that the learner was led to last, while it is still in view. */
+  #reading: Move | undefined;
+  #performance: Performance | undefined;
+  #dueMs = 0;
+
+  constructor(guide: Guide, scene: ClusterScene, desk: Desk) {
+    this.#place = { guide, scene, desk, stage: clickStageOf(scene, guide.lab.lang) };
+  }
+
+  /** The click path of the current step. */
+  get moves(): readonly Move[] {
+    const step = this.#step;
+    if (!step) return [];
+    const moves = this.#paths.get(step) ?? stepPath(step, this.#place.stage.world);
+    this.#paths.set(step, moves);
+    return moves;
+  }
+
+  /** Follows the learner until the returned function is called. `runClock` is for tests. */
+  begin(runClock = runPageClock): () => void {
+    const { guide, scene, desk, stage } = this.#place;
+    const fronts = this.moves.flatMap(frontOf);
+    const tabs = fronts.filter(({ isTerminal }) => !isTerminal);
+    const [front] = [...tabs.filter(({ host }) => isAnswering(stage.world, host)), ...tabs, ...fronts];
+    const node = Object.keys(stage.world.hardware.hosts).find((host) => isAnswering(stage.world, host));
+    if (front) this.bringToFront(front);
+    else showTab(scene, node);
+    let before = { view: guide.view.peek(), isPredicting: guide.isPredicting };
+    const stops = [
+      guide.view.subscribe((view) => {
+        const { view: earlier, isPredicting } = before;
+        before = { view, isPredicting: guide.isPredicting };
+        if (view.isReady) this.#onView(earlier, view, isPredicting && !guide.isPredicting);
+      }),
+      scene.generation.subscribe(() => this.#forget()),
+      effect(() => {
+        for (const source of [scene.version, scene.pace, guide.view, browserOf(scene).state, desk.active])
+          source.value;
+        if (this.activity.value === 'showing') scene.nowMs.value;
+        untracked(() => this.#follow());
+      }),
+      effect(() =>
+        this.activity.value === 'doing'
+          ? runClock((realMs, hasTime) => this.tick(realMs, hasTime))
+          : undefined,
+      ),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+      this.stop();
+    };
+  }
+
+  bringToFront({ host, isTerminal }: Front): void {
+    if (isTerminal) this.#place.desk.choose(host);
+    showTab(this.#place.scene, isTerminal ? undefined : host);
+  }
+
+  showWhere(): void {
+    if (!this.#canHelp || this.activity.peek()) return;
+    this.#place.guide.countHelp('hints');
+    this.activity.value = 'showing';
+    const host = this.instruction.peek()?.terminal;
+    if (host !== undefined) this.bringToFront({ host, isTerminal: true });
+  }
+
+  /** All programs must have loaded. */
+  doIt(isAtOnce: boolean): void {
+    const { guide, scene, desk } = this.#place;
+    const step = this.#step;
+    if (!step || !this.#canHelp || this.#performance) return;
+    guide.countHelp('solutions');
+    if (scene.isInPast.peek()) scene.returnToPresent();
+    this.#end();
+    this.#performance = perform(this.#openMoves(), step, this.#place, isAtOnce);
+    this.#dueMs = 0;
+    desk.onHands = () => this.stop();
+    browserOf(scene).isScripted.value = true;
+    this.instruction.value = { sentence: clickTexts(guide.lab.lang)('doing') };
+    this.activity.value = 'doing';
+  }
+
+  stop(): void {
+    this.#end(this.#performance && 'stopped');
+  }
+
+  /** Real time has passed. True if there is more to do at once. */
+  tick(realMs: number, hasTime: HasTime = () => true): boolean {
+    const { scene } = this.#place;
+    this.#dueMs -= realMs;
+    while (this.#performance && this.#dueMs <= 0 && !scene.pending.peek()) {
+      if (!hasTime()) return true;
+      const performance = this.#performance;
+      // Keeps the reactions to an input from ending the performance while it is running.
+      const next = batch(() => performance.next());
+      if (performance !== this.#performance) break;
+      if (next.done) this.#end(next.value);
+      else this.#dueMs = next.value;
+    }
+    return false;
+  }
+
+  get #step(): Step | undefined {
+    const { guide } = this.#place;
+    return guide.lab.steps[guide.view.peek().stepIndex];
+  }
+
+  get #canHelp(): boolean {
+    const { guide } = this.#place;
+    const { isReady, aside } = guide.view.peek();
+    return isReady && !aside && !guide.isPredicting && this.#step !== undefined;
+  }
+
+  get #hasWindow(): boolean {
+    const { browser } = this.#place.stage;
+    if (browser.front === undefined) return false;
+    const { dialog, task, error, sent } = tabOf(browser, browser.front);
+    return (dialog ?? task ?? error ?? sent) !== undefined;
+  }
+
+  #openMoves(): Move[] {
+    const { guide, stage } = this.#place;
+    const { isReached, goals } = guide.view.peek();
+    const { world, browser, text } = stage;
+    const soFar = { world, browser, text, inputs: guide.inputs, seen: this.#seen, isAsking: isReached };
+    return openMoves(this.moves, { ...soFar, hasMetGoals: isReached && goals.length > 0 });
+  }
+
+  #isInView(move: Move | undefined): boolean {
+    if (move?.kind !== 'click' || isChange(move)) return false;
+    const { browser, world, text } = this.#place.stage;
+    return nextGesture(browser, move.click, world, text) === undefined;
+  }
+
+  #end(ending?: Ending): void {
+    const { guide, scene, desk } = this.#place;
+    const { marker, isScripted } = browserOf(scene);
+    const text = clickTexts(guide.lab.lang);
+    const { isReached, warnings } = guide.view.peek();
+    const sentences = {
+      done: text('answer'),
+      stopped: text('stopped'),
+      stuck: text(warnings.length > 0 ? 'stuck' : 'stuckAt'),
+    };
+    this.#performance?.return('stopped');
+    this.#performance = undefined;
+    desk.onHands = undefined;
+    this.activity.value = undefined;
+    this.instruction.value = ending && { sentence: sentences[ending] };
+    marker.value = undefined;
+    isScripted.value = false;
+    if (ending && !isReached) scene.setPace('paused');
+  }
+
+  /** The run was taken back, so what was under way no longer fits. */
+  #forget(): void {
+    this.#seen.clear();
+    this.#reading = undefined;
+    if (this.activity.peek() !== 'showing') this.#end();
+  }
+
+  #onView(before: LabView, view: LabView, hasPredicted: boolean): void {
+    const hasMoved = view.stepIndex !== before.stepIndex || view.aside !== before.aside;
+    if (hasMoved) {
+      this.#end();
+      this.#forget();
+    }
+    // A demonstration is typed.
+    if (view.aside && hasMoved) showTab(this.#place.scene, undefined);
+    // A step that ends by its goals leaves a result on the screen. After a question, the learner is in the guide.
+    const isInGuide = hasPredicted || (hasMoved && (before.isReached || before.aside !== undefined));
+    const [front] = isInGuide && !this.#hasWindow ? this.#openMoves().flatMap(frontOf) : [];
+    if (front && this.#canHelp) this.bringToFront(front);
+  }
+
+  #follow(): void {
+    const { stage, desk } = this.#place;
+    let open = this.#canHelp ? this.#openMoves() : [];
+    for (let [move] = open; move?.kind === 'click' && this.#isInView(move); [move] = open) {
+      if (move.until && !move.until.isMet(stage.world)) break;
+      this.#seen.add(move);
+      this.#reading = move;
+      open = this.#openMoves();
+    }
+    if (!this.#isInView(this.#reading)) this.#reading = undefined;
+    const [front] = open.flatMap(frontOf);
+    const { front: tab } = stage.browser;
+    const isThere = front?.isTerminal
+      ? tab === undefined && desk.active.peek() === front.host
+      : tab === front?.host;
+    assign(this.elsewhere, isThere ? undefined : front);
+    const previous = this.next;
+    [this.next] = open;
+    if (this.activity.peek() === 'showing') this.#show(previous);
+  }
+
+  #show(previous: Move | undefined): void {
+    const { guide, scene, stage } = this.#place;
+    const { lang } = guide.lab;
+    const step = this.#step;
+    if (!step) return;
+    const situation = {
+      lang,
+      stage,
+      step,
+      view: guide.view.peek(),
+      isPaused: scene.pace.peek() === 'paused',
+    };
+    const instruction = instructionFor(this.next, situation);
+    const { sentence, control, terminal } = instruction;
+    const prefix = this.#reading && this.next ? `${clickTexts(lang)('read')} ` : '';
+    assign(this.instruction, { ...instruction, sentence: prefix + sentence });
+    assign(browserOf(scene).marker, control === undefined ? undefined : { control, style: 'frame' });
+    const isReading = this.#reading !== undefined || this.#hasWindow || previous?.kind === 'shell';
+    if (terminal !== undefined && previous !== this.next && !isReading)
+      this.bringToFront({ host: terminal, isTerminal: true });
+  }
+}
+
+/** Most clock ticks change nothing and must not render again. */
+function assign<T>(target: Signal<T>, value: T): void {
+  if (JSON.stringify(value) !== JSON.stringify(target.peek())) target.value = value;
+}

@@ -1,0 +1,135 @@
+/** Says in one sentence what to do next, and which control takes it. */
+import { type Click, contextOf } from '../../../../course/clicks/action.ts';
+import { findAction } from '../../../../course/clicks/actions/index.ts';
+import { controlOf, type Gesture, tabOf } from '../../../../course/clicks/browser.ts';
+import { nextGesture } from '../../../../course/clicks/next-gesture.ts';
+import type { Move } from '../../../../course/clicks/path.ts';
+import { isAnswering, readDialog } from '../../../../course/clicks/press.ts';
+import { type ClickStage, isReady } from '../../../../course/clicks/run.ts';
+import type { Step } from '../../../../course/exercise/exercise.ts';
+import { faultWords } from '../../../../course/script/directives.ts';
+import type { Command } from '../../../../course/script/script.ts';
+import type { Fault } from '../../../../simulator/hardware/types.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { describeValue, resourceLabel } from '../../../workbench/click-path/describe.ts';
+import { faultControl, WAIT_CONTROL } from '../controls.ts';
+import type { LabView } from '../guide.ts';
+import { labTexts } from '../texts.ts';
+import { isRunning } from './open-moves.ts';
+import { clickTexts } from './texts.ts';
+
+export interface Instruction {
+  readonly sentence: string;
+  /** A `data-control` of the web interface or the guide. */
+  readonly control?: string;
+  /** The host whose terminal takes it. */
+  readonly terminal?: string;
+}
+
+export interface Situation {
+  readonly lang: Lang;
+  readonly stage: ClickStage;
+  readonly step: Step;
+  readonly view: LabView;
+  readonly isPaused: boolean;
+}
+
+function inDialog(gesture: Gesture, host: string, { lang, stage }: Situation): string {
+  const text = clickTexts(lang);
+  const { dialog } = tabOf(stage.browser, host);
+  const filled = dialog && readDialog({ world: stage.world, host, text: stage.text }, dialog)?.filled;
+  if (!dialog || !filled || gesture.kind === 'close') return text('close');
+  const { tabs = [], fields, isWizard, submit } = filled.form;
+  if (gesture.kind === 'advanced') return text('tick', { label: stage.text('advanced') });
+  if (gesture.kind === 'dialog-tab') return text('dialog-tab', { label: tabs[gesture.tab] ?? '' });
+  const field = gesture.kind === 'field' ? fields.find(({ name }) => name === gesture.name) : undefined;
+  if (gesture.kind !== 'field' || !field)
+    return text('button', { label: isWizard && dialog.tab < tabs.length - 1 ? stage.text('next') : submit });
+  const { label } = field;
+  const { value } = gesture;
+  if (field.kind === 'switch') return text(value === '1' ? 'tick' : 'untick', { label });
+  if (value === '') return text('empty', { label });
+  if (value === stage.browser.copied) return text('paste', { label });
+  if (field.whenAdded !== undefined && !filled.values[field.name]) return text('add', { label });
+  return text('options' in field ? 'choose' : 'enter', { label, value: describeValue(field, value, lang) });
+}
+
+function sentenceOf(gesture: Gesture, click: Click, situation: Situation): string {
+  const { world, text: label } = situation.stage;
+  const text = clickTexts(situation.lang);
+  const action = findAction(click.action ?? '');
+  switch (gesture.kind) {
+    case 'tab':
+      return text('tab', { host: gesture.host });
+    case 'tree': {
+      const context = contextOf({ world, host: click.host, text: label }, click);
+      return text('tree', { label: resourceLabel(context, gesture.resource) });
+    }
+    case 'page':
+      return text('page', { label: label(`page.${gesture.page}`) });
+    case 'row':
+      return text('row', { label: gesture.row });
+    case 'menu':
+    case 'button': {
+      const name = gesture.kind === 'menu' ? action?.menu : action?.label;
+      return text('button', { label: name ? label(name) : '' });
+    }
+    default:
+      return inDialog(gesture, click.host, situation);
+  }
+}
+
+function waiting({ lang, isPaused }: Situation): Instruction {
+  const text = clickTexts(lang);
+  return isPaused
+    ? { sentence: text('wait', { label: labTexts(lang)('wait') }), control: WAIT_CONTROL }
+    : { sentence: text('waiting') };
+}
+
+function forClick(move: Move & { readonly kind: 'click' }, situation: Situation): Instruction {
+  const { lang, stage, view } = situation;
+  const text = clickTexts(lang);
+  const { click } = move;
+  if (stage.world.shell.requests?.some(({ exitCode }) => exitCode === undefined)) return waiting(situation);
+  if (!isAnswering(stage.world, click.host)) return { sentence: text('noAnswer', { host: click.host }) };
+  const gesture = nextGesture(stage.browser, click, stage.world, stage.text);
+  if (!gesture) return waiting(situation);
+  const action = findAction(click.action ?? '');
+  if (action && !tabOf(stage.browser, click.host).dialog && !isReady(stage, move)) {
+    const label = stage.text(action.label);
+    return { sentence: view.warnings.length > 0 ? text('stuck') : text('unavailable', { label }) };
+  }
+  return { sentence: sentenceOf(gesture, click, situation), control: controlOf(gesture) };
+}
+
+function forCommand(command: Command, situation: Situation): Instruction {
+  const { world } = situation.stage;
+  const text = clickTexts(situation.lang);
+  const { host, answers = [] } = command;
+  const { mode = 'prompt', promptText = '' } = world.shell.sessions[host] ?? {};
+  const say = (sentence: string) => ({ sentence, terminal: host });
+  if (mode === 'prompt') return say(text('type', { host, line: command.text }));
+  if (mode === 'closed') return say(text('logIn', { host }));
+  if (!isRunning(command, world)) return say(text('interrupt', { host }));
+  const answer = mode === 'busy' ? undefined : answers.find(({ to }) => promptText.includes(to));
+  return answer ? say(text('reply', { host, line: answer.line })) : waiting(situation);
+}
+
+function forFault(fault: Fault, { lang, step }: Situation): Instruction {
+  const text = clickTexts(lang);
+  const button = step.buttons.find((one) => faultWords(one.fault) === faultWords(fault));
+  return button
+    ? { sentence: text('fault', { label: button.label }), control: faultControl(fault) }
+    : { sentence: text('faultInPicture', { fault: faultWords(fault) }) };
+}
+
+/** `move` is the first one that is still to be made. */
+export function instructionFor(move: Move | undefined, situation: Situation): Instruction {
+  if (move?.kind === 'click') return forClick(move, situation);
+  if (move?.kind === 'shell') return forCommand(move.command, situation);
+  if (move?.line.kind === 'fault') return forFault(move.line.fault, situation);
+  const text = clickTexts(situation.lang);
+  const { isReached, warnings } = situation.view;
+  if (isReached) return { sentence: text('answer') };
+  return warnings.length > 0 && situation.isPaused ? { sentence: text('stuck') } : waiting(situation);
+}

@@ -1,0 +1,170 @@
+/** Works out which moves of a step are still to be made, from what the learner has done since it began. */
+import { type Click, contextOf, fillForm } from '../../../../course/clicks/action.ts';
+import { findAction } from '../../../../course/clicks/actions/index.ts';
+import { statementsOf } from '../../../../course/clicks/command-line.ts';
+import { itemsOf } from '../../../../course/clicks/form.ts';
+import { clickPath, type Move } from '../../../../course/clicks/path.ts';
+import type { ClickStage } from '../../../../course/clicks/run.ts';
+import { faultWords } from '../../../../course/script/directives.ts';
+import type { Command } from '../../../../course/script/script.ts';
+import type { ShellWorld } from '../../../../shell/types.ts';
+import type { Input } from '../../../../simulator/kernel/types.ts';
+
+export interface StepSoFar extends Pick<ClickStage, 'world' | 'browser' | 'text'> {
+  readonly inputs: readonly Input[];
+  /** The pages and windows that the learner has had in view. */
+  readonly seen: ReadonlySet<Move>;
+  /** The step has goals, and they are met. */
+  readonly hasMetGoals: boolean;
+  /** Only questions are left. They may be about a refusal, so a failed request counts too. */
+  readonly isAsking: boolean;
+}
+
+/** Whether the move can change the cluster. The others only look, copy or wait. */
+export function isChange(move: Move): boolean {
+  if (move.kind === 'line') return move.line.kind === 'fault';
+  return move.kind === 'shell' || findAction(move.click.action ?? '')?.request !== undefined;
+}
+
+const wordsOf = (line: string) => line.replace(/['"]/g, '').trim().split(/\s+/);
+
+/** Further options, such as `-y`, do not make it another command. */
+function contains(typed: string, wanted: string): boolean {
+  const [given, needed] = [wordsOf(typed), wordsOf(wanted)];
+  return statementsOf(typed).some(({ source }) => wordsOf(source)[0] === needed[0])
+    ? needed.every((word) => given.includes(word) || given.includes(`${word};`))
+    : false;
+}
+
+/** Whether this command is the latest in its terminal and has not ended. */
+export function isRunning({ host, text }: Command, world: ShellWorld): boolean {
+  const { mode = 'closed', history = [] } = world.shell.sessions[host] ?? {};
+  return mode !== 'prompt' && mode !== 'closed' && isLatest(text, history);
+}
+
+function isLatest(text: string, history: readonly string[]): boolean {
+  return statementsOf(text).some(({ source }) => contains(history.at(-1) ?? '', source));
+}
+
+/** The position of the input that completed the command, or -1. */
+function findTyped(command: Command, after: number, { inputs, world }: StepSoFar): number {
+  const { host, text, answers = [], stopWhen } = command;
+  const { history = [], lastExit = 0 } = world.shell.sessions[host] ?? {};
+  const wasAborted = answers.length > 0 && lastExit !== 0 && isLatest(text, history);
+  if (stopWhen ? !stopWhen.isMet(world) : isRunning(command, world) || wasAborted) return -1;
+  const found = statementsOf(text).map(({ source }) =>
+    inputs.findIndex(
+      (input, at) =>
+        at > after && input.kind === 'shell.line' && input.session === host && contains(input.text, source),
+    ),
+  );
+  return found.includes(-1) ? -1 : Math.max(...found);
+}
+
+const recognized = new WeakMap<Input, readonly Click[]>();
+
+/** What an input amounts to in the web interface, whether it was clicked or typed. */
+function clicksOf(input: Input, world: ShellWorld): readonly Click[] {
+  if (input.kind !== 'shell.line' && input.kind !== 'shell.request') return [];
+  const [host, text] = input.kind === 'shell.line' ? [input.session, input.text] : [input.host, input.line];
+  const clicks =
+    recognized.get(input) ??
+    clickPath([{ kind: 'command', host, text }], world).flatMap((move) =>
+      move.kind === 'click' ? [move.click] : [],
+    );
+  recognized.set(input, clicks);
+  return clicks;
+}
+
+/** A value that only one of them names is a default, and does not tell them apart. */
+function isSameClick(made: Click, wanted: Click): boolean {
+  const sorted = (value: string) => itemsOf(value).sort().join();
+  const agrees = ([name, value]: [string, string]) => {
+    const given = made.values?.[name];
+    return !given || sorted(given) === sorted(value);
+  };
+  return (
+    made.action === wanted.action &&
+    made.resource === wanted.resource &&
+    made.row === wanted.row &&
+    Object.entries(wanted.values ?? {}).every(agrees)
+  );
+}
+
+/** For a typed line this is known only while it is the latest in its terminal. */
+function hasFailed(at: number, { inputs, world }: StepSoFar): boolean {
+  const input = inputs[at];
+  if (input?.kind === 'shell.line') {
+    const { mode, history = [], lastExit = 0 } = world.shell.sessions[input.session] ?? {};
+    return mode === 'prompt' && lastExit !== 0 && history.at(-1) === input.text;
+  }
+  const later = inputs.slice(at).filter(({ kind }) => kind === 'shell.request').length;
+  return Boolean(world.shell.requests?.at(-later)?.exitCode);
+}
+
+/** The position of the input that made this change, or -1. A Shell command counts only after position `after`. */
+function findChange(move: Move, after: number, soFar: StepSoFar): number {
+  const { inputs, world, isAsking } = soFar;
+  if (move.kind === 'shell') return findTyped(move.command, after, soFar);
+  return inputs.findIndex((input, at) => {
+    if (move.kind === 'click')
+      return (
+        clicksOf(input, world).some((click) => isSameClick(click, move.click)) &&
+        (isAsking || !hasFailed(at, soFar))
+      );
+    const { line } = move;
+    return (
+      line.kind === 'fault' &&
+      input.kind === 'hardware.fault' &&
+      faultWords(input.fault) === faultWords(line.fault)
+    );
+  });
+}
+
+/** The moves up to this index are behind the learner, in whichever way they got there. */
+function lastPassed(moves: readonly Move[], { world, hasMetGoals }: StepSoFar): number {
+  const waited = moves.findLastIndex(
+    (move) =>
+      move.kind === 'line' &&
+      move.line.kind === 'until' &&
+      move.line.conditions.every(({ isMet }) => isMet(world)),
+  );
+  if (waited >= 0 || !hasMetGoals) return waited;
+  // A last command in the Shell prints what the question is about.
+  return moves.findLastIndex(
+    (move, at) => isChange(move) && !(move.kind === 'shell' && at === moves.length - 1),
+  );
+}
+
+function isCopied(click: Click, { world, text, browser }: StepSoFar): boolean {
+  const action = findAction(click.action ?? '');
+  if (!action || browser.copied === undefined) return false;
+  const context = contextOf({ world, host: click.host, text }, click);
+  return fillForm(action, context, {})?.form.copies === browser.copied;
+}
+
+/** The same command on several hosts may be run in any order. */
+function isParallel(one: Move, other: Move): boolean {
+  return one.kind === 'shell' && other.kind === 'shell' && one.command.text === other.command.text;
+}
+
+export function openMoves(moves: readonly Move[], soFar: StepSoFar): Move[] {
+  const passed = lastPassed(moves, soFar);
+  const madeAt = new Map<Move, number>();
+  for (const move of moves.slice(passed + 1).filter(isChange)) {
+    const earlier = [...madeAt].flatMap(([other, at]) => (isParallel(move, other) ? [] : [at]));
+    const isEarly = move.kind === 'shell' && earlier.includes(-1);
+    madeAt.set(move, isEarly ? -1 : findChange(move, Math.max(-1, ...earlier), soFar));
+  }
+  const isMade = (move: Move) => (madeAt.get(move) ?? -1) >= 0;
+  const lastMade = moves.findLastIndex(isMade);
+  const open: Move[] = [];
+  for (const [at, move] of moves.entries()) {
+    if (at <= passed || isMade(move) || (at < lastMade && !isChange(move))) continue;
+    if (move.kind === 'click' && (soFar.seen.has(move) || isCopied(move.click, soFar))) continue;
+    // A pause, a key or an answer belongs to the move before it.
+    const isTrailing = move.kind === 'line' && move.line.kind !== 'until' && !isChange(move);
+    if (!isTrailing || (open.length > 0 && open.at(-1) === moves[at - 1])) open.push(move);
+  }
+  return open;
+}

@@ -1,0 +1,115 @@
+/** "Do it for me": plays moves in the learner's own run, at a pace that can be followed. */
+import { controlOf } from '../../../../course/clicks/browser.ts';
+import type { Move } from '../../../../course/clicks/path.ts';
+import { type ClickPause, type ClickStage, runClicks } from '../../../../course/clicks/run.ts';
+import type { Step } from '../../../../course/exercise/exercise.ts';
+import { type Failure, type Pause, timeToPass, type Wait } from '../../../../course/script/run.ts';
+import type { Condition } from '../../../../course/script/script.ts';
+import type { Fault } from '../../../../simulator/hardware/types.ts';
+import { browserOf, showTab } from '../../../workbench/browser.ts';
+import { TICK_MS } from '../../../workbench/scene/page-clock.ts';
+import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
+import type { Desk } from '../../../workbench/terminal/desk.ts';
+import { faultControl } from '../controls.ts';
+import type { Guide } from '../guide.ts';
+
+const GESTURE_MS = 900;
+const READING_MS = 2500;
+const ENTER_MS = 500;
+const CHARACTERS_PER_TICK = 3;
+/** Virtual time for which the step may show a warning before waiting any longer is pointless. */
+const WARNING_MS_MAX = 30_000;
+
+export interface Place {
+  readonly guide: Guide;
+  readonly scene: ClusterScene;
+  readonly desk: Desk;
+  readonly stage: ClickStage;
+}
+
+export type Ending = 'done' | 'stuck' | 'stopped';
+
+/** Yields the real milliseconds to let pass before it goes on. */
+export type Performance = Generator<number, Ending, void>;
+
+const NO_REQUEST_RUNS: Condition = {
+  text: '',
+  isMet: ({ shell }) => !shell.requests?.some(({ exitCode }) => exitCode === undefined),
+};
+
+/** Like `runClicks`, with a pause before each fault, so that its button can be pointed at. */
+function* runOf(
+  moves: readonly Move[],
+  { goals, guards, timeoutMs }: Step,
+  stage: ClickStage,
+): Generator<ClickPause | { readonly kind: 'fault'; readonly fault: Fault }, Failure | undefined, void> {
+  let part: Move[] = [{ kind: 'line', line: { kind: 'until', conditions: [NO_REQUEST_RUNS] } }];
+  for (const move of moves) {
+    if (move.kind === 'line' && move.line.kind === 'fault') {
+      const failure = yield* runClicks(part, stage, { timeoutMs });
+      if (failure) return failure;
+      yield move.line;
+      part = [];
+    }
+    part.push(move.kind === 'shell' ? { ...move, command: { ...move.command, isFresh: true } } : move);
+  }
+  return yield* runClicks(part, stage, { goals: [...goals, ...guards], timeoutMs });
+}
+
+function* typeLine(pause: Pause & { kind: 'typing' }, { scene, desk }: Place, isAtOnce: boolean) {
+  const { session, line, isSecret } = pause;
+  browserOf(scene).marker.value = undefined;
+  showTab(scene, undefined);
+  try {
+    if (isAtOnce) return;
+    for (let length = 0; length < line.length && !isSecret; length += CHARACTERS_PER_TICK) {
+      desk.demonstrate(session, line.slice(0, length + CHARACTERS_PER_TICK));
+      yield TICK_MS;
+    }
+    yield ENTER_MS;
+  } finally {
+    desk.demonstrate(session, '');
+  }
+}
+
+function* pointAt(control: string, { scene }: Place) {
+  const { marker } = browserOf(scene);
+  marker.value = { control, style: 'pointer' };
+  yield GESTURE_MS;
+}
+
+/** False if the learner has paused the clock meanwhile. */
+function* letTimePass(wait: Wait, { guide, scene, stage }: Place, isAtOnce: boolean) {
+  if (isAtOnce) {
+    scene.advance(timeToPass(wait, stage.world, 'polled'));
+    yield 0;
+    return true;
+  }
+  browserOf(scene).marker.value = undefined;
+  guide.clock.wait();
+  yield TICK_MS;
+  // Once the goals are met, the clock also pauses by itself.
+  return scene.pace.peek() !== 'paused' || guide.view.peek().isReached;
+}
+
+/** `isAtOnce` leaves out the pointer, the typing and all pauses. */
+export function* perform(moves: readonly Move[], step: Step, place: Place, isAtOnce: boolean): Performance {
+  const { guide, scene, stage } = place;
+  const run = runOf(moves, step, stage);
+  let hopefulAtMs = scene.nowMs.peek();
+  for (let next = run.next(); ; next = run.next()) {
+    if (next.done) return next.value ? 'stuck' : 'done';
+    const pause = next.value;
+    if (pause.kind !== 'wait' || pause.for !== 'check' || guide.view.peek().warnings.length === 0)
+      hopefulAtMs = scene.nowMs.peek();
+    if (scene.nowMs.peek() - hopefulAtMs > WARNING_MS_MAX) return 'stuck';
+    // An input may have completed the step, and then nothing more must happen.
+    yield 0;
+    if (pause.kind === 'typing') yield* typeLine(pause, place, isAtOnce);
+    else if (pause.kind === 'wait') {
+      if (!(yield* letTimePass(pause, place, isAtOnce))) return 'stopped';
+    } else if (isAtOnce) continue;
+    else if (pause.kind === 'shown') yield READING_MS;
+    else yield* pointAt(pause.kind === 'fault' ? faultControl(pause.fault) : controlOf(pause.gesture), place);
+  }
+}

@@ -1,0 +1,25 @@
+/** Every cluster lab can be finished with either button of Click mode, on the guide's own clock. */
+import { describe, expect, it } from 'vitest';
+import { openClickLab } from './click-learner.ts';
+import { clusterLabs } from './learner.ts';
+
+const WAYS = [
+  ['Show me where', (learner) => learner.follow(), 'hints'],
+  ['Do it for me', (learner) => learner.doIt(false), 'solutions'],
+] as const;
+
+describe.each(clusterLabs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
+  it.each(WAYS)('is finished with “%s”, which leaves the questions open', async (_, take, kind) => {
+    const learner = await openClickLab(lab);
+    for (const [index, step] of lab.steps.entries()) {
+      if (step.prediction) learner.guide.predict('');
+      take(learner);
+      expect(learner.view().questions, `${step.id}: ${learner.sentence()}`).toHaveLength(
+        step.questions.length,
+      );
+      learner.answer();
+      expect(learner.view().stepIndex, `${step.id}: ${learner.sentence()}`).toBe(index + 1);
+    }
+    expect(learner.help()).toEqual(lab.steps.map(() => kind));
+  });
+});

@@ -1,0 +1,111 @@
+/** A learner in Click mode, who can follow "Show me where" to the letter. */
+import { expect } from 'vitest';
+import type { Click } from '../../../src/course/clicks/action.ts';
+import { controlOf, type Gesture } from '../../../src/course/clicks/browser.ts';
+import { nextGesture } from '../../../src/course/clicks/next-gesture.ts';
+import { withAnswers } from '../../../src/course/clicks/press.ts';
+import { makeGesture } from '../../../src/course/clicks/run.ts';
+import type { LabEvent } from '../../../src/course/exercise/credit.ts';
+import type { Exercise } from '../../../src/course/exercise/exercise.ts';
+import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-guide.ts';
+import { faultControl, WAIT_CONTROL } from '../../../src/widgets/activities/lab/controls.ts';
+import { browserOf } from '../../../src/widgets/workbench/browser.ts';
+import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
+import { clickStageOf } from '../../../src/widgets/workbench/web-interface/click-stage.ts';
+import { openLab } from './learner.ts';
+
+const TICKS_MAX = 20_000;
+const INSTRUCTIONS_MAX = 120;
+
+export async function openClickLab(source: Exercise | string) {
+  const events: LabEvent[] = [];
+  let afterTick = () => {};
+  const learner = await openLab(
+    source,
+    undefined,
+    () => afterTick(),
+    (event) => events.push(event),
+  );
+  const { guide, scene, desk, view, untilPaused } = learner;
+  const stage = clickStageOf(scene, 'en');
+  afterTick = () => {
+    stage.browser = withAnswers(stage.browser, stage.world, stage.text);
+  };
+  const clicks = new ClickGuide(guide, scene, desk);
+  const leave = clicks.begin(() => () => {});
+  const { marker } = browserOf(scene);
+  const sentence = () => clicks.instruction.value?.sentence ?? '';
+
+  function make(gesture: Gesture): void {
+    makeGesture(stage, gesture);
+    untilPaused();
+  }
+
+  function obey(): void {
+    const { control, terminal } = clicks.instruction.value ?? {};
+    const button = guide.lab.steps[view().stepIndex].buttons.find(
+      ({ fault }) => faultControl(fault) === control,
+    );
+    const line = /`(.*)`/.exec(sentence())?.[1];
+    expect(marker.value?.control).toBe(control);
+    if (terminal !== undefined) {
+      clicks.bringToFront({ host: terminal, isTerminal: true });
+      if (sentence().includes('Ctrl-C')) desk.press(terminal, { name: 'c', ctrl: true, alt: false });
+      else desk.run(terminal, line ?? '');
+      untilPaused();
+    } else if (button) learner.press(button.fault);
+    else if (control === WAIT_CONTROL) {
+      guide.clock.wait();
+      untilPaused();
+    } else {
+      expect(control, sentence()).toBeDefined();
+      const gesture = nextGesture(stage.browser, clicks.next.click, stage.world, stage.text);
+      expect(controlOf(gesture)).toBe(control);
+      make(gesture);
+    }
+  }
+
+  function tick(): void {
+    clicks.tick(TICK_MS);
+    scene.tick(TICK_MS);
+  }
+
+  return {
+    ...learner,
+    clicks,
+    leave,
+    marker,
+    sentence,
+    make,
+    obey,
+    tick,
+    browser: () => stage.browser,
+    help: () => events.map(({ kind }) => kind).filter((kind) => kind === 'hints' || kind === 'solutions'),
+    events,
+    /** Makes a click of the learner's own, up to its request. */
+    click(click: Click): void {
+      for (let count = 0; count < INSTRUCTIONS_MAX; count++) {
+        const gesture = nextGesture(stage.browser, click, stage.world, stage.text);
+        if (!gesture || makeGesture(stage, gesture) !== undefined) break;
+      }
+      untilPaused();
+    },
+    /** Follows "Show me where" until the step is done or asks its questions. Returns what it said. */
+    follow(): string[] {
+      const said: string[] = [];
+      clicks.showWhere();
+      while (clicks.activity.value && (clicks.next || !view().isReached)) {
+        expect(said.length, said.slice(-4).join(' | ')).toBeLessThan(INSTRUCTIONS_MAX);
+        said.push(sentence());
+        obey();
+      }
+      return said;
+    },
+    doIt(isAtOnce = true): void {
+      clicks.doIt(isAtOnce);
+      for (let ticks = 0; clicks.activity.value && ticks < TICKS_MAX; ticks++) tick();
+      expect(clicks.activity.value).toBeUndefined();
+      untilPaused();
+    },
+  };
+}
