@@ -12,3 +12,9 @@ export function missingBridge({ os }: OsWorld, host: string, config: GuestConfig
   );
   return named.find((bridge) => !known.includes(bridge));
 }
+
+/** The bridges in this host's network configuration. */
+export function bridgesOf({ os }: OsWorld, host: string): string[] {
+  const stanzas = (os[host]?.files['/etc/network/interfaces']?.content ?? '').split(/^\s*iface\s+/m);
+  return stanzas.flatMap((stanza) => (/^\s*bridge[-_]ports\s/m.test(stanza) ? stanza.split(/\s/, 1) : []));
+}

@@ -56,7 +56,7 @@ export function migrationRefusal(
   return undefined;
 }
 
-function hostDevices(config: Readonly<Record<string, string>>): readonly string[] {
+export function hostDevices(config: Readonly<Record<string, string>>): readonly string[] {
   return Object.entries(config)
     .filter(([key, value]) => DEVICES.test(key) && value !== 'socket' && !value.startsWith('spice'))
     .map(([key]) => key)

@@ -1,7 +1,84 @@
-/** The selected guest, for its buttons and pages. */
+/** The selected guest, and the `qm` or `pct` commands about it. */
 import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
-import type { Context } from '../../action.ts';
+import type { Request } from '../../../../shell/types.ts';
+import { guestText } from '../../../../simulator/guests/config.ts';
+import type { GuestText } from '../../../../simulator/guests/config-text.ts';
+import { CT, type GuestKind, VM } from '../../../../simulator/guests/kinds.ts';
+import { resourcesOf } from '../../../../simulator/ha/live/resources.ts';
+import { type Context, isAtLeast, type Target } from '../../action.ts';
+import { commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
+import type { Values } from '../../form.ts';
 
 export function selectedGuest({ selected }: Context): GuestResourceRow | undefined {
   return selected && 'vmid' in selected ? selected : undefined;
+}
+
+export function selectedKind({ selected }: Context): GuestKind {
+  return selected?.type === 'lxc' ? CT : VM;
+}
+
+export function selectedId(context: Context): string {
+  return String(selectedGuest(context)?.vmid ?? '');
+}
+
+/** Its configuration file; empty once the guest is gone. */
+export function selectedFile(context: Context): GuestText {
+  const { world, host, node } = context;
+  const file = guestText(world, host, selectedKind(context).type, selectedId(context), node);
+  return file ?? { config: {}, snapshots: {} };
+}
+
+export function isRunning(context: Context): boolean {
+  return selectedGuest(context)?.status === 'running';
+}
+
+export function isHaManaged(context: Context): boolean {
+  const id = `${selectedKind(context).service}:${selectedId(context)}`;
+  return resourcesOf(context.world, context.host).some(
+    ({ sid, properties }) => sid === id && properties.state !== 'ignored',
+  );
+}
+
+/** `VM 100 (web1)`. Older releases leave out the name. */
+export function guestTitle(context: Context): string {
+  const name = isAtLeast(context, '8.4') ? selectedGuest(context)?.name : undefined;
+  return `${selectedKind(context).noun} ${selectedId(context)}${name === undefined ? '' : ` (${name})`}`;
+}
+
+/** `qm VERB 100 OPERANDS --OPTIONS`, on the guest's node. */
+export function guestRequest(
+  context: Context,
+  verb: string,
+  operands: readonly string[] = [],
+  options: Values = {},
+): Request {
+  const words = [selectedKind(context).tool, ...verb.split(' '), selectedId(context), ...operands];
+  return { host: context.node, line: commandLine(words, options) };
+}
+
+/** A switch as an option that is left out while it is off. */
+export function ifSet(value: string | undefined): string {
+  return value === '1' ? '1' : '';
+}
+
+interface GuestCommand {
+  readonly kind: GuestKind;
+  readonly vmid: string;
+  /** The tab and the tree entry of its click. */
+  readonly place: Target & { readonly host: string };
+  readonly operands: readonly string[];
+  readonly options: Values;
+}
+
+/** Reads `qm VERB 100 …` or `pct VERB 100 …`, which must have exactly `operands` further arguments. */
+export function readGuestCommand(
+  { host, words }: ParsedCommand,
+  verb: string,
+  syntax: Parameters<typeof readArguments>[2] & { readonly operands?: number } = {},
+): GuestCommand | undefined {
+  const kind = words[0] === CT.tool ? CT : VM;
+  const { positional: [vmid = '', ...operands] = [], options = {} } =
+    readArguments(words, `${kind.tool} ${verb}`, syntax) ?? {};
+  if (!/^\d+$/.test(vmid) || operands.length !== (syntax.operands ?? 0)) return undefined;
+  return { kind, vmid, place: { host, resource: `${kind.type}/${vmid}` }, operands, options };
 }

@@ -1,6 +1,8 @@
 /** A guest's Summary. */
 import type { Context } from '../../../../../course/clicks/action.ts';
-import { selectedGuest } from '../../../../../course/clicks/actions/guests/guest.ts';
+import { selectedFile, selectedGuest } from '../../../../../course/clicks/actions/guests/guest.ts';
+import { isPaused } from '../../../../../course/clicks/actions/guests/power.ts';
+import { editNotes } from '../../../../../course/clicks/actions/guests/settings.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
 import { factsTable, type Part } from '../../panel.ts';
 import { markOf } from '../../tree/item.ts';
@@ -10,7 +12,9 @@ export function summaryPage(context: Context): Part[] {
   const { text } = context;
   const row = selectedGuest(context);
   if (!row) return [];
-  const { name, vmid, status, hastate, node, mem, maxmem, maxdisk, cpu, uptime = 0, lock } = row;
+  const { name, vmid, hastate, node, mem, maxmem, maxdisk, cpu, uptime = 0, lock } = row;
+  const status = isPaused(context) ? 'paused' : row.status;
+  const notes = selectedFile(context).config.description?.trim();
   const mark = markOf(row) ?? 'unknown';
   const title = `${name ?? vmid}${uptime ? ` (${text('uptime')}: ${uptimeText({ uptime }, text)})` : ''}`;
   return [
@@ -25,5 +29,12 @@ export function summaryPage(context: Context): Part[] {
       ],
       [text('bootdiskSize'), maxdisk ? bytesText(maxdisk) : NOTHING],
     ]),
+    {
+      kind: 'table',
+      title: text('page.notes'),
+      rows: notes ? [{ id: 'notes', cells: [notes] }] : [],
+      tools: [editNotes],
+      open: editNotes,
+    },
   ];
 }

@@ -1,0 +1,43 @@
+/** The medium of a CD/DVD drive, in the VM wizard and on the Hardware page. */
+import { readDisk } from '../../../../simulator/guests/disks.ts';
+import { storageOf } from '../../../../simulator/storage/volume-id.ts';
+import type { Context } from '../../action.ts';
+import type { Field, Values } from '../../form.ts';
+import { choice, fileOptions, labelled, storageChoice } from './selectors.ts';
+
+/** The values for `local:iso/debian.iso,media=cdrom`; undefined for a disk or a cloud-init drive. */
+export function readCdrom(text: string): Values | undefined {
+  const { volume, isCdrom } = readDisk('', text);
+  if (!isCdrom) return undefined;
+  if (volume === 'none' || volume === 'cdrom') return { mediaType: volume };
+  if (!volume.includes(':iso/')) return undefined;
+  return { mediaType: 'iso', cdstorage: storageOf(volume), cdimage: volume };
+}
+
+export function cdromText({ mediaType = 'iso', cdimage = '' }: Values): string {
+  return `${mediaType === 'iso' ? cdimage : mediaType},media=cdrom`;
+}
+
+/** `before` has the values of a drive that exists. */
+export function cdromFields(context: Context, values: Values, before: Values = {}): Field[] {
+  const { text } = context;
+  const initial = before.mediaType ?? 'iso';
+  const isDisabled = (values.mediaType ?? initial) !== 'iso';
+  const storages = storageChoice(context, 'cdstorage', 'iso');
+  const firstStorage = before.cdstorage ?? storages.initial;
+  const storage = values.cdstorage ?? firstStorage;
+  const options = labelled({
+    iso: text('useIso'),
+    cdrom: text('usePhysicalDrive'),
+    none: text('useNoMedia'),
+  });
+  return [
+    { kind: 'radio', name: 'mediaType', label: text('cdDrive'), initial, options, isRequired: true },
+    { ...storages, initial: firstStorage, isDisabled },
+    {
+      ...choice('cdimage', text('isoImage'), fileOptions(context, storage, 'iso')),
+      initial: storage === before.cdstorage ? (before.cdimage ?? '') : '',
+      isDisabled,
+    },
+  ];
+}

@@ -1,0 +1,130 @@
+/** Start, Shutdown with its menu, and Remove. */
+import { tasksOfNode } from '../../../../shell/api/tasks.ts';
+import { runningGuest } from '../../../../simulator/guests/lifecycle.ts';
+import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
+import type { Field, Form } from '../../form.ts';
+import type { Label } from '../../labels.ts';
+import {
+  guestRequest,
+  guestTitle,
+  ifSet,
+  isHaManaged,
+  isRunning,
+  readGuestCommand,
+  selectedGuest,
+  selectedId,
+} from './guest.ts';
+
+const OVERRULE = 'overrule-shutdown';
+const UNREFERENCED = 'destroy-unreferenced-disks';
+
+export function isPaused(context: Context): boolean {
+  return runningGuest(context.world, context.node, selectedId(context))?.isPaused === true;
+}
+
+function isStopped(context: Context): boolean {
+  return selectedGuest(context)?.status === 'stopped';
+}
+
+function isRunningVm(context: Context): boolean {
+  return isRunning(context) && context.selected?.type === 'qemu';
+}
+
+function question(context: Context, label: Label): Form {
+  return confirmation(context, `${guestTitle(context)} - ${context.text(label)}`);
+}
+
+function button(verb: string, label: Label, isEnabled: (context: Context) => boolean): Action {
+  const id = `guest.${verb}`;
+  return {
+    id,
+    label,
+    isEnabled,
+    request: (context) => guestRequest(context, verb),
+    recognize(command) {
+      const given = readGuestCommand(command, verb);
+      return given && [{ ...given.place, action: id }];
+    },
+  };
+}
+
+function confirmed(action: Action): Action {
+  return { ...action, form: (context) => question(context, action.label) };
+}
+
+export const startGuest = button(
+  'start',
+  'start',
+  (context) => isStopped(context) && !selectedGuest(context)?.template,
+);
+export const resumeGuest = button('resume', 'resume', isPaused);
+export const shutDownGuest = confirmed(button('shutdown', 'shutdown', isRunning));
+export const rebootGuest = confirmed({ ...button('reboot', 'reboot', isRunning), menu: 'shutdown' });
+export const pauseGuest = confirmed({ ...button('suspend', 'pause', isRunningVm), menu: 'shutdown' });
+export const resetGuest = confirmed({ ...button('reset', 'reset', isRunningVm), menu: 'shutdown' });
+
+/** Ticked while a shutdown is under way, because the stop would wait for its lock. */
+function overruleField(context: Context): Field {
+  const isShuttingDown = tasksOfNode(context.world, context.node).some(
+    ({ type, id, status }) => type.endsWith('shutdown') && id === selectedId(context) && status === undefined,
+  );
+  const label = context.text('overruleShutdown');
+  return { kind: 'switch', name: OVERRULE, label, initial: isShuttingDown ? '1' : '0' };
+}
+
+export const stopGuest: Action = {
+  id: 'guest.stop',
+  label: 'stop',
+  menu: 'shutdown',
+  isEnabled: isRunning,
+  form: (context) => ({
+    ...question(context, 'stop'),
+    fields: isAtLeast(context, '8.2') && !isHaManaged(context) ? [overruleField(context)] : [],
+  }),
+  request: (context, values) => guestRequest(context, 'stop', [], { [OVERRULE]: ifSet(values[OVERRULE]) }),
+  recognize(command) {
+    const given = readGuestCommand(command, 'stop', { switches: [OVERRULE] });
+    return given && [{ ...given.place, action: 'guest.stop', values: given.options }];
+  },
+};
+
+export const removeGuest: Action = {
+  id: 'guest.remove',
+  label: 'remove',
+  menu: 'more',
+  showsTask: true,
+  isEnabled: isStopped,
+  form(context) {
+    const { text } = context;
+    const id = selectedId(context);
+    const label = `${text('enterIdToConfirm')} (${id})`;
+    return {
+      ...question(context, 'destroy'),
+      fields: [
+        {
+          kind: 'text',
+          name: 'confirm',
+          label,
+          initial: '',
+          isRequired: true,
+          validate: (value) => (value === id ? undefined : label),
+        },
+        { kind: 'switch', name: 'purge', label: text('purgeFromJobs'), initial: '0' },
+        { kind: 'switch', name: UNREFERENCED, label: text('destroyUnreferenced'), initial: '0' },
+      ],
+      notes: [{ mark: 'info', text: text('referencedDestroyed') }],
+      submit: text('remove'),
+    };
+  },
+  request: (context, values) =>
+    guestRequest(context, 'destroy', [], {
+      purge: ifSet(values.purge),
+      [UNREFERENCED]: ifSet(values[UNREFERENCED]),
+    }),
+  recognize(command) {
+    const given = readGuestCommand(command, 'destroy', { switches: ['purge', UNREFERENCED] });
+    return (
+      given && [{ ...given.place, action: 'guest.remove', values: { confirm: given.vmid, ...given.options } }]
+    );
+  },
+};

@@ -1,0 +1,78 @@
+/** The drop-downs for nodes, storages, files and bridges that several dialogs share. */
+import { bridgesOf } from '../../../../simulator/guests/bridges.ts';
+import { usableStorage } from '../../../../simulator/storage/config.ts';
+import { volumesOf } from '../../../../simulator/storage/volumes.ts';
+import type { Context } from '../../action.ts';
+import { type Field, itemsOf, type Option, optionsFor } from '../../form.ts';
+
+type Choice = Field & { readonly kind: 'choice' };
+
+/** A required drop-down that starts with its first option. */
+export function choice(name: string, label: string, options: readonly Option[]): Choice {
+  return { kind: 'choice', name, label, options, initial: options[0]?.value ?? '', isRequired: true };
+}
+
+export function labelled(labels: Readonly<Record<string, string>>): Option[] {
+  return Object.entries(labels).map(([value, label]) => ({ value, label }));
+}
+
+export function toggle(name: string, label: string, isOn = false): Field {
+  return { kind: 'switch', name, label, initial: isOn ? '1' : '0' };
+}
+
+export function count(
+  name: string,
+  label: string,
+  initial: string,
+  minimum: number,
+  maximum?: number,
+): Field {
+  const field = { kind: 'number', name, label, initial, minimum, isRequired: initial !== '' } as const;
+  return maximum === undefined ? field : { ...field, maximum };
+}
+
+/** A text field of the real dialog that the simulator cannot honour. */
+export function unsimulated(name: string, label: string, placeholder = ''): Field {
+  return { kind: 'text', name, label, initial: '', placeholder, isNotSimulated: true };
+}
+
+export function onRight(...fields: readonly Field[]): Field[] {
+  return fields.map((field) => ({ ...field, column: 'right' }));
+}
+
+export function advanced(...fields: readonly Field[]): Field[] {
+  return fields.map((field) => ({ ...field, isAdvanced: true }));
+}
+
+/** Offline nodes are listed, but invalid. */
+export function nodeChoice({ resources }: Context, name: string, label: string, except?: string): Choice {
+  const nodes = resources.flatMap((row) => (row.type === 'node' && row.node !== except ? [row] : []));
+  const online = nodes.filter(({ status }) => status === 'online').map(({ node }) => node);
+  return {
+    ...choice(name, label, optionsFor(nodes.map(({ node }) => node))),
+    initial: online[0] ?? nodes[0]?.node ?? '',
+    validate: (node) => (online.includes(node) ? undefined : `Node ${node} seems to be offline!`),
+  };
+}
+
+/** The storages of `context.node` for this content, by name. So the first one is seldom the ZFS pool. */
+export function storageChoice({ resources, node, text }: Context, name: string, content: string): Choice {
+  const storages = resources.flatMap((row) =>
+    row.type === 'storage' && row.node === node && itemsOf(row.content).includes(content)
+      ? [row.storage]
+      : [],
+  );
+  return choice(name, text('storage'), optionsFor(storages.sort()));
+}
+
+/** ISO images or container templates. As in Proxmox VE, none is preselected. */
+export function fileOptions({ world, node }: Context, storage: string, content: string): Option[] {
+  const usable = usableStorage(world, node, storage);
+  return (usable.ok ? volumesOf(world, node, usable.value) : [])
+    .filter((volume) => volume.content === content)
+    .map(({ id }) => ({ value: id, label: id.replace(/^.*\//, '') }));
+}
+
+export function bridgeChoice({ world, node, text }: Context): Choice {
+  return choice('bridge', text('bridge'), optionsFor(bridgesOf(world, node)));
+}

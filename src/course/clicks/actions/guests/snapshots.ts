@@ -1,0 +1,79 @@
+/** Take Snapshot, Rollback and Remove. A row's id is the snapshot's name. */
+import { type Action, type Context, confirmation } from '../../action.ts';
+import type { Field } from '../../form.ts';
+import {
+  guestRequest,
+  guestTitle,
+  isRunning,
+  readGuestCommand,
+  selectedFile,
+  selectedGuest,
+  selectedId,
+  selectedKind,
+} from './guest.ts';
+import { toggle } from './selectors.ts';
+
+export const takeSnapshot: Action = {
+  id: 'snapshot.take',
+  label: 'takeSnapshot',
+  showsTask: true,
+  isEnabled: (context) => selectedGuest(context)?.template === 0,
+  form(context) {
+    const { text } = context;
+    const { noun } = selectedKind(context);
+    const memory: Field = { ...toggle('vmstate', text('includeRam')), isNotSimulated: true };
+    return {
+      title: `${text('create')}: ${noun}${selectedId(context)} ${text('snapshot')}`,
+      fields: [
+        {
+          kind: 'text',
+          name: 'snapname',
+          label: text('name'),
+          initial: '',
+          isRequired: true,
+          validate: (name) => (/^[a-z][\w-]+$/i.test(name) ? undefined : text('invalidSnapshotName')),
+        },
+        ...(noun === 'VM' && isRunning(context) ? [memory] : []),
+        { kind: 'lines', name: 'description', label: text('description'), initial: '' },
+      ],
+      submit: text('takeSnapshot'),
+    };
+  },
+  request: (context, { snapname = '', description = '' }) =>
+    guestRequest(context, 'snapshot', [snapname], { description }),
+  recognize(command) {
+    const given = readGuestCommand(command, 'snapshot', { operands: 1, options: ['description'] });
+    const values = { snapname: given?.operands[0] ?? '', ...given?.options };
+    return given && [{ ...given.place, page: 'snapshots', action: 'snapshot.take', values }];
+  },
+};
+
+function onSnapshot(id: string, verb: string, question: (context: Context) => string) {
+  return {
+    id,
+    needsRow: true,
+    showsTask: true,
+    isEnabled: (context) => Object.hasOwn(selectedFile(context).snapshots, context.row ?? ''),
+    form: (context) => confirmation(context, question(context)),
+    request: (context) => guestRequest(context, verb, [context.row ?? '']),
+    recognize(command) {
+      const given = readGuestCommand(command, verb, { operands: 1 });
+      return given && [{ ...given.place, page: 'snapshots', row: given.operands[0], action: id }];
+    },
+  } satisfies Partial<Action>;
+}
+
+export const rollBack: Action = {
+  label: 'rollback',
+  ...onSnapshot('snapshot.rollback', 'rollback', (context) => {
+    const { text, row } = context;
+    return `${guestTitle(context)} - ${text('rollback')} '${row}'? ${text('stateWillBeLost')}`;
+  }),
+};
+
+export const removeSnapshot: Action = {
+  label: 'remove',
+  ...onSnapshot('snapshot.remove', 'delsnapshot', ({ text, row = '' }) =>
+    text('removeEntry', { entry: row }),
+  ),
+};

@@ -1,0 +1,84 @@
+/** What the wizards for VMs and containers have in common. */
+import { nextFreeVmid } from '../../../../shell/api/guests.ts';
+import { readOptions } from '../../../../simulator/guests/disks.ts';
+import type { Context } from '../../action.ts';
+import { type Field, type Form, optionsFor, type Values } from '../../form.ts';
+import { choice, count, nodeChoice, toggle } from './selectors.ts';
+
+const DNS_LABEL = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/i;
+
+export function nameField({ text }: Context, name: string, label: string): Field {
+  const isValid = (value: string) => value.split('.').every((part) => DNS_LABEL.test(part));
+  const validate = (value: string) => (isValid(value) ? undefined : text('invalidDnsName'));
+  return { kind: 'text', name, label, initial: '', validate };
+}
+
+export function identityFields(context: Context, noun: 'VM' | 'CT'): Field[] {
+  const { world, host, node, resources, text } = context;
+  const isTaken = (id: string) => resources.some((row) => 'vmid' in row && row.vmid === Number(id));
+  return [
+    { ...nodeChoice(context, 'nodename', text('node')), initial: node },
+    {
+      ...count('vmid', `${noun} ID`, String(nextFreeVmid(world, host)), 100, 999_999_999),
+      validate: (id) => (isTaken(id) ? text(noun === 'VM' ? 'vmIdInUse' : 'ctIdInUse') : undefined),
+    },
+  ];
+}
+
+export function poolField({ resources, text }: Context): Field {
+  const pools = resources.flatMap((row) => (row.type === 'pool' ? [row.pool] : []));
+  return { ...choice('pool', text('resourcePool'), optionsFor(pools)), initial: '', isRequired: false };
+}
+
+export function sizeField({ text }: Context, initial: string): Field {
+  const label = `${text('diskSize')} (GiB)`;
+  const limits = { minimum: 0.001, maximum: 128 * 1024, hasDecimals: true };
+  return { kind: 'number', name: 'disksize', label, initial, isRequired: true, ...limits };
+}
+
+/** Adds the Confirm tab, whose table lists the settings that are not empty. */
+export function wizardForm(
+  { text }: Context,
+  subject: string,
+  tabs: readonly (readonly [title: string, fields: readonly Field[]])[],
+  settings: Values,
+): Form {
+  const all = [...tabs, [text('confirm'), [toggle('start', text('startAfterCreated'))]] as const];
+  return {
+    title: `${text('create')}: ${subject}`,
+    isWizard: true,
+    tabs: all.map(([title]) => title),
+    fields: all.flatMap(([, fields], tab) => fields.map((field) => ({ ...field, tab }))),
+    summary: Object.entries(settings)
+      .filter(([key, value]) => value !== '' && key !== 'password' && key !== 'start')
+      .sort(([a], [b]) => (a < b ? -1 : 1)),
+    submit: text('finish'),
+  };
+}
+
+/** `virtio,bridge=vmbr0`. Properties without a value are left out. */
+export function propertyText(
+  first: string,
+  properties: Readonly<Record<string, string | undefined>>,
+): string {
+  const given = Object.entries(properties).flatMap(([name, value]) => (value ? [`${name}=${value}`] : []));
+  return [first, ...given].join(',');
+}
+
+/** The properties of `bridge=vmbr0,firewall=1`; undefined if one is not among `known`. */
+export function readProperties(text: string, known: readonly string[]): Values | undefined {
+  const properties = readOptions(text);
+  return Object.keys(properties).every((name) => known.includes(name)) ? properties : undefined;
+}
+
+/** `vmdata:32,discard=on` as the values of a new disk. */
+export function readNewDisk(text: string, known: readonly string[]): Values | undefined {
+  const [, storage, disksize, rest = ''] = /^([\w.-]+):(\d+(?:\.\d+)?)(?:,(.*))?$/.exec(text) ?? [];
+  const properties = readProperties(rest, known);
+  return storage && disksize && properties ? { storage, disksize, ...properties } : undefined;
+}
+
+/** All parts together, or undefined if one could not be read. */
+export function merged(...parts: readonly (Values | undefined)[]): Values | undefined {
+  return parts.includes(undefined) ? undefined : Object.assign({}, ...parts);
+}

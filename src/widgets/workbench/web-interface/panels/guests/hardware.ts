@@ -1,0 +1,118 @@
+/** Hardware of a VM, Resources of a container, and the Options of both. */
+import type { Context } from '../../../../../course/clicks/action.ts';
+import { selectedFile, selectedId } from '../../../../../course/clicks/actions/guests/guest.ts';
+import {
+  detachDisk,
+  editSetting,
+  isDiskRow,
+  moveDisk,
+  removeDevice,
+} from '../../../../../course/clicks/actions/guests/settings.ts';
+import { CONTROLLERS } from '../../../../../course/clicks/actions/guests/vm-tabs.ts';
+import { itemsOf } from '../../../../../course/clicks/form.ts';
+import type { Label, LabelText } from '../../../../../course/clicks/labels.ts';
+import { type GuestConfig, guestCores, guestMemoryBytes } from '../../../../../simulator/guests/config.ts';
+import { bytesText } from '../../../../../simulator/os/amounts.ts';
+import type { Part, Row, Tool } from '../../panel.ts';
+
+/** A setting's key, its name and its value. */
+type Setting = readonly [key: string, name: string, value: string];
+type Settings = (config: GuestConfig) => readonly Setting[];
+
+/** The kinds of devices, in the order of the real table. */
+const DEVICES: readonly (readonly [RegExp, Label])[] = [
+  [/^(?:ide|sata|scsi|virtio)\d+$/, 'hardDisk'],
+  [/^mp\d+$/, 'mountPoint'],
+  [/^net\d+$/, 'networkDevice'],
+  [/^efidisk0$/, 'efiDisk'],
+  [/^tpmstate0$/, 'tpmState'],
+  [/^usb\d+$/, 'usbDevice'],
+  [/^hostpci\d+$/, 'pciDevice'],
+  [/^serial\d+$/, 'serialPort'],
+  [/^unused\d+$/, 'unusedDisk'],
+];
+
+function deviceName(text: LabelText, label: Label, key: string, value: string): string {
+  if (label === 'efiDisk' || label === 'tpmState') return text(label);
+  if (label === 'unusedDisk') return `${text(label)} ${key.replace('unused', '')}`;
+  return `${text(value.includes('media=cdrom') ? 'cdDrive' : label)} (${key})`;
+}
+
+function devices(text: LabelText, config: GuestConfig): Setting[] {
+  const entries = Object.entries(config).sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
+  return DEVICES.flatMap(([pattern, label]) =>
+    entries
+      .filter(([key]) => pattern.test(key))
+      .map(([key, value]): Setting => [key, deviceName(text, label, key, value), value]),
+  );
+}
+
+/** A change that waits for the guest's next start is shown after the present value. */
+function table(context: Context, title: Label, settings: Settings, tools: readonly Tool[]): Part[] {
+  const { text } = context;
+  const { config, pending = {} } = selectedFile(context);
+  const deleted = itemsOf(pending.delete?.replaceAll('!', ''));
+  const present = new Map(settings(config).map(([key, , value]) => [key, value]));
+  const rows = settings({ ...config, ...pending }).map(([id, name, value]): Row => {
+    const next = deleted.includes(id) ? '-' : value;
+    const now = present.get(id) ?? '-';
+    const cell = { text: `${now} (${text('pending')}: ${next})`, mark: 'warning' } as const;
+    return { id, cells: [name, now === next ? now : cell] };
+  });
+  return [{ kind: 'table', title: text(title), hidesTitle: true, rows, tools, open: editSetting }];
+}
+
+function deviceTools(context: Context, ...own: readonly Tool[]): Tool[] {
+  const { text } = context;
+  const remove = isDiskRow(context) && context.row !== 'rootfs' ? detachDisk : removeDevice;
+  return [{ label: text('add') }, remove, editSetting, ...own, { label: text('revert') }];
+}
+
+export function hardwarePage(context: Context): Part[] {
+  const { text } = context;
+  const standard = (name: string) => `${text('default')} (${name})`;
+  const settings: Settings = (config) => {
+    const { sockets = 1, cores = 1, cpu, bios, vga, machine, scsihw = '' } = config;
+    const processors = `${guestCores(config)} (${sockets} sockets, ${cores} cores)${cpu ? ` [${cpu}]` : ''}`;
+    return [
+      ['memory', text('memory'), bytesText(guestMemoryBytes(config))],
+      ['cores', text('vmProcessors'), processors],
+      ['bios', 'BIOS', bios === 'ovmf' ? 'OVMF (UEFI)' : standard('SeaBIOS')],
+      ['vga', text('display'), vga ?? text('default')],
+      ['machine', text('machine'), machine ?? standard('i440fx')],
+      ['scsihw', text('scsiController'), CONTROLLERS[scsihw] ?? standard('LSI 53C895A')],
+      ...devices(text, config),
+    ];
+  };
+  const resize: Tool = { label: text('resize'), menu: 'diskAction' };
+  return table(context, 'page.hardware', settings, deviceTools(context, moveDisk, resize));
+}
+
+export function resourcesPage(context: Context): Part[] {
+  const { text } = context;
+  const settings: Settings = (config) => [
+    ['memory', text('memory'), bytesText(guestMemoryBytes(config))],
+    ['swap', text('swap'), bytesText(Number(config.swap ?? 512) * 2 ** 20)],
+    ['cores', text('cores'), config.cores ?? text('unlimited')],
+    ['rootfs', text('rootDisk'), config.rootfs ?? ''],
+    ...devices(text, config).filter(([key]) => !key.startsWith('net')),
+  ];
+  return table(context, 'page.resources', settings, deviceTools(context, { label: text('volumeAction') }));
+}
+
+export function optionsPage(context: Context): Part[] {
+  const { text, selected } = context;
+  const isVm = selected?.type === 'qemu';
+  const answer = (value: string | undefined) => text(value === '1' ? 'yes' : 'no');
+  const settings: Settings = (config) => [
+    ...(isVm ? [['name', text('name'), config.name ?? `VM ${selectedId(context)}`] as const] : []),
+    ['onboot', text('startAtBoot'), answer(config.onboot)],
+    ['startup', text('startupOrder'), config.startup ?? 'order=any'],
+    ['ostype', text('osType'), config.ostype ?? 'other'],
+    isVm
+      ? ['boot', text('bootOrder'), config.boot?.replace('order=', '').replaceAll(';', ', ') || '-']
+      : ['unprivileged', text('unprivileged'), answer(config.unprivileged)],
+    ['protection', text('protection'), answer(config.protection)],
+  ];
+  return table(context, 'page.options', settings, [editSetting, { label: text('revert') }]);
+}

@@ -1,0 +1,52 @@
+/** A guest's buttons in the title bar and in the tree's context menu. */
+import type { Context } from '../../../../../course/clicks/action.ts';
+import { selectedGuest } from '../../../../../course/clicks/actions/guests/guest.ts';
+import { hasOtherNodes, migrateGuest } from '../../../../../course/clicks/actions/guests/migrate.ts';
+import {
+  isPaused,
+  pauseGuest,
+  rebootGuest,
+  removeGuest,
+  resetGuest,
+  resumeGuest,
+  shutDownGuest,
+  startGuest,
+  stopGuest,
+} from '../../../../../course/clicks/actions/guests/power.ts';
+import { takeSnapshot } from '../../../../../course/clicks/actions/guests/snapshots.ts';
+import { manageHa } from '../../../../../course/clicks/actions/ha/index.ts';
+import type { Tool } from '../../panel.ts';
+
+function commonTools(context: Context) {
+  const { text, selected } = context;
+  const hibernate: Tool = { label: text('hibernate'), menu: 'shutdown' };
+  const copies: Tool[] = [
+    { label: text('clone'), menu: 'more' },
+    { label: text('convertToTemplate'), menu: 'more' },
+  ];
+  return {
+    start: isPaused(context) ? resumeGuest : startGuest,
+    pauses: selected?.type === 'qemu' ? [pauseGuest, hibernate] : [],
+    reset: selected?.type === 'qemu' ? [resetGuest] : [],
+    migrate: hasOtherNodes(context) ? [migrateGuest] : [],
+    copies,
+    console: { label: text('page.console') },
+  };
+}
+
+export function titleTools(context: Context): Tool[] {
+  const { start, pauses, reset, migrate, copies, console } = commonTools(context);
+  const more = [...copies, manageHa, removeGuest];
+  if (selectedGuest(context)?.template) return [...migrate, ...more];
+  return [start, shutDownGuest, rebootGuest, ...pauses, stopGuest, ...reset, ...migrate, console, ...more];
+}
+
+export function contextMenu(context: Context): Tool[][] {
+  const { start, pauses, reset, migrate, copies, console } = commonTools(context);
+  if (selectedGuest(context)?.template) return [[...migrate, ...copies]];
+  return [
+    [start, ...pauses, shutDownGuest, stopGuest, rebootGuest, ...reset],
+    [...migrate, ...copies, takeSnapshot],
+    [console],
+  ];
+}
