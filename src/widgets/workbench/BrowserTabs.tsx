@@ -4,7 +4,8 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import '../ui/drawings/tones.css';
 import type { Lang } from '../ui/frame/texts.ts';
-import { showTab } from './browser.ts';
+import { useModule } from '../ui/frame/useModule.ts';
+import { browserOf, showTab } from './browser.ts';
 import './browser-tabs.css';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { hostState } from './terminal/host-state.ts';
@@ -20,6 +21,8 @@ interface Props {
   readonly hasTerminal?: boolean;
   /** Leaves the tab of a node that is down unmarked. */
   readonly hideStates?: boolean;
+  /** Takes the choice of a tab in place of the scene's browser. */
+  readonly onTab?: (node: string) => void;
   /** Controls at the end of the row. */
   readonly children?: ComponentChildren;
 }
@@ -39,8 +42,10 @@ function DownMark({ lang, scene, node }: Pick<Props, 'lang' | 'scene'> & { reado
   return <span class="sign" data-tone="failed" role="img" aria-label={label} title={label} />;
 }
 
-export function BrowserTabs({ lang, scene, nodes, front, hasTerminal, hideStates, children }: Props) {
+export function BrowserTabs({ lang, scene, nodes, front, hasTerminal, hideStates, onTab, children }: Props) {
   const text = workbenchTexts(lang);
+  const isMarked = browserOf(scene).marker.value !== undefined;
+  const MarkerView = useModule(() => import('./web-interface/MarkerView.tsx'), isMarked)?.MarkerView;
   return (
     <div class="browser-bar">
       <fieldset class="browser-tabs" aria-label={text('tabs')}>
@@ -60,7 +65,7 @@ export function BrowserTabs({ lang, scene, nodes, front, hasTerminal, hideStates
             data-control={`tab:${node}`}
             aria-pressed={node === front}
             title={text('tab.node', { node })}
-            onClick={() => showTab(scene, node)}
+            onClick={() => (onTab ? onTab(node) : showTab(scene, node))}
           >
             <span>
               <span class="browser-long">https://</span>
@@ -71,6 +76,7 @@ export function BrowserTabs({ lang, scene, nodes, front, hasTerminal, hideStates
         ))}
       </fieldset>
       {children}
+      {MarkerView ? <MarkerView scene={scene} /> : null}
     </div>
   );
 }

@@ -1,20 +1,36 @@
-/** A sign with its colour. Its word is heard, unless the same word stands beside it. */
-import { MarkIcon } from './MarkIcon.tsx';
+/** A state as a shape with its colour. */
+import { Check, CircleQuestionMark, Lock, Play, Square, TriangleAlert, Wrench, X } from 'lucide-preact';
+import { useMemo } from 'preact/hooks';
+import { useControls } from './controls.ts';
 import type { Mark } from './marks.ts';
-import type { ClusterViewTexts } from './texts.ts';
+
+const ICONS: Readonly<Record<Mark, typeof Check>> = {
+  online: Check,
+  offline: X,
+  unknown: CircleQuestionMark,
+  running: Play,
+  stopped: Square,
+  locked: Lock,
+  error: X,
+  maintenance: Wrench,
+  available: Check,
+  warning: TriangleAlert,
+};
 
 interface Props {
-  readonly text: ClusterViewTexts;
   readonly mark: Mark;
-  /** What stands beside the sign. */
-  readonly word?: string;
+  /** Screen readers get the state's name, for a sign without words beside it. */
+  readonly isNamed?: boolean;
 }
 
-export function MarkSign({ text, mark, word = '' }: Props) {
-  const own = text(`mark.${mark}`);
+export function MarkSign({ mark, isNamed = false }: Props) {
+  const { text } = useControls();
+  const Shape = ICONS[mark];
+  const icon = useMemo(() => <Shape class="pve-mark" data-mark={mark} aria-hidden="true" />, [mark]);
   return (
-    <span class="cv-mark" data-mark={mark}>
-      <MarkIcon mark={mark} /> {word === '' ? <span class="sr-only">{own}</span> : null}
-    </span>
+    <>
+      {icon}
+      {isNamed ? <span class="sr-only">{` ${text(`mark.${mark}`)} `}</span> : null}
+    </>
   );
 }

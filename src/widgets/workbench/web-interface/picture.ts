@@ -1,166 +1,160 @@
-/** The web interface of one host, from the World. Comes to the page late, with the simulator. */
-
+/** What one node's web interface shows, as plain data. */
+import { type Context, contextOf, isAtLeast, type Viewer } from '../../../course/clicks/action.ts';
+import type { NodeTab, TreeView } from '../../../course/clicks/browser.ts';
+import { DATACENTER, kindOf, MENUS, type MenuEntry, type PageId } from '../../../course/clicks/menus.ts';
 import { clusterStatus } from '../../../shell/api/cluster-status.ts';
 import { proxyFailure } from '../../../shell/api/proxy.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import { versionInfo } from '../../../shell/api/version.ts';
-import type { ShellWorld } from '../../../shell/types.ts';
-import { isMounted } from '../../../simulator/pmxcfs/cluster-link.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
-import { type Answer, answerTo, type Typed } from './answer.ts';
-import type { Order, Page, Panel, Table, Tool } from './panel.ts';
-import { factsTable } from './panel.ts';
-import { datacenterPages, folderPages } from './panels/datacenter.ts';
-import { guestPages } from './panels/guests/summary.ts';
-import { nodePages } from './panels/node/summary.ts';
-import { storagePages } from './panels/storage/storage.ts';
-import { clusterTaskTable, type TaskView, taskView } from './task-log.ts';
-import { clusterViewTexts } from './texts.ts';
-import { guestTools } from './tools/guest.ts';
-import { createVmOrder, nodeTools } from './tools/node.ts';
-import { isGuest, labelOf, selectedIn, type TreeItem } from './tree/item.ts';
-import { rowOf, type TreeView, treeOf, viewsOf } from './tree/views.ts';
-import { isAtLeast, type Viewer } from './viewer.ts';
+import { type Button, buttonOf } from './buttons.ts';
+import type { Part, WindowContent } from './panel.ts';
+import { AREAS } from './panels/index.ts';
+import { findTask } from './task-log.ts';
+import { isGuest, labelOf, type TreeItem } from './tree/item.ts';
+import { treeOf, viewsOf } from './tree/views.ts';
 
-/** What is open in the browser. */
-export interface Place {
-  readonly host: string;
-  readonly view: TreeView;
-  /** An entry of the tree. */
-  readonly selected: string;
-  /** An entry of the panel's menu; its first or usual one where the panel has none of this name. */
-  readonly page: string;
-  /** The task whose log is open. */
-  readonly task?: string;
-  /** What was typed last. */
-  readonly typed?: Typed;
-}
-
-export interface ClusterPicture {
-  /** `9.1.1` */
+/** What does not depend on the selection. */
+export interface Picture extends Viewer {
+  readonly resources: readonly ResourceRow[];
   readonly version: string;
   readonly views: readonly TreeView[];
   readonly view: TreeView;
   readonly items: readonly TreeItem[];
-  readonly selected: string;
-  readonly panel: Panel;
-  readonly tasks: Table;
-  readonly createVm: Order | undefined;
-  readonly task?: TaskView | undefined;
-  readonly answer?: Answer | undefined;
-  /** Hosts whose terminals take no command now. */
-  readonly busy: readonly string[];
 }
 
-interface Content {
+export interface MenuItem extends MenuEntry {
+  readonly isSimulated: boolean;
+}
+
+export interface Panel {
+  readonly context: Context;
   readonly title: string;
-  readonly tools: readonly Tool[];
-  readonly pages: readonly Page[];
+  readonly buttons: readonly Button[];
+  readonly menu: readonly MenuItem[];
+  readonly page: PageId | undefined;
+  readonly parts: readonly Part[];
 }
 
-function resourceContent(viewer: Viewer, row: ResourceRow, rows: readonly ResourceRow[]): Content {
-  const { text } = viewer;
-  if (isGuest(row)) {
-    const title = text(row.type === 'qemu' ? 'machineTitle' : 'containerTitle', {
-      guest: labelOf(row),
-      node: row.node,
-    });
-    return { title, tools: guestTools(viewer, row, rows), pages: guestPages(viewer, row, rows) };
-  }
-  switch (row.type) {
-    case 'node':
-      return {
-        title: text('nodeTitle', { node: row.node }),
-        tools: nodeTools(viewer, row),
-        pages: nodePages(viewer, row, rows),
-      };
-    case 'storage':
-      return {
-        title: text('storageTitle', { storage: row.storage, node: row.node }),
-        tools: [],
-        pages: storagePages(viewer, row),
-      };
-    case 'pool': {
-      const members = rows.filter((other) => other !== row && 'pool' in other && other.pool === row.pool);
-      return {
-        title: `${text('resourcePool')}: ${row.pool}`,
-        tools: [],
-        pages: folderPages(viewer, text('members'), members),
-      };
-    }
-  }
-}
+/** A storage has these pages only if it holds that content. */
+const CONTENT_PAGES: Partial<Readonly<Record<PageId, string>>> = {
+  backups: 'backup',
+  'vm-disks': 'images',
+  'ct-volumes': 'rootdir',
+  'iso-images': 'iso',
+  'ct-templates': 'vztmpl',
+};
 
-/** A node can be a member of the cluster and still not answer requests. */
-function proxiedContent(viewer: Viewer, row: ResourceRow, rows: readonly ResourceRow[]): Content {
+export function pictureOf(viewer: Viewer, wanted: TreeView | undefined): Picture {
   const { world, host, text } = viewer;
-  const content = resourceContent(viewer, row, rows);
-  if (row.type === 'pool') return content;
-  const isOnline = rows.some(
-    (other) => other.type === 'node' && other.node === row.node && other.status === 'online',
-  );
-  const failure = isOnline ? proxyFailure(world, host, row.node) : undefined;
-  if (failure === undefined) return content;
-  const parts = () => [factsTable(row.node, [[text('status'), { text: failure, mark: 'unknown' }]])];
-  return {
-    title: content.title,
-    tools: [],
-    pages: content.pages.map((page) => (page.parts ? { ...page, parts } : page)),
-  };
-}
-
-function contentOf(viewer: Viewer, items: readonly TreeItem[], id: string, rows: ResourceRow[]): Content {
-  const row = rowOf(rows, id);
-  if (row) return proxiedContent(viewer, row, rows);
-  const item = items.find((one) => one.id === id);
-  if (item === undefined || item.parent === undefined) {
-    return { title: viewer.text('datacenter'), tools: [], pages: datacenterPages(viewer, rows) };
-  }
-  const members = items.flatMap(({ id: own, parent }) => (parent === id ? (rowOf(rows, own) ?? []) : []));
-  return { title: item.label, tools: [], pages: folderPages(viewer, viewer.text('search'), members) };
-}
-
-function panelOf({ title, tools, pages }: Content, wanted: string): Panel {
-  const there = pages.filter(({ parts }) => parts !== undefined);
-  const usual = there.find(({ id }) => id === 'summary') ?? there[0];
-  const open = there.find(({ id }) => id === wanted) ?? usual;
-  return {
-    title,
-    tools,
-    menu: pages.map(({ id, title: label, parts }) => ({ value: id, label, isOff: parts === undefined })),
-    open: open?.id ?? '',
-    parts: open?.parts?.() ?? [],
-  };
-}
-
-/** What a browser shows that has opened this host's web interface: undefined when nobody answers there. */
-export function clusterPicture(world: ShellWorld, place: Place, lang: Lang): ClusterPicture | undefined {
-  const { host, page, task, typed } = place;
-  if (world.os[host]?.units.pveproxy?.active !== 'active' || !isMounted(world, host)) return undefined;
-  const text = clusterViewTexts(lang);
-  const viewer: Viewer = { world, host, text };
-  const rows = clusterResources(world, host);
+  const resources = clusterResources(world, host);
   const cluster = clusterStatus(world, host).find((row) => row.type === 'cluster');
   const root = cluster ? `${text('datacenter')} (${cluster.name})` : text('datacenter');
   const views = viewsOf((release) => isAtLeast(viewer, release));
-  const view = views.find((one) => one === place.view) ?? 'server';
-  const items = treeOf(rows, view, root, text);
-  const selected = selectedIn(items, place.selected);
-  const row = rowOf(rows, selected);
-  const node = row && 'node' in row ? row.node : host;
+  const view = views.find((one) => one === wanted) ?? 'server';
+  const { version } = versionInfo(world, host);
+  return { ...viewer, resources, version, views, view, items: treeOf(resources, view, root, text) };
+}
+
+/** The tab without what no longer exists. The selection falls back to a storage's node, or else to the datacenter. */
+export function existingPart({ world, resources, items }: Picture, tab: NodeTab): NodeTab {
+  const exists = (resource: string) =>
+    resources.some(({ id }) => id === resource) || items.some(({ id }) => id === resource);
+  const fallback = [`node/${tab.resource.split('/')[1]}`].find(exists) ?? DATACENTER;
   return {
-    version: versionInfo(world, host).version,
-    views,
-    view,
-    items,
-    selected,
-    panel: panelOf(contentOf(viewer, items, selected, rows), page),
-    tasks: clusterTaskTable(viewer),
-    createVm: createVmOrder(viewer, rows, node),
-    task: task === undefined ? undefined : taskView(viewer, task),
-    answer: typed && answerTo(world, typed),
-    busy: Object.values(world.shell.sessions).flatMap(({ id, mode }) =>
-      mode === 'prompt' || mode === 'closed' ? [] : [id],
-    ),
+    ...tab,
+    ...(exists(tab.resource) ? {} : { resource: fallback, row: undefined }),
+    dialog: tab.dialog && exists(tab.dialog.resource) ? tab.dialog : undefined,
+    task: tab.task !== undefined && findTask(world, tab.task) ? tab.task : undefined,
   };
+}
+
+function titleOf({ text, selected }: Context): string {
+  if (!selected) return text('datacenter');
+  if (selected.type === 'pool') return `${text('resourcePool')}: ${selected.pool}`;
+  const { node } = selected;
+  if (isGuest(selected))
+    return text(selected.type === 'qemu' ? 'machineTitle' : 'containerTitle', {
+      guest: labelOf(selected),
+      node,
+    });
+  return selected.type === 'node'
+    ? text('nodeTitle', { node })
+    : text('storageTitle', { storage: selected.storage, node });
+}
+
+function isInMenu(context: Context, { id, since, until }: MenuEntry): boolean {
+  const { selected } = context;
+  const content = CONTENT_PAGES[id];
+  if (content !== undefined && selected?.type === 'storage')
+    return selected.content.split(',').includes(content);
+  return (!since || isAtLeast(context, since)) && !(until && isAtLeast(context, until));
+}
+
+/** What a node that cannot be reached shows in place of its data. */
+function failureOf({ world, host, node, selected }: Context): Part[] | undefined {
+  const title = selected && proxyFailure(world, host, node);
+  return title === undefined ? undefined : [{ kind: 'message', title, mark: 'error' }];
+}
+
+function shellButton({ text }: Viewer, hasShell: boolean): Button {
+  const gesture = hasShell ? ({ kind: 'page', page: 'shell' } as const) : undefined;
+  return { label: text('page.shell'), gesture, isEnabled: hasShell };
+}
+
+function titleButtons(context: Context, resource: string, hasShell: boolean): Button[] {
+  const kind = kindOf(resource);
+  const tools = AREAS.flatMap(({ titleTools }) => titleTools?.[kind]?.(context) ?? []);
+  const buttons = tools.map((tool) => buttonOf(tool, context));
+  const help = buttonOf({ label: context.text('help') }, context);
+  const all = buttons.some(({ label }) => label === help.label) ? buttons : [...buttons, help];
+  if (kind !== 'node') return all;
+  const place = all.findIndex(({ menu, label }) => menu !== undefined || label === help.label);
+  return all.toSpliced(place, 0, shellButton(context, hasShell));
+}
+
+/** A folder's page sees only the resources in that folder. */
+export function panelOf(picture: Picture, { resource, pages }: NodeTab, hasShell: boolean): Panel {
+  const kind = kindOf(resource);
+  const folder = kind === 'folder' ? picture.items.find(({ id }) => id === resource) : undefined;
+  const resources = folder
+    ? picture.items.flatMap(({ row, parent }) => (row && parent === resource ? [row] : []))
+    : picture.resources;
+  const context = contextOf(picture, { resource }, resources);
+  const partsOf = (id: PageId) => AREAS.map((area) => area.pages[kind]?.[id]).find(Boolean);
+  const menu = MENUS[kind]
+    .filter((entry) => isInMenu(context, entry))
+    .map((entry) => ({ ...entry, isSimulated: entry.id === 'shell' ? hasShell : !!partsOf(entry.id) }));
+  const simulated = menu.flatMap(({ id, isSimulated }) => (isSimulated ? [id] : []));
+  const page = [pages[kind], 'summary' as const, ...simulated].find((id) => id && simulated.includes(id));
+  const failure = page === 'search' ? undefined : failureOf(context);
+  return {
+    context,
+    title: folder?.label ?? titleOf(context),
+    buttons: titleButtons(context, resource, hasShell),
+    menu,
+    page,
+    parts: failure ?? (page && partsOf(page)?.(context)) ?? [],
+  };
+}
+
+export function headerButtons(context: Context): Button[] {
+  const tools = AREAS.flatMap(({ headerTools = [] }) => headerTools);
+  return [{ label: context.text('header.documentation') }, ...tools, { label: 'root@pam' }].map((tool) =>
+    buttonOf(tool, context),
+  );
+}
+
+/** The groups of a tree entry's context menu. */
+export function contextMenuOf(picture: Picture, resource: string, hasShell: boolean): Button[][] {
+  const kind = kindOf(resource);
+  const context = contextOf(picture, { resource }, picture.resources);
+  const groups = AREAS.flatMap(({ contextMenus }) => contextMenus?.[kind]?.(context) ?? []);
+  const buttons = groups.map((tools) => tools.map((tool) => buttonOf(tool, context)));
+  return [...buttons, kind === 'node' ? [shellButton(context, hasShell)] : []].filter(({ length }) => length);
+}
+
+/** The window of an action that only shows something. */
+export function windowOf(action: string, context: Context): WindowContent | undefined {
+  const content = AREAS.map(({ windows }) => windows?.[action]).find(Boolean)?.(context);
+  return content && { ...content, parts: failureOf(context) ?? content.parts };
 }

@@ -1,93 +1,124 @@
-/** The log panel: what runs, and what ran last; and the log of one task. */
-import { clusterTasks, type TaskRow, taskLog } from '../../../shell/api/tasks.ts';
-import type { Mark } from './marks.ts';
-import type { Table, Value } from './panel.ts';
-import type { ClusterViewTexts } from './texts.ts';
-import { momentText, type Viewer } from './viewer.ts';
+/** The task list, the cluster log and the task viewer. */
+import type { Viewer } from '../../../course/clicks/action.ts';
+import { proxyFailure } from '../../../shell/api/proxy.ts';
+import { clusterTasks, type TaskRow, tasksOfNode } from '../../../shell/api/tasks.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
+import { parseUpid, taskLogPath } from '../../../simulator/tasks/upid.ts';
+import { factsTable, type Part, type Table, type Value } from './panel.ts';
+import { taskDescription } from './task-description.ts';
+import { momentText } from './viewer.ts';
 
-/** More would push the page away. */
-const SHOWN = 8;
-const LINES = 500;
+const SEVERITIES = ['panic', 'alert', 'critical', 'error', 'warning', 'notice', 'info', 'debug'];
+/** As many as the real interface asks for. */
+const CLUSTER_LOG_ROWS = 50;
 
-const KINDS: Readonly<Record<string, string>> = { q: 'VM', qm: 'VM', vz: 'CT', ha: 'HA' };
-
-/** `VM 100 - Start`; a type that the web interface would word otherwise stays as it is. */
-function descriptionOf({ type, id }: TaskRow, text: ClusterViewTexts): string {
-  const [, kind = '', verb] = /^(q(?=migrate$)|qm|vz|ha)(\w+)$/.exec(type) ?? [];
-  switch (verb) {
-    case 'start':
-    case 'shutdown':
-    case 'stop':
-    case 'reboot':
-    case 'migrate':
-    case 'create':
-    case 'destroy':
-    case 'snapshot':
-    case 'rollback':
-      return `${KINDS[kind]} ${id} - ${text(verb)}`;
-    default:
-      return type === 'clustercreate' ? text('createCluster') : `${type} ${id}`.trim();
-  }
-}
-
-function statusOf({ status }: Pick<TaskRow, 'status'>, text: ClusterViewTexts): Value {
+function statusOf({ text }: Viewer, { status }: TaskRow): Value {
   if (status === undefined) return { text: text('mark.running'), mark: 'running' };
-  if (status === 'OK') return { text: status, mark: 'available' };
-  const mark: Mark = status.startsWith('WARNINGS: ') ? 'warning' : 'error';
-  return { text: mark === 'warning' ? status : text('failed', { status }), mark };
+  if (status === 'OK') return { text: status };
+  if (status.startsWith('WARNINGS: '))
+    return { text: status.replace('WARNINGS', text('task.warnings')), mark: 'warning' };
+  return { text: text('failed', { status }), mark: 'error' };
 }
 
-/** The latest of these tasks, newest first; their descriptions open their logs. */
+/** Each row opens the viewer of its task. */
 export function taskTable(viewer: Viewer, title: string, tasks: readonly TaskRow[]): Table {
   const { text } = viewer;
+  const head = ['startTime', 'endTime', 'node', 'userName', 'description', 'status'] as const;
   return {
     kind: 'table',
     title,
-    head: [
-      text('startTime'),
-      text('endTime'),
-      text('node'),
-      text('userName'),
-      text('description'),
-      text('status'),
-    ],
+    hidesTitle: true,
+    head: head.map((label) => text(label)),
     minor: [1, 3],
-    rows: tasks.slice(0, SHOWN).map((task) => {
-      const { upid, node, starttime, endtime, user } = task;
-      return {
-        id: upid,
-        cells: [
-          momentText(viewer, starttime),
-          endtime === undefined ? '…' : momentText(viewer, endtime),
-          node,
-          user,
-          { text: descriptionOf(task, text), order: { kind: 'task', node, upid } },
-          statusOf(task, text),
-        ],
-      };
-    }),
+    rows: tasks.map((task) => ({
+      id: task.upid,
+      upid: task.upid,
+      cells: [
+        momentText(viewer, task.starttime),
+        task.endtime === undefined ? '' : momentText(viewer, task.endtime),
+        task.node,
+        task.user,
+        taskDescription(viewer, task),
+        statusOf(viewer, task),
+      ],
+    })),
   };
 }
 
-/** The latest tasks of the cluster. */
 export function clusterTaskTable(viewer: Viewer): Table {
   return taskTable(viewer, viewer.text('tasks'), clusterTasks(viewer.world, viewer.host));
 }
 
-export interface TaskView {
-  readonly title: string;
-  readonly status: Value;
-  readonly lines: readonly string[];
+export function clusterLogTable(viewer: Viewer): Table {
+  const { world, host, text } = viewer;
+  const entries = runningPmxcfs(world, host)?.pmxcfs.clusterLog.slice(-CLUSTER_LOG_ROWS) ?? [];
+  return {
+    kind: 'table',
+    title: text('log.cluster'),
+    hidesTitle: true,
+    head: [
+      ...[text('page.time'), text('node'), text('log.service'), 'PID'],
+      ...[text('userName'), text('severity'), text('log.message')],
+    ],
+    minor: [2, 3, 4],
+    rows: entries.toReversed().map(({ uid, loggedAtMs, node, tag, pid, user, priority, message }) => ({
+      id: `${node}:${loggedAtMs}:${uid}`,
+      cells: [
+        momentText(viewer, secondsAt(world, loggedAtMs)),
+        ...[node, tag, String(pid), user, SEVERITIES[priority] ?? '', message],
+      ],
+    })),
+  };
 }
 
-/** What the task viewer shows; undefined when nobody knows the task any more. */
+export function findTask(world: ShellWorld, upid: string): TaskRow | undefined {
+  const node = parseUpid(upid)?.node;
+  return node === undefined ? undefined : tasksOfNode(world, node).find((task) => task.upid === upid);
+}
+
+export interface TaskView {
+  readonly title: string;
+  /** Undefined while the task's node cannot be reached. */
+  readonly result: Value | undefined;
+  readonly output: Part;
+  readonly status: Part;
+}
+
 export function taskView(viewer: Viewer, upid: string): TaskView | undefined {
   const { world, host, text } = viewer;
-  const task = clusterTasks(world, host).find((one) => one.upid === upid);
-  if (task === undefined) return undefined;
+  const task = findTask(world, upid);
+  if (!task) return undefined;
+  const title = `${text('taskViewer')}: ${taskDescription(viewer, task)}`;
+  const failure = proxyFailure(world, host, task.node);
+  if (failure !== undefined) {
+    const message = { kind: 'message', title: failure, mark: 'error' } as const;
+    return { title, result: undefined, output: message, status: message };
+  }
+  const log = world.os[task.node]?.files[taskLogPath(upid)]?.content.trimEnd() || 'no content';
+  const { starttime, endtime } = task;
+  const ending: [string, string][] =
+    endtime === undefined
+      ? []
+      : [
+          [text('endTime'), momentText(viewer, endtime)],
+          [text('duration'), `${endtime - starttime}s`],
+        ];
+  const facts = factsTable(text('status'), [
+    [text('status'), task.status === undefined ? 'running' : `stopped: ${task.status}`],
+    [text('task.type'), task.type],
+    [text('userName'), task.user],
+    [text('node'), task.node],
+    [text('task.pid'), String(task.pid)],
+    [text('startTime'), momentText(viewer, starttime)],
+    ...ending,
+    [text('task.upid'), upid],
+  ]);
   return {
-    title: `${text('taskViewer')}: ${descriptionOf(task, text)}`,
-    status: statusOf(task, text),
-    lines: taskLog(world, task.node, upid, 0, LINES).map(({ t }) => t),
+    title,
+    result: statusOf(viewer, task),
+    output: { kind: 'log', title: text('task.output'), lines: log.split('\n') },
+    status: { ...facts, hidesTitle: true },
   };
 }

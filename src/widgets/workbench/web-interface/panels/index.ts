@@ -4,9 +4,11 @@ import { CLUSTER_AREA } from './cluster/index.ts';
 import { GUESTS_AREA } from './guests/index.ts';
 import { HA_AREA } from './ha/index.ts';
 import { NODE_AREA } from './node/index.ts';
+import { OVERVIEW_AREA } from './overview/index.ts';
 import { STORAGE_AREA } from './storage/index.ts';
 
 export const AREAS: readonly Area[] = [
+  OVERVIEW_AREA,
   CLUSTER_AREA,
   STORAGE_AREA,
   GUESTS_AREA,

@@ -1,19 +1,25 @@
-/** The resource tree: one entry has the focus and is selected; arrows, Home, End and typing as in every tree. */
-import { useRef, useState } from 'preact/hooks';
-import { isSelected, useTabStops } from '../../../ui/frame/useTabStops.ts';
-import { MarkIcon } from '../MarkIcon.tsx';
-import type { ClusterViewTexts } from '../texts.ts';
-import { FillBar, Icon } from './Icon.tsx';
-import type { TreeItem } from './item.ts';
+/** The resource tree. It has the focus itself and names its selected entry, so that entries can come and go. */
+import { ChevronDown, ChevronRight } from 'lucide-preact';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { controlOf } from '../../../../course/clicks/browser.ts';
+import { DATACENTER } from '../../../../course/clicks/menus.ts';
+import { useControls } from '../controls.ts';
+import type { Anchor } from '../frame/place.ts';
+import { Icon } from '../Icon.tsx';
+import { ITEM_ICONS } from '../icons.ts';
+import { MarkSign } from '../MarkSign.tsx';
+import { useRowWindow } from '../useRowWindow.ts';
+import { resourceOf, type TreeItem, tipOf } from './item.ts';
 import { moveInTree, typedTo, visibleItems } from './keys.ts';
 import './tree.css';
 
 interface Props {
-  readonly text: ClusterViewTexts;
   readonly label: string;
   readonly items: readonly TreeItem[];
+  /** A resource or a folder. */
   readonly selected: string;
-  readonly onSelect: (id: string) => void;
+  readonly onOpen: () => void;
+  readonly onMenu: (tree: HTMLElement, at: Anchor) => void;
 }
 
 /** Letters typed within this time belong to one name. */
@@ -30,58 +36,116 @@ function useTyping(): (event: KeyboardEvent) => string | undefined {
   };
 }
 
-export function Tree({ text, label: treeLabel, items, selected, onSelect }: Props) {
+const controlFor = ({ id }: TreeItem) => controlOf({ kind: 'tree', resource: resourceOf(id) });
+
+function Entry({ item, isFolded }: { readonly item: TreeItem; readonly isFolded: boolean }) {
+  const { text } = useControls();
+  const { kind, label, mark, used, hasChildren } = item;
+  return (
+    <>
+      <span class="pve-fold">
+        {hasChildren ? <Icon shape={isFolded ? ChevronRight : ChevronDown} /> : null}
+      </span>
+      <span class="pve-symbol" data-mark={mark}>
+        <Icon shape={ITEM_ICONS[kind]} />
+        {mark && mark !== 'stopped' && mark !== 'available' ? <MarkSign mark={mark} /> : null}
+        {used === undefined ? null : (
+          <span class="pve-fill" style={{ '--share': `${Math.round(100 * used)}%` }} />
+        )}
+      </span>
+      <span class="pve-label">{label}</span>
+      {mark ? <span class="sr-only"> {text(`mark.${mark}`)}</span> : null}
+    </>
+  );
+}
+
+export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
+  const { text, onGesture, marked } = useControls();
+  const id = useId();
   const [folded, setFolded] = useState<ReadonlySet<string>>(new Set());
-  const tree = useRef<HTMLDivElement>(null);
+  // In the Tag View, one guest can have several entries.
+  const [chosen, setChosen] = useState('');
   const typedWith = useTyping();
-  useTabStops(tree, '[role="treeitem"]', isSelected);
+  const own = items.filter((item) => resourceOf(item.id) === selected);
+  const current = own.find((item) => item.id === chosen) ?? own[0];
+  const wanted = (marked && items.find((item) => controlFor(item) === marked)) || current;
+  useEffect(() => {
+    const ancestors = new Set(wanted?.parent === undefined ? [] : [DATACENTER, wanted.parent]);
+    setFolded((before) => (before.isDisjointFrom(ancestors) ? before : before.difference(ancestors)));
+  }, [wanted?.id, wanted?.parent, marked]);
   const visible = visibleItems(items, folded);
-  const toggle = (id: string) => setFolded((before) => before.symmetricDifference(new Set([id])));
-  const goTo = (id: string) => {
-    const at = visible.findIndex((item) => item.id === id);
-    // First the focus: after a change the page would have to be laid out for it.
-    tree.current?.querySelectorAll<HTMLElement>('[role="treeitem"]')[at]?.focus();
-    onSelect(id);
+  const at = current ? visible.indexOf(current) : -1;
+  const { ref, onScroll, from, to } = useRowWindow<HTMLDivElement>(
+    visible.length,
+    wanted ? visible.indexOf(wanted) : -1,
+    wanted?.id,
+  );
+  const toggle = (entry: string) => setFolded((before) => before.symmetricDifference(new Set([entry])));
+  const select = (entry: string) => {
+    setChosen(entry);
+    onGesture({ kind: 'tree', resource: resourceOf(entry) });
+  };
+  const openMenu = (event: Event, anchor: Anchor | undefined) => {
+    event.preventDefault();
+    if (ref.current) onMenu(ref.current, anchor ?? ref.current.getBoundingClientRect());
   };
   const onKeyDown = (event: KeyboardEvent) => {
+    const { key, shiftKey } = event;
+    if (key === 'ContextMenu' || (key === 'F10' && shiftKey))
+      return openMenu(
+        event,
+        ref.current?.querySelector('[aria-selected="true"] .pve-label')?.getBoundingClientRect(),
+      );
+    if (key === 'Enter') return onOpen();
+    const here = visible[at]?.id ?? DATACENTER;
     const typed = typedWith(event);
-    const found = typed === undefined ? undefined : typedTo(typed, visible, selected);
-    const move = found === undefined ? moveInTree(event.key, visible, selected, folded) : undefined;
+    const found = typed === undefined ? undefined : typedTo(typed, visible, here);
+    const move = found === undefined ? moveInTree(key, visible, here, folded) : undefined;
     if (found === undefined && move === undefined) return;
     event.preventDefault();
-    if (move?.kind === 'toggle') toggle(selected);
-    else goTo(move?.id ?? found ?? selected);
+    if (move?.kind === 'toggle') toggle(here);
+    else select(move?.id ?? found ?? here);
   };
   return (
-    <div class="cv-tree" role="tree" aria-label={treeLabel} ref={tree}>
-      {visible.map(({ id, level, kind, label, mark, used, hasChildren }) => (
+    <div
+      class="pve-tree"
+      role="tree"
+      aria-label={label}
+      aria-activedescendant={at >= from && at < to ? `${id}-${at}` : undefined}
+      tabIndex={0}
+      style={{ '--before': from, '--after': visible.length - to }}
+      ref={ref}
+      onScroll={onScroll}
+      onKeyDown={onKeyDown}
+    >
+      {visible.slice(from, to).map((item, offset) => (
+        // biome-ignore lint/a11y/useKeyWithClickEvents lint/a11y/useFocusableInteractive: the tree has the focus and the keys
         <div
-          key={id}
-          class="cv-item"
+          key={item.id}
+          id={`${id}-${from + offset}`}
+          class="pve-item"
           role="treeitem"
-          aria-level={level}
-          aria-selected={id === selected}
-          aria-expanded={hasChildren ? !folded.has(id) : undefined}
-          tabIndex={-1}
-          style={{ '--level': level }}
-          data-mark={mark}
-          onKeyDown={onKeyDown}
-          onClick={() => {
-            if (hasChildren && id === selected) toggle(id);
-            onSelect(id);
+          aria-level={item.level}
+          aria-selected={item === current}
+          aria-expanded={item.hasChildren ? !folded.has(item.id) : undefined}
+          aria-description={item.row && tipOf(item.row, text)}
+          style={{ '--level': item.level }}
+          data-row
+          data-tip={item.row && tipOf(item.row, text)}
+          data-control={controlFor(item)}
+          onClick={({ target }) => {
+            if (item.hasChildren && target instanceof Element && target.closest('.pve-fold'))
+              return toggle(item.id);
+            select(item.id);
+            onOpen();
+          }}
+          onDblClick={() => item.hasChildren && toggle(item.id)}
+          onContextMenu={(event) => {
+            select(item.id);
+            openMenu(event, { left: event.clientX, top: event.clientY, bottom: event.clientY });
           }}
         >
-          <span class="cv-symbol" aria-hidden="true" title={mark && text(`mark.${mark}`)}>
-            <Icon kind={kind} />
-            {mark && mark !== 'stopped' ? (
-              <span class="cv-sign">
-                <MarkIcon mark={mark} />
-              </span>
-            ) : null}
-          </span>
-          {used === undefined ? null : <FillBar used={used} />}
-          <span class="cv-label">{label}</span>
-          {mark ? <span class="sr-only"> {text(`mark.${mark}`)}</span> : null}
+          <Entry item={item} isFolded={folded.has(item.id)} />
         </div>
       ))}
     </div>

@@ -1,9 +1,7 @@
 /** An entry of the resource tree, whichever view it stands in. */
+import type { LabelText } from '../../../../course/clicks/labels.ts';
 import type { GuestResourceRow, ResourceRow, StorageResourceRow } from '../../../../shell/api/resources.ts';
 import type { Mark } from '../marks.ts';
-
-/** Id of the tree's root. */
-export const DATACENTER = 'datacenter';
 
 /** What an entry is: each has its icon. */
 export type ItemKind = 'datacenter' | 'node' | 'qemu' | 'lxc' | 'template' | 'storage' | 'pool' | 'tag';
@@ -20,6 +18,8 @@ export interface TreeItem {
   readonly mark?: Mark;
   /** Used part of a storage, 0 to 1. */
   readonly used?: number;
+  /** Absent for folders and the root. */
+  readonly row?: ResourceRow;
   readonly hasChildren: boolean;
 }
 
@@ -71,6 +71,7 @@ export function itemOf(row: ResourceRow, parent: string, level: number, id: stri
   const used = row.type === 'storage' && row.maxdisk ? (row.disk ?? 0) / row.maxdisk : undefined;
   return {
     id,
+    row,
     parent,
     level,
     kind: kindOf(row),
@@ -81,13 +82,20 @@ export function itemOf(row: ResourceRow, parent: string, level: number, id: stri
   };
 }
 
+/** `Status: running, HA State: started`. */
+export function tipOf(row: ResourceRow, text: LabelText): string | undefined {
+  if (row.type === 'pool') return undefined;
+  const used = row.type === 'storage' && row.maxdisk ? (100 * (row.disk ?? 0)) / row.maxdisk : undefined;
+  const parts = [
+    `${text('status')}: ${row.status}`,
+    isGuest(row) && row.lock && `Config locked (${row.lock})`,
+    row.type !== 'storage' && row.hastate && `${text('haState')}: ${row.hastate}`,
+    used !== undefined && `${text('usage')}: ${used.toFixed(2)}%`,
+  ];
+  return parts.filter(Boolean).join(', ');
+}
+
 /** The resource that an entry stands for. */
 export function resourceOf(id: string): string {
   return /^(?:qemu|lxc)\/\d+/.exec(id)?.[0] ?? id;
-}
-
-/** The entry that is selected: the same resource in another view, the root when the chosen one is gone. */
-export function selectedIn(items: readonly TreeItem[], chosen: string): string {
-  const same = items.find(({ id }) => id === chosen);
-  return (same ?? items.find(({ id }) => resourceOf(id) === resourceOf(chosen)))?.id ?? DATACENTER;
 }

@@ -1,10 +1,10 @@
 /** The views of the resource tree: what stands in each, and below what. */
+import type { TreeView } from '../../../../course/clicks/browser.ts';
+import { DATACENTER } from '../../../../course/clicks/menus.ts';
 import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
 import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
 import type { ClusterViewTexts } from '../texts.ts';
-import { DATACENTER, type ItemKind, isGuest, itemOf, resourceOf, type TreeItem } from './item.ts';
-
-export type TreeView = 'server' | 'folder' | 'storage' | 'pool' | 'tag';
+import { type ItemKind, isGuest, itemOf, type TreeItem } from './item.ts';
 
 /** The views of a release, in the order of the selector. Storage View went with 7.4, Tag View came with 8.3. */
 export function viewsOf(isAtLeast: (release: string) => boolean): TreeView[] {
@@ -128,10 +128,4 @@ export function treeOf(
     ...below,
     ...loose,
   ];
-}
-
-/** The row of the API that an entry shows; undefined for the root and for folders. */
-export function rowOf(rows: readonly ResourceRow[], id: string): ResourceRow | undefined {
-  const resource = resourceOf(id);
-  return rows.find((row) => row.id === resource);
 }

@@ -1,10 +1,10 @@
 /** Datacenter > Search: everything there is; below a folder, what stands in it. */
-import type { ResourceRow } from '../../../../shell/api/resources.ts';
-import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
-import type { Page, Table } from '../panel.ts';
-import { isGuest, markOf, nameOf } from '../tree/item.ts';
-import { NOTHING, shareCell, uptimeText } from '../values.ts';
-import type { Viewer } from '../viewer.ts';
+import type { ResourceRow } from '../../../../../shell/api/resources.ts';
+import { readList } from '../../../../../simulator/pmxcfs/section-config.ts';
+import type { Table } from '../../panel.ts';
+import { isGuest, markOf, nameOf } from '../../tree/item.ts';
+import { NOTHING, shareCell, uptimeText } from '../../values.ts';
+import type { Viewer } from '../../viewer.ts';
 
 type Load = Partial<Record<'cpu' | 'mem' | 'maxmem' | 'disk' | 'maxdisk' | 'uptime', number>>;
 
@@ -12,6 +12,7 @@ export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], tit
   return {
     kind: 'table',
     title,
+    hidesTitle: true,
     head: [
       text('type'),
       text('description'),
@@ -39,9 +40,4 @@ export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], tit
       };
     }),
   };
-}
-
-export function searchPage(viewer: Viewer, rows: readonly ResourceRow[]): Page {
-  const title = viewer.text('search');
-  return { id: 'search', title, parts: () => [objectsTable(viewer, rows, title)] };
 }

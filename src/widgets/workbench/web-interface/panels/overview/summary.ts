@@ -1,11 +1,12 @@
 /** Datacenter > Summary: Health, Guests, Resources, Nodes. */
-import { type ClusterStatusRow, clusterStatus } from '../../../../shell/api/cluster-status.ts';
-import type { GuestResourceRow, NodeResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
-import type { Page, Part, Table, Tile, Tiles } from '../panel.ts';
-import { isGuest } from '../tree/item.ts';
-import { NOTHING, ofText, shareCell, uptimeText, yesCell } from '../values.ts';
-import type { Viewer } from '../viewer.ts';
-import { cephTile } from './ceph/status.ts';
+import type { Context } from '../../../../../course/clicks/action.ts';
+import { type ClusterStatusRow, clusterStatus } from '../../../../../shell/api/cluster-status.ts';
+import type { GuestResourceRow, NodeResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
+import type { Part, Table, Tile, Tiles } from '../../panel.ts';
+import { isGuest } from '../../tree/item.ts';
+import { NOTHING, ofText, shareCell, uptimeText, yesCell } from '../../values.ts';
+import type { Viewer } from '../../viewer.ts';
+import { cephTile } from '../ceph/status.ts';
 
 type MemberRow = Extract<ClusterStatusRow, { type: 'node' }>;
 
@@ -139,7 +140,8 @@ function nodesTable(
   };
 }
 
-function partsOf(viewer: Viewer, rows: readonly ResourceRow[]): Part[] {
+export function summaryParts(viewer: Context): Part[] {
+  const rows = viewer.resources;
   const status = clusterStatus(viewer.world, viewer.host);
   const members = status.filter((row) => row.type === 'node');
   const nodes = rows.filter((row) => row.type === 'node');
@@ -149,8 +151,4 @@ function partsOf(viewer: Viewer, rows: readonly ResourceRow[]): Part[] {
     resources(viewer, rows, nodes),
     nodesTable(viewer, members, nodes),
   ];
-}
-
-export function summaryPage(viewer: Viewer, rows: readonly ResourceRow[]): Page {
-  return { id: 'summary', title: viewer.text('summary'), parts: () => partsOf(viewer, rows) };
 }

@@ -1,0 +1,94 @@
+/** One node's web interface: the page of its browser tab. */
+import { batch } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/clicks/browser.ts';
+import { isAnswering } from '../../../course/clicks/press.ts';
+import { makeGesture } from '../../../course/clicks/run.ts';
+import { latestRequest } from '../../../shell/requests.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { browserOf } from '../browser.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+import { deskOf } from '../terminal/desk.ts';
+import { clickStageOf } from './click-stage.ts';
+import { ControlsContext } from './controls.ts';
+import { CommandBar } from './frame/CommandBar.tsx';
+import { NotResponding } from './frame/NotResponding.tsx';
+import { Tooltip } from './frame/Tooltip.tsx';
+import { useFocusFallback } from './frame/useFocusFallback.ts';
+import { Windows } from './frame/Windows.tsx';
+import { Workspace } from './frame/Workspace.tsx';
+import { existingPart, pictureOf } from './picture.ts';
+import { clusterViewTexts } from './texts.ts';
+import { useWorldChanges } from './useWorldChanges.ts';
+import { watchRequests } from './watch-requests.ts';
+import './web-interface.css';
+
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly host: string;
+  /** The Shell page of the selected node. Without it, the Shell is not simulated. */
+  readonly shell?: ComponentChildren;
+  /** For a parent that keeps the tab in front itself. */
+  readonly onTab?: (host: string) => void;
+}
+
+export default function WebInterface({ lang, scene, host, shell, onTab }: Props) {
+  const text = useMemo(() => clusterViewTexts(lang), [lang]);
+  const root = useRef<HTMLDivElement>(null);
+  const { state, marker, isScripted } = browserOf(scene);
+  const changes = useWorldChanges(scene);
+  const { world } = scene;
+  const stored = tabOf(state.value, host);
+  // The World is changed in place, so a gesture between two repaints must not meet an older picture.
+  const picture = useMemo(
+    () => (world && isAnswering(world, host) ? pictureOf({ world, host, text }, stored.view) : undefined),
+    [world, host, text, stored.view, changes, scene.version.peek()],
+  );
+  const tab = useMemo(() => (picture ? existingPart(picture, stored) : stored), [picture, stored]);
+  const shown = useRef({ stored, tab });
+  shown.current = { stored, tab };
+  const marked = marker.value?.control;
+  const takesFocus = !isScripted.value;
+  const controls = useMemo(() => {
+    const onGesture = (gesture: Gesture) => {
+      deskOf(scene, Object.keys(scene.world?.os ?? {})).onHands?.();
+      if (onTab && gesture.kind === 'tab') return onTab(gesture.host);
+      const before = state.peek();
+      // The gesture is meant for what the person sees, which leaves out what has vanished.
+      const seen = before.tabs[host] === shown.current.stored ? shown.current.tab : {};
+      batch(() => {
+        state.value = { ...withTab(before, host, seen), front: host };
+        makeGesture(clickStageOf(scene, lang), gesture);
+        if (onTab) state.value = { ...state.peek(), front: before.front };
+      });
+    };
+    const onView = (view: TreeView) => {
+      state.value = withTab(state.peek(), host, { view });
+    };
+    return { text, onGesture, onView, menu: tab.menu, marked, takesFocus };
+  }, [scene, host, text, tab.menu, marked, takesFocus]);
+  useEffect(() => watchRequests(scene, text), [scene]);
+  useFocusFallback(root, takesFocus);
+  const hasWindow = (tab.dialog ?? tab.task ?? tab.error) !== undefined;
+  const revision = `${changes}:${world && latestRequest(world)?.number}`;
+  return (
+    <div class="pve not-content" ref={root} data-pagefind-ignore>
+      <ControlsContext.Provider value={controls}>
+        <div class="pve-stage" key={host}>
+          {picture ? (
+            <>
+              <Workspace picture={picture} tab={tab} shell={shell} revision={revision} isInert={hasWindow} />
+              <Windows picture={picture} tab={tab} />
+            </>
+          ) : (
+            world && <NotResponding world={world} host={host} />
+          )}
+        </div>
+        <CommandBar world={world} />
+      </ControlsContext.Provider>
+      <Tooltip root={root} />
+    </div>
+  );
+}

@@ -1,0 +1,20 @@
+import { type Context, isEnabled } from '../../../course/clicks/action.ts';
+import type { Gesture } from '../../../course/clicks/browser.ts';
+import type { Label } from '../../../course/clicks/labels.ts';
+import type { Tool } from './panel.ts';
+
+/** A tool as it is drawn. */
+export interface Button {
+  readonly label: string;
+  /** Undefined if it is not simulated. */
+  readonly gesture: Gesture | undefined;
+  readonly isEnabled: boolean;
+  readonly menu?: Label | undefined;
+}
+
+export function buttonOf(tool: Tool, context: Context): Button {
+  const { menu } = tool;
+  if (!('id' in tool)) return { label: tool.label, menu, gesture: undefined, isEnabled: false };
+  const gesture = { kind: 'button', action: tool.id } as const;
+  return { label: context.text(tool.label), menu, gesture, isEnabled: isEnabled(tool, context) };
+}

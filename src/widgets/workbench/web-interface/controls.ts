@@ -1,0 +1,31 @@
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { Gesture, TreeView } from '../../../course/clicks/browser.ts';
+import type { LabelText } from '../../../course/clicks/labels.ts';
+
+/** What every control of the interface needs. */
+export interface Controls {
+  readonly text: LabelText;
+  readonly onGesture: (gesture: Gesture) => void;
+  /** Changes the tree's view for the marker, which is no gesture of a person. */
+  readonly onView: (view: TreeView) => void;
+  /** The open drop-down button. */
+  readonly menu: string | undefined;
+  /** The `data-control` that the marker points at. Lists unfold and scroll to it. */
+  readonly marked: string | undefined;
+  readonly takesFocus: boolean;
+}
+
+export const ControlsContext = createContext<Controls | undefined>(undefined);
+
+export function useControls(): Controls {
+  const controls = useContext(ControlsContext);
+  if (!controls) throw new Error('A control of the web interface was rendered outside of it.');
+  return controls;
+}
+
+/** The attributes of a control that exists only in the real interface. */
+export function notSimulated(text: LabelText) {
+  const note = text('notSimulated');
+  return { 'aria-disabled': true, 'aria-description': note, 'data-tip': note };
+}

@@ -1,0 +1,33 @@
+/** The command that does the same as the latest action, and its result. */
+import { latestRequest, requestError } from '../../../../shell/requests.ts';
+import type { ShellWorld } from '../../../../shell/types.ts';
+import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
+import { useControls } from '../controls.ts';
+import { MarkSign } from '../MarkSign.tsx';
+
+export function CommandBar({ world }: { readonly world: ShellWorld | undefined }) {
+  const { text } = useControls();
+  const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
+  const request = world && latestRequest(world);
+  const error = request && requestError(world, request)?.split('\n')[0];
+  const isRunning = request?.exitCode === undefined;
+  return (
+    <div class="pve-command" role="status" ref={ref} tabIndex={tabIndex}>
+      {request ? (
+        <>
+          <p>
+            {text('sameAs')} <code>{`${request.host}# ${request.line}`}</code>
+          </p>
+          <p>
+            <MarkSign mark={error === undefined ? (isRunning ? 'running' : 'available') : 'error'} />
+            {error === undefined
+              ? text(isRunning ? 'mark.running' : 'ok')
+              : text('failed', { status: error })}
+          </p>
+        </>
+      ) : (
+        <p>{text('noCommand')}</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+/** The menu of the selected resource. A group is folded at first if none of its entries is simulated. */
+import { ChevronDown, ChevronRight } from 'lucide-preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { controlOf } from '../../../../course/clicks/browser.ts';
+import type { PageId } from '../../../../course/clicks/menus.ts';
+import { isSelected, useTabStops } from '../../../ui/frame/useTabStops.ts';
+import { notSimulated, useControls } from '../controls.ts';
+import { Icon } from '../Icon.tsx';
+import { pageIcon } from '../icons.ts';
+import { moveFocus } from '../list-keys.ts';
+import type { MenuItem } from '../picture.ts';
+import { scrollWithin } from '../reveal.ts';
+
+const TABS = '[role="tab"]';
+
+interface Props {
+  readonly label: string;
+  readonly items: readonly MenuItem[];
+  readonly page: PageId | undefined;
+  /** The id of the element that shows the page. */
+  readonly pageId: string;
+}
+
+export function PageMenu({ label, items, page, pageId }: Props) {
+  const { text, onGesture, marked } = useControls();
+  const ref = useRef<HTMLDivElement>(null);
+  const [chosen, setChosen] = useState<Partial<Record<PageId, boolean>>>({});
+  useTabStops(ref, TABS, isSelected);
+  useEffect(() => {
+    const open = ref.current?.querySelector('[aria-selected="true"]');
+    if (open) scrollWithin(open, ref.current?.parentElement ?? null);
+  }, [page]);
+  const childrenOf = (id: PageId) => items.filter(({ parent }) => parent === id);
+  const isNeeded = ({ id }: MenuItem) => id === page || controlOf({ kind: 'page', page: id }) === marked;
+  const isOpen = (id: PageId) =>
+    childrenOf(id).some(isNeeded) || (chosen[id] ?? childrenOf(id).some(({ isSimulated }) => isSimulated));
+  const setOpen = (id: PageId, value: boolean) => setChosen({ ...chosen, [id]: value });
+  return (
+    <div
+      class="pve-menu"
+      role="tablist"
+      aria-label={label}
+      aria-orientation="vertical"
+      ref={ref}
+      onKeyDown={(event) => {
+        const isRow = getComputedStyle(event.currentTarget).flexDirection === 'row';
+        const next =
+          moveFocus(event, TABS, 'vertical') ?? (isRow ? moveFocus(event, TABS, 'horizontal') : undefined);
+        const item = items.find(({ id }) => id === next?.dataset.page);
+        if (item?.isSimulated) onGesture({ kind: 'page', page: item.id });
+      }}
+    >
+      {items.map(({ id, parent, isSimulated }) => {
+        if (parent !== undefined && !isOpen(parent)) return null;
+        const isGroup = childrenOf(id).length > 0;
+        return (
+          <button
+            key={id}
+            type="button"
+            role="tab"
+            class={parent === undefined ? 'pve-entry' : 'pve-entry is-child'}
+            tabIndex={-1}
+            aria-selected={id === page}
+            aria-expanded={isGroup ? isOpen(id) : undefined}
+            aria-controls={id === page ? pageId : undefined}
+            data-page={id}
+            data-control={controlOf({ kind: 'page', page: id })}
+            {...(isSimulated ? {} : notSimulated(text))}
+            onClick={({ target }) => {
+              const isOnArrow = target instanceof Element && target.closest('.pve-fold') !== null;
+              const opensPage = isSimulated && !isOnArrow;
+              if (isGroup) setOpen(id, opensPage || !isOpen(id));
+              if (opensPage) onGesture({ kind: 'page', page: id });
+            }}
+            onKeyDown={({ key }) => {
+              if (isGroup && (key === 'ArrowRight' || key === 'ArrowLeft')) setOpen(id, key === 'ArrowRight');
+            }}
+          >
+            <Icon shape={pageIcon(id)} />
+            {text(`page.${id}`)}
+            {isGroup ? (
+              <span class="pve-fold">
+                <Icon shape={isOpen(id) ? ChevronDown : ChevronRight} />
+              </span>
+            ) : null}
+          </button>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** The selected resource: its title bar, its menu and the open page. */
+import type { ComponentChildren } from 'preact';
+import { useId } from 'preact/hooks';
+import { kindOf } from '../../../../course/clicks/menus.ts';
+import { Parts } from '../parts/Parts.tsx';
+import type { Panel } from '../picture.ts';
+import { PageMenu } from './PageMenu.tsx';
+import { Toolbar } from './Toolbar.tsx';
+
+interface Props {
+  readonly panel: Panel;
+  readonly resource: string;
+  readonly row: string | undefined;
+  readonly shell: ComponentChildren;
+}
+
+export function PanelView({ panel, resource, row, shell }: Props) {
+  const { context, title, buttons, menu, page, parts } = panel;
+  const id = useId();
+  return (
+    <div class="pve-panel" data-part="panel">
+      <div class="pve-title">
+        <p>{title}</p>
+        <Toolbar label={title} buttons={buttons} hasIcons />
+      </div>
+      <PageMenu key={kindOf(resource)} label={title} items={menu} page={page} pageId={id} />
+      <div class="pve-page" id={id} role="tabpanel" aria-label={page && context.text(`page.${page}`)}>
+        {shell === undefined ? (
+          <Parts key={`${resource} ${page}`} parts={parts} context={{ ...context, row }} />
+        ) : (
+          <div class="pve-shell">{shell}</div>
+        )}
+      </div>
+    </div>
+  );
+}

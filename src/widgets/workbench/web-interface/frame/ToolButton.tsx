@@ -1,0 +1,36 @@
+import { controlOf } from '../../../../course/clicks/browser.ts';
+import type { Button } from '../buttons.ts';
+import { notSimulated, useControls } from '../controls.ts';
+import { Icon } from '../Icon.tsx';
+import { buttonIcon } from '../icons.ts';
+
+interface Props {
+  readonly class: string;
+  readonly button: Button;
+  readonly hasIcon: boolean;
+  readonly role?: 'menuitem';
+  /** Called before its gesture is made. */
+  readonly onPress?: () => void;
+}
+
+export function ToolButton({ button: { label, gesture, isEnabled }, hasIcon, onPress, ...rest }: Props) {
+  const { text, onGesture } = useControls();
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      // A button that opens a page leaves the marker to the menu's entry.
+      data-control={gesture?.kind === 'button' ? controlOf(gesture) : undefined}
+      {...rest}
+      {...(gesture ? { 'aria-disabled': !isEnabled } : notSimulated(text))}
+      onClick={() => {
+        if (!gesture || !isEnabled) return;
+        onPress?.();
+        onGesture(gesture);
+      }}
+    >
+      {hasIcon ? <Icon shape={buttonIcon(label, text)} /> : null}
+      {label}
+    </button>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Context } from '../../../../course/clicks/action.ts';
+import { notSimulated } from '../controls.ts';
+import { headerButtons } from '../picture.ts';
+import { Toolbar } from './Toolbar.tsx';
+
+export function TopBar({ version, context }: { readonly version: string; readonly context: Context }) {
+  const { text } = context;
+  return (
+    <div class="pve-header" data-part="tree">
+      <p class="pve-product">
+        {`Virtual Environment ${version} `}
+        <span>{text('simulated')}</span>
+      </p>
+      <button type="button" class="pve-search" tabIndex={-1} {...notSimulated(text)}>
+        {text('search')}
+      </button>
+      <Toolbar label={text('header')} buttons={headerButtons(context)} hasIcons />
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+/** The open windows of a tab, from the bottom: an action's dialog, the task viewer, an error. */
+import { contextOf, fillForm } from '../../../../course/clicks/action.ts';
+import { findAction } from '../../../../course/clicks/actions/index.ts';
+import type { NodeTab, OpenDialog } from '../../../../course/clicks/browser.ts';
+import { useControls } from '../controls.ts';
+import { DialogView } from '../dialog/DialogView.tsx';
+import { Window } from '../dialog/Window.tsx';
+import { MarkSign } from '../MarkSign.tsx';
+import { Parts } from '../parts/Parts.tsx';
+import { type Picture, windowOf } from '../picture.ts';
+import { taskView } from '../task-log.ts';
+import { TaskViewer } from './TaskViewer.tsx';
+
+interface Props {
+  readonly picture: Picture;
+  readonly tab: NodeTab;
+}
+
+function useWindowProps() {
+  const { text, onGesture, takesFocus } = useControls();
+  return { closeLabel: text('close'), takesFocus, onClose: () => onGesture({ kind: 'close' }) };
+}
+
+function ActionWindow({ picture, tab, dialog }: Props & { readonly dialog: OpenDialog }) {
+  const { text, onGesture, takesFocus } = useControls();
+  const shared = useWindowProps();
+  const action = findAction(dialog.action);
+  if (!action) return null;
+  const context = contextOf(picture, dialog, picture.resources);
+  const filled = fillForm(action, context, dialog.entered);
+  if (filled)
+    return (
+      <DialogView
+        text={text}
+        dialog={dialog}
+        shown={{ action, context, filled }}
+        isSending={tab.sent !== undefined}
+        takesFocus={takesFocus}
+        onGesture={onGesture}
+      />
+    );
+  const { title = text(action.label), parts = [] } = windowOf(action.id, context) ?? {};
+  return (
+    <Window {...shared} title={title} size="wide">
+      <Parts parts={parts} context={context} isInWindow />
+    </Window>
+  );
+}
+
+export function Windows({ picture, tab }: Props) {
+  const { text } = picture;
+  const { dialog, error } = tab;
+  const shared = useWindowProps();
+  const task = tab.task === undefined ? undefined : taskView(picture, tab.task);
+  const ok = (
+    <button type="button" class="pve-button is-primary" onClick={shared.onClose}>
+      {text('ok')}
+    </button>
+  );
+  return (
+    <>
+      {dialog ? (
+        <div inert={(task ?? error) !== undefined}>
+          <ActionWindow key={dialog.action} picture={picture} tab={tab} dialog={dialog} />
+        </div>
+      ) : null}
+      {task ? (
+        <div inert={error !== undefined}>
+          <Window {...shared} title={task.title} size="wide">
+            <TaskViewer task={task} context={contextOf(picture, tab, picture.resources)} />
+          </Window>
+        </div>
+      ) : null}
+      {error === undefined ? null : (
+        <Window {...shared} title={text('mark.error')} size="narrow" footer={ok}>
+          <p class="pve-error" role="alert">
+            <MarkSign mark="error" />
+            {error}
+          </p>
+        </Window>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,27 @@
+import type { Context } from '../../../../../course/clicks/action.ts';
+import type { ResourceRow } from '../../../../../shell/api/resources.ts';
+import type { Area } from '../../panel.ts';
+import { objectsTable } from './search.ts';
+import { summaryParts } from './summary.ts';
+
+function membersOf({ resources, selected }: Context): ResourceRow[] {
+  const pool = selected?.type === 'pool' ? selected.pool : undefined;
+  return resources.filter((row) => row.type !== 'pool' && row.type !== 'node' && row.pool === pool);
+}
+
+function onNode({ resources, node }: Context): ResourceRow[] {
+  return resources.filter((row) => row.type !== 'pool' && row.type !== 'node' && row.node === node);
+}
+
+const search = (context: Context, rows = context.resources) => [
+  objectsTable(context, rows, context.text('search')),
+];
+
+export const OVERVIEW_AREA: Area = {
+  pages: {
+    datacenter: { search, summary: summaryParts },
+    folder: { search },
+    node: { search: (context) => search(context, onNode(context)) },
+    pool: { members: (context) => [objectsTable(context, membersOf(context), context.text('members'))] },
+  },
+};

@@ -1,0 +1,16 @@
+/** A value in a table, with its bar or its sign. */
+import { MarkSign } from '../MarkSign.tsx';
+import type { Cell } from '../panel.ts';
+import { ShareBar } from './ShareBar.tsx';
+
+export function CellView({ cell }: { readonly cell: Cell }) {
+  if (typeof cell === 'string') return <>{cell}</>;
+  const { text, mark, share } = cell;
+  const words = (
+    <>
+      {mark ? <MarkSign mark={mark} isNamed={text === ''} /> : null}
+      {text}
+    </>
+  );
+  return share === undefined ? words : <ShareBar share={share}>{words}</ShareBar>;
+}

@@ -1,0 +1,123 @@
+/** A grid with one selected row. The grid itself has the focus, so that rows can come and go. */
+import { ChevronRight } from 'lucide-preact';
+import { useId } from 'preact/hooks';
+import { controlOf } from '../../../../course/clicks/browser.ts';
+import { useControls } from '../controls.ts';
+import { Icon } from '../Icon.tsx';
+import { indexAfterKey } from '../list-keys.ts';
+import type { Row, Table } from '../panel.ts';
+import { useRowWindow } from '../useRowWindow.ts';
+import { CellView } from './CellView.tsx';
+
+interface Props {
+  readonly table: Table;
+  readonly selected: string | undefined;
+  /** For a selection of its own. Without it, selecting a row is a gesture. */
+  readonly onSelect?: ((row: string) => void) | undefined;
+}
+
+const rowControl = ({ id }: Row) => controlOf({ kind: 'row', row: id });
+const taskControl = ({ upid }: Row) => upid && controlOf({ kind: 'task', upid });
+
+/** Stands for the rows that are not rendered. */
+function Gap({ rows }: { readonly rows: number }) {
+  return rows > 0 ? <tbody class="pve-gap" style={{ '--rows': rows }} /> : null;
+}
+
+function resultOf({ upid, cells }: Row) {
+  const status = cells.at(-1);
+  return upid !== undefined && typeof status === 'object' ? status.mark : undefined;
+}
+
+export function Grid({ table, selected, onSelect }: Props) {
+  const { text, onGesture, marked } = useControls();
+  const { title, head, rows, open, minor = [] } = table;
+  const id = useId();
+  const at = rows.findIndex((row) => row.id === selected);
+  const markedAt = marked
+    ? rows.findIndex((row) => [rowControl(row), taskControl(row)].includes(marked))
+    : -1;
+  const wanted = markedAt < 0 ? at : markedAt;
+  const { ref, onScroll, from, to, isWindowed } = useRowWindow<HTMLDivElement>(
+    rows.length,
+    wanted,
+    rows[wanted]?.id,
+  );
+  const select = (row: Row) => (onSelect ? onSelect(row.id) : onGesture({ kind: 'row', row: row.id }));
+  const activate = ({ upid }: Row) => {
+    if (upid !== undefined) onGesture({ kind: 'task', upid });
+    else if (open) onGesture({ kind: 'button', action: open.id });
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const isChoice = event.key === 'Enter' || event.key === ' ';
+    const row = rows[isChoice ? Math.max(0, at) : (indexAfterKey(event.key, at, rows.length) ?? -1)];
+    if (!row) return;
+    event.preventDefault();
+    if (event.key === 'Enter' && at >= 0) activate(row);
+    else select(row);
+  };
+  const classOf = (column: number) => (minor.includes(column) ? 'pve-minor' : undefined);
+  const headRows = head ? 1 : 0;
+  return (
+    <div class={isWindowed ? 'pve-grid is-long' : 'pve-grid'} ref={ref} onScroll={onScroll}>
+      <table
+        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: ARIA's grid pattern builds on a table
+        role="grid"
+        aria-label={title}
+        aria-rowcount={rows.length + headRows}
+        aria-activedescendant={at >= from && at < to ? `${id}-${at}` : undefined}
+        tabIndex={0}
+        onKeyDown={onKeyDown}
+      >
+        {head ? (
+          <thead>
+            <tr aria-rowindex={1}>
+              {head.map((name, column) =>
+                name === '' ? (
+                  <td key={column} />
+                ) : (
+                  <th key={column} scope="col" class={classOf(column)}>
+                    {name}
+                  </th>
+                ),
+              )}
+            </tr>
+          </thead>
+        ) : null}
+        <Gap rows={from} />
+        <tbody>
+          {rows.slice(from, to).map((row, offset) => (
+            <tr
+              key={row.id}
+              id={`${id}-${from + offset}`}
+              aria-rowindex={from + offset + headRows + 1}
+              aria-selected={row.id === selected}
+              data-row
+              data-result={resultOf(row)}
+              data-control={onSelect ? taskControl(row) : rowControl(row)}
+              style={row.level ? { '--level': row.level } : undefined}
+              onClick={({ target }) => {
+                select(row);
+                if (target instanceof Element && target.closest('.pve-open')) activate(row);
+              }}
+              onDblClick={() => activate(row)}
+            >
+              {row.cells.map((cell, column) => (
+                <td key={column} class={classOf(column)}>
+                  {row.upid !== undefined && column === 0 ? (
+                    <span class="pve-open" data-tip={text('taskViewer')}>
+                      <Icon shape={ChevronRight} />
+                    </span>
+                  ) : null}
+                  <CellView cell={cell} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+        <Gap rows={rows.length - to} />
+      </table>
+      {rows.length === 0 ? <p class="pve-empty">{text('empty')}</p> : null}
+    </div>
+  );
+}

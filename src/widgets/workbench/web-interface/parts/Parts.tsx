@@ -1,0 +1,115 @@
+/** The parts of a page or a window. */
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Context } from '../../../../course/clicks/action.ts';
+import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
+import { buttonOf } from '../buttons.ts';
+import { Toolbar } from '../frame/Toolbar.tsx';
+import { MarkSign } from '../MarkSign.tsx';
+import type { Log, Part, Table } from '../panel.ts';
+import { CellView } from './CellView.tsx';
+import { Grid } from './Grid.tsx';
+import './parts.css';
+import { TileRow } from './TileRow.tsx';
+
+interface Props {
+  readonly context: Context;
+  /** A window keeps its own selection, so that the page behind it keeps its row. */
+  readonly isInWindow?: boolean;
+}
+
+function Facts({ table: { title, rows } }: { readonly table: Table }) {
+  return (
+    <table class="pve-facts" aria-label={title}>
+      <tbody>
+        {rows.map(({ id, cells: [name = '', ...values] }) => (
+          <tr key={id}>
+            <th scope="row">
+              <CellView cell={name} />
+            </th>
+            {values.map((cell, column) => (
+              <td key={column}>
+                <CellView cell={cell} />
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function TablePart({ table, context, isInWindow }: Props & { readonly table: Table }) {
+  const [own, setOwn] = useState<string>();
+  const { title, head, rows, tools = [], open, hidesTitle } = table;
+  // The selected row may have gone, or belong to another table of the page.
+  const row = rows.find(({ id }) => id === (isInWindow ? own : context.row))?.id;
+  const isGrid =
+    head !== undefined || open !== undefined || tools.some((tool) => 'id' in tool && tool.needsRow);
+  const buttons = tools.map((tool) => buttonOf(tool, isInWindow ? context : { ...context, row }));
+  return (
+    <div class={hidesTitle ? 'pve-part is-bare' : 'pve-part'}>
+      {hidesTitle ? null : <p class="pve-heading">{title}</p>}
+      {buttons.length > 0 ? <Toolbar label={title} buttons={buttons} /> : null}
+      {isGrid ? (
+        <Grid table={table} selected={row} onSelect={isInWindow ? setOwn : undefined} />
+      ) : (
+        <Facts table={table} />
+      )}
+    </div>
+  );
+}
+
+/** Stays at its end unless the reader has scrolled up. */
+function LogPart({ log: { title, lines } }: { readonly log: Log }) {
+  const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
+  const isFollowing = useRef(true);
+  const content = lines.join('\n');
+  useLayoutEffect(() => {
+    if (isFollowing.current) ref.current?.scrollTo({ top: ref.current.scrollHeight });
+  }, [content]);
+  return (
+    <div
+      class="pve-log"
+      role="log"
+      aria-live="off"
+      aria-label={title}
+      ref={ref}
+      tabIndex={tabIndex}
+      onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
+        isFollowing.current = scrollHeight - scrollTop - clientHeight < 4;
+      }}
+    >
+      {content}
+    </div>
+  );
+}
+
+function PartView({ part, ...shared }: Props & { readonly part: Part }) {
+  switch (part.kind) {
+    case 'table':
+      return <TablePart table={part} {...shared} />;
+    case 'tiles':
+      return <TileRow part={part} />;
+    case 'log':
+      return <LogPart log={part} />;
+    case 'message':
+      return (
+        <p class="pve-message">
+          {part.mark ? <MarkSign mark={part.mark} /> : null}
+          {part.title}
+        </p>
+      );
+  }
+}
+
+export function Parts({ parts, ...shared }: Props & { readonly parts: readonly Part[] }) {
+  const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
+  return (
+    <div class="pve-parts" ref={ref} tabIndex={tabIndex}>
+      {parts.map((part, at) => (
+        // A title may contain the uptime, so it cannot be the key.
+        <PartView key={`${part.kind}:${at}`} part={part} {...shared} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+/** Bubbles up from a control that must be seen. A narrow interface then shows the pane that holds it. */
+export const REVEAL_EVENT = 'pve-reveal';
+
+/** How far to scroll so that `start` to `end` lies within `from` to `to`, the start first. */
+function distance(start: number, end: number, from: number, to: number): number {
+  return start < from ? start - from : Math.min(start - from, Math.max(0, end - to));
+}
+
+/** Like `scrollIntoView`, but only for the panes inside `scope`: the page stays where it is. */
+export function scrollWithin(element: Element, scope: Element | null): void {
+  for (let pane = element.parentElement; pane && pane !== scope; pane = pane.parentElement) {
+    if (!/auto|scroll/.test(getComputedStyle(pane).overflow)) continue;
+    const inner = element.getBoundingClientRect();
+    const outer = pane.getBoundingClientRect();
+    const scale = outer.width / pane.offsetWidth || 1;
+    pane.scrollTop += distance(inner.top, inner.bottom, outer.top, outer.bottom) / scale;
+    pane.scrollLeft += distance(inner.left, inner.right, outer.left, outer.right) / scale;
+  }
+}
+
+export function reveal(element: Element, scope: Element): void {
+  element.dispatchEvent(new Event(REVEAL_EVENT, { bubbles: true }));
+  requestAnimationFrame(() => scrollWithin(element, scope));
+}

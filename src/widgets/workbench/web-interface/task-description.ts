@@ -1,0 +1,97 @@
+/** How Proxmox VE words a task: `VM 100 - Start`. */
+import { isAtLeast, type Viewer } from '../../../course/clicks/action.ts';
+import type { Label } from '../../../course/clicks/labels.ts';
+import type { TaskRow } from '../../../shell/api/tasks.ts';
+
+/** Most types are one of these subjects and one of the verbs, in either order. */
+const SUBJECTS: Readonly<Record<string, string>> = {
+  qm: 'VM',
+  vz: 'CT',
+  ha: 'HA',
+  srv: 'SRV',
+  acme: 'ACME Account',
+  cephmon: 'Ceph Monitor',
+  cephmgr: 'Ceph Manager',
+  cephmds: 'Ceph Metadata Server',
+  cephosd: 'Ceph OSD',
+  cephpool: 'Ceph Pool',
+  cephfs: 'CephFS',
+};
+
+const VERBS: Readonly<Record<string, Label>> = {
+  start: 'start',
+  stop: 'stop',
+  shutdown: 'shutdown',
+  reboot: 'reboot',
+  migrate: 'migrate',
+  create: 'create',
+  destroy: 'destroy',
+  delsnapshot: 'task.deleteSnapshot',
+  snapshot: 'snapshot',
+  rollback: 'rollback',
+  restart: 'task.restart',
+  reload: 'task.reload',
+  reset: 'task.reset',
+  restore: 'task.restore',
+  clone: 'task.clone',
+  template: 'task.template',
+  config: 'task.configure',
+  pause: 'task.pause',
+  suspend: 'task.suspend',
+  resume: 'task.resume',
+  mount: 'task.mount',
+  umount: 'task.unmount',
+  move: 'task.moveDisk',
+  set: 'edit',
+  register: 'task.register',
+  deactivate: 'task.deactivate',
+  refresh: 'task.refresh',
+  update: 'task.update',
+};
+
+type Wording = readonly [subject: string, verb: Label];
+
+function irregular(viewer: Viewer, id: string): Readonly<Record<string, Wording>> {
+  const { text } = viewer;
+  const isBulk = isAtLeast(viewer, '8');
+  return {
+    qmigrate: ['VM', 'migrate'],
+    qmsuspend: ['VM', 'task.hibernate'],
+    resize: ['VM/CT', 'task.resize'],
+    move_volume: ['CT', 'task.moveVolume'],
+    push_file: ['CT', 'task.pushFile'],
+    pull_file: ['CT', 'task.pullFile'],
+    vzdump: id === '' ? ['', 'task.backupJob'] : ['VM/CT', 'page.backup'],
+    clustercreate: ['', 'createCluster'],
+    clusterjoin: ['', 'joinCluster'],
+    zfscreate: [text('task.zfsStorage'), 'create'],
+    zfsremove: ['ZFS Pool', 'remove'],
+    wipedisk: ['Device', 'task.wipeDisk'],
+    diskinit: ['Disk', 'task.initDisk'],
+    imgdel: ['', 'task.eraseData'],
+    download: [text('task.file'), 'task.download'],
+    aptupdate: ['', 'task.updatePackages'],
+    cephsetflags: ['', 'task.cephFlags'],
+    'auth-realm-sync': [text('task.realm'), 'task.sync'],
+    'auth-realm-sync-test': [text('task.realm'), 'task.syncPreview'],
+    startall: ['', isBulk ? 'task.bulkStart' : 'task.startAll'],
+    stopall: ['', isBulk ? 'task.bulkShutdown' : 'task.stopAll'],
+    migrateall: ['', isBulk ? 'task.bulkMigrate' : 'task.migrateAll'],
+  };
+}
+
+function regular(type: string): Wording | undefined {
+  for (const [word, verb] of Object.entries(VERBS)) {
+    const subject = type.includes(word) ? SUBJECTS[type.replace(word, '')] : undefined;
+    if (subject !== undefined) return [subject, verb];
+  }
+  return undefined;
+}
+
+/** As in Proxmox VE, an unknown type is shown as it is. */
+export function taskDescription(viewer: Viewer, { type, id }: Pick<TaskRow, 'type' | 'id'>): string {
+  const wording = irregular(viewer, id)[type] ?? regular(type);
+  if (!wording) return `${type} ${id}`.trim();
+  const [subject, verb] = wording;
+  return subject === '' ? viewer.text(verb) : `${`${subject} ${id}`.trim()} - ${viewer.text(verb)}`;
+}

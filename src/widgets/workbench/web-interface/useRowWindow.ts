@@ -1,0 +1,55 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+
+/** Shorter lists are rendered whole. */
+const WHOLE_MAX = 60;
+/** The window moves in steps, and reaches one step beyond each edge. */
+const STEP = 8;
+/** Enough for the first paint, before the list has been measured. */
+const FIRST_ROWS = 24;
+
+/**
+ * Of a long list of equally high rows (`[data-row]`) in a scrolling element, gives the range to render.
+ * The element scrolls to the row `wanted` whenever `cause` changes.
+ */
+export function useRowWindow<E extends HTMLElement>(count: number, wanted: number, cause: unknown) {
+  const ref = useRef<E>(null);
+  const [{ first, rows }, setRange] = useState({ first: 0, rows: FIRST_ROWS });
+  const isWindowed = count > WHOLE_MAX;
+  const rowHeight = () => {
+    const row = ref.current?.querySelector('[data-row]');
+    return (row && Number.parseFloat(getComputedStyle(row).height)) || undefined;
+  };
+  const onScroll = () => {
+    const height = isWindowed ? rowHeight() : undefined;
+    if (!ref.current || !height) return;
+    const next = {
+      first: Math.max(0, Math.floor(ref.current.scrollTop / height / STEP - 0.5) * STEP),
+      rows: Math.ceil(ref.current.clientHeight / height) + 2 * STEP,
+    };
+    setRange((before) => (before.first === next.first && before.rows === next.rows ? before : next));
+  };
+  useEffect(() => {
+    if (!isWindowed || !ref.current) return undefined;
+    const observer = new ResizeObserver(onScroll);
+    observer.observe(ref.current);
+    return () => observer.disconnect();
+  }, [isWindowed]);
+  useEffect(() => {
+    const list = ref.current;
+    if (!list || wanted < 0) return undefined;
+    // An observer also waits for a list in a hidden pane.
+    const observer = new ResizeObserver(() => {
+      const height = rowHeight();
+      if (!height || list.clientHeight === 0) return;
+      observer.disconnect();
+      const head = list.querySelector('thead')?.offsetHeight ?? 0;
+      const least = head + (wanted + 1) * height - list.clientHeight;
+      list.scrollTop = Math.min(Math.max(list.scrollTop, least), wanted * height);
+    });
+    observer.observe(list);
+    return () => observer.disconnect();
+  }, [cause, wanted < 0]);
+  const from = isWindowed ? Math.max(0, Math.min(first, count - rows)) : 0;
+  const to = isWindowed ? Math.min(count, from + rows) : count;
+  return { ref, onScroll, from, to, isWindowed };
+}

@@ -1,0 +1,33 @@
+import { effect, untracked } from '@preact/signals';
+import { withTab } from '../../../course/clicks/browser.ts';
+import type { LabelText } from '../../../course/clicks/labels.ts';
+import { withAnswers } from '../../../course/clicks/press.ts';
+import { findRequest } from '../../../shell/requests.ts';
+import { browserOf } from '../browser.ts';
+import type { ClusterScene } from '../scene/page-scenes.ts';
+
+const watched = new WeakSet<ClusterScene>();
+
+/**
+ * Gives the browser the answers to its requests, and stops waiting for those that an undo, a rewind or a new run has
+ * taken away. It lasts as long as the scene, because both also happen while the terminal is in front.
+ */
+export function watchRequests(scene: ClusterScene, text: LabelText): void {
+  if (watched.has(scene)) return;
+  watched.add(scene);
+  const { state } = browserOf(scene);
+  let seen = { generation: scene.generation.peek(), run: scene.runs.peek() };
+  effect(() => {
+    const now = { generation: scene.generation.value, run: scene.runs.value, version: scene.version.value };
+    const { world } = scene;
+    if (!world || scene.pending.value) return;
+    let browser = state.peek();
+    for (const [host, { sent }] of Object.entries(browser.tabs)) {
+      if (!sent || now.generation === seen.generation) continue;
+      if (now.run !== seen.run || !findRequest(world, sent.number))
+        browser = withTab(browser, host, { sent: undefined });
+    }
+    seen = now;
+    state.value = untracked(() => withAnswers(browser, world, text));
+  });
+}
