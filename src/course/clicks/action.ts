@@ -66,6 +66,8 @@ export interface Action {
   readonly copiedSample?: (context: Context, values: Values) => string;
   /** Its request joins commands with `&&`, and `recognize` reads all of them. */
   readonly readsChain?: boolean;
+  /** Its request includes this action's, so a path leaves that one out if it follows on the same node. */
+  readonly alsoDoes?: string;
 }
 
 export function contextOf(

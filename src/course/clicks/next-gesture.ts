@@ -23,7 +23,8 @@ function navigation(
 }
 
 function holds(field: Field, value: string, wanted: string): boolean {
-  if (field.kind === 'list') return itemsOf(value).sort().join() === itemsOf(wanted).sort().join();
+  if (field.kind === 'list' || field.kind === 'grid')
+    return itemsOf(value).sort().join() === itemsOf(wanted).sort().join();
   return value === ('options' in field ? wanted : fieldValue(field, { [field.name]: wanted }));
 }
 

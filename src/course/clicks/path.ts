@@ -3,7 +3,7 @@ import { nodesSeenBy } from '../../shell/api/membership.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Command, Condition, ScriptLine } from '../script/script.ts';
 import type { Click } from './action.ts';
-import { ACTIONS } from './actions/index.ts';
+import { ACTIONS, findAction } from './actions/index.ts';
 import { type ParsedCommand, type Statement, statementsOf } from './command-line.ts';
 import { type Gap, type Look, recognizeLook } from './looks.ts';
 import { DATACENTER } from './menus.ts';
@@ -95,9 +95,17 @@ function movesOf(command: Command, world: ShellWorld): Move[] {
   return typed && moves.every(({ kind }) => kind !== 'click') ? [{ ...typed, command }] : moves;
 }
 
+function isDoneBy(before: Move | undefined, move: Move): boolean {
+  if (before?.kind !== 'click' || move.kind !== 'click' || before.click.host !== move.click.host)
+    return false;
+  const included = findAction(before.click.action ?? '')?.alsoDoes;
+  return included !== undefined && included === move.click.action;
+}
+
 /** `world` is the cluster before the script, or at any time during it. */
 export function clickPath(lines: readonly ScriptLine[], world: ShellWorld): readonly Move[] {
-  return lines.flatMap((line): Move[] =>
+  const moves = lines.flatMap((line): Move[] =>
     line.kind === 'command' ? movesOf(line, world) : [{ kind: 'line', line }],
   );
+  return moves.filter((move, at) => !isDoneBy(moves[at - 1], move));
 }
