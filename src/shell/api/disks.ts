@@ -1,6 +1,6 @@
 import type { World } from '../../simulator/cluster.ts';
-import { disksOf } from '../../simulator/hardware/disks.ts';
-import type { Disk } from '../../simulator/hardware/types.ts';
+import { disksOf, findDisk } from '../../simulator/hardware/disks.ts';
+import type { Disk, Partition } from '../../simulator/hardware/types.ts';
 import { blockDevice, partitionDevice } from '../../simulator/os/block-devices.ts';
 import { contentsOf } from '../block-devices/contents.ts';
 import { smartDisk } from '../programs/block/smart-text.ts';
@@ -59,4 +59,26 @@ export function diskRows(world: World, node: string): DiskRow[] {
       wearout: 'N/A',
     }))
     .sort((a, b) => (a.devpath < b.devpath ? -1 : 1));
+}
+
+/** A partition in `/nodes/NODE/disks/list` with `include-partitions`. */
+export type PartitionRow = Pick<DiskRow, 'devpath' | 'used' | 'size'>;
+
+const PARTITION_USES: Readonly<Record<string, string>> = {
+  EF02: 'BIOS boot',
+  EF00: 'EFI',
+  BF07: 'ZFS reserved',
+};
+const CONTENT_USES: Readonly<Record<string, string>> = { zfs_member: 'ZFS', LVM2_member: 'LVM' };
+
+function partitionRow(world: World, node: string, disk: Disk, partition: Partition): PartitionRow {
+  const device = partitionDevice(disk, partition);
+  const content = contentsOf(world, node, device)?.type;
+  const used = PARTITION_USES[partition.type] ?? (content && (CONTENT_USES[content] ?? content));
+  return { devpath: device.path, used, size: device.sizeBytes };
+}
+
+export function partitionRows(world: World, node: string, devpath: string): PartitionRow[] {
+  const disk = findDisk(world, node, devpath.replace('/dev/', ''));
+  return disk?.partitions?.map((partition) => partitionRow(world, node, disk, partition)) ?? [];
 }

@@ -39,3 +39,13 @@ export function zfsPoolRows(world: World, node: string): ZfsPoolRow[] {
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
+
+const CONTAINER_VOLUME = /\/(?:subvol|basevol)-\d+-[^/]+$/;
+
+/** `/nodes/NODE/scan/zfs`: the pools and file systems that a storage can be made of. */
+export function zfsScan(world: World, node: string): string[] {
+  return Object.values(world.zfs[node]?.pools ?? {})
+    .flatMap(({ content }) => Object.entries(content.datasets))
+    .flatMap(([name, { type }]) => (type === 'filesystem' && !CONTAINER_VOLUME.test(name) ? [name] : []))
+    .sort();
+}

@@ -3,6 +3,8 @@ import type { Context } from '../kernel/types.ts';
 import type { Pool, ZfsHost, ZfsWorld } from './types.ts';
 
 export type ZfsContext = Context<ZfsWorld>;
+/** All that a view of a pool needs. */
+export type ZfsMoment = Pick<ZfsContext, 'world' | 'nowMs'>;
 
 /** What OpenZFS knows on this host; an empty one that nothing can be added to where there is none. */
 export function zfsOf(world: ZfsWorld, host: string): ZfsHost | undefined {

@@ -1,5 +1,5 @@
 /** `pvesm scan`: what of this node, or of a server, a storage could be made of. */
-import { zfsOf } from '../../../simulator/zfs/pool-state.ts';
+import { zfsScan } from '../../api/zfs-pools.ts';
 import { immediate } from '../../immediate.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
@@ -7,14 +7,8 @@ import type { Process } from '../../types.ts';
 import { membersOf } from '../lvm/members.ts';
 import { networkScans } from './scan-network.ts';
 
-/** File systems of containers are none. */
-const OF_GUEST = /\/(?:subvol|basevol)-\d+-[^/]+$/;
-
 function scanZfs({ ctx, host, out }: Process): number {
-  const datasets = Object.values(zfsOf(ctx.world, host)?.pools ?? {}).flatMap(({ content }) =>
-    Object.entries(content.datasets).flatMap(([name, { type }]) => (type === 'filesystem' ? [name] : [])),
-  );
-  for (const name of datasets.sort()) if (!OF_GUEST.test(name)) out(`${name}\n`);
+  for (const name of zfsScan(ctx.world, host)) out(`${name}\n`);
   return 0;
 }
 

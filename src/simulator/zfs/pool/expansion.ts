@@ -1,7 +1,7 @@
 /** Widening a raidz vdev by a disk: every block is moved to its place on one disk more (`vdev_raidz_attach_sync()`, reflow). */
 import { activated } from '../features.ts';
 import { leafSpeed } from '../leaf-speed.ts';
-import type { ZfsContext } from '../pool-state.ts';
+import type { ZfsContext, ZfsMoment } from '../pool-state.ts';
 import { atSpeed, doneAt, leftMs } from '../progress.ts';
 import { lengthOf } from '../ranges.ts';
 import { spreadOf } from '../readable.ts';
@@ -32,7 +32,7 @@ function speedNow(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): 
 }
 
 /** With the parameter for tests set, a reflow that is longer does not come to its end. */
-function isHeldBack(ctx: ZfsContext, host: string, { totalBytes }: Progress): boolean {
+function isHeldBack(ctx: ZfsMoment, host: string, { totalBytes }: Progress): boolean {
   const most = ctx.world.zfs[host]?.parameters.raidz_expand_max_reflow_bytes ?? 0;
   return most > 0 && totalBytes > most;
 }
@@ -72,7 +72,7 @@ function runningExpansion(pool: Pool): Expansion | undefined {
 }
 
 /** Bytes moved so far. A reflow that is held back stops one sector short of its end. */
-export function reflowedBytes(ctx: ZfsContext, host: string, pool: Pool): number {
+export function reflowedBytes(ctx: ZfsMoment, host: string, pool: Pool): number {
   const { expansion } = pool;
   if (!expansion) return 0;
   const done = doneAt(expansion.progress, ctx.nowMs);

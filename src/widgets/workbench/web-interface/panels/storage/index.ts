@@ -1,3 +1,21 @@
 import type { Area } from '../../panel.ts';
+import { disksPage, smartWindow } from './disks.ts';
+import { contentPage, isOtherContent, storageListPage, storageSummary } from './storage.ts';
+import { poolWindow, zfsPage } from './zfs.ts';
 
-export const STORAGE_AREA: Area = { pages: {} };
+export const STORAGE_AREA: Area = {
+  pages: {
+    datacenter: { storage: storageListPage },
+    node: { disks: disksPage, zfs: zfsPage },
+    storage: {
+      summary: storageSummary,
+      backups: (context) => contentPage(context, 'backups'),
+      'vm-disks': (context) => contentPage(context, 'vm-disks'),
+      'ct-volumes': (context) => contentPage(context, 'ct-volumes'),
+      'iso-images': (context) => contentPage(context, 'iso-images'),
+      'ct-templates': (context) => contentPage(context, 'ct-templates'),
+    },
+  },
+  windows: { 'disk.smart': smartWindow, 'zfs.detail': poolWindow },
+  hidesPage: isOtherContent,
+};

@@ -1,95 +1,118 @@
 /** Datacenter > Storage, and a storage as one node has it. */
-import type { StorageResourceRow } from '../../../../../shell/api/resources.ts';
-import { storageRows } from '../../../../../shell/api/storage.ts';
+import type { Context } from '../../../../../course/clicks/action.ts';
+import {
+  contentName,
+  storageTypeName,
+  storageTypes,
+} from '../../../../../course/clicks/actions/storage/storage-form.ts';
+import {
+  ADD_STORAGE,
+  editStorage,
+  removeStorage,
+} from '../../../../../course/clicks/actions/storage/storages.ts';
+import type { PageId } from '../../../../../course/clicks/menus.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
-import { isSet, readList } from '../../../../../simulator/pmxcfs/section-config.ts';
 import { storagesOf } from '../../../../../simulator/storage/config.ts';
+import { isShared } from '../../../../../simulator/storage/plugins.ts';
+import type { Content, Storage } from '../../../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../../../simulator/storage/volumes.ts';
-import { factsTable, type Page, type Part, type Table } from '../../panel.ts';
-import type { ClusterViewTexts } from '../../texts.ts';
-import { NOTHING, shareText, yesCell } from '../../values.ts';
-import type { Viewer } from '../../viewer.ts';
-import { storageTools } from '../tools/storage.ts';
+import { factsTable, type Part, type Tool } from '../../panel.ts';
+import { shareText, yesCell } from '../../values.ts';
 
-const TYPES: Readonly<Record<string, string>> = {
-  zfspool: 'ZFS',
-  rbd: 'RBD',
-  cephfs: 'CephFS',
-  nfs: 'NFS',
-  lvm: 'LVM',
-  lvmthin: 'LVM-Thin',
-};
+const CONTENT_PAGES = {
+  backups: 'backup',
+  'vm-disks': 'images',
+  'ct-volumes': 'rootdir',
+  'iso-images': 'iso',
+  'ct-templates': 'vztmpl',
+} as const satisfies Partial<Record<PageId, Content>>;
 
-function typeText(type: string, text: ClusterViewTexts): string {
-  return type === 'dir' ? text('directory') : (TYPES[type] ?? type);
-}
-
-/** Each kind of content under the name that the web interface has for it. */
-function contentText(content: string, text: ClusterViewTexts): string {
-  const names: Readonly<Record<string, string>> = {
-    images: text('diskImage'),
-    rootdir: text('container'),
-    iso: text('isoImage'),
-    vztmpl: text('containerTemplate'),
-    backup: 'Backup',
-    snippets: text('snippets'),
-    import: 'Import',
-  };
-  return readList(content)
-    .map((kind) => names[kind] ?? kind)
+function contentText(context: Context, { content }: Storage): string {
+  return content
+    .toSorted()
+    .map((kind) => contentName(context, kind))
     .join(', ');
 }
 
-/** Datacenter > Storage: one list for the whole cluster. */
-export function storageListPage(viewer: Viewer): Page {
-  const { world, host, text } = viewer;
-  const table = (): Table => ({
-    kind: 'table',
-    title: text('storage'),
-    tools: storageTools(viewer),
-    minor: [2],
-    head: ['ID', text('type'), text('content'), text('pathOrTarget'), text('shared'), text('enabled')],
-    rows: storageRows(world, host).map(({ storage, type, content, path, pool, shared, disable }) => ({
-      id: storage,
-      cells: [
-        storage,
-        typeText(type, text),
-        contentText(content, text),
-        path ?? pool ?? NOTHING,
-        text(isSet(shared) || type === 'rbd' || type === 'cephfs' ? 'yes' : 'no'),
-        yesCell(!isSet(disable), text),
-      ],
-    })),
-  });
-  return { id: 'storage', title: text('storage'), parts: () => [table()] };
-}
-
-function contentTable({ world, text }: Viewer, row: StorageResourceRow): Table {
-  const storage = storagesOf(world, row.node).find(({ id }) => id === row.storage);
-  return {
-    kind: 'table',
-    title: text('content'),
-    head: [text('name'), text('format'), text('type'), text('size')],
-    rows: (storage ? volumesOf(world, row.node, storage) : []).map(({ id, format, content, sizeBytes }) => ({
-      id,
-      cells: [id.slice(id.indexOf(':') + 1), format, contentText(content, text), bytesText(sizeBytes)],
-    })),
-  };
-}
-
-/** A storage in the tree. Nobody knows what is on one whose node is silent. */
-export function storagePages(viewer: Viewer, row: StorageResourceRow): Page[] {
-  const { text } = viewer;
-  const isActive = row.status === 'available';
-  const summary = (): Part[] => [
-    factsTable(text('status'), [
-      [text('enabled'), text('yes')],
-      [text('active'), yesCell(isActive, text)],
-      [text('content'), contentText(row.content, text)],
-      [text('type'), typeText(row.plugintype, text)],
-      [text('usage'), shareText(row.disk, row.maxdisk, text)],
-    ]),
-    ...(isActive ? [contentTable(viewer, row)] : []),
+export function storageListPage(context: Context): Part[] {
+  const { world, host, text } = context;
+  const additions = storageTypes(context).map(
+    (type): Tool => ADD_STORAGE[type] ?? { label: storageTypeName(context, type), menu: 'add' },
+  );
+  const labels = ['type', 'content', 'pathOrTarget', 'shared', 'enabled'] as const;
+  const storages = storagesOf(world, host).toSorted((a, b) => (a.id < b.id ? -1 : 1));
+  return [
+    {
+      kind: 'table',
+      title: text('page.storage'),
+      hidesTitle: true,
+      tools: [...additions, removeStorage, editStorage],
+      open: editStorage,
+      minor: [2, 3],
+      head: ['ID', ...labels.map((label) => text(label))],
+      rows: storages.map((storage) => ({
+        id: storage.id,
+        cells: [
+          storage.id,
+          storageTypeName(context, storage.type),
+          contentText(context, storage),
+          storage.properties.path ?? storage.properties.target ?? '',
+          text(isShared(storage) ? 'yes' : 'no'),
+          yesCell(!storage.isDisabled, text),
+        ],
+      })),
+    },
   ];
-  return [{ id: 'summary', title: text('summary'), parts: summary }];
+}
+
+function selectedStorage({ world, host, selected }: Context) {
+  if (selected?.type !== 'storage') return undefined;
+  const storage = storagesOf(world, host).find(({ id }) => id === selected.storage);
+  return storage && { storage, resource: selected, isActive: selected.status === 'available' };
+}
+
+/** A page for a type of content that the selected storage does not hold. */
+export function isOtherContent(context: Context, page: PageId): boolean {
+  const content = Object.entries(CONTENT_PAGES).find(([id]) => id === page)?.[1];
+  return content !== undefined && selectedStorage(context)?.storage.content.includes(content) === false;
+}
+
+export function storageSummary(context: Context): Part[] {
+  const { text } = context;
+  const found = selectedStorage(context);
+  if (!found) return [];
+  const { storage, resource, isActive } = found;
+  return [
+    factsTable(text('status'), [
+      [text('enabled'), text(storage.isDisabled ? 'no' : 'yes')],
+      [text('active'), yesCell(isActive, text)],
+      [text('content'), contentText(context, storage)],
+      [text('type'), storageTypeName(context, storage.type)],
+      [text('usage'), shareText(resource.disk, resource.maxdisk, text)],
+    ]),
+  ];
+}
+
+export function contentPage(context: Context, page: keyof typeof CONTENT_PAGES): Part[] {
+  const { world, node, text } = context;
+  const found = selectedStorage(context);
+  if (!found) return [];
+  const { storage, isActive } = found;
+  if (!isActive)
+    return [{ kind: 'message', title: `could not activate storage '${storage.id}' (500)`, mark: 'error' }];
+  const volumes = volumesOf(world, node, storage).filter(({ content }) => content === CONTENT_PAGES[page]);
+  const uploads = page === 'iso-images' || page === 'ct-templates' ? [{ label: text('storage.upload') }] : [];
+  return [
+    {
+      kind: 'table',
+      title: text(`page.${page}`),
+      hidesTitle: true,
+      tools: [...uploads, { label: text('remove') }],
+      head: [text('name'), text('format'), text('size')],
+      rows: volumes.map(({ id, format, sizeBytes }) => ({
+        id,
+        cells: [id.replace(/^.*[:/]/, ''), format, bytesText(sizeBytes)],
+      })),
+    },
+  ];
 }

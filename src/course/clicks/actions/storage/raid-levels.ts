@@ -1,0 +1,34 @@
+/** The RAID levels of Create: ZFS, as vdevs of `zpool create` and back. */
+
+export const LEAST_DISKS: Readonly<Record<string, number>> = {
+  single: 1,
+  mirror: 2,
+  raid10: 4,
+  raidz: 3,
+  raidz2: 4,
+  raidz3: 5,
+};
+
+/** In the words of the API, which Proxmox VE does not translate. */
+export function diskCountProblem(level: string, count: number): string | undefined {
+  const least = LEAST_DISKS[level] ?? 1;
+  if (level === 'raid10' && count % 2 !== 0) return 'raid10 needs an even number of disks';
+  if (level === 'single' && count > 1) return 'please give only one disk for single disk mode';
+  return count < least ? `${level} needs at least ${least} disks` : undefined;
+}
+
+export function vdevWords(level: string, disks: readonly string[]): readonly string[] {
+  if (level === 'single') return disks;
+  if (level === 'raid10') return disks.flatMap((disk, at) => (at % 2 === 0 ? ['mirror', disk] : [disk]));
+  return [level, ...disks];
+}
+
+/** Undefined for a layout that the dialog cannot build, such as a stripe or two RAIDZ groups. */
+export function readVdevs(typed: readonly string[]): { level: string; disks: string[] } | undefined {
+  const words = typed.map((word) => (word === 'raidz1' ? 'raidz' : word));
+  const disks = words.filter((word) => !Object.hasOwn(LEAST_DISKS, word));
+  const level = Object.keys(LEAST_DISKS).find(
+    (one) => !diskCountProblem(one, disks.length) && vdevWords(one, disks).join() === words.join(),
+  );
+  return level === undefined ? undefined : { level, disks };
+}
