@@ -1,3 +1,51 @@
-import type { Area } from '../../panel.ts';
+import type { Context } from '../../../../../course/clicks/action.ts';
+import { configureCeph } from '../../../../../course/clicks/actions/ceph/setup.ts';
+import {
+  answeringCluster,
+  configuredCluster,
+  isCephInstalled,
+} from '../../../../../course/clicks/actions/ceph/state.ts';
+import { cephConfigText } from '../../../../../simulator/ceph/config.ts';
+import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
+import type { Area, Message, Part } from '../../panel.ts';
+import { monitorPage, osdPage, poolsPage } from './lists.ts';
+import { statusPage } from './status.ts';
 
-export const CEPH_AREA: Area = { pages: {} };
+function setupMessage(context: Context): Message {
+  const { text } = context;
+  return isCephInstalled(context)
+    ? { kind: 'message', title: text('ceph.notInitialized'), tools: [configureCeph] }
+    : { kind: 'message', title: text('ceph.notInstalled'), tools: [{ label: text('ceph.install') }] };
+}
+
+/** Without a monitor, only the page that creates one can be used. */
+function cephPage(page: (context: Context, cluster: CephCluster) => Part[]) {
+  return (context: Context): Part[] => {
+    const cluster = configuredCluster(context);
+    if (!cluster) return [setupMessage(context)];
+    const hasMonitors = cluster.monitors.length > 0;
+    if (answeringCluster(context) || (!hasMonitors && page === monitorPage)) return page(context, cluster);
+    const error = hasMonitors ? 'got timeout' : 'rados_connect failed - No such file or directory';
+    return [{ kind: 'message', title: `${error} (500)`, mark: 'error' }];
+  };
+}
+
+function configurationPage(context: Context): Part[] {
+  const { world, node, text } = context;
+  if (!configuredCluster(context)) return [setupMessage(context)];
+  const lines = (cephConfigText(world, node) ?? '').trimEnd().split('\n');
+  return [{ kind: 'log', title: text('page.configuration'), lines }];
+}
+
+export const CEPH_AREA: Area = {
+  pages: {
+    datacenter: { ceph: cephPage(statusPage) },
+    node: {
+      ceph: cephPage(statusPage),
+      configuration: configurationPage,
+      monitor: cephPage(monitorPage),
+      osd: cephPage(osdPage),
+      pools: cephPage(poolsPage),
+    },
+  },
+};

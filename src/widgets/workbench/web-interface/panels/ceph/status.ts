@@ -1,92 +1,101 @@
-/** Ceph, for those nodes that have it: health, monitors, OSDs, pools. */
-
-import { type CephReport, cephReport } from '../../../../../shell/api/ceph.ts';
-import { bytesText } from '../../../../../simulator/os/amounts.ts';
+/** The status page of Ceph: health, OSDs, placement groups and services. */
+import type { Context, Viewer } from '../../../../../course/clicks/action.ts';
+import { answeringCluster, configuredCluster } from '../../../../../course/clicks/actions/ceph/state.ts';
+import { groupStates } from '../../../../../simulator/ceph/groups.ts';
+import { healthChecks, healthWord } from '../../../../../simulator/ceph/health.ts';
+import { heardHosts } from '../../../../../simulator/ceph/reach.ts';
+import { totalBytes, usedBytes } from '../../../../../simulator/ceph/space.ts';
+import type { CephCluster, HealthCheck } from '../../../../../simulator/ceph/types.ts';
 import type { Mark } from '../../marks.ts';
-import type { Page, Part, Table, Tile } from '../../panel.ts';
-import { yesCell } from '../../values.ts';
-import type { Viewer } from '../../viewer.ts';
+import type { Part, Table, Tile } from '../../panel.ts';
+import { ofText } from '../../values.ts';
 
-const MARKS = { HEALTH_OK: 'online', HEALTH_WARN: 'warning' } as const;
+const MARKS: Readonly<Record<string, Mark>> = { HEALTH_OK: 'online', HEALTH_WARN: 'warning' };
 
-function markOf({ health }: CephReport): Mark {
-  return health === undefined ? 'unknown' : MARKS[health];
+function healthTile(title: string, checks: readonly HealthCheck[]): Tile {
+  const word = healthWord(checks);
+  return { title, mark: MARKS[word] ?? 'error', text: word };
 }
 
-function tileOf(report: CephReport): Tile {
-  return { title: 'Ceph', mark: markOf(report), text: report.health ?? 'HEALTH_UNKNOWN' };
-}
-
-/** The part of Health that only clusters with Ceph have. */
+/** The part of Datacenter > Summary that only clusters with Ceph have. */
 export function cephTile({ world, host }: Viewer): Tile | undefined {
-  const report = cephReport(world, host);
-  return report && tileOf(report);
+  if (!configuredCluster({ world, node: host })) return undefined;
+  const cluster = answeringCluster({ world, node: host });
+  return cluster
+    ? healthTile('Ceph', healthChecks(world, cluster))
+    : { title: 'Ceph', mark: 'unknown', text: 'HEALTH_UNKNOWN' };
 }
 
-function monitorTable({ text }: Viewer, { monitors }: CephReport): Table {
+function osdTile({ osds }: CephCluster): Tile {
+  const count = (isUp: boolean, isIn: boolean) =>
+    osds.filter((osd) => osd.isUp === isUp && osd.isIn === isIn).length;
   return {
-    kind: 'table',
-    title: 'Monitor',
-    head: [text('name'), text('address.label'), 'Quorum'],
-    rows: monitors.map(({ name, addr, quorum }) => ({
-      id: name,
-      cells: [`mon.${name}`, `${addr}:6789`, yesCell(quorum, text)],
+    title: 'OSDs',
+    counts: [
+      { mark: 'online', label: 'Up / In', count: count(true, true) },
+      { mark: 'warning', label: 'Up / Out', count: count(true, false) },
+      { mark: 'offline', label: 'Down / In', count: count(false, true) },
+      { mark: 'stopped', label: 'Down / Out', count: count(false, false) },
+    ],
+  };
+}
+
+function groupMark(state: string): Mark {
+  if (state === 'active+clean') return 'online';
+  return state.split('+').includes('active') ? 'warning' : 'error';
+}
+
+function groupTile(cluster: CephCluster): Tile {
+  const byState = [...Map.groupBy(groupStates(cluster), ({ state }) => state)];
+  return {
+    title: 'PGs',
+    counts: byState.map(([state, groups]) => ({
+      mark: groupMark(state),
+      label: state,
+      count: groups.length,
     })),
   };
 }
 
-function osdTable({ text }: Viewer, { osds }: CephReport): Table {
+function serviceTable({ world, text }: Context, cluster: CephCluster): Table {
+  const { monitors, quorum, managers, metadataServers } = cluster;
+  const rows = (kind: string, hosts: readonly string[], running = heardHosts(world, cluster, hosts)) =>
+    hosts.map((host) => {
+      const mark = running.includes(host) ? ('online' as const) : ('offline' as const);
+      return { id: `${kind}.${host}`, cells: [`${kind}.${host}`, { text: text(`mark.${mark}`), mark }] };
+    });
+  const monitorHosts = monitors.map(({ host }) => host);
   return {
     kind: 'table',
-    title: 'OSD',
-    head: [text('name'), text('node'), text('class'), text('status'), text('size')],
-    rows: osds.map(({ id, host, device_class, status, in: isIn, size }) => ({
-      id: String(id),
-      cells: [
-        `osd.${id}`,
-        host,
-        device_class,
-        { text: `${status} / ${isIn ? 'in' : 'out'}`, mark: status === 'up' ? 'online' : 'offline' },
-        bytesText(size),
-      ],
-    })),
+    title: text('ceph.services'),
+    head: [text('name'), text('status')],
+    rows: [...rows('mon', monitorHosts, quorum), ...rows('mgr', managers), ...rows('mds', metadataServers)],
   };
 }
 
-function poolTable({ text }: Viewer, { pools }: CephReport): Table {
-  return {
-    kind: 'table',
-    title: 'Pools',
-    head: [text('name'), text('sizeAndMinimum'), '# PGs', text('application'), text('stored')],
-    rows: pools.map(({ name, size, minSize, pgCount, application, storedBytes }) => ({
-      id: name,
-      cells: [name, `${size}/${minSize}`, String(pgCount), application, bytesText(storedBytes)],
-    })),
+export function statusPage(context: Context, cluster: CephCluster): Part[] {
+  const { world, text } = context;
+  const checks = healthChecks(world, cluster);
+  const [used, total] = [usedBytes(cluster, world.kernel.nowMs), totalBytes(cluster)];
+  const usage = {
+    title: text('usage'),
+    text: ofText(used, total, text),
+    share: total > 0 ? used / total : 0,
   };
-}
-
-function partsOf(viewer: Viewer, report: CephReport): Part[] {
-  const { text } = viewer;
-  const checks: Table = {
+  const tiles = [healthTile(text('status'), checks), osdTile(cluster), groupTile(cluster), usage];
+  const warnings: Table = {
     kind: 'table',
     title: text('checks'),
-    head: [text('severity'), text('summary')],
-    rows: report.checks.map((check) => ({
-      id: check,
-      cells: [{ text: text('mark.warning'), mark: 'warning' }, check],
-    })),
+    hidesTitle: true,
+    head: [text('severity'), text('page.summary')],
+    rows: checks.map(({ code, isError, summary }) => {
+      const mark = isError ? 'error' : 'warning';
+      return { id: code, cells: [{ text: text(`mark.${mark}`), mark }, summary] };
+    }),
   };
   return [
-    { kind: 'tiles', title: text('health'), tiles: [tileOf(report)] },
-    ...(report.checks.length > 0 ? [checks] : []),
-    monitorTable(viewer, report),
-    osdTable(viewer, report),
-    poolTable(viewer, report),
+    { kind: 'tiles', title: text('health'), tiles },
+    checks.length > 0 ? warnings : { kind: 'message', title: text('ceph.noWarnings') },
+    serviceTable(context, cluster),
   ];
-}
-
-/** None where there is no Ceph. */
-export function cephPages(viewer: Viewer): Page[] {
-  const report = cephReport(viewer.world, viewer.host);
-  return report ? [{ id: 'ceph', title: 'Ceph', parts: () => partsOf(viewer, report) }] : [];
 }
