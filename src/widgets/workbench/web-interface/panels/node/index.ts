@@ -1,4 +1,6 @@
 import { type Context, isAtLeast } from '../../../../../course/clicks/action.ts';
+import { createCt } from '../../../../../course/clicks/actions/guests/create-ct.ts';
+import { createVm } from '../../../../../course/clicks/actions/guests/create-vm.ts';
 import { rebootNode, shutDownNode } from '../../../../../course/clicks/actions/node/power.ts';
 import { showServiceLog } from '../../../../../course/clicks/actions/node/services.ts';
 import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
@@ -38,5 +40,5 @@ export const NODE_AREA: Area = {
       ...bulkTools(context).map((tool): Tool => ({ ...tool, menu: 'bulkActions' })),
     ],
   },
-  contextMenus: { node: (context) => [bulkTools(context), [{ label: 'Wake-on-LAN' }]] },
+  contextMenus: { node: (context) => [[createVm, createCt], bulkTools(context), [{ label: 'Wake-on-LAN' }]] },
 };
