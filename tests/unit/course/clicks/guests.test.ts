@@ -37,6 +37,14 @@ describe('power buttons', () => {
     clicker.clickThrough('PMX2# qm destroy 100 --purge');
     expect(file(clicker)).toBeUndefined();
   });
+
+  test('overrule a shutdown that hangs', async () => {
+    const clicker = await open(`${GUESTS}\nPMX1# qm start 100`);
+    expect(dialog(clicker, 'guest.stop').values).toEqual({ 'overrule-shutdown': '0' });
+    clicker.stage.apply({ kind: 'shell.request', host: 'PMX1', line: 'qm shutdown 100' });
+    clicker.clickThrough('@ advance 2s\nPMX1# qm stop 100');
+    expect(clicker.request()).toMatchObject({ line: 'qm stop 100 --overrule-shutdown 1', exitCode: 0 });
+  });
 });
 
 describe('migration', () => {
@@ -86,6 +94,19 @@ PMX1# pvesm add zfspool other --pool tank --nodes PMX2`);
   test('refuses a target that is offline', async () => {
     const clicker = await open(`${GUESTS}\n@ fault power-off PMX2\n@ advance 1m`);
     expect(dialog(clicker, 'guest.migrate').problems).toEqual({ target: 'Node PMX2 seems to be offline!' });
+  });
+
+  test('warns of resources that move along, and is blocked by one that must stay apart', async () => {
+    const clicker = await open(`${GUESTS}
+PMX2# qm create 102
+PMX1# ha-manager add vm:100; ha-manager add ct:101; ha-manager add vm:102
+@ advance 2m
+PMX1# ha-manager rules add resource-affinity pair --resources vm:100,ct:101 --affinity positive
+PMX1# ha-manager rules add resource-affinity apart --resources vm:100,vm:102 --affinity negative`);
+    expect(dialog(clicker, 'guest.migrate').form.notes.slice(1)).toEqual([
+      { mark: 'error', text: expect.stringContaining('vm:102 with negative affinity') },
+      { mark: 'warning', text: expect.stringContaining('ct:101 with positive affinity') },
+    ]);
   });
 
   test('hands an HA resource to the HA manager', async () => {

@@ -5,10 +5,10 @@ import type { Context } from '../../action.ts';
 import type { Field, Values } from '../../form.ts';
 import { choice, fileOptions, labelled, storageChoice } from './selectors.ts';
 
-/** The values for `local:iso/debian.iso,media=cdrom`; undefined for a disk or a cloud-init drive. */
+/** The values for `local:iso/debian.iso,media=cdrom`; undefined for a disk, a cloud-init drive or further options. */
 export function readCdrom(text: string): Values | undefined {
-  const { volume, isCdrom } = readDisk('', text);
-  if (!isCdrom) return undefined;
+  const { volume, isCdrom, options } = readDisk('', text);
+  if (!isCdrom || Object.keys(options).some((name) => name !== 'media' && name !== 'size')) return undefined;
   if (volume === 'none' || volume === 'cdrom') return { mediaType: volume };
   if (!volume.includes(':iso/')) return undefined;
   return { mediaType: 'iso', cdstorage: storageOf(volume), cdimage: volume };

@@ -130,8 +130,8 @@ function settingsOf(values: Values): Values {
 function readNetwork(net0: string): Values | undefined {
   const card = readProperties(net0, ['name', 'bridge', 'firewall', 'ip', 'gw']);
   if (card?.ip !== 'dhcp') return card;
-  const { ip: ipv4mode, ...rest } = card;
-  return { ...rest, ipv4mode };
+  const { ip: ipv4mode, gw, ...rest } = card;
+  return gw === undefined ? { ...rest, ipv4mode } : undefined;
 }
 
 export const createCt: Action = {

@@ -1,5 +1,9 @@
 /** Migrate: the target, the mode, and the preconditions that Proxmox VE checks before it starts the task. */
+
 import { attachedDisks } from '../../../../simulator/guests/disks.ts';
+import { managerStatusOrEmpty, RULES, readText } from '../../../../simulator/ha/live/files.ts';
+import { compileRules } from '../../../../simulator/ha/rules/compile.ts';
+import { readRules } from '../../../../simulator/ha/rules/parse.ts';
 import { hostDevices } from '../../../../simulator/migration/blockers.ts';
 import { isCloudInitVolume, scanVolumes } from '../../../../simulator/migration/scan.ts';
 import type { Way } from '../../../../simulator/migration/types.ts';
@@ -54,6 +58,23 @@ function missingStorages(context: Context, target: string): string[] {
   return [...new Set(used)].filter((storage) => !usableStorage(context.world, target, storage).ok);
 }
 
+/** HA resources that keep the guest off the target, and those that follow it there. */
+function affinityNotes(context: Context, target: string): Note[] {
+  const { world, host, resources, text } = context;
+  const { service } = selectedKind(context);
+  const sid = `${service}:${selectedId(context)}`;
+  const nodes = resources.flatMap((row) => (row.type === 'node' ? [row.node] : []));
+  const { apart, together } = compileRules(readRules(readText(world, host, RULES) ?? ''), nodes).compiled;
+  const services = managerStatusOrEmpty(world, host).service_status;
+  const blocking = (apart[sid] ?? []).filter((other) => services[other]?.node === target);
+  return [
+    ...blocking.map((other): Note => ({ mark: 'error', text: text(`apartFrom.${service}`, { other }) })),
+    ...(together[sid] ?? []).map(
+      (other): Note => ({ mark: 'warning', text: text(`movesAlong.${service}`, { other }) }),
+    ),
+  ];
+}
+
 function preconditions(context: Context, target: string, isForced: boolean): Note[] {
   const { text } = context;
   const { disks, devices, hasCdrom } = localParts(context, target);
@@ -66,7 +87,7 @@ function preconditions(context: Context, target: string, isForced: boolean): Not
   if (hasCdrom) notes.push({ mark: 'error', text: text('localCdrom') });
   for (const { volume, sizeBytes } of disks)
     notes.push({ mark: 'warning', text: text('localDisk', { volume, size: `(${bytesText(sizeBytes)})` }) });
-  return notes;
+  return isHaManaged(context) ? [...notes, ...affinityNotes(context, target)] : notes;
 }
 
 function extraFields(context: Context, target: string): Field[] {

@@ -14,6 +14,7 @@ import {
   selectedGuest,
   selectedId,
 } from './guest.ts';
+import { toggle } from './selectors.ts';
 
 const OVERRULE = 'overrule-shutdown';
 const UNREFERENCED = 'destroy-unreferenced-disks';
@@ -69,7 +70,8 @@ function overruleField(context: Context): Field {
     ({ type, id, status }) => type.endsWith('shutdown') && id === selectedId(context) && status === undefined,
   );
   const label = context.text('overruleShutdown');
-  return { kind: 'switch', name: OVERRULE, label, initial: isShuttingDown ? '1' : '0' };
+  const isDisabled = isHaManaged(context);
+  return { ...toggle(OVERRULE, label, isShuttingDown && !isDisabled), isDisabled };
 }
 
 export const stopGuest: Action = {
@@ -79,7 +81,7 @@ export const stopGuest: Action = {
   isEnabled: isRunning,
   form: (context) => ({
     ...question(context, 'stop'),
-    fields: isAtLeast(context, '8.2') && !isHaManaged(context) ? [overruleField(context)] : [],
+    fields: isAtLeast(context, '8.2') ? [overruleField(context)] : [],
   }),
   request: (context, values) => guestRequest(context, 'stop', [], { [OVERRULE]: ifSet(values[OVERRULE]) }),
   recognize(command) {
@@ -109,8 +111,8 @@ export const removeGuest: Action = {
           isRequired: true,
           validate: (value) => (value === id ? undefined : label),
         },
-        { kind: 'switch', name: 'purge', label: text('purgeFromJobs'), initial: '0' },
-        { kind: 'switch', name: UNREFERENCED, label: text('destroyUnreferenced'), initial: '0' },
+        toggle('purge', text('purgeFromJobs')),
+        toggle(UNREFERENCED, text('destroyUnreferenced')),
       ],
       notes: [{ mark: 'info', text: text('referencedDestroyed') }],
       submit: text('remove'),

@@ -1,5 +1,5 @@
 /** Hardware of a VM, Resources of a container, and the Options of both. */
-import type { Context } from '../../../../../course/clicks/action.ts';
+import { type Context, isEnabled } from '../../../../../course/clicks/action.ts';
 import { selectedFile, selectedId } from '../../../../../course/clicks/actions/guests/guest.ts';
 import {
   detachDisk,
@@ -62,10 +62,17 @@ function table(context: Context, title: Label, settings: Settings, tools: readon
   return [{ kind: 'table', title: text(title), hidesTitle: true, rows, tools, open: editSetting }];
 }
 
+/** Proxmox VE can edit every row. For most of them the button says that this is not simulated. */
+function editTool(context: Context): Tool {
+  return context.row === undefined || isEnabled(editSetting, context)
+    ? editSetting
+    : { label: context.text('edit') };
+}
+
 function deviceTools(context: Context, ...own: readonly Tool[]): Tool[] {
   const { text } = context;
   const remove = isDiskRow(context) && context.row !== 'rootfs' ? detachDisk : removeDevice;
-  return [{ label: text('add') }, remove, editSetting, ...own, { label: text('revert') }];
+  return [{ label: text('add') }, remove, editTool(context), ...own, { label: text('revert') }];
 }
 
 export function hardwarePage(context: Context): Part[] {
@@ -114,5 +121,5 @@ export function optionsPage(context: Context): Part[] {
       : ['unprivileged', text('unprivileged'), answer(config.unprivileged)],
     ['protection', text('protection'), answer(config.protection)],
   ];
-  return table(context, 'page.options', settings, [editSetting, { label: text('revert') }]);
+  return table(context, 'page.options', settings, [editTool(context), { label: text('revert') }]);
 }
