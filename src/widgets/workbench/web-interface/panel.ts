@@ -40,6 +40,8 @@ export interface Table {
   readonly head?: readonly string[];
   readonly rows: readonly Row[];
   readonly tools?: readonly Tool[];
+  /** Replaces `tools` while a row is selected, for buttons that differ from row to row. */
+  readonly rowTools?: (context: Context) => readonly Tool[];
   /** A double click on a row presses this button. */
   readonly open?: Action;
   /** The title is only the accessible name, as for a grid that fills its page. */

@@ -146,6 +146,14 @@ describe('settings', () => {
     expect(rows(clicker, 'hardware').at(-1).cells).toEqual(['Unused Disk 0', 'other:vm-100-disk-0']);
   });
 
+  test('offer Detach for a disk and Remove for another device', async () => {
+    const clicker = await open(GUESTS);
+    const [{ rowTools }] = GUESTS_AREA.pages.qemu.hardware(clicker.context(VM));
+    const buttons = (row: string) => rowTools(clicker.context({ ...VM, row })).flatMap(({ id }) => id ?? []);
+    expect(buttons('scsi0')).toEqual(['guest.detach', 'guest.move-disk']);
+    expect(buttons('ide2')).toEqual(['guest.remove-device', 'guest.edit', 'guest.move-disk']);
+  });
+
   test('keep notes as text', async () => {
     const clicker = await open(GUESTS);
     const description = "it's $(reboot)\n!! second line";

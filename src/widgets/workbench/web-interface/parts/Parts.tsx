@@ -45,7 +45,8 @@ function TablePart({ table, context, isInWindow }: Props & { readonly table: Tab
   const row = rows.find(({ id }) => id === (isInWindow ? own : context.row))?.id;
   const isGrid =
     head !== undefined || open !== undefined || tools.some((tool) => 'id' in tool && tool.needsRow);
-  const buttons = tools.map((tool) => buttonOf(tool, isInWindow ? context : { ...context, row }));
+  const shown = (row !== undefined && table.rowTools?.({ ...context, row })) || tools;
+  const buttons = shown.map((tool) => buttonOf(tool, isInWindow ? context : { ...context, row }));
   return (
     <div class={hidesTitle ? 'pve-part is-bare' : 'pve-part'}>
       {hidesTitle ? null : <p class="pve-heading">{title}</p>}

@@ -17,6 +17,7 @@ import type { Part, Row, Tool } from '../../panel.ts';
 
 /** A setting's key, its name and its value. */
 type Setting = readonly [key: string, name: string, value: string];
+type Tools = (context: Context) => readonly Tool[];
 type Settings = (config: GuestConfig) => readonly Setting[];
 
 /** The kinds of devices, in the order of the real table. */
@@ -48,7 +49,7 @@ function devices(text: LabelText, config: GuestConfig): Setting[] {
 }
 
 /** A change that waits for the guest's next start is shown after the present value. */
-function table(context: Context, title: Label, settings: Settings, tools: readonly Tool[]): Part[] {
+function table(context: Context, title: Label, settings: Settings, rowTools: Tools): Part[] {
   const { text } = context;
   const { config, pending = {} } = selectedFile(context);
   const deleted = itemsOf(pending.delete?.replaceAll('!', ''));
@@ -59,7 +60,8 @@ function table(context: Context, title: Label, settings: Settings, tools: readon
     const cell = { text: `${now} (${text('pending')}: ${next})`, mark: 'warning' } as const;
     return { id, cells: [name, now === next ? now : cell] };
   });
-  return [{ kind: 'table', title: text(title), hidesTitle: true, rows, tools, open: editSetting }];
+  const tools = rowTools(context);
+  return [{ kind: 'table', title: text(title), hidesTitle: true, rows, tools, rowTools, open: editSetting }];
 }
 
 /** Proxmox VE can edit every row. For most of them the button says that this is not simulated. */
@@ -92,7 +94,7 @@ export function hardwarePage(context: Context): Part[] {
     ];
   };
   const resize: Tool = { label: text('resize'), menu: 'diskAction' };
-  return table(context, 'page.hardware', settings, deviceTools(context, moveDisk, resize));
+  return table(context, 'page.hardware', settings, (row) => deviceTools(row, moveDisk, resize));
 }
 
 export function resourcesPage(context: Context): Part[] {
@@ -104,7 +106,9 @@ export function resourcesPage(context: Context): Part[] {
     ['rootfs', text('rootDisk'), config.rootfs ?? ''],
     ...devices(text, config).filter(([key]) => !key.startsWith('net')),
   ];
-  return table(context, 'page.resources', settings, deviceTools(context, { label: text('volumeAction') }));
+  return table(context, 'page.resources', settings, (row) =>
+    deviceTools(row, { label: text('volumeAction') }),
+  );
 }
 
 export function optionsPage(context: Context): Part[] {
@@ -121,5 +125,5 @@ export function optionsPage(context: Context): Part[] {
       : ['unprivileged', text('unprivileged'), answer(config.unprivileged)],
     ['protection', text('protection'), answer(config.protection)],
   ];
-  return table(context, 'page.options', settings, [editTool(context), { label: text('revert') }]);
+  return table(context, 'page.options', settings, (row) => [editTool(row), { label: text('revert') }]);
 }
