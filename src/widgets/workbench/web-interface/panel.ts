@@ -101,8 +101,6 @@ export interface Area {
   readonly pages: ByKind<Partial<Readonly<Record<PageId, (context: Context) => readonly Part[]>>>>;
   /** For the actions that only show something, by their ids. */
   readonly windows?: Readonly<Record<string, (context: Context) => WindowContent>>;
-  /** Takes an entry out of the selected resource's menu, such as ISO Images of a ZFS storage. */
-  readonly hidesPage?: (context: Context, page: PageId) => boolean;
   readonly headerTools?: readonly Tool[];
   readonly titleTools?: ByKind<(context: Context) => readonly Tool[]>;
   /** The tree's context menu, in groups. */

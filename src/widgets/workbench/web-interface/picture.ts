@@ -9,6 +9,7 @@ import { versionInfo } from '../../../shell/api/version.ts';
 import { type Button, buttonOf } from './buttons.ts';
 import type { Part, WindowContent } from './panel.ts';
 import { AREAS } from './panels/index.ts';
+import { CONTENT_PAGES } from './panels/storage/storage.ts';
 import { findTask } from './task-log.ts';
 import { isGuest, labelOf, type TreeItem } from './tree/item.ts';
 import { treeOf, viewsOf } from './tree/views.ts';
@@ -34,15 +35,6 @@ export interface Panel {
   readonly page: PageId | undefined;
   readonly parts: readonly Part[];
 }
-
-/** A storage has these pages only if it holds that content. */
-const CONTENT_PAGES: Partial<Readonly<Record<PageId, string>>> = {
-  backups: 'backup',
-  'vm-disks': 'images',
-  'ct-volumes': 'rootdir',
-  'iso-images': 'iso',
-  'ct-templates': 'vztmpl',
-};
 
 export function pictureOf(viewer: Viewer, wanted: TreeView | undefined): Picture {
   const { world, host, text } = viewer;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CEPH_AREA } from '../../../../src/widgets/workbench/web-interface/panels/ceph/index.ts';
 import { STORAGE_AREA } from '../../../../src/widgets/workbench/web-interface/panels/storage/index.ts';
+import { panelOf, pictureOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { openClicker } from './clicker.ts';
 
 const NODE = { resource: 'node/PMX1' };
@@ -58,11 +59,9 @@ describe('disk and storage pages', () => {
       clicker.context({ resource: `storage/${node}/tank` }),
     );
     const pages = STORAGE_AREA.pages.storage;
-    expect(Object.keys(pages).filter((page) => !STORAGE_AREA.hidesPage(here, page))).toEqual([
-      'summary',
-      'vm-disks',
-      'ct-volumes',
-    ]);
+    const tab = { resource: 'storage/PMX1/tank', pages: {} };
+    const { menu } = panelOf(pictureOf(here, 'server'), tab, false);
+    expect(menu.map(({ id }) => id)).toEqual(['summary', 'vm-disks', 'ct-volumes', 'permissions']);
     expect(lines(pages['vm-disks'](here)[0])).toEqual(['vm-100-disk-0|raw|4.00 GiB']);
     expect(pages['vm-disks'](there)).toMatchObject([{ kind: 'message', mark: 'error' }]);
   });

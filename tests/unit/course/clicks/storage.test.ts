@@ -40,15 +40,18 @@ function deviceNames({ stage }: Clicker, pool: string): string[] {
 }
 
 describe('Create: ZFS', () => {
-  test('Add Storage limits the storage to the node, and on the second node extends it', async () => {
-    const clicker = await openClicker(PAIR);
-    create(clicker, 'PMX1');
-    expect(clicker.tab().task).toMatch(/:zfscreate:tank:/);
-    expect(deviceNames(clicker, 'tank')).toEqual(['tank', 'mirror-0', 'nvme-A-part1', 'nvme-B-part1']);
-    expect(storage(clicker)).toMatchObject({ type: 'zfspool', nodes: ['PMX1'] });
-    create(clicker, 'PMX2');
-    expect(storage(clicker).nodes).toEqual(['PMX1', 'PMX2']);
-  });
+  test.each(['7.3', '8.4', '9.1'])(
+    '%s: Add Storage is for one node, and a second pool extends it',
+    async (release) => {
+      const clicker = await openClicker({ ...PAIR, release });
+      create(clicker, 'PMX1');
+      expect(clicker.tab().task).toMatch(/:zfscreate:tank:/);
+      expect(deviceNames(clicker, 'tank')).toEqual(['tank', 'mirror-0', 'nvme-A-part1', 'nvme-B-part1']);
+      expect(storage(clicker)).toMatchObject({ type: 'zfspool', nodes: ['PMX1'] });
+      create(clicker, 'PMX2');
+      expect(storage(clicker).nodes).toEqual(['PMX1', 'PMX2']);
+    },
+  );
 
   test('marks what the API would refuse', async () => {
     const clicker = await openClicker(
@@ -64,6 +67,7 @@ describe('Create: ZFS', () => {
       "Option 'pool' (vmdata) does not match existing storage configuration 'tank'",
     );
     expect(problems(clicker, 'PMX1', { name: 'a; reboot' }).name).toMatch(/^Allowed characters/);
+    expect(problems(clicker, 'PMX1', { name: 'mirror1' }).name).toBe('Cannot use reserved pool name');
     expect(problems(clicker, 'PMX1', { raidlevel: 'single' }).devices).toMatch(/only one disk/);
     expect(problems(clicker, 'PMX1', { raidlevel: 'raidz' }).devices).toBe('raidz needs at least 3 disks');
     expect(problems(clicker, 'PMX1', { devices: '/dev/sda' }).devices).toBe('This field is required');

@@ -64,7 +64,7 @@ export const createOsd: Action = {
           name: 'crush-device-class',
           label: text('ceph.deviceClass'),
           initial: '',
-          placeholder: 'auto detect',
+          placeholder: text('ceph.autoDetect'),
           options: optionsFor(CLASSES),
           isAdvanced: true,
         },

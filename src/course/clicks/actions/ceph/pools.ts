@@ -47,7 +47,7 @@ function poolForm(context: Context, values: Values, existing?: Omit<PoolSettings
   };
   const warning = minSize === 1 ? 'ceph.minSizeOne' : minSize < size / 2 ? 'ceph.minSizeLow' : undefined;
   return {
-    title: `${text(existing ? 'edit' : 'create')}: Ceph Pool`,
+    title: `${text(existing ? 'edit' : 'create')}: ${text('ceph.pool')}`,
     fields: [
       existing
         ? { ...name, kind: 'fact', initial: row }

@@ -32,7 +32,8 @@ function storageProblem({ world, node }: Context, name: string): string | undefi
 }
 
 function nameProblem(context: Context, name: string, addsStorage: boolean): string | undefined {
-  const { world, node } = context;
+  const { world, node, text } = context;
+  if (/^(mirror|raidz|draid|spare|log$)/.test(name)) return text('zfs.reservedName');
   return (
     storageIdProblem(context, name) ??
     (addsStorage ? storageProblem(context, name) : undefined) ??

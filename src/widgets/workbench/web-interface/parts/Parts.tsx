@@ -5,7 +5,7 @@ import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
 import { Toolbar } from '../frame/Toolbar.tsx';
 import { MarkSign } from '../MarkSign.tsx';
-import type { Log, Part, Table } from '../panel.ts';
+import type { Log, Message, Part, Table } from '../panel.ts';
 import { CellView } from './CellView.tsx';
 import { Grid } from './Grid.tsx';
 import './parts.css';
@@ -85,6 +85,18 @@ function LogPart({ log: { title, lines } }: { readonly log: Log }) {
   );
 }
 
+function MessagePart({ message, context }: Props & { readonly message: Message }) {
+  const { title, mark, tools = [] } = message;
+  const buttons = tools.map((tool) => buttonOf(tool, context));
+  return (
+    <div class="pve-message">
+      {mark ? <MarkSign mark={mark} /> : null}
+      {title}
+      {buttons.length > 0 ? <Toolbar label={title} buttons={buttons} /> : null}
+    </div>
+  );
+}
+
 function PartView({ part, ...shared }: Props & { readonly part: Part }) {
   switch (part.kind) {
     case 'table':
@@ -94,12 +106,7 @@ function PartView({ part, ...shared }: Props & { readonly part: Part }) {
     case 'log':
       return <LogPart log={part} />;
     case 'message':
-      return (
-        <p class="pve-message">
-          {part.mark ? <MarkSign mark={part.mark} /> : null}
-          {part.title}
-        </p>
-      );
+      return <MessagePart message={part} context={shared.context} />;
   }
 }
 

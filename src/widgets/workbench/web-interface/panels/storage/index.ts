@@ -1,6 +1,6 @@
 import type { Area } from '../../panel.ts';
 import { disksPage, smartWindow } from './disks.ts';
-import { contentPage, isOtherContent, storageListPage, storageSummary } from './storage.ts';
+import { contentPage, storageListPage, storageSummary } from './storage.ts';
 import { poolWindow, zfsPage } from './zfs.ts';
 
 export const STORAGE_AREA: Area = {
@@ -17,5 +17,4 @@ export const STORAGE_AREA: Area = {
     },
   },
   windows: { 'disk.smart': smartWindow, 'zfs.detail': poolWindow },
-  hidesPage: isOtherContent,
 };

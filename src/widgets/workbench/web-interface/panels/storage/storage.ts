@@ -19,13 +19,14 @@ import { volumesOf } from '../../../../../simulator/storage/volumes.ts';
 import { factsTable, type Part, type Tool } from '../../panel.ts';
 import { shareText, yesCell } from '../../values.ts';
 
-const CONTENT_PAGES = {
+/** A storage has one of these pages only if it holds that content. */
+export const CONTENT_PAGES: Partial<Readonly<Record<PageId, Content>>> = {
   backups: 'backup',
   'vm-disks': 'images',
   'ct-volumes': 'rootdir',
   'iso-images': 'iso',
   'ct-templates': 'vztmpl',
-} as const satisfies Partial<Record<PageId, Content>>;
+};
 
 function contentText(context: Context, { content }: Storage): string {
   return content
@@ -71,12 +72,6 @@ function selectedStorage({ world, host, selected }: Context) {
   return storage && { storage, resource: selected, isActive: selected.status === 'available' };
 }
 
-/** A page for a type of content that the selected storage does not hold. */
-export function isOtherContent(context: Context, page: PageId): boolean {
-  const content = Object.entries(CONTENT_PAGES).find(([id]) => id === page)?.[1];
-  return content !== undefined && selectedStorage(context)?.storage.content.includes(content) === false;
-}
-
 export function storageSummary(context: Context): Part[] {
   const { text } = context;
   const found = selectedStorage(context);
@@ -93,7 +88,7 @@ export function storageSummary(context: Context): Part[] {
   ];
 }
 
-export function contentPage(context: Context, page: keyof typeof CONTENT_PAGES): Part[] {
+export function contentPage(context: Context, page: PageId): Part[] {
   const { world, node, text } = context;
   const found = selectedStorage(context);
   if (!found) return [];
