@@ -1,5 +1,5 @@
 /** Reads what became of the web interface's requests. */
-import type { RequestState, ShellWorld } from './types.ts';
+import type { Request, RequestState, ShellWorld } from './types.ts';
 
 /** The session in which a request runs. It exists only until the request ends. */
 export function requestSession({ number }: Pick<RequestState, 'number'>): string {
@@ -44,4 +44,10 @@ export function requestError(world: Readonly<ShellWorld>, request: RequestState)
   if (!request.exitCode) return undefined;
   const errors = requestOutput(world, request, { onlyErrors: true }).trim();
   return errors || requestOutput(world, request).trim().split('\n').at(-1) || `exit code ${request.exitCode}`;
+}
+
+/** Its command with the prompt, and without the password of a new container. */
+export function requestText({ host, line }: Request): string {
+  const password = /(?<=^pct create .* --password )(?:'[^']*'|\\'|[^\s'])+/s;
+  return `${host}# ${line.replace(password, '********')}`;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { taskLog, tasksOfNode } from '../../../src/shell/api/tasks.ts';
-import { requestOutput } from '../../../src/shell/requests.ts';
+import { requestOutput, requestText } from '../../../src/shell/requests.ts';
 import { openClicker } from '../course/clicks/clicker.ts';
 
 async function open(cluster = 'pair', setup = '') {
@@ -32,6 +32,11 @@ describe('requests of the web interface', () => {
     const { send, request } = await open();
     send({ line: 'read name' });
     expect(request().exitCode).toBe(1);
+  });
+
+  test('are shown without a container’s password', () => {
+    const line = "pct create 101 t --password 'it'\\''s secret' --cores 1";
+    expect(requestText({ host: 'PMX1', line })).toBe('PMX1# pct create 101 t --password ******** --cores 1');
   });
 
   test('know the task that their command starts', async () => {

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Gesture, OpenDialog } from '../../../../course/clicks/browser.ts';
 import type { Form } from '../../../../course/clicks/form.ts';
 import type { LabelText } from '../../../../course/clicks/labels.ts';
+import { requestText } from '../../../../shell/requests.ts';
 import type { Request } from '../../../../shell/types.ts';
 import { copyText } from '../../../ui/frame/copy-text.ts';
 
@@ -30,7 +31,7 @@ export function DialogFooter({ text, formId, form, dialog, request, isSending, o
     <>
       {request && !goesOn ? (
         <p class="pve-dialog-command">
-          {text('dialog.sameAs')} <code>{`${request.host}# ${request.line}`}</code>
+          {text('sameAs')} <code>{requestText(request)}</code>
         </p>
       ) : null}
       <span role="status">{isSending ? text('dialog.sending') : copyResult}</span>

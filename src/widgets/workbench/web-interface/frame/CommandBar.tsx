@@ -1,5 +1,5 @@
 /** The command that does the same as the latest action, and its result. */
-import { latestRequest, requestError } from '../../../../shell/requests.ts';
+import { latestRequest, requestError, requestText } from '../../../../shell/requests.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';
@@ -16,7 +16,7 @@ export function CommandBar({ world }: { readonly world: ShellWorld | undefined }
       {request ? (
         <>
           <p>
-            {text('sameAs')} <code>{`${request.host}# ${request.line}`}</code>
+            {text('sameAs')} <code>{requestText(request)}</code>
           </p>
           <p>
             <MarkSign mark={error === undefined ? (isRunning ? 'running' : 'available') : 'error'} />
