@@ -75,10 +75,7 @@ function titleOf({ text, selected }: Context): string {
 }
 
 function isInMenu(context: Context, { id, since, until }: MenuEntry): boolean {
-  const { selected } = context;
-  const content = CONTENT_PAGES[id];
-  if (content !== undefined && selected?.type === 'storage')
-    return selected.content.split(',').includes(content);
+  if (AREAS.some(({ hidesPage }) => hidesPage?.(context, id))) return false;
   return (!since || isAtLeast(context, since)) && !(until && isAtLeast(context, until));
 }
 

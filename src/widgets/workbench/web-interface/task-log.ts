@@ -60,7 +60,7 @@ export function clusterLogTable(viewer: Viewer): Table {
     hidesTitle: true,
     head: [
       ...[text('page.time'), text('node'), text('log.service'), 'PID'],
-      ...[text('userName'), text('severity'), text('log.message')],
+      ...[text('userName'), text('severity'), text('zfs.message')],
     ],
     minor: [2, 3, 4],
     rows: entries.toReversed().map(({ uid, loggedAtMs, node, tag, pid, user, priority, message }) => ({

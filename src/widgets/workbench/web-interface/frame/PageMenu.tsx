@@ -27,8 +27,13 @@ export function PageMenu({ label, items, page, pageId }: Props) {
   const [chosen, setChosen] = useState<Partial<Record<PageId, boolean>>>({});
   useTabStops(ref, TABS, isSelected);
   useEffect(() => {
-    const open = ref.current?.querySelector('[aria-selected="true"]');
-    if (open) scrollWithin(open, ref.current?.parentElement ?? null);
+    const menu = ref.current;
+    const open = menu?.querySelector('[aria-selected="true"]');
+    if (!menu || !open) return undefined;
+    // An observer also waits for a menu in a hidden pane.
+    const observer = new ResizeObserver(() => scrollWithin(open, menu.parentElement));
+    observer.observe(menu);
+    return () => observer.disconnect();
   }, [page]);
   const childrenOf = (id: PageId) => items.filter(({ parent }) => parent === id);
   const isNeeded = ({ id }: MenuItem) => id === page || controlOf({ kind: 'page', page: id }) === marked;

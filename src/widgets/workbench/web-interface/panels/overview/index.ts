@@ -1,6 +1,7 @@
 import type { Context } from '../../../../../course/clicks/action.ts';
+import { poolsOf } from '../../../../../shell/api/pools.ts';
 import type { ResourceRow } from '../../../../../shell/api/resources.ts';
-import type { Area } from '../../panel.ts';
+import { type Area, factsTable } from '../../panel.ts';
 import { objectsTable } from './search.ts';
 import { summaryParts } from './summary.ts';
 
@@ -13,6 +14,11 @@ function onNode({ resources, node }: Context): ResourceRow[] {
   return resources.filter((row) => row.type !== 'pool' && row.type !== 'node' && row.node === node);
 }
 
+function poolSummary({ world, host, text, selected }: Context) {
+  const pool = poolsOf(world, host).find(({ name }) => selected?.id === `/pool/${name}`);
+  return [factsTable(text('status'), [[text('comment'), pool?.comment ?? '']])];
+}
+
 const search = (context: Context, rows = context.resources) => [
   objectsTable(context, rows, context.text('search')),
 ];
@@ -22,6 +28,9 @@ export const OVERVIEW_AREA: Area = {
     datacenter: { search, summary: summaryParts },
     folder: { search },
     node: { search: (context) => search(context, onNode(context)) },
-    pool: { members: (context) => [objectsTable(context, membersOf(context), context.text('members'))] },
+    pool: {
+      summary: poolSummary,
+      members: (context) => [objectsTable(context, membersOf(context), context.text('members'))],
+    },
   },
 };

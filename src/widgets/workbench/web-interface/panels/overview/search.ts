@@ -13,6 +13,7 @@ export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], tit
     kind: 'table',
     title,
     hidesTitle: true,
+    minor: [2, 6],
     head: [
       text('type'),
       text('description'),
