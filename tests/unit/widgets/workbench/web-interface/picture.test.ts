@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { browserOn } from './browser.ts';
+import { contextMenuOf } from '../../../../../src/widgets/workbench/web-interface/picture.ts';
+import { taskDescription } from '../../../../../src/widgets/workbench/web-interface/task-description.ts';
+import {
+  clusterLogTable,
+  clusterTaskTable,
+  taskView,
+} from '../../../../../src/widgets/workbench/web-interface/task-log.ts';
+import { browserOn, wordsOf } from './browser.ts';
 
-/** A pair with a VM. */
 function pairWithMachine() {
   const pair = browserOn('pair');
   pair.type('PMX1', 'qm create 100 --name web1');
@@ -9,9 +15,10 @@ function pairWithMachine() {
   return pair;
 }
 
-const machine = { selected: 'qemu/100' };
+const machine = { resource: 'qemu/100' };
+const NO_ROUTE = { kind: 'message', title: 'No route to host (595)', mark: 'error' };
 
-describe('the web interface in small', () => {
+describe('the web interface', () => {
   it('has the tree of Server View, with the guest below its node', () => {
     const { items } = pairWithMachine().look();
     expect(items.slice(0, 3).map(({ label, level, mark }) => [label, level, mark])).toEqual([
@@ -22,78 +29,128 @@ describe('the web interface in small', () => {
     expect(items.map(({ label }) => label)).toContain('local (PMX2)');
   });
 
-  it('has buttons whose lines do what they say, and logs the tasks', () => {
-    const { look, press, wait } = pairWithMachine();
-    const markOf = (id: string) => look().items.find((item) => item.id === id)?.mark;
-    expect(press(machine, 'Start').exit).toBe(0);
-    expect(markOf('qemu/100')).toBe('running');
-    const [latest] = look().tasks.rows;
-    expect(latest?.cells.slice(2)).toEqual([
-      'PMX1',
-      'root@pam',
-      expect.objectContaining({ text: 'VM 100 - Start' }),
-      { text: 'OK', mark: 'available' },
+  it('tells a button that is disabled from one that is not simulated', () => {
+    const { buttons } = pairWithMachine().look(machine).panel;
+    const stateOf = (name) => {
+      const { gesture, isEnabled } = buttons.find(({ label }) => label === name);
+      return [gesture !== undefined, isEnabled];
+    };
+    expect(['Start', 'Shutdown', 'Console'].map(stateOf)).toEqual([
+      [true, true],
+      [true, false],
+      [false, false],
     ]);
-    expect(look({ task: latest?.id ?? '' }).task).toMatchObject({
-      title: 'Task viewer: VM 100 - Start',
-      lines: [expect.any(String)],
-    });
-    wait(60_000);
-    expect(press(machine, 'Migrate').exit).toBe(0);
-    expect(look(machine).panel.title).toBe("Virtual Machine 100 (web1) on node 'PMX2'");
-    expect(press(machine, 'Stop').exit).toBe(0);
-    expect(() => press(machine, 'Stop')).toThrow('cannot be pressed');
-    expect(markOf('qemu/100')).toBe('stopped');
   });
 
-  it('answers on the node that is left, and tells that the quorum is gone', () => {
+  it('offers the Shell of a node only where there is a terminal', () => {
+    const { look } = pairWithMachine();
+    const place = { resource: 'node/PMX2', page: 'shell' };
+    expect(look(place).panel.page).toBe('shell');
+    expect(contextMenuOf(look(), 'node/PMX2', true).at(-1)).toMatchObject([{ gesture: { page: 'shell' } }]);
+    const { page, buttons } = look({ ...place, hasShell: false }).panel;
+    expect(page).toBe('summary');
+    expect(buttons.find(({ label }) => label === 'Shell')).toMatchObject({ gesture: undefined });
+  });
+
+  it('has the menu of its release', () => {
+    const belowHa = (scenario) =>
+      browserOn(scenario)
+        .look()
+        .panel.menu.flatMap(({ id, parent }) => (parent === 'ha' ? [id] : []));
+    expect(belowHa('pair')).toEqual(['ha-rules', 'fencing']);
+    expect(belowHa('pair-7.3')).toEqual(['ha-groups', 'fencing']);
+  });
+
+  it('shows nothing of a dead node but that it cannot be reached', () => {
     const { fault, wait, look } = pairWithMachine();
-    const health = (host: string, lang: 'de' | 'en') => {
-      const [part] = look({ host }, lang).panel.parts;
-      return part?.kind === 'tiles' ? part.tiles : [];
-    };
-    expect(health('PMX1', 'en')[0]).toMatchObject({ mark: 'online', text: expect.stringMatching(/Yes$/) });
+    const { upid } = clusterTaskTable(look()).rows[0];
+    expect(look().panel.parts[0].tiles[0]).toMatchObject({
+      mark: 'online',
+      text: expect.stringMatching(/Yes$/),
+    });
     fault({ kind: 'power-off', host: 'PMX1' });
     wait(30_000);
-    expect(() => look()).toThrow('Nobody answers on PMX1.');
-    expect(health('PMX2', 'de')).toMatchObject([
+    expect(look({ host: 'PMX2', lang: 'de' }).panel.parts[0].tiles).toMatchObject([
       { mark: 'offline', text: expect.stringMatching(/Quorate: Nein$/) },
       { counts: [{ count: 1 }, { count: 1 }] },
     ]);
-    const { panel, items } = look({ ...machine, host: 'PMX2' });
-    expect(items.find(({ id }) => id === 'qemu/100')?.mark).toBe('unknown');
-    expect(panel.title).toBe("Virtual Machine 100 on node 'PMX1'");
-    expect(panel.tools.filter((tool) => tool.orderFor() !== undefined)).toEqual([]);
+    const seen = look({ ...machine, host: 'PMX2' });
+    const markOf = (id) => seen.items.find((item) => item.id === id).mark;
+    expect(['node/PMX1', 'qemu/100'].map(markOf)).toEqual(['offline', 'unknown']);
+    expect(seen.panel.title).toBe("Virtual Machine 100 on node 'PMX1'");
+    for (const resource of ['qemu/100', 'node/PMX1', 'storage/PMX1/local'])
+      expect(look({ resource, host: 'PMX2' }).panel.parts).toEqual([NO_ROUTE]);
+    expect(taskView(seen, upid)).toMatchObject({ output: NO_ROUTE, result: undefined });
   });
 
-  it('shows the root when what was selected is gone', () => {
+  it('leaves out a selection, a dialog and a task that have vanished', () => {
     const { type, look } = pairWithMachine();
+    const dialog = { ...machine, action: 'guest.notes' };
+    expect(look({ ...machine, dialog }).tab).toMatchObject({ ...machine, dialog });
     type('PMX1', 'qm destroy 100');
-    expect(look(machine).panel.title).toBe('Datacenter');
+    const task = 'UPID:PMX1:00000001:00000001:00000001:qmstart:100:root@pam:';
+    expect(look({ ...machine, dialog, task }).tab).toMatchObject({
+      resource: 'datacenter',
+      dialog: undefined,
+      task: undefined,
+    });
+    expect(look({ resource: 'storage/PMX2/gone' }).panel.title).toBe("Node 'PMX2'");
   });
 
-  it('tells what a command had to say that went wrong', () => {
-    const { type, world, look } = pairWithMachine();
-    const typed = {
-      host: 'PMX1',
-      line: 'qm start 999',
-      eventsBefore: world.events.length,
-      outputBefore: world.output.length,
-    };
-    expect(look({ typed }).answer).toBeUndefined();
-    type('PMX1', 'qm start 999');
-    expect(look({ typed }).answer).toEqual({ isOk: false, error: expect.stringContaining('999.conf') });
-  });
-
-  it.each(['empty-pair', 'pair-7.3', 'trio-ceph'] as const)('%s has something on every page', (scenario) => {
-    const { look } = browserOn(scenario);
-    for (const { id: selected } of look().items) {
-      for (const { value: page, isOff } of look({ selected }).panel.menu) {
-        if (isOff) continue;
-        const { open, parts } = look({ selected, page }).panel;
-        expect(open).toBe(page);
-        expect(parts.length, `${selected} > ${page}`).toBeGreaterThan(0);
+  it.each(['empty-pair', 'pair-7.3', 'trio-ceph', 'talk-screenshot'] as const)(
+    '%s has something on every page',
+    (scenario) => {
+      const { look } = browserOn(scenario);
+      for (const { id: resource } of look().items) {
+        for (const { id: page, isSimulated } of look({ resource, hasShell: false }).panel.menu) {
+          if (!isSimulated) continue;
+          const { panel } = look({ resource, page });
+          expect(panel.page).toBe(page);
+          expect(panel.parts.length, `${resource} > ${page}`).toBeGreaterThan(0);
+        }
       }
+    },
+  );
+});
+
+describe('tasks', () => {
+  it('are listed, logged and shown with their output', () => {
+    const { type, wait, look } = pairWithMachine();
+    wait(2000);
+    type('PMX1', 'qm start 100');
+    const [latest] = clusterTaskTable(look({ host: 'PMX2' })).rows;
+    expect(wordsOf(latest).slice(2)).toEqual(['PMX1', 'root@pam', 'VM 100 - Start', 'OK']);
+    expect(wordsOf(clusterLogTable(look()).rows[0]).slice(-2)).toEqual([
+      'info',
+      `end task ${latest.upid} OK`,
+    ]);
+    const { title, output, status } = taskView(look(), latest.upid);
+    expect([title, output.lines.at(-1)]).toEqual(['Task viewer: VM 100 - Start', 'TASK OK']);
+    expect(wordsOf(status.rows[0])).toEqual(['Status', 'stopped: OK']);
+  });
+
+  it('have the descriptions of Proxmox VE', () => {
+    const viewer = browserOn('pair').look();
+    const expected = {
+      'qmigrate 100': 'VM 100 - Migrate',
+      'qmdelsnapshot 100': 'VM 100 - Delete Snapshot',
+      'qmsuspend 100': 'VM 100 - Hibernate',
+      'vzumount 101': 'CT 101 - Unmount',
+      'hastart 100': 'HA 100 - Start',
+      'srvrestart corosync': 'SRV corosync - Restart',
+      'zfscreate tank': 'ZFS Storage tank - Create',
+      'cephcreateosd sdb': 'Ceph OSD sdb - Create',
+      'cephfscreate cephfs': 'CephFS cephfs - Create',
+      'cephsetpool vm': 'Ceph Pool vm - Edit',
+      'vzdump 100': 'VM/CT 100 - Backup',
+      vzdump: 'Backup Job',
+      clusterjoin: 'Join Cluster',
+      startall: 'Bulk start VMs and Containers',
+      'unheard of': 'unheard of',
+    };
+    for (const [task, description] of Object.entries(expected)) {
+      const [type, id = ''] = task.split(' ');
+      expect(taskDescription(viewer, { type, id })).toBe(description);
     }
   });
 });

@@ -39,8 +39,8 @@ describe('the views of the tree', () => {
   it('has a guest below each of its tags', () => {
     const { tree, look } = tagged();
     expect(tree('tag')).toEqual(['prod', '  100 (web1)', 'web', '  100 (web1)', '102 (VM 102)']);
-    const { selected, panel } = look({ view: 'tag', selected: 'qemu/100' });
-    expect(selected).toBe('qemu/100-prod');
+    const { items, panel } = look({ view: 'tag', resource: 'qemu/100' });
+    expect(new Set(items.map(({ id }) => id)).size).toBe(items.length);
     expect(panel.title).toMatch(/^Virtual Machine 100/);
   });
 
@@ -54,10 +54,10 @@ describe('the views of the tree', () => {
 
   it('shows what stands in a folder', () => {
     const { rows, look } = tagged();
-    const place = { view: 'folder', selected: 'type/qemu' } as const;
+    const place = { view: 'folder', resource: 'type/qemu' } as const;
     expect(look(place).panel.title).toBe('Virtual Machine');
     expect(rows('Search', place)?.map(([, name]) => name)).toEqual(['100 (web1)', '102 (VM 102)']);
-    expect(rows('Members', { selected: '/pool/shop', view: 'pool' })?.map(([type]) => type)).toEqual([
+    expect(rows('Members', { resource: '/pool/shop', page: 'members' })?.map(([type]) => type)).toEqual([
       'qemu',
       'storage',
       'storage',
