@@ -1,118 +1,149 @@
+/** The frame of the web interface: tree, menus, tasks and layout, in the workbench and on its own in a lesson. */
 import { expect, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { openWidget, tabTo } from './support/widgets.ts';
+import { tabTo } from './support/widgets.ts';
 
 const PATIENT = { timeout: 60_000 };
 const WORDS = {
-  de: {
-    start: 'Start',
-    running: 'Laufend',
-    unknown: 'Unbekannt',
-    silent: /antwortet nicht/,
-    manageHa: 'HA verwalten',
-    add: 'Hinzufügen',
-    guests: 'Virtuelle Maschinen',
-  },
-  en: {
-    start: 'Start',
-    running: 'Running',
-    unknown: 'Unknown',
-    silent: /is not responding/,
-    manageHa: 'Manage HA',
-    add: 'Add',
-    guests: 'Virtual Machines',
-  },
+  de: { running: 'Laufend', silent: 'antwortet nicht', missing: 'Nicht simuliert', folder: 'Ordner-Ansicht' },
+  en: { running: 'Running', silent: 'is not responding', missing: 'Not simulated', folder: 'Folder View' },
 } as const;
 
-const view = (page: Page) => page.locator('.cluster-view');
+const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
 
-async function type(page: Page, line: string): Promise<void> {
-  const field = page.locator('#terminal .term-entry input');
-  await field.focus();
-  await page.keyboard.type(line);
-  await page.keyboard.press('Enter');
+async function openSandbox(page: Page, root = '/en/'): Promise<void> {
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto(`${root}sandbox/`);
+  await expect(page.locator('.term-panel')).toContainText('Debian GNU/Linux', PATIENT);
+  await control(page, 'tab:PMX1').click();
+  await expect(page.getByRole('tree')).toBeAttached(PATIENT);
 }
 
-/** The lesson with a pair of nodes, its web interface awake and a VM in it. */
-async function openWithMachine(page: Page, root: string) {
-  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await openWidget(page, `${root}clustering/central-management/`, 'terminal');
-  await view(page).scrollIntoViewIfNeeded();
-  await expect(view(page).getByRole('treeitem', { name: 'PMX2', exact: false }).first()).toBeVisible(PATIENT);
-  await type(page, 'qm create 100 --name web1');
-  const machine = view(page).getByRole('treeitem', { name: /100 \(web1\)/ });
-  await expect(machine).toBeVisible();
-  // The web interface comes before the terminal in the tab order.
-  await tabTo(page, view(page).getByRole('combobox').first(), 'Shift+Tab');
-  return machine;
+/** Types into the Shell page of PMX1, and leaves it open. */
+async function typeInShell(page: Page, line: string): Promise<void> {
+  await control(page, 'tree:node/PMX1').click();
+  await page.getByRole('button', { name: 'Shell', exact: true }).click();
+  const field = page.locator('.pve .term-entry input');
+  await field.fill(line);
+  await field.press('Enter');
 }
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
-  const { start, running, silent, unknown, manageHa, add, guests } = WORDS[lang];
+  const { running, silent, missing, folder } = WORDS[lang];
 
-  test(`a VM is typed into being, selected and started with the keyboard (${lang})`, async ({ page }) => {
+  test(`a VM is started from its context menu with the keyboard (${lang})`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
-    const machine = await openWithMachine(page, root);
-    await expectNoViolations(page, { within: '.cluster-view', state: 'the datacenter' });
-    await tabTo(page, view(page).getByRole('treeitem', { selected: true }));
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('ArrowRight');
-    await expect(machine).toBeFocused();
-    await tabTo(page, view(page).getByRole('button', { name: start, exact: true }));
-    await page.keyboard.press('Enter');
-    await expect(machine).toContainText(running);
-    await expect(page.locator('#terminal .term-log')).toContainText('qm start 100');
-    await expect(view(page).getByRole('row', { name: /VM 100 - Start/ })).toContainText('OK');
+    await openSandbox(page, root);
+    await expectNoViolations(page, { within: '.pve', state: 'the datacenter' });
+    await typeInShell(page, 'qm create 200 --name web2 --memory 512');
+    const machine = control(page, 'tree:qemu/200');
+    await expect(machine).toBeVisible();
 
-    await expectNoViolations(page, { within: '.cluster-view', state: 'a running VM' });
-    await page.setViewportSize({ width: 320, height: 640 });
-    await page.locator('.wb-pane-tabs button').first().click();
-    await expectNoSidewaysScroll(page);
-    await page.setViewportSize({ width: 1280, height: 720 });
-    // The VM has no system that would answer: its node gives it three minutes before it goes off.
-    await page.locator('.wb-controls select').selectOption('60');
-    await type(page, 'poweroff');
-    await expect(page.locator('#terminal .term-log')).toContainText('poweroff');
-    await expect(view(page)).toContainText(silent, PATIENT);
-    await view(page).getByRole('combobox').selectOption('PMX2');
-    // Nobody tells its name any more.
-    await expect(view(page).getByRole('treeitem', { name: /^100/ })).toContainText(unknown);
+    await tabTo(page, page.getByRole('tree'), 'Shift+Tab');
+    await page.keyboard.type('200');
+    await expect(machine).toHaveAttribute('aria-selected', 'true');
+    await page.keyboard.press('Shift+F10');
+    await expect(page.getByRole('menuitem', { name: 'Start', exact: true })).toBeFocused();
+    await expectNoViolations(page, { within: '.pve', state: 'a context menu' });
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('tree')).toBeFocused();
+    await expect(machine).toContainText(running);
+    await expect(page.locator('.pve-command')).toContainText('PMX1# qm start 200');
+
+    await tabTo(page, control(page, 'page:summary'));
+    await page.keyboard.press('ArrowDown');
+    await expect(control(page, 'page:console')).toBeFocused();
+    await expect(page.locator('.pve-tip')).toHaveText(missing);
+    await expect(control(page, 'page:summary')).toHaveAttribute('aria-selected', 'true');
+
+    const tasks = page.getByRole('grid', { name: 'Tasks' });
+    await tabTo(page, tasks);
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog', { name: /VM 200 - Start/ })).toContainText('TASK OK');
+    await expectNoViolations(page, { within: '.pve', state: 'the task viewer' });
+    await page.keyboard.press('Escape');
+    await expect(tasks).toBeFocused();
   });
 
-  test(`a VM is found by its number and put under HA with the keyboard alone (${lang})`, async ({ page }) => {
+  test(`a dead node's tab stops answering, and the other tab says why (${lang})`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
-    const machine = await openWithMachine(page, root);
-    const widget = view(page);
-    await tabTo(page, widget.locator('.cv-side select'));
-    await page.keyboard.press('ArrowDown');
-    await expect(widget.getByRole('tree')).toHaveAccessibleName(/Folder View|Ordner-Ansicht/);
-    await tabTo(page, widget.getByRole('treeitem', { selected: true }));
-    await page.keyboard.type('100');
-    await expect(machine).toBeFocused();
-
-    await tabTo(page, widget.getByRole('button', { name: manageHa, exact: true }));
+    await openSandbox(page, root);
+    await page.locator('.wb-controls select').selectOption('60');
+    await typeInShell(page, 'poweroff');
+    await expect(page.locator('.pve').getByRole('alert')).toContainText(silent, PATIENT);
+    await expect(page.locator('.pve-silent')).toBeFocused();
+    await expectNoViolations(page, { within: '.pve', state: 'a dead node' });
+    await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
-    const dialog = page.getByRole('dialog');
-    await expectNoViolations(page, { within: '.cluster-view', state: 'the window for HA' });
-    await tabTo(page, dialog.getByRole('button', { name: add, exact: true }));
-    await page.keyboard.press('Enter');
-    await expect(dialog).toBeHidden();
-    await expect(machine).toContainText(running, PATIENT);
+    await expect(control(page, 'tab:PMX2')).toHaveAttribute('aria-pressed', 'true');
+    await expect(control(page, 'tree:node/PMX1')).toContainText('Offline', PATIENT);
+    await control(page, 'tree:node/PMX1').click();
+    await expect(page.locator('.pve-page')).toHaveText('No route to host (595)');
+  });
 
-    await tabTo(page, widget.getByRole('treeitem', { selected: true }), 'Shift+Tab');
-    await page.keyboard.press('Home');
-    await tabTo(page, widget.getByRole('tab', { selected: true }));
-    await expect(widget.getByRole('tabpanel')).toContainText(guests);
-    await page.keyboard.press('ArrowUp');
-    await page.keyboard.press('ArrowUp');
-    await expect(widget.getByRole('tab', { name: 'HA' })).toBeFocused();
-    await expect(widget.getByRole('row', { name: /vm:100/ })).toContainText('started');
-    await expectNoViolations(page, { within: '.cluster-view', state: 'the page of HA' });
-
-    await tabTo(page, widget.getByRole('button', { name: 'VM 100 - Start' }));
-    await page.keyboard.press('Enter');
-    await expect(dialog).toContainText('100');
-    await page.keyboard.press('Escape');
-    await expect(dialog).toBeHidden();
+  test(`a lesson shows the interface on its own (${lang})`, async ({ page }) => {
+    await page.goto(`${root}live-demo/screenshot/`);
+    const view = page.locator('.cluster-view');
+    await view.evaluate((element) => element.scrollIntoView());
+    await expect(view.getByRole('tree', { name: folder })).toBeVisible(PATIENT);
+    await control(page, 'tab:PMX2').click();
+    await control(page, 'tree:qemu/100').click();
+    await expect(view.locator('.pve-title')).toContainText('100 (W2016-BCST)');
+    await expectNoViolations(page, { within: '.cluster-view' });
   });
 }
+
+test('a laptop shows the tree, the menu down to HA, the tasks and the command', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openSandbox(page);
+  const parts = [
+    control(page, 'tree:storage/PMX2/vmdata'),
+    control(page, 'page:fencing'),
+    page.locator('.pve-logs tbody tr').nth(1),
+    page.locator('.pve-command'),
+  ];
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.95 });
+});
+
+test('a long tree and a long grid reach their last entries', async ({ page }) => {
+  await openSandbox(page);
+  await typeInShell(
+    page,
+    'for id in $(seq 200 279); do echo "name: vm$id" > /etc/pve/qemu-server/$id.conf; done',
+  );
+  await expect(control(page, 'tree:qemu/200')).toBeVisible();
+  await page.getByRole('tree').press('End');
+  await expect(control(page, 'tree:storage/PMX2/vmdata')).toBeInViewport();
+  await expect(control(page, 'tree:qemu/200')).toHaveCount(0);
+  await page.keyboard.press('Home');
+  await control(page, 'page:search').click();
+  await page.getByRole('grid', { name: 'Search' }).press('End');
+  await expect(control(page, 'row:storage/PMX2/vmdata')).toBeInViewport();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 320, height: 640 }, hasTouch: true });
+
+  test('the panel, the context menu and the tasks can be reached by tapping', async ({ page }) => {
+    await openSandbox(page);
+    const pane = (name: string) => page.locator('.pve-panes').getByRole('button', { name });
+    await control(page, 'tree:qemu/100').tap();
+    await control(page, 'page:replication').tap();
+    await expect(control(page, 'row:100-0')).toBeInViewport();
+    await control(page, 'page:firewall').tap({ force: true });
+    await expect(page.locator('.pve-tip')).toHaveText('Not simulated');
+    await expectNoViolations(page, { within: '.pve' });
+
+    await pane('Resource tree').tap();
+    await page.getByRole('button', { name: 'Context menu of 100 (web)' }).tap();
+    await page.getByRole('menuitem', { name: 'Migrate' }).tap();
+    await expect(page.getByRole('dialog')).toContainText('Target node');
+    await control(page, 'close').tap();
+
+    await pane('Tasks').tap();
+    await page.locator('.pve-logs .pve-open').first().tap();
+    await expect(page.getByRole('dialog')).toContainText('TASK OK');
+    await expectNoSidewaysScroll(page);
+  });
+});

@@ -1,12 +1,20 @@
 /** How much JavaScript pages download, and what happens when a download fails. */
 import { expect, type Page, type Response } from '@playwright/test';
 import { weightOf } from '../../tools/bench/page-weights.ts';
+import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 /** Gzipped kilobytes: the sizes in docs/code/performance.md, plus a few percent. */
-const BUDGET_KB = { landing: 250, firstCommand: 395, withFullTerminal: 482, lesson: 32, lab: 450 };
+const BUDGET_KB = {
+  landing: 250,
+  firstCommand: 395,
+  withFullTerminal: 482,
+  lesson: 32,
+  lab: 450,
+  webInterface: 70,
+};
 /** Pages, style sheets and scripts up to the first command. */
 const REQUESTS = { terminal: 32, lab: 46 };
 
@@ -63,6 +71,15 @@ test('the terminal page stays within its budgets', async ({ page, network }) => 
   release();
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.withFullTerminal);
+});
+
+test('the web interface loads on demand, within its budget', async ({ page }) => {
+  await page.goto('/sandbox/', { waitUntil: 'networkidle' });
+  const kilobytes = (await weighWebInterface(page)) / 1000;
+  test.info().annotations.push({ type: 'kB', description: String(kilobytes) });
+  // Less would mean that the page had loaded it before it was asked for.
+  expect(kilobytes).toBeGreaterThan(BUDGET_KB.webInterface / 2);
+  expect(kilobytes).toBeLessThanOrEqual(BUDGET_KB.webInterface);
 });
 
 for (const lab of ['lab-02', 'lab-09', 'lab-10']) {

@@ -6,7 +6,7 @@ import { quantile } from './measure.ts';
 const ROUNDS = 8;
 /** Between two keys or clicks: no hand is faster, and a picture must have time to come. */
 const HAND_MS = 100;
-const PATIENT = { timeout: 120_000 };
+export const PATIENT = { timeout: 120_000 };
 
 export interface InteractionSpeed {
   readonly interactions: number;
@@ -50,7 +50,7 @@ async function openSandbox(browser: Browser, base: string): Promise<Page> {
 }
 
 /** As a hand does it: without the looks that the tool takes around each click of its own. */
-async function clickOn(page: Page, target: Locator): Promise<void> {
+export async function clickOn(page: Page, target: Locator): Promise<void> {
   await target.scrollIntoViewIfNeeded();
   const box = await target.boundingBox();
   if (box) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
@@ -82,25 +82,33 @@ async function useSandbox(page: Page): Promise<void> {
   await clickOn(page, page.locator('[aria-label="Cut power: PMX1"], [aria-label="Power on: PMX1"]'));
 }
 
+/** Repeats a round of so many interactions in the sandbox, on a slowed processor. */
+export async function timeRounds(
+  page: Page,
+  perRound: number,
+  use: (page: Page) => Promise<void>,
+): Promise<InteractionSpeed> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
+  await page.evaluate(watchInteractions);
+  const [beganMs, from] = [performance.now(), await clockSeconds(page)];
+  for (let round = 0; round < ROUNDS; round++) await use(page);
+  const pace = ((await clockSeconds(page)) - from) / ((performance.now() - beganMs) / 1000);
+  const interactions = ROUNDS * perRound;
+  const noted = await page.evaluate(() => [...(window.quorateInteractions?.values() ?? [])]);
+  const all = [...noted, ...Array.from({ length: Math.max(0, interactions - noted.length) }, () => 0)];
+  return {
+    interactions: all.length,
+    medianMs: quantile(all, 0.5),
+    p95Ms: quantile(all, 0.95),
+    worstMs: Math.max(...all),
+    pace,
+  };
+}
+
 /** Served at `base`. */
 export function measureInteractions(base: string): Promise<InteractionSpeed> {
-  return withBrowser(async (browser) => {
-    const page = await openSandbox(browser, base);
-    const session = await page.context().newCDPSession(page);
-    await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
-    await page.evaluate(watchInteractions);
-    const [beganMs, from] = [performance.now(), await clockSeconds(page)];
-    for (let round = 0; round < ROUNDS; round++) await useSandbox(page);
-    const pace = ((await clockSeconds(page)) - from) / ((performance.now() - beganMs) / 1000);
-    const interactions = ROUNDS * INTERACTIONS_PER_ROUND;
-    const noted = await page.evaluate(() => [...(window.quorateInteractions?.values() ?? [])]);
-    const all = [...noted, ...Array.from({ length: Math.max(0, interactions - noted.length) }, () => 0)];
-    return {
-      interactions: all.length,
-      medianMs: quantile(all, 0.5),
-      p95Ms: quantile(all, 0.95),
-      worstMs: Math.max(...all),
-      pace,
-    };
-  });
+  return withBrowser(async (browser) =>
+    timeRounds(await openSandbox(browser, base), INTERACTIONS_PER_ROUND, useSandbox),
+  );
 }

@@ -15,6 +15,7 @@ import { measureRecord } from './record-speed.ts';
 import { measureReplay } from './replay-speed.ts';
 import { serve } from './serve.ts';
 import { measureSimulator } from './simulator-speed.ts';
+import { measureWebInterface } from './web-interface-speed.ts';
 import { measureYears } from './years-speed.ts';
 import { measureZfs } from './zfs-speed.ts';
 
@@ -40,6 +41,7 @@ const GOALS = {
   hourSecondsOf32Nodes: 5,
   thousandYearsSeconds: 30,
   interactionP95Ms: 100,
+  webInterfaceBytes: 70_000,
   labColdLoadRatio: 0.5,
   terminalColdLoadRatio: 0.7,
   labScriptBytes: 450_000,
@@ -82,6 +84,7 @@ const parts = new Map<string, () => unknown>([
     async () => measureColdLoad(await site(), values.beside && (await serve(values.beside)), values.only),
   ],
   ['interactions', async () => measureInteractions(await site())],
+  ['web-interface', async () => measureWebInterface(await site())],
   ['demo-heap', async () => measureDemoHeap(await site())],
   ['deck', async () => measureDeck(await site())],
   ['record', async () => measureRecord(await site())],
