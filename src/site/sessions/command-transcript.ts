@@ -1,5 +1,10 @@
+import { loadSetup } from '../../../labs/index.ts';
 import type { Transcript } from '../../course/script/transcript.ts';
 import { DUAL_NODE } from '../../course/start/presets.ts';
+import { loadSimulation } from '../../course/start/simulation.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { type ClickLine, clickLines } from './click-lines.ts';
 import { DEMO_CLUSTER, demoStep } from './demo-file.ts';
 
 /** A single command as a transcript: before a step of the live demo, or on the course's dual node. */
@@ -9,4 +14,20 @@ export function commandTranscript(host: string, text: string, demo?: string): Tr
     steps: [{ host, inputs: [{ kind: 'shell.line', session: host, text }] }],
     isOpenEnded: true,
   };
+}
+
+/** By the step of the demo. */
+const worlds = new Map<string | undefined, Promise<ShellWorld>>();
+
+/** The click path of a single command, on the cluster that its transcript starts from. */
+export async function commandPath(
+  host: string,
+  text: string,
+  lang: Lang,
+  demo?: string,
+): Promise<readonly ClickLine[]> {
+  const { start } = commandTranscript(host, text, demo);
+  const world = worlds.get(demo) ?? loadSimulation(start, loadSetup).then((simulation) => simulation.world);
+  worlds.set(demo, world);
+  return clickLines({ kind: 'command', host, text }, await world, lang);
 }

@@ -5,6 +5,7 @@ import { inputsSince, type TranscriptStep } from '../../course/script/transcript
 import { simulationOf } from '../../course/start/simulation.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
+import { type ClickLine, clickLines } from './click-lines.ts';
 import { linesUntil } from './demo-stages.ts';
 import { type SessionOrigin, sessionStart } from './session-start.ts';
 
@@ -18,6 +19,8 @@ export interface ShownStep extends TranscriptStep {
   readonly output: string;
   /** Was it typed without echo? */
   readonly isSecret: boolean;
+  /** Empty if the command fails, or if an earlier line of the transcript has the same path. */
+  readonly path: readonly ClickLine[];
 }
 
 /** The terminal that is in view when the transcript begins. */
@@ -40,14 +43,23 @@ export function playSession(spec: SessionSpec, lang: Lang = 'en'): readonly Show
   openSessions(simulation, lang);
   const [firstHost = ''] = Object.keys(simulation.world.hardware.hosts);
   const view = { session: lastSetupHost(spec) ?? firstHost };
+  const given = new Set<string>();
+  const newOnes = (path: readonly ClickLine[]) => {
+    const fresh = path.filter((one) => !given.has(JSON.stringify(one)));
+    for (const one of fresh) given.add(JSON.stringify(one));
+    return fresh;
+  };
   const play = (text: string): ShownStep[] => {
     const line = parseScriptLine(text);
     if (!line) return [];
     const isSecret = simulation.world.shell.sessions[view.session]?.mode === 'secret';
     const { position, nowMs } = simulation;
+    const clicks = line.kind === 'command' ? clickLines(line, simulation.world, lang) : [];
     const output = stripVTControlCharacters(playLine(simulation, line, view));
     const inputs = inputsSince(simulation.journal, position, nowMs);
-    return line.kind === 'node' ? [] : [{ line, host: view.session, output, isSecret, inputs }];
+    const { mode, lastExit } = simulation.world.shell.sessions[view.session] ?? {};
+    const path = mode === 'prompt' && lastExit !== 0 ? [] : newOnes(clicks);
+    return line.kind === 'node' ? [] : [{ line, host: view.session, output, isSecret, inputs, path }];
   };
   const steps = spec.lines.flatMap(play);
   played.set(key, steps);

@@ -36,6 +36,34 @@ describe('a session of a lesson', () => {
     expect(startText('en', 'pair-qdevice', 'guests')).toMatch(/zeuge; VM 100 and container 101 run on PMX1$/);
   });
 
+  it('gives the click path of a command once, and none for a Shell step or a command that fails', () => {
+    const job = "PMX1# pvesr create-local-job 100-0 PMX2 --schedule '*/5'";
+    const lines = [
+      'PMX1# pvesr delete 100-0',
+      job,
+      'PMX1# pvesr status',
+      'PMX1# pvesr status',
+      'PMX1# zfs list',
+    ];
+    const paths = (lang) =>
+      playSession({ start: 'pair-qdevice', stage: 'guests', lines }, lang).map(({ path }) =>
+        path.map(({ where, rest, isAction }) => [`${where}${rest}`.replaceAll('\u00a0', ' '), isAction]),
+      );
+    expect(paths('en')).toEqual([
+      [],
+      [
+        [
+          'Datacenter → Replication → Add (CT/VM ID: 100 (W2016-BCST); Target: PMX2; Schedule: */5) → Create',
+          true,
+        ],
+      ],
+      [['PMX1 → Replication', false]],
+      [],
+      [],
+    ]);
+    expect(paths('de')[2]).toEqual([['PMX1 → Replizierung', false]]);
+  });
+
   it('prints no control characters', () => {
     const steps = playSession({ start: 'pair', lines: ['PMX1# ls --color=always /', 'PMX1# clear'] });
     expect(steps.map(({ output }) => output).join('')).not.toContain('\u001b');

@@ -1,0 +1,41 @@
+/** The click path of a lesson's command: one line for each visit to the web interface. */
+import { findAction } from '../../course/clicks/actions/index.ts';
+import { clickPath } from '../../course/clicks/path.ts';
+import type { Command } from '../../course/script/script.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { describeMove } from '../../widgets/workbench/click-path/describe.ts';
+import type { PathStep } from '../../widgets/workbench/click-path/step.ts';
+
+export interface ClickLine {
+  readonly host: string;
+  /** The entries of the tree and the menu, and the button. */
+  readonly where: string;
+  /** The dialog's values and its button, or what the page does not show. */
+  readonly rest: string;
+  /** It opens a dialog or sends a request, and does not just show a page. */
+  readonly isAction: boolean;
+}
+
+const ARROW = '\u00a0→ ';
+
+function restOf({ groups, submit, note }: PathStep): string {
+  const values = groups.map(({ place, fields }) => {
+    const list = fields.map(({ label, value }) => `${label}: ${value}`).join('; ');
+    return `${place.map((name) => ARROW + name).join('')} (${list})`;
+  });
+  return [...values, submit && ARROW + submit, note && `. ${note}`].join('');
+}
+
+/** Empty if any part of the command needs the Shell, because half a path would mislead. */
+export function clickLines(command: Command, world: ShellWorld, lang: Lang): readonly ClickLine[] {
+  const moves = clickPath([command], world);
+  if (moves.some(({ kind }) => kind === 'shell')) return [];
+  return moves.flatMap((move) => {
+    const step = describeMove(move, world, lang);
+    if (move.kind !== 'click' || !step) return [];
+    const { form, request } = findAction(move.click.action ?? '') ?? {};
+    const where = step.crumbs.map(({ label }) => label).join(ARROW);
+    return [{ host: move.click.host, where, rest: restOf(step), isAction: Boolean(form ?? request) }];
+  });
+}
