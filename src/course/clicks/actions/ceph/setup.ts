@@ -4,7 +4,7 @@ import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Action } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import { type Option, optionsFor } from '../../form.ts';
-import { configuredCluster, isCephInstalled } from './state.ts';
+import { answeringCluster, configuredCluster, isCephInstalled } from './state.ts';
 
 const FIRST_MONITOR = 'pveceph mon create';
 
@@ -81,7 +81,8 @@ function createDaemon(kind: 'mon' | 'mgr', subject: string): Action {
     id,
     label: 'create',
     showsTask: true,
-    isEnabled: (context) => configuredCluster(context) !== undefined,
+    isEnabled: (context) =>
+      answeringCluster(context) !== undefined || configuredCluster(context)?.monitors.length === 0,
     form: ({ text, node, resources }) => ({
       title: `${text('create')}: ${subject}`,
       fields: [
