@@ -138,7 +138,10 @@ export const editResource: Action = {
   label: 'edit',
   needsRow: true,
   isEnabled: hasResource,
-  form: (context, values) => guestForm(context, context.row ?? '', values),
+  form: (context, values) => ({
+    ...guestForm(context, context.row ?? '', values),
+    submit: context.text('ok'),
+  }),
   request: (context, values) => resourceRequest(context, context.row ?? '', values),
   recognize(command, world) {
     const given = readResource(command, world, 'set');
