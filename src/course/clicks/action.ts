@@ -49,6 +49,8 @@ export interface Action {
   readonly label: Label;
   /** The drop-down button that it is an entry of. */
   readonly menu?: Label;
+  /** The title of its table, where the page has several or the label alone does not tell what it is for. */
+  readonly section?: Label;
   readonly needsRow?: boolean;
   /** The task viewer opens when its request starts a task. */
   readonly showsTask?: boolean;

@@ -1,6 +1,7 @@
 /** The pages and windows that show what a read-only command prints. */
 import type texts from '../../../content/i18n/click-path.en.json';
 import { serviceRows } from '../../shell/api/node-settings.ts';
+import { zfsPoolRows } from '../../shell/api/zfs-pools.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Click } from './action.ts';
 import type { ParsedCommand } from './command-line.ts';
@@ -23,6 +24,8 @@ interface Rule {
   readonly page: PageId;
   /** The button that opens the window for the subject's row. */
   readonly action?: string;
+  /** The rows whose windows are opened if the command names none. */
+  readonly allRows?: (world: ShellWorld, host: string) => readonly string[];
   readonly lacks?: Gap;
 }
 
@@ -62,12 +65,18 @@ const RULES: readonly Rule[] = [
   { command: /^pct config (\d+)$/, resource: container, page: 'resources' },
   { command: /^pct listsnapshot (\d+)$/, resource: container, page: 'snapshots' },
 
-  { command: /^cat \/etc\/pve\/storage\.cfg$/, resource: datacenter, page: 'storage' },
+  { command: /^(?:cat|grep .*) \/etc\/pve\/storage\.cfg$/, resource: datacenter, page: 'storage' },
   { command: /^pveam list (\w[\w.-]*)$/, resource: storage, page: 'ct-templates' },
   { command: /^lsblk(?: |$)/, resource: node, page: 'disks', lacks: 'mounts' },
   { command: /^smartctl -[aAH] (\/dev\/\w+)$/, resource: node, page: 'disks', action: 'disk.smart' },
-  { command: /^zpool status(?: -[xP])? (\w[\w.:-]*)$/, resource: node, page: 'zfs', action: 'zfs.detail' },
-  { command: /^zpool (?:status(?: -x)?|list(?: -o \S+)?(?: \w\S*)?)$/, resource: node, page: 'zfs' },
+  {
+    command: /^zpool status(?: -P)?(?: (\w[\w.:-]*))?$/,
+    resource: node,
+    page: 'zfs',
+    action: 'zfs.detail',
+    allRows: (world, host) => zfsPoolRows(world, host).map(({ name }) => name),
+  },
+  { command: /^zpool (?:status -x|list(?: -o \S+)?)(?: \w\S*)?$/, resource: node, page: 'zfs' },
 
   { command: /^(?:ceph (?:-s|status|health(?: detail)?)|pveceph status)$/, resource: node, page: 'ceph' },
   { command: /^ceph osd (?:tree|df(?: tree)?)$/, resource: node, page: 'osd' },
@@ -82,7 +91,7 @@ export function recognizeLook(
   { host, words }: ParsedCommand,
   isFiltered: boolean,
   world: ShellWorld,
-): Look | undefined {
+): Look[] | undefined {
   const line = words.join(' ').replace(WATCH, '');
   const subjectOf = ({ command }: Rule) => command.exec(line)?.[1] ?? '';
   const isListed = (rule: Rule) =>
@@ -91,6 +100,8 @@ export function recognizeLook(
   if (!rule || (isFiltered && rule.lacks === 'votes')) return undefined;
   const { resource, page, action, lacks } = rule;
   const subject = subjectOf(rule);
-  const window = action === undefined ? {} : { row: subject, action };
-  return { click: { host, resource: resource(host, subject), page, ...window }, lacks };
+  const place = { host, resource: resource(host, subject), page };
+  const rows = subject === '' ? (rule.allRows?.(world, host) ?? []) : [subject];
+  if (action === undefined || rows.length === 0) return [{ click: place, lacks }];
+  return rows.map((row) => ({ click: { ...place, row, action }, lacks }));
 }

@@ -54,8 +54,7 @@ function recognize(command: ParsedCommand, isFiltered: boolean, world: ShellWorl
     const clicks = chain.length === 0 || action.readsChain ? action.recognize?.(command, world) : undefined;
     if (clicks) return clicks.map((click) => ({ click }));
   }
-  const look = chain.length === 0 ? recognizeLook(command, isFiltered, world) : undefined;
-  return look && [look];
+  return chain.length === 0 ? recognizeLook(command, isFiltered, world) : undefined;
 }
 
 function clicksOf({ host, commands, filters }: Placed, { answers = [] }: Command, world: ShellWorld) {
@@ -88,10 +87,10 @@ function statementMoves(statement: Statement, whole: Command, world: ShellWorld)
   }));
 }
 
-/** A line without any click stays in one piece. */
+/** A line without any click stays in one piece, with the reason of its last statement. */
 function movesOf(command: Command, world: ShellWorld): Move[] {
   const moves = statementsOf(command.text).flatMap((statement) => statementMoves(statement, command, world));
-  const typed = moves.find((move) => move.kind === 'shell');
+  const typed = moves.findLast((move) => move.kind === 'shell');
   return typed && moves.every(({ kind }) => kind !== 'click') ? [{ ...typed, command }] : moves;
 }
 

@@ -5,7 +5,7 @@ import type { Command } from '../../course/script/script.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { describeMove } from '../../widgets/workbench/click-path/describe.ts';
-import type { PathStep } from '../../widgets/workbench/click-path/step.ts';
+import { ARROW, type PathStep } from '../../widgets/workbench/click-path/step.ts';
 
 export interface ClickLine {
   readonly host: string;
@@ -16,8 +16,6 @@ export interface ClickLine {
   /** It opens a dialog or sends a request, and does not just show a page. */
   readonly isAction: boolean;
 }
-
-const ARROW = '\u00a0→ ';
 
 function restOf({ groups, submit, note }: PathStep): string {
   const values = groups.map(({ place, fields }) => {

@@ -1,5 +1,5 @@
 import './click-path.css';
-import type { PathStep } from './step.ts';
+import { ARROW, type PathStep } from './step.ts';
 
 interface Props {
   readonly steps: readonly PathStep[];
@@ -22,10 +22,10 @@ function Step({ step, isNoteNew }: { readonly step: PathStep; readonly isNoteNew
   const hasFields = groups.length > 0;
   return (
     <li>
-      {tab} <b>{(hasFields || submit === undefined ? labels : [...labels, submit]).join('\u00a0→ ')}</b>
+      {tab} <b>{(hasFields || submit === undefined ? labels : [...labels, submit]).join(ARROW)}</b>
       {groups.map(({ place, fields }) => (
         <div class="click-path-group" key={place.join()}>
-          {place.length > 0 && <i>{place.join('\u00a0→ ')}</i>}
+          {place.length > 0 && <i>{place.join(ARROW)}</i>}
           <dl>
             {fields.map(({ label, value }) => (
               <div key={label}>

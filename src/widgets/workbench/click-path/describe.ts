@@ -11,13 +11,13 @@ import {
 } from '../../../course/clicks/action.ts';
 import { findAction } from '../../../course/clicks/actions/index.ts';
 import { type Field, type Form, isEditable, itemsOf } from '../../../course/clicks/form.ts';
-import { kindOf, MENUS } from '../../../course/clicks/menus.ts';
+import { DATACENTER, kindOf, MENUS } from '../../../course/clicks/menus.ts';
 import type { Move } from '../../../course/clicks/path.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
 import { clusterViewTexts } from '../web-interface/texts.ts';
-import type { Crumb, FieldGroup, PathStep } from './step.ts';
+import { ARROW, type Crumb, type FieldGroup, type PathStep } from './step.ts';
 
 type PathTexts = Texts<keyof typeof en>;
 
@@ -46,9 +46,11 @@ export function resourceLabel({ selected, text }: Context, resource: string): st
 
 function crumbsOf(context: Context, { resource, page, row }: Click, action: Action | undefined): Crumb[] {
   const parent = MENUS[kindOf(resource)].find(({ id }) => id === page)?.parent;
+  const isInHeader = resource === DATACENTER && page === undefined && action !== undefined;
   return [
-    { label: resourceLabel(context, resource) },
+    ...(isInHeader ? [] : [{ label: resourceLabel(context, resource) }]),
     ...[parent, page].flatMap((id) => (id ? [{ label: context.text(`page.${id}`) }] : [])),
+    ...(action?.section ? [{ label: context.text(action.section) }] : []),
     ...(row === undefined ? [] : [{ label: row, isRow: true }]),
     ...[action?.menu, action?.label].flatMap((label) => (label ? [{ label: context.text(label) }] : [])),
   ];
@@ -75,12 +77,13 @@ export function describeValue(field: Field, value: string, lang: Lang): string {
 }
 
 /**
- * A dialog for something new starts with fixed defaults in its optional fields. All other initial values come from the
- * World, which may have changed by the time of the click.
+ * An initial value may come from the World, which can change before the click: all of them in a dialog about something
+ * that exists, and otherwise the suggestions in required fields, such as the first node or the next free id.
  */
 function isFixedDefault({ resource, row }: Click, field: Field, value: string): boolean {
   const isAboutExisting = row !== undefined || ['qemu', 'lxc'].includes(kindOf(resource));
-  return !isAboutExisting && !field.isRequired && value === field.initial;
+  const isSuggestion = field.isRequired === true && ('options' in field || field.validate !== undefined);
+  return !isAboutExisting && !isSuggestion && value === field.initial;
 }
 
 /** By tab, and in each tab first what is in view without "Advanced". */
@@ -128,7 +131,7 @@ export function describeMove(move: Move, world: ShellWorld, lang: Lang): PathSte
     tab: text('on', { host: click.host }),
     crumbs: crumbsOf(context, click, action),
     groups: form ? groupsOf(form, click, context, text) : [],
-    submit: form?.submit,
+    submit: form && (form.isWizard ? `${form.tabs?.at(-1)}${ARROW}${form.submit}` : form.submit),
     note: move.lacks && text(`lacks.${move.lacks}`),
   };
 }

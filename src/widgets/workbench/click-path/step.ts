@@ -1,5 +1,8 @@
 /** A step of a click path in the reader's language, as plain data. */
 
+/** Between two clicks. A line breaks after it, never before. */
+export const ARROW = '\u00a0→ ';
+
 export interface Crumb {
   readonly label: string;
   /** A row of a table, which a mere hint leaves out. */
@@ -17,7 +20,7 @@ export interface PathStep {
   readonly tab: string;
   readonly crumbs: readonly Crumb[];
   readonly groups: readonly FieldGroup[];
-  /** The dialog's final button. */
+  /** The dialog's final button, after a wizard's last tab. */
   readonly submit?: string | undefined;
   /** What to type. Only a Shell step has it. */
   readonly command?: string;

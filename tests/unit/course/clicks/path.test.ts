@@ -23,6 +23,7 @@ describe('a read-only command', () => {
     ['watch -n 2 ha-manager status', 'datacenter ha'],
     ['pvesr status | cut -c 1-33', 'node/PMX1 replication'],
     ['zpool status tank', 'node/PMX1 zfs tank zfs.detail'],
+    ['zpool status', 'node/PMX1 zfs'],
     ['zpool status -x', 'node/PMX1 zfs'],
     ['smartctl -a /dev/sda', 'node/PMX1 disks /dev/sda disk.smart'],
     ['pveam list local', 'storage/PMX1/local ct-templates'],
@@ -34,6 +35,11 @@ describe('a read-only command', () => {
     ['journalctl -n 20', 'node/PMX1 syslog'],
   ])('%s leads to its page', (command, place) => {
     expect(outline(`PMX1# ${command}`)).toEqual([`PMX1 ${place}`]);
+  });
+
+  it('zpool status opens every pool that there is', () => {
+    const { world } = simulationOf({ cluster: 'pair', setup: ['PMX1# zpool create tank nvme0n1'] });
+    expect(outline('PMX1# zpool status', world)).toEqual(['PMX1 node/PMX1 zfs tank zfs.detail']);
   });
 });
 

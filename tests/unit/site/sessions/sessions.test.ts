@@ -53,7 +53,7 @@ describe('a session of a lesson', () => {
       [],
       [
         [
-          'Datacenter → Replication → Add (CT/VM ID: 100 (W2016-BCST); Target: PMX2; Schedule: */5) → Create',
+          'Datacenter → Replication → Add (CT/VM ID: 100; Target: PMX2; Schedule: */5) → Create',
           true,
         ],
       ],

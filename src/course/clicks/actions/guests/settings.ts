@@ -108,6 +108,7 @@ export const editSetting: Action = {
 export const editNotes: Action = {
   id: 'guest.notes',
   label: 'edit',
+  section: 'page.notes',
   form(context) {
     const { text } = context;
     const initial = selectedFile(context).config.description?.trim() ?? '';

@@ -110,6 +110,7 @@ function readRule({ host, words }: ParsedCommand, world: ShellWorld, verb: 'add'
 }
 
 function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove', Action>> {
+  const section = type === 'node-affinity' ? 'nodeAffinityRules' : 'resourceAffinityRules';
   const ofRow = {
     needsRow: true,
     isEnabled: (context: Context) => selectedRule(context, type) !== undefined,
@@ -117,6 +118,7 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
   const add: Action = {
     id: `${type}.add`,
     label: 'add',
+    section,
     form: (context) => ruleForm(context, type),
     request(context, values) {
       const options = toOptions(values);
