@@ -1,0 +1,91 @@
+/** Every lab can be solved by the click paths of its solutions. `shell-steps.txt` lists what needs the Shell, and why. */
+import { describe, expect, it } from 'vitest';
+import { loadExercise, loadSetup } from '../../../labs/index.ts';
+import { ACTIONS } from '../../../src/course/clicks/actions/index.ts';
+import { clickPath } from '../../../src/course/clicks/path.ts';
+import type { Exercise, Step } from '../../../src/course/exercise/exercise.ts';
+import { DEMO_ID, playStep } from '../../../src/course/exercise/play.ts';
+import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { specOf } from '../../../src/shell/simulation.ts';
+import { hasEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
+import { clickStep } from './click-step.ts';
+import { clusterLabs } from './learner.ts';
+
+const demo = await loadExercise(DEMO_ID);
+
+/** Returns the errors that the interface showed. A mistake is typed, and its way back clicked. */
+async function solveByClicking({ start, steps, mistake }: Exercise, release?: string): Promise<string[]> {
+  const simulation = await loadSimulation(release ? { ...start, release } : start, loadSetup);
+  return steps.flatMap((step) => {
+    if (mistake?.at !== step.id) return clickStep(step, simulation);
+    const harmed = simulation.fork();
+    expect(playStep(mistake.step, harmed)).toBeUndefined();
+    return [...clickStep(mistake.wayBack, harmed), ...clickStep(step, simulation)];
+  });
+}
+
+/** These solutions run into an error on purpose, and so must their clicks. */
+const ERRORS = {
+  'L1.4': [expect.stringContaining('Permission denied')],
+  'LAB-02': [expect.stringContaining('no quorum')],
+};
+
+describe('by its click paths', () => {
+  it.each(clusterLabs)('$id is solved', async (lab) => {
+    expect(await solveByClicking(lab)).toEqual(ERRORS[lab.id] ?? []);
+  });
+
+  const offered = clusterLabs.filter(
+    ({ start, needsNewest }) => !needsNewest && hasEveryRelease(specOf(start.cluster)),
+  );
+  describe.each(['8.4', '7.3'])('with Proxmox VE %s', (release) => {
+    it.each(offered)('$id is solved', async (lab) => {
+      expect(await solveByClicking(lab, release)).toEqual(ERRORS[lab.id] ?? []);
+    });
+  });
+});
+
+async function shellSteps({ start }: Exercise, steps: readonly Step[]) {
+  const { world } = await loadSimulation({ cluster: start.cluster }, loadSetup);
+  return steps
+    .flatMap(({ solution, verify = [] }) => clickPath([...solution, ...verify], world))
+    .flatMap((move) => (move.kind === 'shell' ? [move] : []));
+}
+
+describe('the Shell', () => {
+  it('is needed for the listed steps only, each for a specific reason', async () => {
+    const lines: string[] = [];
+    for (const exercise of [...clusterLabs, demo]) {
+      const { id, steps, mistake } = exercise;
+      const moves = await shellSteps(exercise, mistake ? [...steps, mistake.wayBack] : steps);
+      expect(moves.filter(({ reason }) => reason === 'unknown').map(({ command }) => command.text)).toEqual(
+        [],
+      );
+      lines.push(
+        ...moves.map(
+          ({ reason, command }) => `${id.padEnd(10)}${reason.padEnd(17)}${command.host}# ${command.text}\n`,
+        ),
+      );
+    }
+    await expect([...new Set(lines)].join('')).toMatchFileSnapshot('shell-steps.txt');
+  });
+
+  it('is needed only for the QDevice when the dual node is built', async () => {
+    const ids = 'create join witness packages qdevice pools storage vm container replicate arm'.split(' ');
+    const steps = ids.map((id) => demo.steps.find((step) => step.id === id));
+    const simulation = await loadSimulation(demo.start, loadSetup);
+    const typed = steps.flatMap((step) => {
+      const moves = clickPath(step.solution, simulation.world);
+      expect(clickStep(step, simulation)).toEqual([]);
+      return moves.flatMap((move) => (move.kind === 'shell' ? [move.reason] : []));
+    });
+    expect(typed).toEqual(['qdevice', 'qdevice', 'qdevice', 'qdevice']);
+  });
+});
+
+it('every action that sends a request recognises its command', () => {
+  // Manage HA opens the dialogs of Datacenter > HA, whose Add and Edit recognise its commands.
+  expect(ACTIONS.filter(({ request, recognize }) => request && !recognize).map(({ id }) => id)).toEqual([
+    'ha.manage',
+  ]);
+});

@@ -1,0 +1,96 @@
+/** Plays a step by its click path, and checks each gesture against what the web interface shows at that moment. */
+import { expect } from 'vitest';
+import { contextOf, isAtLeast } from '../../../src/course/clicks/action.ts';
+import { findAction } from '../../../src/course/clicks/actions/index.ts';
+import { type Gesture, NEW_BROWSER, tabOf } from '../../../src/course/clicks/browser.ts';
+import { isEditable } from '../../../src/course/clicks/form.ts';
+import { kindOf, MENUS } from '../../../src/course/clicks/menus.ts';
+import { clickPath, type Move } from '../../../src/course/clicks/path.ts';
+import { readDialog } from '../../../src/course/clicks/press.ts';
+import { type ClickStage, runClicks } from '../../../src/course/clicks/run.ts';
+import type { Step } from '../../../src/course/exercise/exercise.ts';
+import { describeFailure, timeToPass } from '../../../src/course/script/run.ts';
+import { latestRequest, requestError } from '../../../src/shell/requests.ts';
+import type { ShellWorld } from '../../../src/shell/types.ts';
+import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';
+import { describeMove } from '../../../src/widgets/workbench/click-path/describe.ts';
+import { AREAS } from '../../../src/widgets/workbench/web-interface/panels/index.ts';
+import { clusterViewTexts } from '../../../src/widgets/workbench/web-interface/texts.ts';
+
+const text = clusterViewTexts('en');
+
+/** The pages, rows and buttons of the tab in front. */
+function inView({ browser, world }: ClickStage) {
+  const host = browser.front;
+  const tab = tabOf(browser, host);
+  const kind = kindOf(tab.resource);
+  const context = contextOf({ world, host, text }, tab);
+  const pageOf = (id) => AREAS.find(({ pages }) => pages[kind]?.[id])?.pages[kind][id];
+  const parts = pageOf(tab.pages[kind] ?? 'summary')?.(context) ?? [];
+  const tools = [
+    ...parts.flatMap((part) => ('tools' in part ? (part.tools ?? []) : [])),
+    ...AREAS.flatMap((area) => [...(area.headerTools ?? []), ...(area.titleTools?.[kind]?.(context) ?? [])]),
+  ];
+  const isInRelease = ({ since = '0', until = undefined }) =>
+    isAtLeast(context, since) && !(until && isAtLeast(context, until));
+  return {
+    pages: MENUS[kind].filter((entry) => isInRelease(entry) && pageOf(entry.id)).map(({ id }) => id),
+    rows: parts.flatMap((part) => (part.kind === 'table' ? part.rows.map(({ id }) => id) : [])),
+    buttons: tools.flatMap((tool) => ('id' in tool ? [tool.id] : [])),
+  };
+}
+
+function expectControl(stage: ClickStage, gesture: Gesture): void {
+  if (gesture.kind === 'page') expect(inView(stage).pages).toContain(gesture.page);
+  if (gesture.kind === 'row') expect(inView(stage).rows).toContain(gesture.row);
+  if (gesture.kind !== 'button') return;
+  expect(inView(stage).buttons).toContain(gesture.action);
+  const { form, request } = findAction(gesture.action);
+  if (!form && !request) expect(AREAS.some(({ windows }) => windows?.[gesture.action])).toBe(true);
+}
+
+/** The path, written before the step began, must name each field as the open dialog does. */
+function expectDescribed({ browser, world }: ClickStage, gesture: Gesture, labels: readonly string[]): void {
+  if (gesture.kind !== 'field') return;
+  const host = browser.front;
+  const { fields } = readDialog({ world, host, text }, tabOf(browser, host).dialog).filled.form;
+  expect(labels).toContain(fields.find((field) => field.name === gesture.name && isEditable(field)).label);
+}
+
+function labelsOf(moves: readonly Move[], world: ShellWorld): string[] {
+  const groups = moves.flatMap((move) => describeMove(move, world, 'en')?.groups ?? []);
+  return groups.flatMap(({ fields }) => fields.map(({ label }) => label));
+}
+
+/** Returns the errors of the requests that failed. */
+export function clickStep(
+  { id, solution, goals, guards, timeoutMs }: Step,
+  simulation: Simulation<ShellWorld>,
+): string[] {
+  const stage: ClickStage = {
+    browser: NEW_BROWSER,
+    text,
+    apply: (input) => simulation.apply(input),
+    get world() {
+      return simulation.world;
+    },
+  };
+  const moves = clickPath(solution, stage.world);
+  const labels = labelsOf(moves, stage.world);
+  const errors = new Map<number, string | undefined>();
+  const earlier = latestRequest(stage.world)?.number;
+  const run = runClicks(moves, stage, { goals: [...goals, ...guards], timeoutMs, isStrict: true });
+  for (;;) {
+    const { done, value } = run.next();
+    const request = latestRequest(stage.world);
+    if (request && request.number !== earlier) errors.set(request.number, requestError(stage.world, request));
+    if (done) {
+      expect(value && describeFailure(value), `step ${id}`).toBeUndefined();
+      return [...errors.values()].filter((error) => error !== undefined);
+    }
+    if (value.kind === 'wait') stage.apply({ kind: 'advance', ms: timeToPass(value, stage.world, 'polled') });
+    if (value.kind !== 'gesture') continue;
+    expectControl(stage, value.gesture);
+    expectDescribed(stage, value.gesture, labels);
+  }
+}
