@@ -101,6 +101,7 @@ steps:
       - id: quorate
         options: { vote: false, no-vote: true, not-alive: false }
     show: [",NMW"]
+    inShell: [pvecm status]
   - id: again
     solution: |
       zeuge# systemctl start corosync-qnetd

@@ -4,37 +4,37 @@ onHardware: Dasselbe sehen Sie unter `https://pmx2:8006`. Legen Sie sich heute L
 steps:
   who:
     title: Die VMs von PMX2 aus prüfen
-    task: 'PMX1 ist aus. Listen Sie auf PMX2 die VMs des Clusters auf: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E "name|node|status"`. Versuchen Sie dann, die VM auf PMX2 zu ändern: `qm set 101 --description test`'
+    task: "PMX1 ist aus. Sehen Sie auf PMX2 den Status aller VMs im Cluster nach. Versuchen Sie dann, die Hinweise (`description`) von VM 101 zu ändern, die auf PMX2 läuft. Im Terminal: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E \"name|node|status\"` und `qm set 101 --description test`"
     predict:
-      question: Welcher der beiden Befehle wird ohne PMX1 funktionieren?
+      question: "Was wird ohne PMX1 funktionieren: die VMs auflisten oder eine ändern?"
       options:
-        both: Beide
+        both: Beides
         reads: Nur die Liste
-        neither: Keiner
+        neither: Keins von beidem
       why: PMX2 kann seine eigene Kopie von `/etc/pve` lesen. Zum Schreiben braucht er Quorum, auch für seine eigene VM.
     hints:
-      - In der Liste folgt der `status` jeder VM auf ihren `node`.
+      - Die Weboberfläche zeigt den Status als Zeichen am Symbol jeder VM. Im Terminal folgt `status` auf den `node` der VM.
       - 'Auf PMX2: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E "name|node|status"`, dann `qm set 101 --description test`'
     questions:
       hit:
         question: Welchen Status meldet PMX2 für die beiden VMs von PMX1?
-        why: "Lesen Sie die Zeilen unter `node: PMX1`. PMX2 kann nicht erkennen, ob dieser Node aus oder nur unerreichbar ist."
+        why: "Achten Sie auf ein Fragezeichen an den Symbolen oder lesen Sie die Zeilen unter `node: PMX1`. PMX2 kann nicht erkennen, ob dieser Node aus oder nur unerreichbar ist."
         options:
           running: "`running`"
           stopped: "`stopped`"
           unknown: "`unknown`"
       write:
-        question: Was gibt `qm set` aus?
-        why: Lesen Sie das Ende der letzten Zeile. Schreiben in `/etc/pve` setzt Quorum voraus, auch wenn die Meldung das nicht sagt.
+        question: Welcher Fehler erscheint, wenn Sie VM 101 ändern?
+        why: Lesen Sie das Ende der Meldung. Schreiben in `/etc/pve` setzt Quorum voraus, auch wenn die Meldung das nicht sagt.
         options:
-          accepted: Nur `update VM 101`
+          accepted: Keiner, die Änderung wird gespeichert
           locked: "`VM is locked`"
           denied: "`Permission denied`"
     done: "PMX2 braucht dafür PMX1 nicht: Die Zuordnung der Gäste steht in `/etc/pve`, und davon hat jeder Node eine Kopie."
   back:
     title: VM 100 wieder starten
-    task: Schalten Sie PMX1 ein. Starten Sie nach dem Booten dort VM 100 (erp) mit `qm start`. Per SSH geht das auch von PMX2 aus.
+    task: Schalten Sie PMX1 ein. Starten Sie nach dem Booten dort VM 100 (erp). Das geht auch von PMX2 aus, in dessen Weboberfläche oder per SSH mit `qm start`.
     hints:
       - "VM 100 startet nicht von selbst: Niemand hat `onboot` gesetzt."
       - "`ssh PMX1 qm start 100`, sobald PMX1 oben ist."
-    done: Auch die Weboberfläche leitet Anfragen an den zuständigen Node weiter. In beiden Fällen muss PMX1 laufen.
+    done: Die Weboberfläche jedes Nodes leitet eine Anfrage an den Node weiter, dem der Gast gehört. Wie bei SSH muss dieser Node dafür laufen.

@@ -4,37 +4,37 @@ onHardware: You see the same at `https://pmx2:8006`. Bookmark all of your nodes 
 steps:
   who:
     title: Check the VMs from PMX2
-    task: 'PMX1 is off. On PMX2, list the VMs of the cluster: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E "name|node|status"`. Then try to change the VM that runs on PMX2: `qm set 101 --description test`'
+    task: "PMX1 is off. On PMX2, look up the status of all VMs in the cluster. Then try to change the notes (`description`) of VM 101, which runs on PMX2. In the terminal: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E \"name|node|status\"` and `qm set 101 --description test`"
     predict:
-      question: Which of the two commands will work without PMX1?
+      question: "Which will work without PMX1: listing the VMs, or changing one?"
       options:
         both: Both
         reads: Only the list
         neither: Neither
       why: PMX2 can read its own copy of `/etc/pve`. To write to it, PMX2 needs quorum, even for its own VM.
     hints:
-      - In the list, the `status` of each VM follows its `node`.
+      - The web interface shows the status as a sign on each VM’s icon. In the terminal, `status` follows the VM’s `node`.
       - 'On PMX2: `pvesh get /cluster/resources --type vm --output-format yaml | grep -E "name|node|status"`, then `qm set 101 --description test`'
     questions:
       hit:
         question: Which status does PMX2 report for the two VMs of PMX1?
-        why: "Read the lines below `node: PMX1`. PMX2 cannot tell whether that node is off or only unreachable."
+        why: "Look for a question mark on the icons, or read the lines below `node: PMX1`. PMX2 cannot tell whether that node is off or only unreachable."
         options:
           running: "`running`"
           stopped: "`stopped`"
           unknown: "`unknown`"
       write:
-        question: What does `qm set` print?
-        why: Read the end of the last line. Writing to `/etc/pve` requires quorum, although the message does not say so.
+        question: Which error do you get when you change VM 101?
+        why: Read the end of the message. Writing to `/etc/pve` requires quorum, although the message does not say so.
         options:
-          accepted: Only `update VM 101`
+          accepted: None, the change is saved
           locked: "`VM is locked`"
           denied: "`Permission denied`"
     done: PMX2 does not need PMX1 for this. Guest ownership is stored in `/etc/pve`, and every node has a copy.
   back:
     title: Restart VM 100
-    task: Power on PMX1. Once it has booted, start VM 100 (erp) there with `qm start`. You can do this from PMX2 over SSH.
+    task: Power on PMX1. Once it has booted, start VM 100 (erp) there. You can do this from PMX2, in its web interface or with `qm start` over SSH.
     hints:
       - "VM 100 does not start by itself: nobody has set `onboot`."
       - "`ssh PMX1 qm start 100`, as soon as PMX1 is up."
-    done: The web interface also forwards requests to the node that owns the guest. Either way, PMX1 must be running.
+    done: The web interface of any node forwards a request to the node that owns the guest. As with SSH, that node must be running.

@@ -4,17 +4,17 @@ onHardware: "Die Befehle sind dieselben. Für die Replikation lohnt sich ein eig
 steps:
   job:
     title: Replikationsjob anlegen
-    task: Legen Sie auf PMX1 mit `pvesr` den Job 100-0 an, der VM 100 alle fünf Minuten nach PMX2 repliziert. Warten Sie den ersten Lauf ab.
+    task: Legen Sie einen Job an, der VM 100 alle fünf Minuten von PMX1 nach PMX2 repliziert. Warten Sie den ersten Lauf ab. Im Terminal verwenden Sie `pvesr` und die Job-ID 100-0.
     warnings:
-      other-interval: Der Job läuft nicht alle fünf Minuten. Ändern Sie das mit `pvesr update 100-0 --schedule '*/5'`.
-      other-guest: Ihr Job repliziert Container 101. Die ID eines Jobs beginnt mit der seines Gasts; VM 100 braucht also den Job 100-0.
+      other-interval: Der Job läuft nicht alle fünf Minuten. Bearbeiten Sie ihn und tragen Sie den Zeitplan `*/5` ein, oder führen Sie `pvesr update 100-0 --schedule '*/5'` aus.
+      other-guest: Ihr Job repliziert Container 101. Legen Sie einen für VM 100 an. Die ID eines Jobs beginnt mit der seines Gasts und lautet dann 100-0.
     hints:
       - Der Zeitplan `*/5` bedeutet „alle fünf Minuten“. Der Scheduler startet Jobs zur vollen Minute.
       - "`pvesr create-local-job JOB ZIEL --schedule '*/5'`"
-    done: Der erste Lauf überträgt alles, jeder weitere nur das Delta. `pvesr status` zeigt FailCount 0.
+    done: Der erste Lauf überträgt alles, jeder weitere nur das Delta. Der Status des Jobs ist OK.
   break:
     title: Den Ziel-Pool füllen
-    task: "Simulieren Sie einen vollen Pool: Setzen Sie auf PMX2 die `quota` von tank auf den aktuell belegten Platz. Prüfen Sie nach dem nächsten Lauf `pvesr status` auf PMX1."
+    task: "Simulieren Sie einen vollen Pool: Setzen Sie im Terminal von PMX2 die `quota` von tank auf den aktuell belegten Platz. Lesen Sie nach dem nächsten Lauf des Jobs auf PMX1 mit `pvesr status` die Zahl seiner Fehlschläge ab."
     predict:
       question: Was wird mit VM 100 passieren, wenn der Pool auf PMX2 voll ist?
       options:
@@ -41,7 +41,7 @@ steps:
     hints:
       - Der Wert `none` entfernt eine Quota.
       - "Auf PMX2: `zfs set quota=none POOL`. Auf PMX1: `pvesr schedule-now JOB`"
-    done: FailCount ist wieder 0. Der Lauf ging vom alten gemeinsamen Snapshot aus, nichts musste neu übertragen werden.
+    done: Der Status des Jobs ist wieder OK. Der Lauf ging vom alten gemeinsamen Snapshot aus, nichts musste neu übertragen werden.
 mistake:
   title: Replikation ohne Überwachung
   task: Der Pool auf PMX2 ist voll, und eine gute halbe Stunde lang fällt es niemandem auf.

@@ -4,17 +4,17 @@ onHardware: "The commands are the same. A dedicated network is worthwhile: Datac
 steps:
   job:
     title: Create the replication job
-    task: On PMX1, use `pvesr` to create job 100-0, which replicates VM 100 to PMX2 every five minutes. Wait for the first run.
+    task: Create a job that replicates VM 100 from PMX1 to PMX2 every five minutes. Wait for the first run. In the terminal, use `pvesr` and the job ID 100-0.
     warnings:
-      other-interval: The job does not run every five minutes. Change that with `pvesr update 100-0 --schedule '*/5'`.
-      other-guest: Your job replicates container 101. The ID of a job begins with that of its guest, so VM 100 needs job 100-0.
+      other-interval: The job does not run every five minutes. Edit it and enter the schedule `*/5`, or run `pvesr update 100-0 --schedule '*/5'`.
+      other-guest: Your job replicates container 101. Add one for VM 100. The ID of a job begins with that of its guest, so it will be 100-0.
     hints:
       - The schedule `*/5` means “every five minutes”. The scheduler starts jobs on the minute.
       - "`pvesr create-local-job JOB TARGET --schedule '*/5'`"
-    done: The first run sends everything, every later one only the delta. `pvesr status` shows FailCount 0.
+    done: The first run sends everything, every later one only the delta. The job’s status is OK.
   break:
     title: Fill the target pool
-    task: "Simulate a full pool: on PMX2, set the `quota` of tank to the space it currently uses. After the next run, check `pvesr status` on PMX1."
+    task: "Simulate a full pool: in the terminal of PMX2, set the `quota` of tank to the space it currently uses. After the job’s next run, read its failure count with `pvesr status` on PMX1."
     predict:
       question: What will happen to VM 100 when the pool on PMX2 is full?
       options:
@@ -41,7 +41,7 @@ steps:
     hints:
       - The value `none` removes a quota.
       - "On PMX2: `zfs set quota=none POOL`. On PMX1: `pvesr schedule-now JOB`"
-    done: FailCount is back to 0. The job resumed from the last common snapshot, so no full transfer was needed.
+    done: The job’s status is OK again. It resumed from the last common snapshot, so no full transfer was needed.
 mistake:
   title: Unmonitored replication
   task: The pool on PMX2 is full, and for more than half an hour nobody notices.

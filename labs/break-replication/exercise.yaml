@@ -112,6 +112,7 @@ steps:
     questions:
       - { id: failures, computed: failures }
     show: [FailCount]
+    inShell: [pvesr status]
     wait: 6m
     timeout: 15m
   - id: mend

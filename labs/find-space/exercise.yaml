@@ -23,6 +23,7 @@ steps:
       PMX1# zfs list -t snapshot -r tank
       PMX1# zfs destroy tank/projects@before-move
     show: [USEDSNAP, "tank/projects *M "]
+    hidesPath: true
     goals:
       - id: room
         dataset-uses-less: { node: PMX1, dataset: tank/projects, size: 100 MiB }

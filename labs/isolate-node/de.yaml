@@ -4,17 +4,17 @@ onHardware: "Ziehen Sie alle Netzkabel eines Nodes, nicht nur eines: Mit zwei Co
 steps:
   arm:
     title: HA einschalten
-    task: "Nehmen Sie `vm:100` mit `ha-manager add` in HA auf. Eine Node-Affinity-Regel bevorzugt den Node mit der höheren Priorität. Legen Sie diese an: `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`"
+    task: Nehmen Sie VM 100 mit dem Status „started“ in HA auf. Legen Sie dann eine Node-Affinity-Regel für sie an, mit Priorität 2 für PMX1 und 1 für PMX2; HA bevorzugt die höhere. Im Terminal verwenden Sie `ha-manager add` und `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`
     warnings:
-      other-node: Ihre Regel bevorzugt PMX2. Korrigieren Sie sie mit `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1`.
-      other-state: HA soll VM 100 nicht am Laufen halten. Ändern Sie das mit `ha-manager set vm:100 --state started`.
+      other-node: Ihre Regel bevorzugt PMX2. Bearbeiten Sie sie und geben Sie PMX1 die höhere Priorität, oder führen Sie `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1` aus.
+      other-state: HA soll VM 100 nicht am Laufen halten. Bearbeiten Sie die Ressource und fordern Sie den Status „started“ an, oder führen Sie `ha-manager set vm:100 --state started` aus.
     hints:
-      - Legen Sie erst die Ressource an, dann die Regel. Deren Name ist frei wählbar.
+      - Legen Sie erst die Ressource an, dann die Regel. Sie muss beide Nodes enthalten. Ihr Name spielt keine Rolle; der Dialog erzeugt selbst einen.
       - "`ha-manager add vm:100 --state started`, dann `ha-manager rules add node-affinity NAME --resources vm:100 --nodes PMX1:2,PMX2:1`"
-    done: HA verwaltet jetzt VM 100. `ha-manager status` zeigt, welcher Node Master ist.
+    done: HA verwaltet jetzt VM 100. Der HA-Status (`ha-manager status`) zeigt, welcher Node Master ist.
   isolate:
     title: PMX1 isolieren
-    task: Trennen Sie PMX1 von allen Netzen. Lassen Sie dann die Zeit laufen und beobachten Sie den Node und sein Terminal.
+    task: Trennen Sie PMX1 von allen Netzen. Lassen Sie dann die Zeit laufen und beobachten Sie den Node.
     predict:
       question: Was wird mit VM 100 auf dem isolierten Node passieren?
       options:
@@ -36,7 +36,7 @@ steps:
     done: Ohne Quorum setzt der Local Resource Manager (LRM) den Watchdog nicht mehr zurück. 70 s nach dem letzten Zurücksetzen startet der Watchdog den Node neu.
   recover:
     title: Den Failover verfolgen
-    task: Öffnen Sie auf PMX2 mit `journalctl -fu pve-ha-crm` das Log des Cluster Resource Managers (CRM). Lassen Sie die Zeit laufen, bis VM 100 dort antwortet. Strg-C beendet die Anzeige.
+    task: Öffnen Sie auf PMX2 das Log des Cluster Resource Managers (CRM), also des Dienstes `pve-ha-crm`. Lassen Sie die Zeit laufen, bis VM 100 dort antwortet. Im Terminal folgen Sie dem Log mit `journalctl -fu pve-ha-crm` und beenden es mit Strg-C.
     predict:
       question: Wie lange wird VM 100 ab dem Neustart von PMX1 ausfallen?
       options:
@@ -63,8 +63,8 @@ steps:
     title: PMX1 wieder verbinden
     task: Verbinden Sie PMX1 wieder mit den Netzen und warten Sie, bis HA die VM zurückmigriert hat. HA führt sie noch bis zu zwei Minuten als „starting“, bis PMX1 seinen Lock wieder hält.
     hints:
-      - Wählen Sie „Netze verbinden“. `ha-manager status` zeigt, wo die VM läuft.
-    done: HA hat die VM live zurückmigriert, weil Ihre Regel PMX1 bevorzugt. Mit `--failback 0` an der Ressource verhindern Sie das.
+      - Wählen Sie „Netze verbinden“. Der Ressourcenbaum und `ha-manager status` zeigen, wo die VM läuft.
+    done: HA hat die VM live zurückmigriert, weil Ihre Regel PMX1 bevorzugt. Um das zu verhindern, schalten Sie „Failback“ an der Ressource ab (`--failback 0`).
 mistake:
   title: Das QDevice war aus
   task: Das QDevice wurde beim Umräumen ausgeschaltet, und niemand hat es gemerkt. Dann fällt das Netz zwischen den Nodes aus.

@@ -4,17 +4,17 @@ onHardware: "Pull all network cables of a node, not just one: with two Corosync 
 steps:
   arm:
     title: Enable HA
-    task: "Add `vm:100` to HA with `ha-manager add`. A node affinity rule prefers the node with the higher priority. Create this one: `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`"
+    task: Add VM 100 to HA with the state “started”. Then create a node affinity rule for it, with priority 2 for PMX1 and 1 for PMX2; HA prefers the higher one. In the terminal, use `ha-manager add` and `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`
     warnings:
-      other-node: Your rule prefers PMX2. Correct it with `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1`.
-      other-state: HA is not meant to keep VM 100 running. Change that with `ha-manager set vm:100 --state started`.
+      other-node: Your rule prefers PMX2. Edit it and give PMX1 the higher priority, or run `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1`.
+      other-state: HA is not meant to keep VM 100 running. Edit the resource and request the state “started”, or run `ha-manager set vm:100 --state started`.
     hints:
-      - Add the resource first, then the rule. The rule can have any name.
+      - Add the resource first, then the rule. The rule must include both nodes. Its name does not matter, and the dialog generates one.
       - "`ha-manager add vm:100 --state started`, then `ha-manager rules add node-affinity NAME --resources vm:100 --nodes PMX1:2,PMX2:1`"
-    done: HA now manages VM 100. Run `ha-manager status` to see which node is the master.
+    done: HA now manages VM 100. The HA status (`ha-manager status`) shows which node is the master.
   isolate:
     title: Isolate PMX1
-    task: Disconnect PMX1 from all networks. Then let time run and watch the node and its terminal.
+    task: Disconnect PMX1 from all networks. Then let time run and watch the node.
     predict:
       question: What will happen to VM 100 on the isolated node?
       options:
@@ -36,7 +36,7 @@ steps:
     done: Without quorum, the local resource manager (LRM) stops updating the watchdog. 70 s after the last update, the watchdog resets the node.
   recover:
     title: Follow the failover
-    task: On PMX2, follow the cluster resource manager (CRM) log with `journalctl -fu pve-ha-crm`. Let time run until VM 100 responds there. Press Ctrl-C to stop following.
+    task: On PMX2, open the log of the cluster resource manager (CRM), the service `pve-ha-crm`. Let time run until VM 100 responds there. In the terminal, follow the log with `journalctl -fu pve-ha-crm` and stop with Ctrl-C.
     predict:
       question: Counted from the reset of PMX1, how long will VM 100 be down?
       options:
@@ -63,8 +63,8 @@ steps:
     title: Reconnect PMX1
     task: Reconnect PMX1 to the networks and wait until HA has migrated the VM back. HA lists it as “starting” for up to two more minutes, until PMX1 holds its own lock again.
     hints:
-      - Select “Reconnect the networks”. `ha-manager status` shows where the VM is running.
-    done: HA live-migrated the VM back because your rule prefers PMX1. Set `--failback 0` on the resource to prevent this.
+      - Select “Reconnect the networks”. The resource tree and `ha-manager status` show where the VM is running.
+    done: HA live-migrated the VM back because your rule prefers PMX1. To prevent this, turn off “Failback” for the resource (`--failback 0`).
 mistake:
   title: The QDevice was off
   task: The QDevice was unplugged during an office move, and nobody noticed. Then the network between the nodes fails.

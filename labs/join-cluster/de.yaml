@@ -1,25 +1,25 @@
 title: Cluster erstellen und beitreten
 intro: Sie verbinden zwei Nodes zu einem Cluster mit zwei getrennten Corosync-Netzen.
-onHardware: Die Befehle sind dieselben. Prüfen Sie vorher Uhrzeit, Hostnamen und Latenz (unter 5 ms). Geben Sie jedem Corosync-Netz eigene Ports und einen eigenen Switch.
+onHardware: Befehle und Dialoge sind dieselben. Prüfen Sie vorher Uhrzeit, Hostnamen und Latenz (unter 5 ms). Geben Sie jedem Corosync-Netz eigene Ports und einen eigenen Switch.
 steps:
   create:
     title: Cluster anlegen
-    task: Legen Sie auf PMX1 mit `pvecm create` einen Cluster an. Verwenden Sie 10.10.10.11 als Corosync-Link 0 und 10.10.20.11 als Link 1.
+    task: "Legen Sie auf PMX1 einen Cluster mit beliebigem Namen und zwei Corosync-Links an: 10.10.10.11 als Link 0 und 10.10.20.11 als Link 1. Im Terminal heißt der Befehl `pvecm create`."
     warnings:
       free: PMX2 hat einen eigenen Cluster und kann keinem anderen mehr beitreten. Setzen Sie den Schritt zurück und legen Sie den Cluster auf PMX1 an.
-      other-links: Der Cluster wurde mit anderen Links angelegt, und anlegen lässt er sich nur einmal. Setzen Sie den Schritt zurück und führen Sie `pvecm create` im Terminal mit `--link0` und `--link1` aus.
+      other-links: Der Cluster hat nicht diese beiden Links, und anlegen lässt er sich nur einmal. Setzen Sie den Schritt zurück und geben Sie beide Adressen an. Im Dialog erhalten Sie Link 1 mit „Hinzufügen“, der Befehl hat dafür `--link0` und `--link1`.
     hints:
-      - Der Name ist frei wählbar. `pvecm help create` zeigt die Optionen.
+      - Ohne weitere Angaben bekommt ein Cluster nur einen Link. Geben Sie beide schon beim Anlegen an.
       - "`pvecm create NAME --link0 ADRESSE --link1 ADRESSE`"
     done: Ein Cluster aus einem Node hat immer Quorum. Sein Name lässt sich später nicht ändern.
   join:
     title: PMX2 hinzufügen
-    task: Treten Sie auf PMX2 mit `pvecm add` dem Cluster von PMX1 (192.0.2.11) bei. Verwenden Sie die Links 10.10.10.12 und 10.10.20.12. Das root-Passwort ist „proxmox“.
+    task: Lassen Sie PMX2 dem Cluster von PMX1 (192.0.2.11) beitreten, mit 10.10.10.12 als Link 0 und 10.10.20.12 als Link 1. Das root-Passwort ist „proxmox“. Im Terminal heißt der Befehl `pvecm add`.
     warnings:
-      own-cluster: PMX2 hat einen eigenen Cluster und kann keinem anderen mehr beitreten. Setzen Sie den Schritt zurück und verwenden Sie `pvecm add`.
-      other-links: PMX2 ist mit anderen Link-Adressen beigetreten. Setzen Sie den Schritt zurück und verwenden Sie `--link0 10.10.10.12 --link1 10.10.20.12`.
+      own-cluster: PMX2 hat einen eigenen Cluster und kann keinem anderen mehr beitreten. Setzen Sie den Schritt zurück und treten Sie bei, statt einen Cluster anzulegen.
+      other-links: PMX2 ist mit anderen Link-Adressen beigetreten. Setzen Sie den Schritt zurück und verwenden Sie 10.10.10.12 als Link 0 und 10.10.20.12 als Link 1.
     hints:
-      - Wechseln Sie ins Terminal von PMX2. Bestätigen Sie den Fingerprint mit `yes`. Jeder Link muss im selben Netz liegen wie der Link mit dieser Nummer auf PMX1.
+      - Der Beitritt geht vom neuen Node aus, also von PMX2. Jeder Link muss im selben Netz liegen wie der Link mit dieser Nummer auf PMX1. Im Terminal bestätigen Sie den Fingerprint mit `yes`.
       - "`pvecm add 192.0.2.11 --link0 ADRESSE --link1 ADRESSE`"
     done: "PMX2 hat dabei sein eigenes `/etc/pve` gegen das des Clusters getauscht. Ab jetzt sind zwei Stimmen nötig: Beide Nodes müssen da sein."
   share:

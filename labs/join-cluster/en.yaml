@@ -1,25 +1,25 @@
 title: Create and join a cluster
 intro: Join two standalone nodes into a cluster with two separate Corosync networks.
-onHardware: The commands are the same. Check clocks, host names and latency (below 5 ms) first. Give each Corosync network its own ports and switch.
+onHardware: The commands and dialogs are the same. Check clocks, host names and latency (below 5 ms) first. Give each Corosync network its own ports and switch.
 steps:
   create:
     title: Create the cluster
-    task: Create a cluster on PMX1 with `pvecm create`. Use 10.10.10.11 for Corosync link 0 and 10.10.20.11 for link 1.
+    task: "Create a cluster on PMX1 with any name and two Corosync links: 10.10.10.11 as link 0 and 10.10.20.11 as link 1. In the terminal, the command is `pvecm create`."
     warnings:
       free: PMX2 has a cluster of its own and can no longer join another. Reset the step and create the cluster on PMX1.
-      other-links: The cluster was created with other links, and it can be created only once. Reset the step, then run `pvecm create` with `--link0` and `--link1` in the terminal.
+      other-links: The cluster does not have these two links, and it can be created only once. Reset the step and give both addresses. In the dialog, “Add” provides link 1; the command takes `--link0` and `--link1`.
     hints:
-      - Choose any name. `pvecm help create` lists the options.
+      - By default, a cluster gets only one link. Set both when you create it.
       - "`pvecm create NAME --link0 ADDRESS --link1 ADDRESS`"
     done: A one-node cluster always has quorum. Its name cannot be changed later.
   join:
     title: Add PMX2
-    task: On PMX2, use `pvecm add` to join the cluster on PMX1 (192.0.2.11). Use the links 10.10.10.12 and 10.10.20.12. The root password is “proxmox”.
+    task: Join PMX2 to the cluster on PMX1 (192.0.2.11), with 10.10.10.12 as link 0 and 10.10.20.12 as link 1. The root password is “proxmox”. In the terminal, the command is `pvecm add`.
     warnings:
-      own-cluster: PMX2 has a cluster of its own and can no longer join another. Reset the step and use `pvecm add`.
-      other-links: PMX2 has joined with other link addresses. Reset the step and use `--link0 10.10.10.12 --link1 10.10.20.12`.
+      own-cluster: PMX2 has a cluster of its own and can no longer join another. Reset the step, and join instead of creating a cluster.
+      other-links: PMX2 has joined with other link addresses. Reset the step and use 10.10.10.12 as link 0 and 10.10.20.12 as link 1.
     hints:
-      - Switch to the PMX2 terminal. Confirm the fingerprint with `yes`. Each link must be in the same network as the link with that number on PMX1.
+      - Joining starts on the new node, PMX2. Each link must be in the same network as the link with that number on PMX1. In the terminal, confirm the fingerprint with `yes`.
       - "`pvecm add 192.0.2.11 --link0 ADDRESS --link1 ADDRESS`"
     done: PMX2 has replaced its `/etc/pve` with the cluster’s. Quorum now takes two votes, so both nodes must be online.
   share:

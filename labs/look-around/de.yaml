@@ -4,7 +4,7 @@ onHardware: Die Befehle sind dieselben. Bleibt die Disk danach OFFLINE oder REMO
 steps:
   version:
     title: Die Version abfragen
-    task: Geben Sie im Terminal von PMX1 `pveversion` ein (ein Wort) und drücken Sie Enter. Die Tabulatortaste vervollständigt Befehle.
+    task: Finden Sie heraus, welche Version von Proxmox VE auf PMX1 läuft. Sie steht in der Übersicht des Nodes. Im Terminal geben Sie `pveversion` ein (ein Wort) und drücken Enter; die Tabulatortaste vervollständigt Befehle.
     hints:
       - Die Version steht hinter „pve-manager/“.
       - "`pveversion`"
@@ -24,15 +24,15 @@ steps:
     done: Diese Zeile gehört in jede Anfrage beim Support.
   pool:
     title: Den Pool prüfen
-    task: Die Daten von PMX1 liegen im ZFS-Pool tank. Prüfen Sie seinen Zustand mit `zpool status`.
+    task: Die Daten von PMX1 liegen im ZFS-Pool tank. Prüfen Sie den Zustand des Pools und seiner Disks. Im Terminal heißt der Befehl `zpool status`.
     hints:
-      - Lesen Sie die Zeile `state:` und die Disks unter `config:`. Erscheint „no pools available“, wechseln Sie ins Terminal von PMX1.
-      - "`zpool status`"
+      - Zuerst kommt der Zustand des Pools, dann ein Baum mit dem Zustand jeder Disk. Finden Sie keinen Pool, prüfen Sie, ob Sie auf PMX1 sind.
+      - "`zpool status tank`"
     warnings:
       mended: Dem Pool fehlt keine Disk mehr. Die Fragen gelten dem Zustand davor. Setzen Sie den Schritt zurück.
     questions:
       state:
-        question: Was steht hinter `state:`?
+        question: In welchem Zustand ist der Pool?
         options:
           online:
             text: ONLINE
@@ -45,7 +45,7 @@ steps:
             why: FAULTED bedeutet, dass der Pool nicht nutzbar ist.
       disk:
         question: Welche Disk fehlt?
-        why: Der Baum unter `config:` nennt jede Disk mit ihrem Zustand.
+        why: Der Baum der Geräte nennt jede Disk mit ihrem Zustand.
         options:
           nvme-a: nvme-A
           nvme-b: nvme-B

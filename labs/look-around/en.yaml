@@ -4,7 +4,7 @@ onHardware: The commands are the same. If the disk stays OFFLINE or REMOVED afte
 steps:
   version:
     title: Check the version
-    task: Type `pveversion` (one word) in the terminal of PMX1 and press Enter. The Tab key completes commands.
+    task: Find out which version of Proxmox VE runs on PMX1. The node’s summary names it. In the terminal, type `pveversion` (one word) and press Enter; the Tab key completes commands.
     hints:
       - Look at the number after “pve-manager/”.
       - "`pveversion`"
@@ -24,15 +24,15 @@ steps:
     done: This line belongs in every support request.
   pool:
     title: Check the pool
-    task: PMX1 stores its data in the ZFS pool tank. Check its health with `zpool status`.
+    task: PMX1 stores its data in the ZFS pool tank. Check the health of the pool and of its disks. In the terminal, the command is `zpool status`.
     hints:
-      - Read the `state:` line and the disks under `config:`. If you get “no pools available”, switch to the terminal of PMX1.
-      - "`zpool status`"
+      - The pool’s state comes first, followed by a tree with the state of each disk. If you find no pool, check that you are on PMX1.
+      - "`zpool status tank`"
     warnings:
       mended: The pool is no longer missing a disk. The questions are about its earlier state. Reset the step.
     questions:
       state:
-        question: What does the `state:` line show?
+        question: Which state is the pool in?
         options:
           online:
             text: ONLINE
@@ -45,7 +45,7 @@ steps:
             why: FAULTED means that the pool is unusable.
       disk:
         question: Which disk is missing?
-        why: The tree below `config:` lists every disk with its state.
+        why: The tree of devices lists every disk with its state.
         options:
           nvme-a: nvme-A
           nvme-b: nvme-B

@@ -22,7 +22,7 @@ steps:
         options: { kernel: false, manager: true, commit: false }
   - id: pool
     solution: |
-      PMX1# zpool status
+      PMX1# zpool status tank
     show: [" state: ", nvme-A, nvme-B]
     questions:
       - id: state

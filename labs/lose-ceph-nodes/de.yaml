@@ -4,7 +4,7 @@ onHardware: Befehle und Timeouts sind dieselben. Mit echten Datenmengen dauert d
 steps:
   one:
     title: Den ersten Node ausschalten
-    task: Trennen Sie PMX2 vom Strom. Lassen Sie dann die Zeit laufen und prüfen Sie `ceph -s` auf PMX1.
+    task: Trennen Sie PMX2 vom Strom. Lassen Sie dann die Zeit laufen und prüfen Sie auf PMX1 den Status von Ceph (`ceph -s`).
     predict:
       question: Was wird mit den Schreibzugriffen der beiden anderen Nodes auf Ceph passieren?
       options:
@@ -21,12 +21,12 @@ steps:
       - "`watch ceph -s` zeigt, wie sich der Zustand ändert. Strg-C beendet es."
     questions:
       osds:
-        question: Wie viele OSDs meldet `ceph -s` als „up“?
-        why: Die Zahl steht in der Zeile „osd:“.
+        question: Wie viele OSDs meldet Ceph als „up“?
+        why: Die Statusseite zählt sie unter „OSDs“, `ceph -s` in der Zeile „osd:“.
     done: Schreibzugriffe hingen etwa eine halbe Minute, bis die Monitore osd.1 als down markiert haben. Jetzt arbeitet Ceph mit zwei Kopien und meldet HEALTH_WARN.
   restart:
     title: Die Ausfallzeit messen
-    task: Lassen Sie die Zeit laufen, bis HA VM 100 auf PMX3 gestartet hat. Lesen Sie dann auf PMX1 mit dem Simulator-Befehl `explain` die Ausfallzeit ab.
+    task: Lassen Sie die Zeit laufen, bis HA VM 100 auf PMX3 gestartet hat. Lesen Sie dann im Terminal von PMX1 mit dem Simulator-Befehl `explain` die Ausfallzeit ab.
     predict:
       question: Welche Daten werden VM 100 fehlen, wenn sie auf PMX3 startet?
       options:
@@ -37,7 +37,7 @@ steps:
     warnings:
       too-early: Für diesen Failover muss PMX2 aus bleiben, und die beiden anderen Nodes müssen laufen. Setzen Sie den Schritt zurück und lassen Sie die Zeit laufen.
     hints:
-      - "`ha-manager status` zeigt den Fortschritt. HA braucht 120 bis 150 s, bei Ausfall des Masters länger. Danach bootet die VM."
+      - Der HA-Status (`ha-manager status`) zeigt den Fortschritt. HA braucht 120 bis 150 s, bei Ausfall des Masters länger. Danach bootet die VM.
       - "`explain` nennt die Ausfallzeit am Ende der Ausgabe."
     questions:
       downtime:
@@ -48,7 +48,7 @@ steps:
     done: PMX3 verwendet dieselbe Disk wie zuvor PMX2. Anders als bei der Replikation fehlen deshalb keine Daten.
   two:
     title: Den zweiten Node ausschalten
-    task: Trennen Sie auch PMX3 vom Strom. Führen Sie dann auf PMX1 `pvecm status` und `ceph -s` aus. Strg-C bricht einen Befehl ab.
+    task: Trennen Sie auch PMX3 vom Strom. Prüfen Sie dann auf PMX1 das Quorum und den Status von Ceph. Im Terminal verwenden Sie `pvecm status` und `ceph -s`; Strg-C bricht einen Befehl ab.
     predict:
       question: Zwei der drei Ceph-Nodes werden ausfallen. Was wird mit den Zugriffen passieren?
       options:
@@ -64,8 +64,8 @@ steps:
       - Wählen Sie „PMX3 vom Strom trennen“. Führen Sie auf PMX1 `pvecm status` und `ceph -s` aus. Strg-C bricht einen Befehl ab.
     questions:
       status:
-        question: Zeigt `ceph -s` noch einen Status an?
-        why: Prüfen Sie, ob `ceph -s` auf PMX1 antwortet. Der Befehl braucht eine Mehrheit der Monitore.
+        question: Meldet Ceph noch seinen Status?
+        why: Prüfen Sie, ob die Ceph-Seite oder `ceph -s` auf PMX1 eine Antwort bekommt. Beide brauchen eine Mehrheit der Monitore.
         options:
           prints: Ja
           hangs: Nein

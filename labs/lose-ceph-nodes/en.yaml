@@ -4,7 +4,7 @@ onHardware: The commands and timeouts are the same. With real data, recovery tak
 steps:
   one:
     title: Fail the first node
-    task: Cut the power to PMX2. Then let time run and check `ceph -s` on PMX1.
+    task: Cut the power to PMX2. Then let time run and check the status of Ceph on PMX1 (`ceph -s`).
     predict:
       question: What will happen to writes to Ceph from the other two nodes?
       options:
@@ -21,12 +21,12 @@ steps:
       - "`watch ceph -s` shows how the state changes. Ctrl-C ends it."
     questions:
       osds:
-        question: How many OSDs does `ceph -s` report as “up”?
-        why: The number is in the “osd:” line.
+        question: How many OSDs does Ceph report as “up”?
+        why: The status page counts them under “OSDs”, and `ceph -s` in the “osd:” line.
     done: Writes stalled for about half a minute, until the monitors marked osd.1 down. Ceph now runs with two copies and reports HEALTH_WARN.
   restart:
     title: Measure the downtime
-    task: Let time run until HA has started VM 100 on PMX3. Then run the simulator command `explain` on PMX1 to see the downtime.
+    task: Let time run until HA has started VM 100 on PMX3. Then run the simulator command `explain` in the terminal of PMX1 to see the downtime.
     predict:
       question: Which data will VM 100 have lost when it starts on PMX3?
       options:
@@ -37,7 +37,7 @@ steps:
     warnings:
       too-early: For this failover, PMX2 must stay off and the other two nodes on. Reset the step and let time run.
     hints:
-      - "`ha-manager status` shows the progress. HA takes 120 to 150 s, or longer if the master failed. Then the VM boots."
+      - The HA status (`ha-manager status`) shows the progress. HA takes 120 to 150 s, or longer if the master failed. Then the VM boots.
       - "`explain` prints the downtime at the end of its output."
     questions:
       downtime:
@@ -48,7 +48,7 @@ steps:
     done: PMX3 uses the same disk that PMX2 did. Unlike with replication, no data is missing.
   two:
     title: Fail the second node
-    task: Cut the power to PMX3 too. Then run `pvecm status` and `ceph -s` on PMX1. Ctrl-C cancels a command.
+    task: Cut the power to PMX3 too. Then check the quorum and the status of Ceph on PMX1. In the terminal, use `pvecm status` and `ceph -s`; Ctrl-C cancels a command.
     predict:
       question: Two of the three Ceph nodes will be down. What will happen to I/O?
       options:
@@ -64,8 +64,8 @@ steps:
       - Select “Cut power to PMX3”. On PMX1, run `pvecm status` and `ceph -s`. Ctrl-C cancels a command.
     questions:
       status:
-        question: Does `ceph -s` still print a status?
-        why: Check whether `ceph -s` responds on PMX1. It needs a majority of the monitors.
+        question: Does Ceph still report its status?
+        why: Check whether the Ceph page or `ceph -s` gets an answer on PMX1. Both need a majority of the monitors.
         options:
           prints: Yes
           hangs: No

@@ -4,7 +4,7 @@ onHardware: "Sehen Sie nach, ob der andere Node wirklich aus ist: an der Fernwar
 steps:
   lose:
     title: Einen Node ausschalten
-    task: Schalten Sie PMX2 aus. Prüfen Sie dann auf PMX1 `pvecm status` und versuchen Sie `qm start 100`.
+    task: Schalten Sie PMX2 aus. Prüfen Sie dann, ob PMX1 noch Quorum hat, und versuchen Sie, dort VM 100 zu starten. Im Terminal verwenden Sie `pvecm status` und `qm start 100`.
     predict:
       question: Was wird passieren, wenn PMX2 aus ist und Sie VM 100 auf PMX1 starten?
       options:
@@ -18,12 +18,12 @@ steps:
     buttons:
       power-off PMX2: PMX2 ausschalten
     hints:
-      - Die Zeile „Quorate“ in `pvecm status` zeigt, ob PMX1 Quorum hat.
+      - Suchen Sie nach „Quorate“, in der Übersicht des Rechenzentrums oder in `pvecm status`.
       - "Auf PMX2: `poweroff`. Dann auf PMX1: `qm start 100`"
     questions:
       starts:
-        question: Was meldet `qm start 100` auf PMX1?
-        why: Die Meldung steht im Terminal von PMX1 direkt unter dem Befehl.
+        question: Welcher Fehler erscheint, wenn Sie VM 100 auf PMX1 starten?
+        why: Die Meldung ist der Status des gescheiterten Tasks. Im Terminal steht sie direkt unter dem Befehl.
         options:
           started: "`VM 100 already running`"
           not-ready: "`cluster not ready - no quorum?`"
@@ -42,10 +42,10 @@ steps:
     task: Starten Sie VM 100 auf PMX1.
     hints:
       - "`qm start VMID`"
-    done: Mit Quorum funktioniert der Befehl, der eben noch abgelehnt wurde.
+    done: Mit Quorum gelingt der Start, der eben noch abgelehnt wurde.
   return:
     title: PMX2 wieder einschalten
-    task: Schalten Sie PMX2 ein. Prüfen Sie `pvecm status`, sobald er wieder im Cluster ist.
+    task: Schalten Sie PMX2 ein. Prüfen Sie auf PMX1 mit `pvecm status` die Stimmen, sobald er wieder im Cluster ist.
     predict:
       question: Was wird aus Ihrem Eingriff, wenn PMX2 zurückkehrt?
       options:

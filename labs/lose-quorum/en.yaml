@@ -4,7 +4,7 @@ onHardware: Verify that the other node is really off, through remote management 
 steps:
   lose:
     title: Power off a node
-    task: Power off PMX2. Then check `pvecm status` on PMX1 and try `qm start 100`.
+    task: Power off PMX2. Then check whether PMX1 still has quorum, and try to start VM 100 there. In the terminal, use `pvecm status` and `qm start 100`.
     predict:
       question: Once PMX2 is off, what will happen when you start VM 100 on PMX1?
       options:
@@ -18,12 +18,12 @@ steps:
     buttons:
       power-off PMX2: Power off PMX2
     hints:
-      - The “Quorate” line of `pvecm status` shows whether PMX1 has quorum.
+      - Look for “Quorate”, in the datacenter’s summary or in `pvecm status`.
       - "On PMX2: `poweroff`. Then on PMX1: `qm start 100`"
     questions:
       starts:
-        question: What does `qm start 100` report on PMX1?
-        why: The message is printed directly below the command in the PMX1 terminal.
+        question: Which error do you get when you start VM 100 on PMX1?
+        why: The message is the status of the failed task. In the terminal, it follows the command.
         options:
           started: "`VM 100 already running`"
           not-ready: "`cluster not ready - no quorum?`"
@@ -42,10 +42,10 @@ steps:
     task: Start VM 100 on PMX1.
     hints:
       - "`qm start VMID`"
-    done: With quorum restored, the command that failed earlier succeeds.
+    done: With quorum restored, the start that failed earlier succeeds.
   return:
     title: Bring PMX2 back
-    task: Power on PMX2. Once it has rejoined, check `pvecm status`.
+    task: Power on PMX2. Once it has rejoined, check the votes with `pvecm status` on PMX1.
     predict:
       question: What will become of your override when PMX2 returns?
       options:

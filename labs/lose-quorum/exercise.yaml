@@ -103,6 +103,7 @@ steps:
     questions:
       - { id: quorum, computed: quorum }
     show: ["Quorum:"]
+    inShell: [pvecm status]
 mistake:
   at: lose
   solution: |

@@ -4,7 +4,7 @@ onHardware: "Messen Sie es an Ihrem Cluster, bevor er in Betrieb geht: Ziehen Si
 steps:
   other:
     title: Den ersten Failover messen
-    task: Trennen Sie PMX2 vom Strom und warten Sie, bis VM 100 auf PMX1 antwortet. Der Simulator-Befehl `explain` zeigt dort die Ausfallzeit.
+    task: Trennen Sie PMX2 vom Strom und warten Sie, bis VM 100 auf PMX1 antwortet. Der Simulator-Befehl `explain` zeigt in dessen Terminal die Ausfallzeit.
     predict:
       question: Wie lange wird VM 100 nicht erreichbar sein?
       options:
@@ -16,8 +16,8 @@ steps:
       failover: VM 100 wurde migriert, es gibt also keinen Failover zu messen. Setzen Sie den Schritt zurück und trennen Sie PMX2 vom Strom.
       wrong-node: Sie haben PMX1 ausgeschaltet, VM 100 lief aber auf PMX2. Setzen Sie den Schritt zurück und trennen Sie PMX2 vom Strom.
     hints:
-      - Die Uhr hält an, sobald die VM wieder antwortet.
-      - "Auf PMX1: `explain`. Die Ausfallzeit steht am Ende der Ausgabe."
+      - Die Uhr hält an, sobald die VM wieder antwortet. Die Ausfallzeit steht am Ende der Ausgabe von `explain`.
+      - "Auf PMX1: `explain`"
     questions:
       downtime:
         question: Wie lange war VM 100 nicht erreichbar?
@@ -27,11 +27,12 @@ steps:
     title: PMX2 wieder einschalten
     task: Schalten Sie PMX2 ein. Warten Sie, bis er wieder im Cluster ist und ein neues Replikat von VM 100 erhalten hat.
     hints:
-      - Wählen Sie „PMX2 einschalten“. Auf PMX1 zeigt `pvecm status` die Stimmen und `pvesr status` die Replikation. Ein fehlgeschlagener Job wird nach fünf Minuten wiederholt, mit `pvesr schedule-now 100-0` früher.
+      - Ein fehlgeschlagener Replikationsjob wird nach fünf Minuten wiederholt. „Demnächst ausführen“ (`pvesr schedule-now 100-0`) startet ihn früher.
+      - Wählen Sie „PMX2 einschalten“. Auf PMX1 zeigt `pvecm status` die Stimmen und `pvesr status` die Replikation.
     done: VM 100 bleibt auf PMX1, der zugleich Master ist. Die Replikation läuft jetzt von PMX1 nach PMX2.
   master:
     title: Den Ausfall des Masters messen
-    task: Trennen Sie nun PMX1 vom Strom. Führen Sie `explain` auf PMX2 aus, sobald VM 100 dort antwortet.
+    task: Trennen Sie nun PMX1 vom Strom. Führen Sie `explain` im Terminal von PMX2 aus, sobald VM 100 dort antwortet.
     predict:
       question: Diesmal fällt auch der HA-Master aus. Wie wird die Ausfallzeit im Vergleich zur ersten sein?
       options:
@@ -43,8 +44,8 @@ steps:
       failover: VM 100 wurde migriert, es gibt also keinen Failover zu messen. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
       wrong-node: Sie haben PMX2 ausgeschaltet, VM 100 lief aber auf PMX1. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
     hints:
-      - Die erste Messung finden Sie im erledigten Schritt 1.
-      - "`explain` zeigt den letzten Ausfall, `explain 2` den davor. MTTF = MTTR · A / (1 − A); ein Tag hat 86.400 s."
+      - Die erste Messung finden Sie im erledigten Schritt 1. MTTF = MTTR · A / (1 − A); ein Tag hat 86.400 s.
+      - "`explain` zeigt den letzten Ausfall, `explain 2` den davor."
     questions:
       downtime:
         question: Wie lange war VM 100 nicht erreichbar?

@@ -4,7 +4,7 @@ onHardware: "Measure it on your cluster before it goes into production: pull the
 steps:
   other:
     title: Time the first failover
-    task: Cut the power to PMX2 and wait until VM 100 responds on PMX1. Run the simulator command `explain` there to see the downtime.
+    task: Cut the power to PMX2 and wait until VM 100 responds on PMX1. Run the simulator command `explain` in its terminal to see the downtime.
     predict:
       question: How long will VM 100 be down?
       options:
@@ -16,8 +16,8 @@ steps:
       failover: VM 100 was migrated, so there is no failover to measure. Reset the step and cut the power to PMX2.
       wrong-node: You have powered off PMX1, but VM 100 was running on PMX2. Reset the step and cut the power to PMX2.
     hints:
-      - The clock pauses once the VM responds again.
-      - "On PMX1: `explain`. The downtime is at the end of the output."
+      - The clock pauses once the VM responds again. The downtime is at the end of the output of `explain`.
+      - "On PMX1: `explain`"
     questions:
       downtime:
         question: How long was VM 100 down?
@@ -27,11 +27,12 @@ steps:
     title: Bring PMX2 back
     task: Power on PMX2. Wait until it has rejoined the cluster and has received a new replica of VM 100.
     hints:
-      - Select “Power on PMX2”. On PMX1, `pvecm status` shows the votes and `pvesr status` the replication. A failed job is retried after five minutes, or sooner with `pvesr schedule-now 100-0`.
+      - A failed replication job is retried after five minutes. “Schedule now” (`pvesr schedule-now 100-0`) starts it sooner.
+      - Select “Power on PMX2”. On PMX1, `pvecm status` shows the votes and `pvesr status` the replication.
     done: VM 100 stays on PMX1, which is also the master. Replication now runs from PMX1 to PMX2.
   master:
     title: Time the failure of the master
-    task: Now cut the power to PMX1. Once VM 100 responds on PMX2, run `explain` there.
+    task: Now cut the power to PMX1. Once VM 100 responds on PMX2, run `explain` in its terminal.
     predict:
       question: This time the HA master fails too. How will the downtime compare with the first?
       options:
@@ -43,8 +44,8 @@ steps:
       failover: VM 100 was migrated, so there is no failover to measure. Reset the step and cut the power to PMX1.
       wrong-node: You have powered off PMX2, but VM 100 was running on PMX1. Reset the step and cut the power to PMX1.
     hints:
-      - Your first measurement is listed under the completed step 1.
-      - "`explain` shows the latest outage, `explain 2` the one before. MTTF = MTTR · A / (1 − A); a day has 86,400 s."
+      - Your first measurement is listed under the completed step 1. MTTF = MTTR · A / (1 − A); a day has 86,400 s.
+      - "`explain` shows the latest outage, `explain 2` the one before."
     questions:
       downtime:
         question: How long was VM 100 down?

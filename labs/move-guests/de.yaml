@@ -4,17 +4,17 @@ onHardware: Die Befehle sind dieselben. Bei viel Arbeitsspeicher dauert der Umzu
 steps:
   vm:
     title: Die VM live migrieren
-    task: Migrieren Sie VM 100 mit `qm migrate` im laufenden Betrieb nach PMX2. Ihre Disk liegt auf lokalem Storage.
+    task: Migrieren Sie VM 100 im laufenden Betrieb nach PMX2. Ihre Disk liegt auf lokalem Storage. Im Terminal heißt der Befehl `qm migrate`.
     warnings:
       unnoticed: VM 100 war zwischendurch nicht erreichbar. Setzen Sie den Schritt zurück und migrieren Sie live.
-      stopped: VM 100 ist aus, und das merken ihre Anwender. Setzen Sie den Schritt zurück und migrieren Sie mit `--online --with-local-disks`.
+      stopped: VM 100 ist aus, und das merken ihre Anwender. Setzen Sie den Schritt zurück und migrieren Sie sie, während sie läuft. Der Befehl braucht dafür `--online --with-local-disks`.
     hints:
-      - "`--online` migriert die laufende VM, `--with-local-disks` nimmt lokale Disks mit."
+      - Der Dialog migriert eine laufende VM online und nimmt ihre lokalen Disks mit. Der Befehl braucht dafür `--online` und `--with-local-disks`.
       - "`qm migrate VMID ZIEL --online --with-local-disks`"
     done: Das Log nennt unter „downtime“ eine Pause von Millisekunden. Von der Disk wurden nur die Änderungen seit der letzten Replikation übertragen.
   container:
     title: Den Container migrieren
-    task: "Migrieren Sie Container 101 mit `pct migrate` nach PMX2. Er schreibt jede Sekunde die Zeit in eine Datei. Lesen Sie danach auf PMX2 deren Ende: `pct exec 101 -- tail -n 30 /root/heartbeat`"
+    task: "Migrieren Sie Container 101 nach PMX2 (`pct migrate`). Er schreibt jede Sekunde die Zeit in eine Datei. Lesen Sie danach im Terminal von PMX2 deren Ende: `pct exec 101 -- tail -n 30 /root/heartbeat`"
     predict:
       question: Was werden die Anwender des Containers von seiner Migration merken?
       options:
@@ -23,9 +23,9 @@ steps:
         minutes: Einen Ausfall von mehr als einer Minute
       why: Ein Container kann nicht live migrieren. Er wird heruntergefahren, verschoben und wieder gestartet, was normalerweise einige Sekunden dauert.
     warnings:
-      cleared: VM 100 läuft wieder auf PMX1. Ziehen Sie sie mit `qm migrate 100 PMX2 --online --with-local-disks` um.
+      cleared: VM 100 läuft wieder auf PMX1. Migrieren Sie sie noch einmal nach PMX2 (`qm migrate 100 PMX2 --online --with-local-disks`).
     hints:
-      - Lehnt `pct migrate` ab, lesen Sie die Meldung. `pct help migrate` zeigt die Optionen für einen laufenden Container.
+      - Ein laufender Container migriert nur im Neustart-Modus. Suchen Sie danach in seiner Datei nach einer Lücke zwischen den Zeitstempeln.
       - "Auf PMX1: `pct migrate VMID ZIEL --restart`. Auf PMX2: `pct exec 101 -- tail -n ZEILEN /root/heartbeat`. Vergleichen Sie die Zeitstempel."
     questions:
       gap:
@@ -36,7 +36,7 @@ steps:
     done: PMX1 ist jetzt frei für die Wartung. Container starten bei der Migration neu; planen Sie dafür ein Wartungsfenster.
 mistake:
   title: Unnötig offline migrieren
-  task: "Der erste Versuch wird abgelehnt: „can’t live migrate attached local disks“. Also fährt jemand die VM herunter und zieht sie ausgeschaltet um."
+  task: "Der erste Versuch im Terminal wird abgelehnt: „can’t live migrate attached local disks“. Also fährt jemand die VM herunter und zieht sie ausgeschaltet um."
   done: Die VM war nicht erreichbar, bis Windows neu gestartet war. Mit `--with-local-disks` wäre das vermeidbar gewesen.
 wayBack:
   title: Live zurückmigrieren

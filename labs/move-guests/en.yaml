@@ -4,17 +4,17 @@ onHardware: The commands are the same. With a lot of memory the move takes longe
 steps:
   vm:
     title: Live-migrate the VM
-    task: Use `qm migrate` to move VM 100 to PMX2 while it is running. Its disk is on local storage.
+    task: Migrate VM 100 to PMX2 while it is running. Its disk is on local storage. In the terminal, the command is `qm migrate`.
     warnings:
       unnoticed: VM 100 had an outage. Reset the step and migrate it live.
-      stopped: VM 100 is off, and its users will notice. Reset the step and migrate it with `--online --with-local-disks`.
+      stopped: VM 100 is off, and its users will notice. Reset the step and migrate it while it runs. The command needs `--online --with-local-disks` for that.
     hints:
-      - "`--online` migrates a running VM, and `--with-local-disks` includes its local disks."
+      - The dialog migrates a running VM online and includes its local disks. The command needs `--online` and `--with-local-disks` for that.
       - "`qm migrate VMID TARGET --online --with-local-disks`"
     done: The log shows a “downtime” of milliseconds. Only the disk changes since the last replication were transferred.
   container:
     title: Migrate the container
-    task: "Move container 101 to PMX2 with `pct migrate`. It logs the time to a file every second. Afterwards, read the end of that file on PMX2: `pct exec 101 -- tail -n 30 /root/heartbeat`"
+    task: "Migrate container 101 to PMX2 (`pct migrate`). It logs the time to a file every second. Afterwards, read the end of that file in the terminal of PMX2: `pct exec 101 -- tail -n 30 /root/heartbeat`"
     predict:
       question: What will the users of the container notice when it migrates?
       options:
@@ -23,9 +23,9 @@ steps:
         minutes: An outage of more than a minute
       why: A container cannot migrate live. It is shut down, moved and started again, which normally takes a few seconds.
     warnings:
-      cleared: VM 100 is running on PMX1 again. Move it with `qm migrate 100 PMX2 --online --with-local-disks`.
+      cleared: VM 100 is running on PMX1 again. Migrate it to PMX2 once more (`qm migrate 100 PMX2 --online --with-local-disks`).
     hints:
-      - If `pct migrate` refuses, read its message. `pct help migrate` lists the options for a running container.
+      - A running container migrates only in restart mode. Afterwards, look for a gap between the timestamps in its file.
       - "On PMX1: `pct migrate VMID TARGET --restart`. On PMX2: `pct exec 101 -- tail -n LINES /root/heartbeat`. Compare the timestamps."
     questions:
       gap:
@@ -36,7 +36,7 @@ steps:
     done: PMX1 is ready for maintenance. Containers restart when they migrate, so schedule a maintenance window.
 mistake:
   title: Migrating offline unnecessarily
-  task: "The first attempt is refused: “can’t live migrate attached local disks”. So somebody shuts the VM down and moves it while it is off."
+  task: "The first attempt in the terminal is refused: “can’t live migrate attached local disks”. So somebody shuts the VM down and moves it while it is off."
   done: The VM was down until Windows had booted again. `--with-local-disks` would have avoided that.
 wayBack:
   title: Migrate back live

@@ -4,25 +4,26 @@ onHardware: "Die Befehle sind dieselben, nur heißen Ihre Disks anders: `ls -l /
 steps:
   pool:
     title: Den zweiten Pool anlegen
-    task: PMX1 hat schon den Pool tank. Legen Sie auf PMX2 einen gleichnamigen Mirror aus zwei freien Disks an, etwa nvme-A und nvme-B in `/dev/disk/by-id`.
+    task: PMX1 hat schon den Pool tank. Legen Sie auf PMX2 einen gleichnamigen Mirror aus zwei freien Disks an, etwa `/dev/nvme0n1` und `/dev/nvme1n1` (nvme-A und nvme-B in `/dev/disk/by-id`). Fügen Sie noch keinen Storage hinzu.
     hints:
-      - "`zpool status` auf PMX1 zeigt das Vorbild. Wechseln Sie für `zpool create` ins Terminal von PMX2: Auf PMX1 sind diese Disks schon belegt."
+      - Der Pool auf PMX1 ist das Vorbild. Legen Sie den neuen auf PMX2 an. Im Dialog würde „Storage hinzufügen“ zusätzlich einen Storage anlegen, der auf diesen Node beschränkt ist.
       - "Auf PMX2: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
     warnings:
       first: Der Pool tank auf PMX1 fehlt oder ist nicht mehr ONLINE. Setzen Sie den Schritt zurück.
-      other-name: Der Pool auf PMX2 heißt nicht tank. Benennen Sie ihn mit `zpool export NAME` und `zpool import NAME tank` um.
-      stripe: Der Pool auf PMX2 hat keine Redundanz. Löschen Sie ihn dort mit `zpool destroy tank` und schreiben Sie beim Anlegen `mirror` vor die Disks.
+      other-name: Der Pool auf PMX2 heißt nicht tank. Setzen Sie den Schritt zurück oder benennen Sie ihn im Terminal mit `zpool export NAME` und `zpool import NAME tank` um.
+      stripe: Der Pool auf PMX2 hat keine Redundanz. Setzen Sie den Schritt zurück oder führen Sie dort `zpool destroy tank` aus. Legen Sie ihn dann mit dem RAID-Level „Mirror“ an oder mit `mirror` vor den Disks.
     done: Die Pools sind voneinander unabhängig. Über den gemeinsamen Namen kann ein Storage-Eintrag beide ansprechen.
   storage:
     title: Den Storage eintragen
-    task: Tragen Sie den Pool mit `pvesm add` als Storage vmdata vom Typ `zfspool` für beide Nodes ein.
+    task: Tragen Sie den Pool tank als ZFS-Storage (`zfspool`) mit der ID vmdata für beide Nodes ein. Im Terminal heißt der Befehl `pvesm add`.
     hints:
-      - Die Storage-Konfiguration gilt clusterweit. Ein Befehl auf einem Node genügt.
+      - Die Storage-Konfiguration gilt clusterweit. Es genügt, den Storage einmal auf einem der Nodes einzutragen.
       - "`pvesm add zfspool NAME --pool POOL --content images,rootdir --sparse 1 --nodes PMX1,PMX2`"
     warnings:
-      other-type: vmdata ist kein `zfspool`-Storage für den Pool tank. Entfernen Sie den Eintrag mit `pvesm remove vmdata` und legen Sie ihn neu an.
-      one-node: vmdata ist nicht auf beiden Nodes aktiv. `pvesm set vmdata --nodes PMX1,PMX2` gibt den Storage für beide frei.
-    done: "`pvesm status` zeigt den Storage auf beiden Nodes als aktiv. Ein Gast findet `vmdata:vm-100-disk-0` auf jedem Node, auf den die Disk repliziert wurde."
+      other-id: Sie haben einen Storage namens tank freigegeben. Das funktioniert auch, aber diese Übung braucht die ID vmdata, und eine ID lässt sich nicht ändern. Fügen Sie vmdata als neuen Storage hinzu.
+      other-type: vmdata ist kein ZFS-Storage für den Pool tank. Entfernen Sie den Eintrag (`pvesm remove vmdata`) und legen Sie ihn neu an.
+      one-node: vmdata ist nicht auf beiden Nodes aktiv. Bearbeiten Sie den Storage und wählen Sie unter „Knoten“ beide aus, oder führen Sie `pvesm set vmdata --nodes PMX1,PMX2` aus.
+    done: Der Storage ist auf beiden Nodes aktiv. Ein Gast findet `vmdata:vm-100-disk-0` auf jedem Node, auf den die Disk repliziert wurde.
 mistake:
   title: Ein eigener Storage pro Node
   task: "Zwei Pools, also zwei Einträge: vmdata1 für PMX1, vmdata2 für PMX2. VM 100 bekommt ihre Disk auf vmdata1 und soll später umziehen."

@@ -4,25 +4,26 @@ onHardware: "The commands are the same, but your disks have different names: `ls
 steps:
   pool:
     title: Create the second pool
-    task: PMX1 already has the pool tank. On PMX2, create a mirror with the same name from two unused disks, such as nvme-A and nvme-B in `/dev/disk/by-id`.
+    task: PMX1 already has the pool tank. On PMX2, create a mirror with the same name from two unused disks, such as `/dev/nvme0n1` and `/dev/nvme1n1` (nvme-A and nvme-B in `/dev/disk/by-id`). Do not add a storage yet.
     hints:
-      - "`zpool status` on PMX1 shows the layout to copy. Switch to the terminal of PMX2 for `zpool create`; on PMX1, these disks are already in use."
+      - The pool on PMX1 shows the layout to copy. Create the new one on PMX2. In the dialog, “Add Storage” would also create a storage that is limited to this node.
       - "On PMX2: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
     warnings:
       first: The pool tank on PMX1 is missing or no longer ONLINE. Reset the step.
-      other-name: The pool on PMX2 is not called tank. Rename it with `zpool export NAME` and `zpool import NAME tank`.
-      stripe: The pool on PMX2 has no redundancy. Remove it there with `zpool destroy tank`, and put `mirror` before the disks when you create it again.
+      other-name: The pool on PMX2 is not called tank. Reset the step, or rename it in the terminal with `zpool export NAME` and `zpool import NAME tank`.
+      stripe: The pool on PMX2 has no redundancy. Reset the step or run `zpool destroy tank` there. Then create it with the RAID level “Mirror”, or with `mirror` before the disks.
     done: The pools are independent. Because they share a name, one storage entry can refer to both.
   storage:
     title: Add the storage
-    task: Use `pvesm add` to add the pool as the `zfspool` storage vmdata for both nodes.
+    task: Add the pool tank as a ZFS storage (`zfspool`) with the ID vmdata, for both nodes. In the terminal, the command is `pvesm add`.
     hints:
-      - The storage configuration is cluster-wide. One command on either node is enough.
+      - The storage configuration is cluster-wide. Adding the storage once, on either node, is enough.
       - "`pvesm add zfspool NAME --pool POOL --content images,rootdir --sparse 1 --nodes PMX1,PMX2`"
     warnings:
-      other-type: vmdata is not a `zfspool` storage for the pool tank. Remove the entry with `pvesm remove vmdata` and add it again.
-      one-node: vmdata is not active on both nodes. `pvesm set vmdata --nodes PMX1,PMX2` makes it available to both.
-    done: "`pvesm status` shows the storage as active on both nodes. A guest finds `vmdata:vm-100-disk-0` on any node that the disk has been replicated to."
+      other-id: You have shared a storage called tank. That works too, but this lab needs the ID vmdata, and an ID cannot be changed. Add vmdata as a new storage.
+      other-type: vmdata is not a ZFS storage for the pool tank. Remove the entry (`pvesm remove vmdata`) and add it again.
+      one-node: vmdata is not active on both nodes. Edit the storage and choose both under “Nodes”, or run `pvesm set vmdata --nodes PMX1,PMX2`.
+    done: The storage is active on both nodes. A guest finds `vmdata:vm-100-disk-0` on any node that the disk has been replicated to.
 mistake:
   title: A separate storage per node
   task: Someone adds vmdata1 for PMX1 and vmdata2 for PMX2, puts VM 100 on vmdata1 and later tries to migrate it.

@@ -44,6 +44,9 @@ steps:
       - id: PMX2
         storage-active: { node: PMX2, storage: vmdata }
     advice:
+      - id: other-id
+        goal: type
+        storage-active: { node: PMX1, storage: tank }
       - id: other-type
         goal: type
         storage-active: { node: PMX1, storage: vmdata }

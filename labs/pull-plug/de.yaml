@@ -4,7 +4,7 @@ onHardware: Die Befehle sind dieselben. Stellen Sie im BIOS ein, dass der Server
 steps:
   plug:
     title: Den Stecker ziehen
-    task: VM 100 und Container 101 werden alle fünf Minuten repliziert. Trennen Sie PMX1 vom Strom. Sobald beide auf PMX2 antworten, zeigt `explain` dort Ausfallzeit und Datenverlust.
+    task: VM 100 und Container 101 werden alle fünf Minuten repliziert. Trennen Sie PMX1 vom Strom. Sobald beide auf PMX2 antworten, zeigt `explain` in dessen Terminal Ausfallzeit und Datenverlust.
     predict:
       question: Wie lange wird VM 100 nicht erreichbar sein?
       options:
@@ -15,8 +15,8 @@ steps:
     warnings:
       failover: VM 100 wurde migriert, es gibt also keinen Failover zu messen. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
     hints:
-      - "`ha-manager status` auf PMX2 zeigt den Fortschritt."
-      - "Auf PMX2: `explain`. Beide Werte stehen am Ende der Ausgabe bei VM 100."
+      - Der HA-Status auf PMX2 (`ha-manager status`) zeigt den Fortschritt. `explain` nennt beide Werte am Ende der Ausgabe bei VM 100.
+      - "Auf PMX2: `explain`"
     questions:
       downtime:
         question: Wie lange war VM 100 nicht erreichbar?
@@ -37,7 +37,7 @@ steps:
     warnings:
       off: Sie haben PMX1 zu früh eingeschaltet; die Replikation kann seine Disks überschreiben. Setzen Sie den Schritt zurück.
     hints:
-      - Jobs verwalten Sie mit `pvesr`, HA-Optionen mit `ha-manager set`.
+      - Bearbeiten Sie jeden Replikationsjob und jede HA-Ressource. Im Terminal verwalten Sie Jobs mit `pvesr` und HA-Optionen mit `ha-manager set`.
       - "Für jeden der beiden Gäste: `pvesr disable JOB` und `ha-manager set RESSOURCE --failback 0`"
     done: Die fehlenden Minuten liegen auf den Disks von PMX1. Der nächste Replikationslauf hätte sie überschrieben.
   power-on:
@@ -57,7 +57,7 @@ steps:
     done: PMX1 startet die Gäste nicht, denn sie gehören jetzt PMX2. Die alten Disks sind noch vorhanden.
   rescue:
     title: Nicht replizierte Daten retten
-    task: Melden Sie sich mit Enter wieder an PMX1 an. Erstellen Sie dort einen Snapshot von tank/vm-100-disk-0 und kopieren Sie ihn nach tank/rescue-100.
+    task: Öffnen Sie das Terminal von PMX1 und melden Sie sich mit Enter wieder an. Erstellen Sie dort einen Snapshot von tank/vm-100-disk-0 und kopieren Sie ihn nach tank/rescue-100.
     warnings:
       held: Die Replikation ist wieder aktiv und wird die alten Disks auf PMX1 überschreiben. Setzen Sie den Schritt zurück.
       old-snapshot: Sie haben den Replikations-Snapshot kopiert, den auch PMX2 hat. Entfernen Sie die Kopie mit `zfs destroy -r tank/rescue-100` und senden Sie einen neuen Snapshot.
@@ -73,7 +73,7 @@ steps:
     done: Die alten Disks auf PMX1 sind jetzt überschrieben. Ihre Kopie in tank/rescue-100 bleibt erhalten.
   home:
     title: Die Gäste zurückmigrieren
-    task: Migrieren Sie `vm:100` und `ct:101` mit `ha-manager` zurück nach PMX1.
+    task: Migrieren Sie VM 100 und Container 101 zurück nach PMX1. Beide sind HA-Ressourcen; im Terminal verwenden Sie deshalb `ha-manager` mit `vm:100` und `ct:101`.
     hints:
       - "`ha-manager migrate RESSOURCE NODE`"
     done: Die VM wurde live migriert, der Container mit einem Neustart. `failback` steht weiterhin auf 0.
@@ -84,4 +84,4 @@ mistake:
 wayBack:
   title: Festhalten, was noch da ist
   task: Was fehlt, tragen die Anwender nach. Legen Sie vorher eine Kopie des jetzigen Stands beiseite, damit sich beides vergleichen lässt.
-  done: Führen Sie künftig `pvesr disable` aus, bevor Sie den Node einschalten. Nehmen Sie das in Ihren Notfallplan auf.
+  done: Deaktivieren Sie künftig die Replikationsjobs (`pvesr disable`), bevor Sie den Node einschalten. Nehmen Sie das in Ihren Notfallplan auf.

@@ -4,7 +4,7 @@ onHardware: The commands are the same. Set the BIOS to keep the server off after
 steps:
   plug:
     title: Pull the plug
-    task: VM 100 and container 101 are replicated every five minutes. Cut the power to PMX1. Once both respond on PMX2, run `explain` there to see the downtime and data loss.
+    task: VM 100 and container 101 are replicated every five minutes. Cut the power to PMX1. Once both respond on PMX2, run `explain` in its terminal to see the downtime and data loss.
     predict:
       question: How long will VM 100 be down?
       options:
@@ -15,8 +15,8 @@ steps:
     warnings:
       failover: VM 100 was migrated, so there is no failover to measure. Reset the step and cut the power to PMX1.
     hints:
-      - "`ha-manager status` on PMX2 shows the progress."
-      - "On PMX2: `explain`. Both values are listed for VM 100 at the end of the output."
+      - The HA status on PMX2 (`ha-manager status`) shows the progress. `explain` lists both values for VM 100 at the end of its output.
+      - "On PMX2: `explain`"
     questions:
       downtime:
         question: How long was VM 100 down?
@@ -37,7 +37,7 @@ steps:
     warnings:
       off: You have powered on PMX1 too early, so replication may overwrite its disks. Reset the step.
     hints:
-      - Use `pvesr` for the jobs and `ha-manager set` for HA options.
+      - Edit each replication job and each HA resource. In the terminal, use `pvesr` for the jobs and `ha-manager set` for HA options.
       - "For each of the two guests: `pvesr disable JOB` and `ha-manager set RESOURCE --failback 0`"
     done: The missing minutes are on the disks of PMX1. The next replication run would have overwritten them.
   power-on:
@@ -57,7 +57,7 @@ steps:
     done: PMX1 does not start the guests, because PMX2 owns them now. Their old disks are still there.
   rescue:
     title: Rescue the unreplicated data
-    task: Press Enter to log in to PMX1 again. Take a snapshot of tank/vm-100-disk-0 there and copy it to tank/rescue-100.
+    task: Open the terminal of PMX1 and press Enter to log in again. Take a snapshot of tank/vm-100-disk-0 there and copy it to tank/rescue-100.
     warnings:
       held: Replication is enabled again and will overwrite the old disks on PMX1. Reset the step.
       old-snapshot: You have copied the replication snapshot, which PMX2 has too. Remove the copy with `zfs destroy -r tank/rescue-100`, then send a new snapshot.
@@ -73,7 +73,7 @@ steps:
     done: The old disks on PMX1 have now been overwritten. Your copy in tank/rescue-100 is safe.
   home:
     title: Migrate the guests back
-    task: Use `ha-manager` to migrate `vm:100` and `ct:101` back to PMX1.
+    task: Migrate VM 100 and container 101 back to PMX1. Both are HA resources, so in the terminal you use `ha-manager` with `vm:100` and `ct:101`.
     hints:
       - "`ha-manager migrate RESOURCE NODE`"
     done: The VM migrated live and the container restarted. Remember that `failback` is still 0.
@@ -84,4 +84,4 @@ mistake:
 wayBack:
   title: Keep what is still there
   task: Users have to re-enter the lost data. Save a copy of the current state first, for comparison.
-  done: Next time, run `pvesr disable` before you power on the node. Add this to your emergency procedure.
+  done: Next time, disable the replication jobs (`pvesr disable`) before you power on the node. Add this to your emergency procedure.

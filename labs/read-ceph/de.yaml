@@ -4,7 +4,7 @@ onHardware: "Die Befehle sind dieselben. Ist die Disk wirklich tot, ersetzen Sie
 steps:
   disk:
     title: Den Status von Ceph lesen
-    task: "`pvecm status` meldet auf PMX1 „Quorate: Yes“, aber eine Disk hat sich gelöst. Sehen Sie mit `ceph -s` und `ceph osd tree` nach, wie Ceph das meldet und welches OSD (Object Storage Daemon) betroffen ist. Stecken Sie die Disk dann wieder ein."
+    task: Der Cluster hat Quorum, aber eine Disk hat sich gelöst. Sehen Sie nach, wie Ceph das meldet und welches OSD (Object Storage Daemon) betroffen ist. Stecken Sie die Disk dann wieder ein. Im Terminal verwenden Sie `ceph -s` und `ceph osd tree`.
     predict:
       question: Was wird Ceph brauchen, sobald die Disk zurück ist?
       options:
@@ -13,20 +13,20 @@ steps:
         repair: Sie müssen eine Reparatur starten.
       why: Das OSD ist wieder gestartet und hat die verpassten Schreibzugriffe von den beiden anderen geholt.
     warnings:
-      lowered: Der Pool vm_nvme steht nicht mehr auf drei Kopien. Führen Sie `ceph osd pool set vm_nvme size 3` aus.
+      lowered: Der Pool vm_nvme steht nicht mehr auf drei Kopien. Bearbeiten Sie ihn und setzen Sie „Größe“ auf 3, oder führen Sie `ceph osd pool set vm_nvme size 3` aus.
     buttons:
       plug-disk PMX3 nvme0n1: Disk wieder einstecken
     hints:
-      - In `ceph osd tree` steht bei einem OSD „down“.
+      - In der Liste der OSDs steht bei einem „down“.
       - "`ceph osd tree` listet jedes OSD unter seinem Host auf. Wählen Sie „Disk wieder einstecken“ und verfolgen Sie `watch ceph -s`; Strg-C beendet die Anzeige."
-    done: Ceph lief ohne die Disk mit zwei Kopien weiter. `pvecm status` zeigt solche Probleme nicht an.
+    done: Ceph lief ohne die Disk mit zwei Kopien weiter. Das Quorum des Clusters sagt über solche Probleme nichts aus.
   pool:
     title: Eine riskante Pool-Einstellung korrigieren
-    task: Vergleichen Sie die Pools mit `ceph osd pool ls detail`. `min_size` gibt an, wie viele Kopien zum Schreiben nötig sind. Gleichen Sie den abweichenden Pool mit `ceph osd pool set` an.
+    task: Vergleichen Sie die Einstellungen der Ceph-Pools und gleichen Sie den abweichenden an. Die minimale Größe (`min_size`) gibt an, wie viele Kopien zum Schreiben nötig sind. Im Terminal verwenden Sie `ceph osd pool ls detail` und `ceph osd pool set`.
     warnings:
-      other-setting: Die Pools weichen noch voneinander ab. Prüfen Sie `ceph osd pool ls detail` und stellen Sie jeden mit `ceph osd pool set` auf `size` 3 und `min_size` 2.
+      other-setting: Die Pools weichen noch voneinander ab. Stellen Sie jeden auf die Größe 3 und die minimale Größe (`min_size`) 2.
     hints:
-      - Suchen Sie nach `min_size 1`.
+      - Suchen Sie in der Spalte „Größe/min“ nach „3/1“ oder im Terminal nach `min_size 1`.
       - "`ceph osd pool set POOL min_size 2`"
     done: "`min_size 1` macht nichts kaputt, solange alles läuft. Erst beim zweiten Ausfall entscheidet die Zahl, ob bestätigte Daten verloren gehen können."
 mistake:

@@ -4,7 +4,7 @@ onHardware: "The commands are the same. If the disk is really dead, replace its 
 steps:
   disk:
     title: Read the status of Ceph
-    task: "`pvecm status` says “Quorate: Yes” on PMX1, but a disk has come loose. Run `ceph -s` and `ceph osd tree` to see how Ceph reports this and which OSD (object storage daemon) is affected. Then plug the disk back in."
+    task: The cluster has quorum, but a disk has come loose. See how Ceph reports this and which OSD (object storage daemon) is affected. Then plug the disk back in. In the terminal, use `ceph -s` and `ceph osd tree`.
     predict:
       question: What will Ceph need once the disk is back?
       options:
@@ -13,20 +13,20 @@ steps:
         repair: You have to start a repair.
       why: The OSD started again and fetched the writes it had missed from the other two.
     warnings:
-      lowered: The pool vm_nvme is no longer set to three copies. Run `ceph osd pool set vm_nvme size 3`.
+      lowered: The pool vm_nvme is no longer set to three copies. Edit it and set “Size” to 3, or run `ceph osd pool set vm_nvme size 3`.
     buttons:
       plug-disk PMX3 nvme0n1: Plug the disk back in
     hints:
-      - In `ceph osd tree`, one OSD says “down”.
+      - In the list of OSDs, one is “down”.
       - "`ceph osd tree` lists each OSD below its host. Select “Plug the disk back in” and follow `watch ceph -s`; press Ctrl-C to stop."
-    done: Without the disk, Ceph kept running on two copies. `pvecm status` does not show such problems.
+    done: Without the disk, Ceph kept running on two copies. The cluster’s quorum says nothing about such problems.
   pool:
     title: Fix an unsafe pool setting
-    task: Compare the pools with `ceph osd pool ls detail`. `min_size` is the number of copies required for writes. Correct the pool that differs with `ceph osd pool set`.
+    task: Compare the settings of the Ceph pools, and correct the one that differs. The minimum size (`min_size`) is the number of copies required for writes. In the terminal, use `ceph osd pool ls detail` and `ceph osd pool set`.
     warnings:
-      other-setting: The pools still differ. Check `ceph osd pool ls detail`, and use `ceph osd pool set` to give each of them `size` 3 and `min_size` 2.
+      other-setting: The pools still differ. Give each of them a size of 3 and a minimum size (`min_size`) of 2.
     hints:
-      - Look for `min_size 1`.
+      - Look for “3/1” in the column “Size/min”, or for `min_size 1` in the terminal.
       - "`ceph osd pool set POOL min_size 2`"
     done: "`min_size 1` is harmless while everything works. After a second failure, it puts acknowledged data at risk."
 mistake:

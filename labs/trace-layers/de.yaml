@@ -4,7 +4,7 @@ onHardware: "`smartctl` liegt im Paket `smartmontools`. Jeder Hersteller zählt 
 steps:
   down:
     title: Die Disk finden und prüfen
-    task: Finden Sie auf PMX1 mit `lsblk` die Disk hinter `/srv/backup`. Lesen Sie dann mit `smartctl -a` ihre SMART-Werte.
+    task: Finden Sie im Terminal von PMX1 mit `lsblk` die Disk hinter `/srv/backup`. Lesen Sie dann ihre SMART-Werte (`smartctl -a`).
     predict:
       question: Die Disk liefert schon Lesefehler. Wie wird ihr SMART-Gesamturteil lauten?
       why: Das Urteil bleibt PASSED, bis ein Wert in der Spalte VALUE den Schwellwert des Herstellers (THRESH) erreicht. Eine Warnstufe gibt es nicht.
@@ -27,7 +27,7 @@ steps:
         why: Bei den anderen Disks steht dort 0.
         errors:
           other-disk: Das ist eine andere Disk.
-          normalised: Das ist der normalisierte Wert aus der Spalte VALUE. Der Rohwert steht ganz rechts.
+          normalised: Das ist der normalisierte Wert. Der Rohwert steht bei `smartctl` ganz rechts, in der Weboberfläche unter „Wert“.
     done: Die Disk zählt ihre Lesefehler, aber das Dateisystem wertet sie nicht aus. Überwachen Sie die einzelnen SMART-Werte, nicht nur das Gesamturteil.
   safe:
     title: Die Datei auf ZFS kopieren

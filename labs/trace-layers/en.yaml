@@ -4,7 +4,7 @@ onHardware: "`smartctl` comes with the package `smartmontools`. Every manufactur
 steps:
   down:
     title: Find and check the disk
-    task: On PMX1, use `lsblk` to find the disk behind `/srv/backup`. Then read its SMART data with `smartctl -a`.
+    task: In the terminal of PMX1, use `lsblk` to find the disk behind `/srv/backup`. Then read its SMART values (`smartctl -a`).
     predict:
       question: The disk is already producing read errors. What will its overall SMART result be?
       why: The result stays PASSED until a figure in the VALUE column reaches the manufacturer’s threshold (THRESH). There is no warning level.
@@ -27,7 +27,7 @@ steps:
         why: The other disks have 0 there.
         errors:
           other-disk: That is a different disk.
-          normalised: That is the normalised VALUE. The raw value is on the far right.
+          normalised: That is the normalised value. The raw value is on the far right in `smartctl`; the web interface calls it “Value”.
     done: The disk counts its read errors, but the file system never checks them. Monitor the individual SMART attributes, not just the overall result.
   safe:
     title: Copy the file to ZFS

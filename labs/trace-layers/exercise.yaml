@@ -22,6 +22,7 @@ steps:
       PMX1# lsblk
       PMX1# smartctl -a /dev/sde
     show: [part /srv/backup, overall-health, Raw_Read_Error_Rate]
+    inShell: [lsblk]
     questions:
       - id: disk
         computed: disk

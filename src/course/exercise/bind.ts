@@ -83,7 +83,7 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
   const faults =
     file.buttons ?? solution.flatMap((line) => (line.kind === 'fault' ? [faultWords(line.fault)] : []));
   return {
-    ...{ id, goals, solution, clock: file.clock, hidesPath: file.hidesPath },
+    ...{ id, goals, solution, clock: file.clock, hidesPath: file.hidesPath, inShell: file.inShell },
     ...{ title: texts.title ?? id, task: texts.task ?? '', done: texts.done ?? '', notes: texts.notes ?? '' },
     ...{ view: file.view, isMilestone: file.milestone, showsOutage: file.outage },
     verify: at([...path, 'verify'], () => parseSolution(file.verify ?? '', finder(scope.conditions))),

@@ -60,6 +60,8 @@ export interface Step {
   readonly clock?: 'manual' | undefined;
   /** The click path is shown only as a hint. */
   readonly hidesPath?: boolean | undefined;
+  /** Commands of the solution that the click path leaves in the Shell. */
+  readonly inShell?: readonly string[] | undefined;
   /** A demo plays it once the goals are met, to show the outcome. */
   readonly verify?: readonly ScriptLine[] | undefined;
   readonly view?: Exercise['view'];

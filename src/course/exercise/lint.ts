@@ -182,6 +182,9 @@ function* misfits(file: ExerciseFile, isBuiltIn: boolean): Generator<Problem> {
     const { step, path } = part;
     for (const [index, { goal }] of (step.advice ?? []).entries())
       yield* unknown(goal, idsOf(step.goals), [...path, 'advice', index], 'goal');
+    for (const [index, command] of (step.inShell ?? []).entries())
+      if (!step.solution?.includes(command))
+        yield { path: [...path, 'inShell', index], message: `The solution has no command '${command}'.` };
     for (const asked of questionsOf(part))
       if (asked.question.computed && !isBuiltIn) yield { path: asked.path, message: noCode };
     if (file.kind !== 'demo' && !step.goals?.length && !step.questions?.length)

@@ -65,6 +65,8 @@ const step = fields({
   waiting: z.boolean().optional(),
   /** Where to click would give away what the learner is to find, so it is shown only as a hint. */
   hidesPath: z.boolean().optional(),
+  /** Commands of the solution whose page lacks what a question asks for. The click path leaves them in the Shell. */
+  inShell: z.array(z.string()).max(20).optional(),
   clock: z.literal('manual').optional(),
   wait: span.optional(),
   timeout,

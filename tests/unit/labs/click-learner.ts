@@ -65,9 +65,12 @@ export async function openClickLab(source: Exercise | string) {
     }
   }
 
-  function tick(): void {
-    clicks.tick(TICK_MS);
-    scene.tick(TICK_MS);
+  function tickUntil(isThere: () => boolean): void {
+    for (let ticks = 0; !isThere() && ticks < TICKS_MAX; ticks++) {
+      clicks.tick(TICK_MS);
+      scene.tick(TICK_MS);
+    }
+    expect(isThere()).toBe(true);
   }
 
   return {
@@ -78,7 +81,7 @@ export async function openClickLab(source: Exercise | string) {
     sentence,
     make,
     obey,
-    tick,
+    tickUntil,
     browser: () => stage.browser,
     help: () => events.map(({ kind }) => kind).filter((kind) => kind === 'hints' || kind === 'solutions'),
     events,
@@ -103,8 +106,7 @@ export async function openClickLab(source: Exercise | string) {
     },
     doIt(isAtOnce = true): void {
       clicks.doIt(isAtOnce);
-      for (let ticks = 0; clicks.activity.value && ticks < TICKS_MAX; ticks++) tick();
-      expect(clicks.activity.value).toBeUndefined();
+      tickUntil(() => clicks.activity.value === undefined);
       untilPaused();
     },
   };

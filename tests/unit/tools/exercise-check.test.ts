@@ -122,6 +122,12 @@ describe('a fault is named with its file, line, step and cause', () => {
     ['qm create 100', 'qm create 1', 'qm create', "The setup fails: 'PMX1# qm create 1"],
     ['cluster: pair-qdevice', 'cluster: pairs', 'pairs', 'The setup fails:'],
     ['@ advance 30s', '@ advance soon', 'soon', "step 'stop': 'soon' is no span of time"],
+    [
+      '  - id: start\n',
+      '  - id: start\n    inShell: [qm list]\n',
+      'qm list',
+      "step 'start': The solution has no command 'qm list'.",
+    ],
     ['@ advance 30s', '@ until later', 'later', "step 'stop': There is no goal or condition 'later'."],
     [
       'guest-runs: { guest: vm:100, node: PMX1 }',

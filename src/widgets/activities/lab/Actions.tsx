@@ -16,7 +16,7 @@ function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step:
   const hasActed = step.buttons.length === 0 || guide.view.value.goals.some(({ isMet }) => isMet);
   const isWaitNext = step.clock === 'manual' && hasActed;
   const marked = browserOf(scene).marker.value?.control;
-  const control = (name: string) => ({ 'data-control': name, 'data-marked': name === marked });
+  const control = (name: string) => ({ 'data-control': name, 'data-next': name === marked });
   return (
     <div class="button-row">
       {step.buttons.map(({ label, fault }) => (

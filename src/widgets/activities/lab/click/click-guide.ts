@@ -242,12 +242,14 @@ export class ClickGuide {
     const { lang } = guide.lab;
     const step = this.#step;
     if (!step) return;
+    const sinceMs = Math.max(guide.history.marks.at(-1)?.atMs ?? 0, scene.run?.entries.at(-1)?.atMs ?? 0);
     const situation = {
       lang,
       stage,
       step,
       view: guide.view.peek(),
       isPaused: scene.pace.peek() === 'paused',
+      hasWaited: scene.nowMs.peek() - sinceMs >= step.timeoutMs,
     };
     const instruction = instructionFor(this.next, situation);
     const { sentence, control, terminal } = instruction;

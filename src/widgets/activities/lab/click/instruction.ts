@@ -32,6 +32,8 @@ export interface Situation {
   readonly step: Step;
   readonly view: LabView;
   readonly isPaused: boolean;
+  /** The step's timeout has passed since the last input. */
+  readonly hasWaited: boolean;
 }
 
 function inDialog(gesture: Gesture, host: string, { lang, stage }: Situation): string {
@@ -131,5 +133,7 @@ export function instructionFor(move: Move | undefined, situation: Situation): In
   const text = clickTexts(situation.lang);
   const { isReached, warnings } = situation.view;
   if (isReached) return { sentence: text('answer') };
-  return warnings.length > 0 && situation.isPaused ? { sentence: text('stuck') } : waiting(situation);
+  if (!situation.isPaused) return waiting(situation);
+  if (warnings.length > 0) return { sentence: text('stuck') };
+  return situation.hasWaited ? { sentence: text('stuckAt') } : waiting(situation);
 }

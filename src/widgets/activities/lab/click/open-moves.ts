@@ -30,10 +30,11 @@ const wordsOf = (line: string) => line.replace(/['"]/g, '').trim().split(/\s+/);
 
 /** Further options, such as `-y`, do not make it another command. */
 function contains(typed: string, wanted: string): boolean {
-  const [given, needed] = [wordsOf(typed), wordsOf(wanted)];
-  return statementsOf(typed).some(({ source }) => wordsOf(source)[0] === needed[0])
-    ? needed.every((word) => given.includes(word) || given.includes(`${word};`))
-    : false;
+  const needed = wordsOf(wanted);
+  return statementsOf(typed).some(({ source }) => {
+    const given = wordsOf(source);
+    return given[0] === needed[0] && needed.every((word) => given.includes(word));
+  });
 }
 
 /** Whether this command is the latest in its terminal and has not ended. */
@@ -121,15 +122,16 @@ function findChange(move: Move, after: number, soFar: StepSoFar): number {
   });
 }
 
+function isOver(move: Move, world: ShellWorld): boolean {
+  if (move.kind !== 'line' || move.line.kind !== 'until') return false;
+  return move.line.conditions.every(({ isMet }) => isMet(world));
+}
+
 /** The moves up to this index are behind the learner, in whichever way they got there. */
 function lastPassed(moves: readonly Move[], { world, hasMetGoals }: StepSoFar): number {
-  const waited = moves.findLastIndex(
-    (move) =>
-      move.kind === 'line' &&
-      move.line.kind === 'until' &&
-      move.line.conditions.every(({ isMet }) => isMet(world)),
-  );
-  if (waited >= 0 || !hasMetGoals) return waited;
+  if (!hasMetGoals) return -1;
+  const waited = moves.findLastIndex((move) => isOver(move, world));
+  if (waited >= 0) return waited;
   // A last command in the Shell prints what the question is about.
   return moves.findLastIndex(
     (move, at) => isChange(move) && !(move.kind === 'shell' && at === moves.length - 1),
@@ -161,6 +163,7 @@ export function openMoves(moves: readonly Move[], soFar: StepSoFar): Move[] {
   const open: Move[] = [];
   for (const [at, move] of moves.entries()) {
     if (at <= passed || isMade(move) || (at < lastMade && !isChange(move))) continue;
+    if (isOver(move, soFar.world)) continue;
     if (move.kind === 'click' && (soFar.seen.has(move) || isCopied(move.click, soFar))) continue;
     // A pause, a key or an answer belongs to the move before it.
     const isTrailing = move.kind === 'line' && move.line.kind !== 'until' && !isChange(move);
