@@ -9,12 +9,12 @@ steps:
     title: Cluster erstellen
     task: Wir erstellen den Cluster auf PMX1, mit zwei Corosync-Links in getrennten Netzen.
     done: Die Corosync-Konfiguration ist geschrieben. PMX1 ist das einzige Mitglied.
-    notes: Ein Befehl auf einem Node genügt. Wählen Sie den Namen mit Bedacht, denn er lässt sich später nicht mehr ändern.
+    notes: Der Cluster wird nur auf einem Node erstellt. Wählen Sie den Namen mit Bedacht, denn er lässt sich später nicht mehr ändern.
   alone:
     title: Quorum mit einem Node
     task: Wie viele Stimmen braucht ein Cluster, der nur aus einem Node besteht?
     done: Eine Stimme genügt. Ein einzelner Node hat immer die Mehrheit.
-    notes: Die Zeile „Quorum“ nennt die Stimmen, die der Cluster zum Arbeiten braucht. Behalten Sie diese Zahl im Auge.
+    notes: Die Zeile „Quorum“ von pvecm status nennt die Stimmen, die der Cluster zum Arbeiten braucht. Behalten Sie diese Zahl im Auge.
   join:
     title: PMX2 hinzufügen
     task: Der Beitritt beginnt auf dem neuen Node. Dafür brauchen wir das root-Passwort von PMX1.
@@ -44,7 +44,7 @@ steps:
     title: ZFS-Pools erstellen
     task: Jeder Node bekommt einen Mirror aus zwei NVMe-Disks.
     done: Beide Nodes haben einen Pool „tank“. Die Replikation setzt gleiche Namen voraus.
-    notes: Verwenden Sie die Namen aus /dev/disk/by-id, denn nvme0n1 kann nach einem Neustart eine andere Disk sein. ashift=12 legt Sektoren von 4 KiB fest und lässt sich nicht mehr ändern.
+    notes: Verwenden Sie die Namen aus /dev/disk/by-id, denn nvme0n1 kann nach einem Neustart eine andere Disk sein. Die Weboberfläche tut das von selbst. ashift=12 legt Sektoren von 4 KiB fest und lässt sich nicht mehr ändern.
   pool-status:
     title: Pool prüfen
     task: Wir prüfen die Kompression und den Zustand der Disks.
@@ -107,7 +107,7 @@ steps:
     notes: Achten Sie darauf, welcher Node Master ist. Fällt der Master aus, muss erst ein anderer Node seine Rolle übernehmen, und der Failover dauert länger.
   plug:
     title: Stromausfall auf PMX1
-    task: Wir ziehen den Stecker von PMX1. Achten Sie im Bild auf die Stimmen und die Gäste.
+    task: Wir ziehen den Stecker von PMX1. Achten Sie auf das Quorum und die Gäste.
     done: Beide Gäste sind ausgefallen. PMX2 behält mit dem QDevice das Quorum, startet sie aber noch nicht.
     notes: Ab jetzt läuft die Ausfallzeit. PMX2 kann einen Stromausfall nicht von einem Netzwerkfehler unterscheiden. Die Gäste könnten also noch auf PMX1 laufen.
   recovery:
@@ -149,7 +149,7 @@ steps:
     title: Gäste zurückmigrieren
     task: Der HA-Manager soll beide Gäste zurück nach PMX1 migrieren.
     done: Beide Gäste laufen auf PMX1. Die VM wurde live migriert, der Container neu gestartet.
-    notes: Der Befehl kehrt sofort zurück, und der HA-Manager migriert im Hintergrund. Dank der Replikate sind nur wenige Daten zu übertragen.
+    notes: Wir erteilen nur den Auftrag, und der HA-Manager migriert im Hintergrund. Dank der Replikate sind nur wenige Daten zu übertragen.
   tidy:
     title: Abschlussprüfung
     task: Wir aktivieren Failback wieder und prüfen Pool, Quorum und Replikation.

@@ -9,12 +9,12 @@ steps:
     title: Create the cluster
     task: We create the cluster on PMX1, with two Corosync links on separate networks.
     done: The Corosync configuration has been written. PMX1 is the only member.
-    notes: One command on one node is enough. Choose the name carefully, because you cannot change it later.
+    notes: The cluster is created on one node only. Choose the name carefully, because you cannot change it later.
   alone:
     title: Quorum with one node
     task: How many votes does a cluster with a single node need?
     done: One vote is enough. A single node always has the majority.
-    notes: The “Quorum” line shows how many votes the cluster needs to operate. Keep an eye on this number.
+    notes: The “Quorum” line of pvecm status shows how many votes the cluster needs to operate. Keep an eye on this number.
   join:
     title: Add PMX2
     task: We join from the new node. This requires the root password of PMX1.
@@ -44,7 +44,7 @@ steps:
     title: Create the ZFS pools
     task: Each node gets a mirror of two NVMe disks.
     done: Both nodes have a pool called “tank”. Replication requires the names to match.
-    notes: Use the names in /dev/disk/by-id, because nvme0n1 may be a different disk after a reboot. ashift=12 selects 4 KiB sectors and cannot be changed later.
+    notes: Use the names in /dev/disk/by-id, because nvme0n1 may be a different disk after a reboot. The web interface does so by itself. ashift=12 selects 4 KiB sectors and cannot be changed later.
   pool-status:
     title: Check the pool
     task: We check compression and the state of the disks.
@@ -107,7 +107,7 @@ steps:
     notes: Note which node is the master. If the master fails, another node has to take over its role first, and the failover takes longer.
   plug:
     title: Cut the power to PMX1
-    task: We pull the plug on PMX1. Watch the votes and the guests in the picture.
+    task: We pull the plug on PMX1. Watch what happens to quorum and to the guests.
     done: Both guests are down. PMX2 keeps quorum with the QDevice, but does not start them yet.
     notes: The downtime starts now. PMX2 cannot tell a power cut from a network failure, so the guests might still be running on PMX1.
   recovery:
@@ -149,7 +149,7 @@ steps:
     title: Migrate the guests back
     task: We ask the HA manager to migrate both guests back to PMX1.
     done: Both guests are running on PMX1. The VM migrated live, and the container restarted.
-    notes: The command returns at once, and the HA manager migrates in the background. Thanks to the replicas, there is little data to transfer.
+    notes: We only submit a request, and the HA manager migrates in the background. Thanks to the replicas, there is little data to transfer.
   tidy:
     title: Run the final checks
     task: We turn failback on again and check the pool, quorum and replication.

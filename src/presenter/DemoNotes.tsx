@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { StepSelect } from '../widgets/activities/demo/DemoControls.tsx';
 import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
 import type { Performer } from '../widgets/activities/demo/performer.ts';
-import { StepCommands } from '../widgets/activities/demo/StepCommands.tsx';
+import { FormSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
 import { demoTexts } from '../widgets/activities/demo/texts.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { fitNotes } from './fit-text.ts';
@@ -46,6 +46,7 @@ export function DemoNotes({ lang, performer, notes }: Props) {
         onChange={releaseFocus}
       >
         <StepSelect lang={lang} play={play} performer={performer} />
+        <FormSwitch lang={lang} play={play} performer={performer} />
         <button
           type="button"
           class="button"
@@ -64,7 +65,7 @@ export function DemoNotes({ lang, performer, notes }: Props) {
       {createPortal(
         <section class="slide-demo-next not-content">
           <p class="slide-cue">{next ? text('demoNext', { title: next.title }) : text('demoLast')}</p>
-          {next ? <StepCommands step={next} /> : null}
+          {next ? <StepInput {...{ lang, play, performer }} step={next} detail="where" /> : null}
         </section>,
         notes.parentElement ?? notes,
       )}

@@ -1,6 +1,7 @@
 /** Where a talk begins: choose the slides, say who speaks, check what can go wrong, open the windows. */
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
+import { initialForm, rememberForm } from '../widgets/activities/demo/demo-form.ts';
 import { download } from '../widgets/ui/frame/download.ts';
 import '../widgets/ui/controls/fields.css';
 import { CopyControls } from '../widgets/study/offline/CopyControls.tsx';
@@ -10,6 +11,7 @@ import { guarded } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import type { Lang, Texts } from '../widgets/ui/frame/texts.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
+import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { Check } from './Check.tsx';
 import type { View } from './place-slides.ts';
 import { parsePublicAddress } from './public-address.ts';
@@ -27,11 +29,16 @@ interface Props {
   readonly modules: readonly { readonly id: string; readonly title: string }[];
 }
 
-function DemoCheck({ lang, text }: { readonly lang: Lang; readonly text: Texts<PresenterText> }) {
+interface CheckProps {
+  readonly lang: Lang;
+  readonly text: Texts<PresenterText>;
+}
+
+function DemoCheck({ lang, text, form }: CheckProps & { readonly form: InputMode }) {
   const [rehearsal, setRehearsal] = useState<Rehearsal | undefined>(undefined);
   const rehearse = async () => {
     const { rehearseDemo } = await download(() => import('./rehearse-demo.ts'));
-    await rehearseDemo(lang, setRehearsal);
+    await rehearseDemo(lang, form, setRehearsal);
   };
   const sentence = () => {
     if (!rehearsal) return text('prep.demo.open');
@@ -52,7 +59,7 @@ function DemoCheck({ lang, text }: { readonly lang: Lang; readonly text: Texts<P
   );
 }
 
-function OfflineCheck({ lang, text }: { readonly lang: Lang; readonly text: Texts<PresenterText> }) {
+function OfflineCheck({ lang, text }: CheckProps) {
   const copy = useOffline()(lang);
   const isImpossible = copy.status === 'insecure' || copy.status === 'unsupported';
   const isSaved = copy.status === 'saved' || copy.status === 'outdated';
@@ -103,12 +110,14 @@ function Preparation({ lang, pages, modules }: Props) {
   const id = useId();
   const [choice, setChoice] = useState('talk');
   const [format, setFormat] = useState<Format>('16:9');
+  const [form, setForm] = useState<InputMode>('type');
   const [presenter, setPresenter] = useState<Presenter>({ name: '', contact: '', address: '' });
   const [isSaved, setSaved] = useState(true);
   const [can, setCan] = useState({ connect: true, stayAwake: true });
   // Before anything can be entered: it would be written over.
   useLayoutEffect(() => {
     setPresenter(storedPresenter());
+    setForm(initialForm());
     setChoice(toChoice(new URLSearchParams(location.search).get('deck')));
     setCan({ connect: 'BroadcastChannel' in window, stayAwake: 'wakeLock' in navigator });
   }, []);
@@ -154,6 +163,19 @@ function Preparation({ lang, pages, modules }: Props) {
         value={format}
         onChange={setFormat}
       />
+      <Select<InputMode>
+        id={`${id}-form`}
+        label={text('prep.form')}
+        options={[
+          { value: 'type', label: text('prep.form.type') },
+          { value: 'click', label: text('prep.form.click') },
+        ]}
+        value={form}
+        onChange={(chosen) => {
+          setForm(chosen);
+          rememberForm(chosen);
+        }}
+      />
       <p class="prep-go">
         {link('speaker', 'prep.speaker', true)} {link('audience', 'prep.audience')}{' '}
         {link('solo', 'prep.solo')} {link('print', 'print.open')}{' '}
@@ -186,7 +208,7 @@ function Preparation({ lang, pages, modules }: Props) {
           {text(can.stayAwake ? 'prep.awake.yes' : 'prep.awake.no')}
         </Check>
         {own && choice === 'own' ? <own.DeckCheck lang={lang} /> : null}
-        <DemoCheck lang={lang} text={text} />
+        <DemoCheck key={form} lang={lang} text={text} form={form} />
         <OfflineCheck lang={lang} text={text} />
       </ul>
     </section>

@@ -22,7 +22,9 @@ function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
     (target.isContentEditable ||
-      target.matches('input, textarea, select, .xterm *, [role="slider"], [role="tree"] *, [role="menu"] *'))
+      target.matches(
+        'input, textarea, select, .xterm *, [role="slider"], [role="tree"] *, [role="menu"] *, .pve, .pve *',
+      ))
   );
 }
 

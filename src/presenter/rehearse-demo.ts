@@ -1,13 +1,16 @@
 /** Plays the whole demo on a cluster of its own, so that the presenter knows that it runs on this machine. */
-import { DemoPlayer } from '../course/demo/player.ts';
+import { NEW_BROWSER } from '../course/clicks/browser.ts';
+import { type ClickedForm, DemoPlayer } from '../course/demo/player.ts';
 import { typedCommands } from '../course/demo/typed-commands.ts';
 import type { Step } from '../course/exercise/exercise.ts';
 import { DEMO_ID } from '../course/exercise/play.ts';
-import { simulationStage } from '../course/script/stage.ts';
+import { type Stage, simulationStage } from '../course/script/stage.ts';
 import { simulationOf } from '../course/start/simulation.ts';
 import type { OutputChunk } from '../shell/types.ts';
+import { download } from '../widgets/ui/frame/download.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { loadExercise } from '../widgets/workbench/exercises.ts';
+import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { screenOf } from '../widgets/workbench/terminal/screen.ts';
 
 export type Rehearsal =
@@ -19,18 +22,44 @@ function hasDecidingLines(step: Step, output: readonly OutputChunk[]): boolean {
   return step.show.every((pattern) => lines.some((line) => pattern.test(line)));
 }
 
+async function loadClickedForm(stage: Stage, lang: Lang): Promise<ClickedForm> {
+  const [{ clickedInstructions }, { clusterViewTexts }] = await download(() =>
+    Promise.all([
+      import('../course/demo/clicked-step.ts'),
+      import('../widgets/workbench/web-interface/texts.ts'),
+    ]),
+  );
+  const clickStage = {
+    browser: NEW_BROWSER,
+    text: clusterViewTexts(lang),
+    apply: stage.apply,
+    get world() {
+      return stage.world;
+    },
+  };
+  return (step) => clickedInstructions(step, clickStage);
+}
+
 /** Tells after each step how far it is; the page may draw in between. */
-export async function rehearseDemo(lang: Lang, tell: (rehearsal: Rehearsal) => void): Promise<void> {
+export async function rehearseDemo(
+  lang: Lang,
+  form: InputMode,
+  tell: (rehearsal: Rehearsal) => void,
+): Promise<void> {
   const demo = await loadExercise(DEMO_ID, lang);
   if (!demo.start) throw new Error('The live demo has no cluster.');
   const stage = simulationStage(simulationOf(demo.start));
   const player = new DemoPlayer(demo.steps, stage);
+  if (form === 'click') player.clickedForm = await loadClickedForm(stage, lang);
   const steps = demo.steps.length;
   for (const [index, step] of demo.steps.entries()) {
     tell({ kind: 'running', step: index + 1, steps });
     await new Promise((resolve) => setTimeout(resolve));
     const from = stage.world.output.length;
-    if (player.completeStep() || !hasDecidingLines(step, stage.world.output.slice(from))) {
+    if (
+      player.completeStep() ||
+      (form === 'type' && !hasDecidingLines(step, stage.world.output.slice(from)))
+    ) {
       tell({ kind: 'failed', title: step.title });
       return;
     }

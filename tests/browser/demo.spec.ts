@@ -97,3 +97,52 @@ test('a low terminal scrolls back to the deciding line', async ({ page }) => {
   await expect(button(page, 'Zurück zum Prompt')).toBeVisible();
   await expect(demo(page).locator('.term-log mark').last()).toBeInViewport({ ratio: 0.9 });
 });
+
+test('the demo plays by clicking, can be taken over in a dialog, and remembers its own form', async ({
+  page,
+}) => {
+  const complaints = complaintsOf(page);
+  await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
+  await page.goto('/en/live-demo/setting-up/#live-demo');
+  await expectStep(page, 'look-around', 'ready');
+  await expect(button(page, 'Type')).toHaveAttribute('aria-pressed', 'true');
+  await button(page, 'Click').click();
+  await page.getByLabel('Jump to step').selectOption({ label: '2. Create the cluster' });
+  await expectStep(page, 'create', 'ready');
+  await expect(demo(page).locator('.click-path')).toContainText(/Datacenter.+Cluster.+Create Cluster/);
+
+  await button(page, 'Run step').click();
+  const dialog = demo(page).getByRole('dialog');
+  const name = dialog.getByLabel('Cluster Name');
+  await expect(name).toHaveValue('pve-cluster');
+  await expect(demo(page).locator('.pve-pointer')).toBeVisible();
+  await expect(button(page, 'Skip to result')).toBeFocused();
+  await name.fill('mine');
+  await expect(page.locator('.demo-notice')).toContainText('manual control');
+  await expect(demo(page).locator('.pve-pointer')).toBeHidden();
+  await button(page, 'Discard changes').click();
+  await expect(dialog).toHaveCount(0);
+
+  await button(page, 'Run step').focus();
+  await finishStep(page, 'Enter');
+  await expect(dialog).toContainText('Writing corosync config');
+  await expectNoViolations(page);
+  await finishStep(page, 'Enter');
+  await expect(page.locator('.demo-shell-note')).toContainText('vote count');
+  await expect(demo(page).locator('.xterm-rows')).toContainText(/Quorum:\s+1/);
+
+  await page.goto('/en/live-demo/failure/#live-demo');
+  await expectStep(page, 'arm', 'ready');
+  await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
+  await page.getByLabel('Jump to step').selectOption({ label: '24. The guests boot on PMX2' });
+  await expectStep(page, 'boot', 'ready');
+  await button(page, 'Run step').click();
+  await expectStep(page, 'boot', 'done');
+  await page.reload();
+  await expectStep(page, 'boot', 'done');
+  await expect(demo(page).locator('[data-control="tab:PMX2"]')).toHaveAttribute('aria-pressed', 'true');
+  await expect(demo(page).locator('[data-control="row:vm:100"]')).toContainText(/started.*PMX2/);
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expectNoSidewaysScroll(page);
+  expect(complaints).toEqual([]);
+});

@@ -147,6 +147,42 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
   await expectStep(speaker, 'recovery', 'done');
 });
 
+test('both windows show the clicked demo and the speaker’s own clicks, and only the clicker leaves the interface', async ({
+  page,
+}) => {
+  await page.goto('/en/presenter/');
+  await page.getByLabel('Form of the live demo').selectOption('click');
+  await page.getByRole('button', { name: 'Check the live demo' }).click();
+  await expect(page.getByText('All 31 steps of the demo have passed.')).toBeVisible({ timeout: 60_000 });
+  const { speaker, audience } = await openTalk(page);
+  await goTo(speaker, 12);
+  await expectStep(speaker, 'look-around', 'ready');
+  await speaker.getByLabel('Jump to step').selectOption({ label: '4. Add PMX2' });
+  await expectStep(audience, 'join', 'ready');
+  await speaker.keyboard.press('PageDown');
+  await expect(audience.locator('.pve-pointer')).toBeVisible();
+  await expect(audience.locator('.pve [type=password]')).toHaveValue('•••••••', PATIENT);
+  await speaker.keyboard.press('F8');
+  await expect(audience.getByRole('dialog')).toHaveCount(0);
+
+  const control = (name: string) => speaker.locator(`.pve [data-control="${name}"]`);
+  await control('page:replication').click();
+  await control('tree:datacenter').click();
+  for (const key of ['ArrowDown', 'End', 'Home', 'n']) await speaker.keyboard.press(key);
+  await expectStep(audience, 'join', 'ready');
+  await control('button:guest.create-vm').click();
+  await control('field:name').pressSequentially('own-vm');
+  await expect(audience.locator('[data-control="field:name"]')).toHaveValue('own-vm');
+  await finishStep(speaker, 'PageDown');
+  await expectStep(audience, 'join', 'done');
+  await expect(audience.getByRole('dialog')).toHaveCount(0);
+  await expect(audience.locator('[data-control="tree:node/PMX2"]')).toBeInViewport();
+  await expectNoViolations(speaker);
+
+  await speaker.getByRole('button', { name: 'Type', exact: true }).click();
+  await expect(current(audience).locator('.xterm-rows')).toContainText('PMX2 (local)');
+});
+
 test('without motion the picture jumps, a line stands there at once, and slides are read from top to bottom', async ({
   page,
 }) => {

@@ -1,9 +1,11 @@
 /** What a player asks of the page that shows it. */
+import type { ShellReason } from '../clicks/shell-reasons.ts';
 import type { Step } from '../exercise/exercise.ts';
-import { type Failure, runScript, type ScriptRun, type Wait } from '../script/run.ts';
+import { type Failure, type Pause, runScript, type Wait } from '../script/run.ts';
 import type { Stage } from '../script/stage.ts';
 
-export type Instruction =
+/** Something for the audience to see. No virtual time passes meanwhile. */
+export type Cue =
   /** Show one more character in this session's input; nothing is shown of a secret. */
   | {
       readonly kind: 'type';
@@ -13,6 +15,17 @@ export type Instruction =
     }
   /** The line was entered: empty the input. */
   | { readonly kind: 'enter'; readonly session: string; readonly line: string; readonly isSecret: boolean }
+  /** Move the pointer to the element with this `data-control`, which is used next. */
+  | { readonly kind: 'point'; readonly control: string }
+  /** A field of a dialog has got one more character. */
+  | { readonly kind: 'fill' }
+  /** Leave time to read what is in front. */
+  | { readonly kind: 'read'; readonly what: 'page' | 'task' }
+  /** The web interface has no way for the command that is typed next. */
+  | { readonly kind: 'shell'; readonly reason: ShellReason };
+
+export type Instruction =
+  | Cue
   /** Let virtual time pass, then ask again. */
   | Wait
   /** The step was played and all of its goals are met. */
@@ -25,11 +38,13 @@ export type Instruction =
 
 export type Instructions = Generator<Instruction, Failure | undefined, void>;
 
-function* withTyping(run: ScriptRun): Instructions {
+export type CuedRun = Generator<Pause | Cue, Failure | undefined, void>;
+
+export function* withTyping(run: CuedRun): Instructions {
   let next = run.next();
   while (!next.done) {
     const pause = next.value;
-    if (pause.kind === 'wait') {
+    if (pause.kind !== 'typing') {
       yield pause;
       next = run.next();
       continue;

@@ -29,7 +29,12 @@ export type HandBack =
 /** Where a step begins. `output` is the length of `world.output` then; older stored talks lack it. */
 export interface StepMark extends StageMark {
   readonly output?: number;
+  /** Set once the step has begun, but not in a link. */
+  readonly isClicked?: boolean;
 }
+
+/** Plays a step in the web interface. */
+export type ClickedForm = (step: Step) => Instructions;
 
 /** Where a play is, as plain data: another player of the same run can take it up. */
 export interface PlayerMemory {
@@ -43,6 +48,8 @@ export interface PlayerMemory {
 
 export class DemoPlayer {
   readonly steps: readonly Step[];
+  /** The steps that begin while this is set are clicked instead of typed. */
+  clickedForm: ClickedForm | undefined;
   readonly #stage: Stage;
   #state: PlayerState = { kind: 'paused' };
   /** Index of the step in hand; the number of steps when all are done. */
@@ -148,6 +155,12 @@ export class DemoPlayer {
     if (mark) this.#returnTo(index, mark);
   }
 
+  /** A step's result can be shown only if its start is known, and in the form in which it was played. */
+  hasResultOf(index: number): boolean {
+    const mark = this.#marks[index];
+    return mark !== undefined && mark.isClicked !== (this.clickedForm === undefined);
+  }
+
   /** After an undo or rewind, the marks that lie ahead may no longer be part of the run. */
   forgetLaterMarks(): void {
     const { position, atMs } = this.#stage.mark();
@@ -196,8 +209,9 @@ export class DemoPlayer {
   }
 
   #begin(step: Step): Instructions {
-    this.#marks[this.#index] ??= this.#mark();
-    return instructionsOf(step, this.#stage);
+    const start = this.#marks[this.#index] ?? this.#mark();
+    this.#marks[this.#index] = { ...start, isClicked: this.clickedForm !== undefined };
+    return this.clickedForm?.(step) ?? instructionsOf(step, this.#stage);
   }
 
   #advance(pauses: boolean): void {

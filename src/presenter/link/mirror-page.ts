@@ -8,6 +8,7 @@ import { pageDesks } from '../../widgets/workbench/terminal/desk.ts';
 import { demoResult } from '../demo-result.ts';
 import type { Lead } from './lead.ts';
 import { mirror } from './mirror.ts';
+import { mirrorBrowser } from './mirror-browser.ts';
 
 /** Calls back once the cluster is there. */
 function whenReady(scene: ClusterScene, act: () => void): void {
@@ -32,6 +33,7 @@ export function mirrorPage(talk: string, lead: Lead): void {
     effect(() => {
       scene.isLed.value = !lead.isLeading.value;
     });
+    mirrorBrowser(`${talk}/browser/${name}`, lead, scene);
     whenReady(scene, () =>
       mirror(`${talk}/scene/${name}`, lead, {
         read: () => {

@@ -4,7 +4,7 @@ import { Words } from '../../ui/text/Words.tsx';
 import { type ControlProps, StepButtons, StepSelect } from './DemoControls.tsx';
 import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
 import { OutageResult } from './OutageResult.tsx';
-import { StepCommands } from './StepCommands.tsx';
+import { FormSwitch, StepInput } from './StepInput.tsx';
 import { demoTexts } from './texts.ts';
 
 /** What is shown until the script has loaded: the first step, and the number of steps. */
@@ -20,12 +20,13 @@ interface Props extends ControlProps {
   readonly onSlide: boolean;
 }
 
-function Details({ lang, play, performer }: ControlProps) {
+function Details(controls: ControlProps) {
+  const { lang, play, performer } = controls;
   const step = performer?.steps[shownIndex(play)];
   if (!step) return null;
   return (
     <div class="demo-details">
-      {play.phase === 'done' ? <p>{step.notes}</p> : <StepCommands step={step} />}
+      {play.phase === 'done' ? <p>{step.notes}</p> : <StepInput {...controls} step={step} detail="all" />}
       {play.phase === 'ready' ? <p class="demo-hint">{demoTexts(lang)('hint')}</p> : null}
     </div>
   );
@@ -39,12 +40,19 @@ export function DemoGuide({ outline, onSlide, ...controls }: Props) {
   const result = showsResult(play) ? step?.done : undefined;
   const notice = noticeOf(text, lang, play);
   const powerCut = step?.showsOutage && play.phase === 'done' ? play.powerCut : undefined;
+  const shellNote = play.shellReason && performer?.screen.clicks.value?.shellNote(play.shellReason, lang);
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     root.current?.parentElement?.scrollTo({ top: 0 });
   }, [index, play.phase, notice]);
   return (
-    <div class="demo" ref={root} data-step={step?.id} data-phase={isLoading(play) ? 'loading' : play.phase}>
+    <div
+      class="demo"
+      ref={root}
+      data-step={step?.id}
+      data-form={play.form}
+      data-phase={isLoading(play) ? 'loading' : play.phase}
+    >
       <div class="demo-text" aria-live="polite">
         <p class="demo-head">
           <span class="demo-progress">{text('progress', { step: index + 1, steps: outline.count })}</span>{' '}
@@ -57,13 +65,17 @@ export function DemoGuide({ outline, onSlide, ...controls }: Props) {
             <Words text={notice} />
           </p>
         ) : null}
+        {shellNote ? <p class="demo-shell-note">{shellNote}</p> : null}
       </div>
       {powerCut ? <OutageResult lang={lang} powerCut={powerCut} /> : null}
       {onSlide ? null : (
         <>
           <Details {...controls} />
           <div class="demo-controls">
-            <StepSelect {...controls} />
+            <div class="demo-choices">
+              <FormSwitch {...controls} />
+              <StepSelect {...controls} />
+            </div>
             <StepButtons {...controls} />
           </div>
         </>

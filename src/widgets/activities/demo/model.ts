@@ -1,10 +1,12 @@
 /** What the demo shows for a state of its player. */
 import { inLanguage } from '../../../availability/notation/language.ts';
+import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
 import type { HandBack, PlayerState } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { Failure } from '../../../course/script/run.ts';
 import type { Lang, Texts } from '../../ui/frame/texts.ts';
+import type { InputMode } from '../../workbench/input-mode.ts';
 import type { DemoText } from './texts.ts';
 
 /** The step on the screen is waiting to start, has started, or shows its result. */
@@ -16,6 +18,9 @@ export interface Play {
   /** The step that is running or comes next. */
   readonly stepIndex: number;
   readonly phase: Phase;
+  readonly form: InputMode;
+  /** Why the clicked form is in the terminal now. */
+  readonly shellReason?: ShellReason | undefined;
   /** Where the output of the step on the screen begins in `world.output`. */
   readonly outputFrom: number;
   /** Set when handing back did not work. */
@@ -23,7 +28,13 @@ export interface Play {
   readonly powerCut?: PowerCut;
 }
 
-export const ASLEEP: Play = { state: { kind: 'asleep' }, stepIndex: 0, phase: 'ready', outputFrom: 0 };
+export const ASLEEP: Play = {
+  state: { kind: 'asleep' },
+  stepIndex: 0,
+  phase: 'ready',
+  form: 'type',
+  outputFrom: 0,
+};
 
 /** The step on the screen. A finished step stays there until the next one starts. */
 export function shownIndex({ stepIndex, phase }: Pick<Play, 'stepIndex' | 'phase'>): number {

@@ -4,24 +4,24 @@
  */
 import { batch, effect, type Signal, signal } from '@preact/signals';
 import { DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
-import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { StageMark } from '../../../course/script/stage.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
+import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { nextTurn, stageOf } from '../../workbench/scene/scene-stage.ts';
 import { speedOf } from '../../workbench/speed.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { inferPosition } from './infer-position.ts';
-import { ASLEEP, hasCommands, type Play, shownIndex, typingDelayMs } from './model.ts';
+import { ASLEEP, hasCommands, type Play, shownIndex } from './model.ts';
 import { decodePosition, encodePosition } from './position-link.ts';
+import { DemoScreen, type ScreenOptions } from './screen.ts';
 
 /** Reading time during continuous play, for a result and for the next caption. */
 const RESULT_PAUSE_MS = 4500;
 const CAPTION_PAUSE_MS = 2000;
-const ENTER_PAUSE_MS = 350;
 /** A page that was busy catches up by no more than this. */
 const BACKLOG_MAX_MS = 250;
 
@@ -29,6 +29,12 @@ const BACKLOG_MAX_MS = 250;
 export interface ShownPlay {
   readonly play: Pick<Play, 'state' | 'stepIndex'> & Partial<Play>;
   readonly memory: PlayerMemory;
+}
+
+interface Options extends ScreenOptions {
+  readonly from?: number;
+  /** Default: true. */
+  readonly canClick?: boolean;
 }
 
 const isSameMark = (one: StageMark, other: StageMark | undefined) =>
@@ -39,13 +45,12 @@ export class Performer {
   readonly steps: readonly Step[];
   /** The page's first step; what comes before it is played at once. */
   readonly from: number;
+  readonly canClick: boolean;
+  readonly screen: DemoScreen;
   readonly #scene: ClusterScene;
   readonly #desk: Desk;
-  /** Without motion a line appears at once. */
-  readonly #isCalm: boolean;
   #player: DemoPlayer;
   #phase = ASLEEP.phase;
-  #typed = '';
   #dueMs = 0;
   /** The jump in progress. */
   #seek: { readonly target: number } | undefined;
@@ -55,21 +60,18 @@ export class Performer {
   /** Set while another window performs. */
   #elsewhere: PlayerMemory | undefined;
 
-  constructor(
-    steps: readonly Step[],
-    scene: ClusterScene,
-    desk: Desk,
-    { isCalm, from = 0 }: { isCalm: boolean; from?: number },
-  ) {
+  constructor(steps: readonly Step[], scene: ClusterScene, desk: Desk, options: Options) {
     this.steps = steps;
-    this.from = from;
+    this.from = options.from ?? 0;
+    this.canClick = options.canClick ?? true;
+    this.screen = new DemoScreen(scene, desk, options);
     this.#scene = scene;
     this.#desk = desk;
-    this.#isCalm = isCalm;
     this.#player = this.#createPlayer();
     this.#seen = scene.mark();
     desk.onHands = () => {
       if (this.#phase === 'running' || this.#player.state.kind === 'playing') this.takeOver();
+      else this.screen.allowFocus();
     };
     effect(() => {
       void [scene.version.value, scene.nowMs.value];
@@ -99,6 +101,7 @@ export class Performer {
     this.#elsewhere = memory;
     const isAtEnd = play.stepIndex >= this.steps.length;
     this.play.value = { ...ASLEEP, phase: isAtEnd ? 'done' : 'ready', ...play };
+    this.screen.choose(play.form ?? 'type');
   }
 
   /** Another window performs from now on. */
@@ -109,20 +112,31 @@ export class Performer {
 
   /** Goes on here with what another window has performed so far, or from the page's first step. */
   async takeUp(): Promise<void> {
+    if (this.screen.loading) await this.screen.loading;
+    if (this.#scene.isLed.peek()) return;
     const memory = this.#elsewhere;
-    const { state, stepIndex, phase } = this.play.peek();
+    const { state, stepIndex, phase, shellReason } = this.play.peek();
     this.#elsewhere = undefined;
     if (!memory) return this.#scene.canUndo.peek() ? this.#publish() : this.jump(this.from);
+    // The other window reports a step before its first instruction.
+    const isInStep = memory.isInStep || (phase === 'running' && state.kind === 'playing');
     this.#do(() => {
-      if (memory.isInStep) this.#clearInput();
-      this.#player.resume(memory);
-      this.#phase = memory.isInStep ? 'ready' : phase;
+      this.#player.resume({ ...memory, isInStep });
+      this.screen.shellReason = shellReason;
+      if (isInStep) this.#show('ready');
+      else this.#phase = phase;
     });
     if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
   }
 
   /** Adopts the scene's current run: a fresh one, or one that came with these link fields. */
-  async begin(fields?: Fields): Promise<void> {
+  async begin(fields?: Fields, form = this.screen.form): Promise<void> {
+    this.screen.choose(form);
+    if (this.screen.loading) {
+      this.#seek = { target: this.from };
+      this.#publish();
+      await this.screen.loading;
+    }
     this.#player = this.#createPlayer();
     if (!fields) return this.jump(this.from);
     const inputs = this.#scene.run?.entries.map(({ input }) => input) ?? [];
@@ -133,15 +147,33 @@ export class Performer {
       this.#player.resume({ state: { kind: 'taken-over' }, index: stepIndex, marks: all, isInStep: false });
       this.#player.forgetLaterMarks();
       this.#seek = undefined;
-      this.#phase = phase;
+      this.#show(phase);
       const typed = inputs.findLast((input) => input.kind === 'shell.line');
       if (typed) this.#desk.choose(typed.session);
     });
     if (!isTakenOver) await this.returnToStep();
   }
 
+  /** Shows the step on the screen again in that form. The user's own changes stay until they hand back. */
+  async chooseForm(form: InputMode): Promise<void> {
+    if (form === this.screen.form) return;
+    const { state } = this.#player;
+    this.screen.choose(form);
+    this.pause();
+    await this.screen.loading;
+    if (form !== this.screen.form) return;
+    const { stepIndex, phase } = this.play.peek();
+    if (this.#player.state.kind === 'taken-over') return this.#publish();
+    if (phase === 'ready' && !this.#seek) this.#do(() => this.#show('ready'));
+    else {
+      if (phase === 'done') this.#player.rewindFor(stepIndex - 1);
+      await this.jump(stepIndex, phase === 'done');
+    }
+    if (state.kind === 'playing' && !this.#seek) this.#do(() => this.#player.play(state.untilStepEnds));
+  }
+
   start(): void {
-    if (!this.#seek) this.#do(() => this.#player.play());
+    if (!this.#isBusy) this.#do(() => this.#player.play());
   }
 
   pause(): void {
@@ -151,7 +183,7 @@ export class Performer {
   /** Starts the next step, finishes a running one at once, or resumes the script after the user took over. */
   next(): void {
     const { kind } = this.#player.state;
-    if (this.#seek || !this.#isSceneReady || kind === 'finished') return;
+    if (this.#isBusy || !this.#isSceneReady || kind === 'finished') return;
     if (kind === 'taken-over') this.handBack();
     else if (kind === 'failed') void this.returnToStep();
     else if (this.#phase === 'running') this.#do(() => this.#completeStep());
@@ -170,6 +202,7 @@ export class Performer {
 
   /** Goes to the start of a step, one step per task. `keepsResult` leaves the previous step on the screen. */
   async jump(target: number, keepsResult = false): Promise<void> {
+    if (this.screen.loading) await this.screen.loading;
     const seek = { target };
     const phase = keepsResult || target >= this.steps.length ? 'done' : 'ready';
     const isOver = () => this.#player.stepIndex >= target || this.#player.state.kind === 'failed';
@@ -184,8 +217,7 @@ export class Performer {
       this.#scene.setPace('paused');
       this.#player.pause();
       this.#player.rewindFor(target);
-      // The previous step's output can be shown only if its start is known.
-      if (keepsResult && !this.#player.memory.marks[target - 1]) this.#player.rewindFor(target - 1);
+      if (keepsResult && !this.#player.hasResultOf(target - 1)) this.#player.rewindFor(target - 1);
     });
     while (this.#seek === seek) {
       await nextTurn();
@@ -202,7 +234,7 @@ export class Performer {
   /** What has been typed so far stays: the learner may go on from there. */
   takeOver(): void {
     if (this.#player.state.kind === 'taken-over') return;
-    this.#typed = '';
+    this.screen.release();
     this.#do(() => this.#player.takeOver());
   }
 
@@ -234,6 +266,10 @@ export class Performer {
     return isDue();
   }
 
+  get #isBusy(): boolean {
+    return this.#seek !== undefined || this.screen.loading !== undefined;
+  }
+
   /** A scene that is loading or has crashed ignores inputs. */
   get #isSceneReady(): boolean {
     return this.#scene.status.peek() === 'ready';
@@ -256,7 +292,7 @@ export class Performer {
     const isEarlier = now.position < this.#seen.position || now.atMs < this.#seen.atMs;
     const isInput = now.position > this.#seen.position && now.atMs === this.#seen.atMs;
     this.#seen = now;
-    if (this.#typed !== '') this.#clearInput();
+    if (this.screen.isTyping) this.screen.clearInput();
     this.takeOver();
     if (isEarlier) this.#do(() => this.#player.forgetLaterMarks());
     if (!isInput || this.#hasStartedClock) return;
@@ -268,22 +304,14 @@ export class Performer {
     this.#show(this.#player.completeStep() ? 'running' : 'done');
   }
 
-  #clearInput(): void {
-    this.#typed = '';
-    this.#desk.clear();
-  }
-
-  /** Enters a phase and selects the terminal in which it takes place. */
   #show(phase: Play['phase']): void {
     this.#phase = phase;
-    this.#clearInput();
-    const step = this.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })];
-    const command = step && typedCommands(step).at(phase === 'done' ? -1 : 0);
-    if (command) this.#desk.choose(command.host);
+    this.screen.showStep(this.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })], phase);
   }
 
   #do(act: () => void): void {
     batch(() => {
+      this.#player.clickedForm = this.screen.clickedForm;
       act();
       if (this.#player.state.kind !== 'taken-over') {
         this.#scene.setPace('paused');
@@ -305,6 +333,8 @@ export class Performer {
     this.play.value = {
       ...position,
       state: this.#seek ? { kind: 'seeking' } : state,
+      form: this.screen.form,
+      shellReason: this.screen.shellReason,
       outputFrom: start?.output ?? 0,
       astray,
       powerCut: kept ?? (world && measurePowerCut(world)),
@@ -320,15 +350,6 @@ export class Performer {
     }
     const instruction = this.#player.next();
     switch (instruction.kind) {
-      case 'type':
-        this.#typed += instruction.isSecret ? '' : instruction.character;
-        this.#desk.demonstrate(instruction.session, this.#typed);
-        if (!this.#isCalm) this.#dueMs += typingDelayMs(this.#typed.length, instruction.character);
-        break;
-      case 'enter':
-        this.#clearInput();
-        this.#dueMs = ENTER_PAUSE_MS;
-        break;
       case 'step-done':
         this.#dueMs = RESULT_PAUSE_MS;
         // After the last step there is nothing to wait for.
@@ -344,6 +365,10 @@ export class Performer {
       case 'finished':
       case 'idle':
         this.#publish();
+        break;
+      default:
+        this.#dueMs += this.screen.show(instruction);
+        if (this.screen.shellReason !== this.play.peek().shellReason) this.#publish();
     }
   }
 }

@@ -2,12 +2,14 @@
 import type { StepMark } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
+import type { InputMode } from '../../workbench/input-mode.ts';
 import { type Phase, shownIndex } from './model.ts';
 
 export interface Position {
   readonly stepIndex: number;
   readonly phase: Phase;
   readonly isTakenOver: boolean;
+  readonly form?: InputMode;
   readonly marks: readonly (StepMark | undefined)[];
 }
 
@@ -20,7 +22,11 @@ export function encodePosition(steps: readonly Step[], position: Position): Fiel
     .slice(shown, shown + 2)
     .map((mark) => (mark ? `${mark.position}.${mark.atMs}.${mark.output ?? 0}` : ''));
   const fields = { step: steps[shown]?.id ?? '', phase: position.phase, marks: marks.join('-') || '-' };
-  return position.isTakenOver ? { ...fields, manual: '1' } : fields;
+  return {
+    ...fields,
+    ...(position.isTakenOver && { manual: '1' }),
+    ...(position.form === 'click' && { form: 'click' }),
+  };
 }
 
 /** Undefined if the fields name no known position, as in links that hold only a run. */

@@ -6,9 +6,11 @@ import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
+import type { InputMode } from '../../workbench/input-mode.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
+import { initialForm } from './demo-form.ts';
 import { pagePerformers } from './page-performers.ts';
 import type { Performer } from './performer.ts';
 
@@ -45,6 +47,14 @@ function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
   return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
 }
 
+/** A link in the address decides. Work that this browser has kept follows the choice that it remembers. */
+function formOfRun(place: LinkedPlace, isFirst: boolean): InputMode | undefined {
+  const part = partInAddress(place.name);
+  if (part.kind !== 'fields') return isFirst ? initialForm() : undefined;
+  if (isFirst) return initialForm(linkedFields(place) ?? part.fields);
+  return part.fields.run === place.scene.source ? initialForm(part.fields) : undefined;
+}
+
 /** Undefined until script and simulator have loaded. */
 export function usePerformer(place: LinkedPlace, options: Options): Performer | undefined {
   const { scene } = place;
@@ -57,15 +67,20 @@ export function usePerformer(place: LinkedPlace, options: Options): Performer | 
     const [{ Performer: Player }, steps] = modules;
     const isShort = new URLSearchParams(location.search).get('deck') === 'short';
     const player = new Player(steps, scene, deskOf(scene, options.hosts), {
+      lang: options.lang,
+      canClick: !options.recorded,
       isCalm: matchMedia('(prefers-reduced-motion: reduce)').matches,
       from: isShort ? options.shortFrom : options.from,
     });
+    if (options.onSlide && player.canClick) player.screen.choose(initialForm());
     performer.value = player;
     pagePerformers.add({ name: place.name, scene, performer: player });
     // In a talk, the leading window decides where the demo is.
     if (options.onSlide) return undefined;
     const first = scene.runs.peek();
-    return scene.runs.subscribe((run) => void player.begin(fieldsOfRun(place, run === first)));
+    return scene.runs.subscribe(
+      (run) => void player.begin(fieldsOfRun(place, run === first), formOfRun(place, run === first)),
+    );
   }, [modules, hasRun]);
 
   const current = performer.value;

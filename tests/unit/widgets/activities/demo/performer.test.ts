@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { loadExercise } from '../../../../../labs/index.ts';
+import { tabOf } from '../../../../../src/course/clicks/browser.ts';
 import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
+import '../../../../../src/widgets/activities/demo/clicked-form.tsx';
+import { initialForm } from '../../../../../src/widgets/activities/demo/demo-form.ts';
 import { shownIndex, showsResult } from '../../../../../src/widgets/activities/demo/model.ts';
 import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
+import { browserOf, showTab } from '../../../../../src/widgets/workbench/browser.ts';
+import '../../../../../src/widgets/workbench/browser-view/index.ts';
 import { nextTurn } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
 import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
 import { fieldsOf, samplesOf } from '../../../../released/samples.ts';
@@ -19,7 +24,7 @@ async function setUp(from = 0, run?: string, script = opening) {
   const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
   if (run) await scene.open(run);
-  const performer = new Performer(script, scene, desk, { isCalm: false, from });
+  const performer = new Performer(script, scene, desk, { lang: 'en', isCalm: false, from });
   const status = () => {
     const play = performer.play.value;
     return `${script[shownIndex(play)]?.id} ${play.phase} ${play.state.kind}`;
@@ -202,5 +207,110 @@ describe('saved runs', () => {
     expect(status()).toBe('join ready paused');
     performer.next();
     until('join done paused');
+  });
+});
+
+describe('the clicked form', () => {
+  async function setUpClicked(index = 0) {
+    const demo = await setUp();
+    await demo.performer.chooseForm('click');
+    await demo.performer.jump(index);
+    const browser = browserOf(demo.scene);
+    const dialog = (host = 'PMX1') => tabOf(browser.state.value, host).dialog;
+    const untilTyping = () => {
+      demo.performer.next();
+      for (let tick = 0; tick < 500 && !Object.values(dialog()?.entered ?? {}).includes('pve'); tick++)
+        demo.performer.tick(TICK_MS);
+      expect(Object.values(dialog().entered)).toEqual(['pve']);
+    };
+    return { ...demo, browser, dialog, untilTyping };
+  }
+
+  it('points at a field while it fills it, and leaves no dialog after a jump', async () => {
+    const { performer, browser, dialog, untilTyping } = await setUpClicked(1);
+    untilTyping();
+    expect(browser.marker.value).toEqual({ control: expect.stringMatching(/^field:/), style: 'pointer' });
+    expect(browser.isScripted.value).toBe(true);
+    await performer.jump(3);
+    expect([dialog(), browser.marker.value]).toEqual([undefined, undefined]);
+  });
+
+  it('gives the same cluster and page by playing, skipping, jumping and going back', async () => {
+    const [played, skipped, jumped] = [await setUpClicked(), await setUpClicked(1), await setUpClicked(5)];
+    played.performer.start();
+    played.until('join done playing');
+    skipped.untilTyping();
+    showTab(skipped.scene, 'PMX2');
+    for (let press = 0; press < 5; press++) skipped.performer.next();
+    await jumped.performer.back();
+    for (const other of [skipped, jumped]) {
+      expect(other.status()).toBe('join done paused');
+      expect(other.fingerprint()).toBe(played.fingerprint());
+      expect(other.browser.state.value).toEqual(played.browser.state.value);
+    }
+  });
+
+  it('says why it types, until it clicks again', async () => {
+    const { performer, browser, until } = await setUpClicked(2);
+    performer.next();
+    until('alone done paused');
+    expect([performer.play.value.shellReason, browser.state.value.front]).toEqual(['votes', undefined]);
+    performer.next();
+    performer.tick(TICK_MS);
+    expect(performer.play.value.shellReason).toBeUndefined();
+  });
+
+  it('leaves a half-filled dialog to whoever takes over', async () => {
+    const { performer, desk, browser, dialog, status, untilTyping } = await setUpClicked(1);
+    untilTyping();
+    desk.onHands();
+    performer.tick(1000);
+    expect([status(), Object.values(dialog().entered)]).toEqual(['create running taken-over', ['pve']]);
+    expect([browser.marker.value, browser.isScripted.value]).toEqual([undefined, false]);
+    await performer.returnToStep();
+    expect([status(), dialog()]).toEqual(['create ready paused', undefined]);
+  });
+
+  it('starts a running step again in the other form, and repeats a finished one', async () => {
+    const clicked = await setUpClicked(2);
+    const { performer, browser, output, until, status, fingerprint, untilTyping } = await setUpClicked(1);
+    untilTyping();
+    await performer.chooseForm('type');
+    until('create done paused');
+    expect([browser.state.value.front, output()]).toEqual([
+      undefined,
+      expect.stringMatching(/^pvecm create/),
+    ]);
+    await performer.chooseForm('click');
+    expect([status(), fingerprint()]).toEqual(['create done paused', clicked.fingerprint()]);
+    await performer.jump(3, true);
+    await performer.chooseForm('type');
+    await performer.back();
+    expect([status(), output()]).toEqual(['create done paused', expect.stringMatching(/^pvecm create/)]);
+  });
+
+  it('is kept by a link, with the page of the result', async () => {
+    const saved = await setUpClicked();
+    await saved.performer.jump(2, true);
+    const { performer, scene, fingerprint } = await setUp(0, saved.scene.save());
+    const fields = saved.performer.linkFields;
+    await performer.begin(fields, initialForm(fields));
+    expect([performer.play.value, fingerprint()]).toEqual([saved.performer.play.value, saved.fingerprint()]);
+    expect(browserOf(scene).state.value).toEqual(saved.browser.state.value);
+  });
+
+  it('restarts the step that another window was in the middle of', async () => {
+    const [first, whole] = [await setUpClicked(1), await setUpClicked(2)];
+    first.performer.next();
+    const shown = first.performer.shown;
+    for (let tick = 0; tick < 1000 && !first.scene.world.shell.requests?.at(-1)?.upid; tick++)
+      first.performer.tick(TICK_MS);
+    const { performer, status, until, fingerprint } = await setUp(0, first.scene.save());
+    performer.follow(shown);
+    await performer.takeUp();
+    expect([status(), performer.play.value.form]).toEqual(['create ready paused', 'click']);
+    performer.next();
+    until('create done paused');
+    expect(fingerprint()).toBe(whole.fingerprint());
   });
 });

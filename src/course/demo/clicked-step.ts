@@ -1,0 +1,167 @@
+/** Plays a step of a demo by clicking. Import it lazily: it brings all dialogs along. */
+import { latestRequest } from '../../shell/requests.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import { findAction } from '../clicks/actions/index.ts';
+import { type Browser, controlOf, type Gesture, NEW_BROWSER, tabOf, withTab } from '../clicks/browser.ts';
+import { kindOf } from '../clicks/menus.ts';
+import { clickPath, type Move } from '../clicks/path.ts';
+import { readDialog } from '../clicks/press.ts';
+import { type ClickStage, makeGesture, runClicks } from '../clicks/run.ts';
+import type { ShellReason } from '../clicks/shell-reasons.ts';
+import type { Step } from '../exercise/exercise.ts';
+import type { RunOptions } from '../script/run.ts';
+import { type Cue, type CuedRun, type Instructions, withTyping } from './instruction.ts';
+import { typedCommands } from './typed-commands.ts';
+
+/** A longer value is pasted. */
+const TYPED_LENGTH_MAX = 40;
+
+/**
+ * A step without commands is watched on the HA page of the node that shows its outcome afterwards, and does not leave
+ * the web interface for the Shell.
+ */
+function pathOf(step: Step, world: ShellWorld): Readonly<Record<'solution' | 'verify', readonly Move[]>> {
+  const verify = clickPath(step.verify ?? [], world);
+  const host = typedCommands(step)[0]?.host;
+  if (host === undefined || step.solution.some(({ kind }) => kind === 'command'))
+    return { solution: clickPath(step.solution, world), verify };
+  return {
+    solution: clickPath([{ kind: 'command', host, text: 'ha-manager status' }, ...step.solution], world),
+    verify: verify.filter(({ kind }) => kind !== 'shell'),
+  };
+}
+
+/** Everything that is clicked or typed in a step, in order. */
+export function stepMoves(step: Step, world: ShellWorld) {
+  const { solution, verify } = pathOf(step, world);
+  return [...solution, ...verify].filter((move) => move.kind !== 'line');
+}
+
+/** What is in front before or after a step. It does not depend on how the demo got there. */
+export interface StepView {
+  readonly browser: Browser;
+  readonly shellReason?: ShellReason;
+}
+
+export function viewBefore(step: Step, world: ShellWorld): StepView {
+  const [first] = stepMoves(step, world);
+  return { browser: { ...NEW_BROWSER, front: first?.kind === 'click' ? first.click.host : undefined } };
+}
+
+/** The last page of the step, with the task viewer or window that its last click has opened. */
+export function viewAfter(step: Step, world: ShellWorld): StepView {
+  const last = stepMoves(step, world).at(-1);
+  if (last?.kind !== 'click') return { browser: NEW_BROWSER, shellReason: last?.reason };
+  const { host, resource, page, row, action: id } = last.click;
+  const action = id === undefined ? undefined : findAction(id);
+  const window = action && !action.request ? { action: action.id, resource, row } : undefined;
+  return {
+    browser: withTab({ ...NEW_BROWSER, front: host }, host, {
+      resource,
+      row,
+      pages: page === undefined ? {} : { [kindOf(resource)]: page },
+      task: action?.showsTask ? latestRequest(world)?.upid : undefined,
+      dialog: window && { ...window, entered: {}, tab: 0, isAdvanced: false },
+    }),
+  };
+}
+
+/** The beginnings of a value that is typed into a field; none for a choice, a tick or a paste. */
+function beginningsOf({ browser, world, text }: ClickStage, gesture: Gesture): readonly Gesture[] {
+  const host = browser.front ?? '';
+  const { dialog } = tabOf(browser, host);
+  if (gesture.kind !== 'field' || !dialog || gesture.value.length > TYPED_LENGTH_MAX) return [];
+  const fields = readDialog({ world, host, text }, dialog)?.filled?.form.fields;
+  const kind = fields?.find(({ name }) => name === gesture.name)?.kind;
+  if (kind !== 'text' && kind !== 'secret' && kind !== 'number') return [];
+  const characters = [...gesture.value];
+  return characters.map((_, length) => ({ ...gesture, value: characters.slice(0, length).join('') }));
+}
+
+type Cues = Generator<Cue, void, void>;
+
+/** Turns the pauses of a click path into instructions that an audience can follow. */
+class ClickedStep {
+  readonly #stage: ClickStage;
+  /** The task whose viewer has been given time to be read. */
+  #readTask: string | undefined;
+  #isPageRead = false;
+
+  constructor(stage: ClickStage) {
+    this.#stage = stage;
+  }
+
+  *play(moves: readonly Move[], options: RunOptions): CuedRun {
+    const run = runClicks(moves, this.#stage, options);
+    for (let next = run.next(); ; next = run.next()) {
+      if (next.done) return next.value;
+      const pause = next.value;
+      if (pause.kind !== 'wait') yield* this.#readTaskViewer();
+      if (pause.kind === 'gesture') yield* this.#point(pause.gesture);
+      else if (pause.kind === 'shown') yield* this.#readPage();
+      else {
+        if (pause.kind === 'typing') yield* this.#openShell(moves, pause.line);
+        yield pause;
+      }
+    }
+  }
+
+  /** An answer to a question is no move of its own. */
+  *#openShell(moves: readonly Move[], line: string): Cues {
+    const move = moves.find((one) => one.kind === 'shell' && one.command.text === line);
+    if (move?.kind !== 'shell') return;
+    this.#isPageRead = false;
+    this.#stage.browser = { ...this.#stage.browser, front: undefined };
+    yield { kind: 'shell', reason: move.reason };
+  }
+
+  *#point(gesture: Gesture): Cues {
+    const stage = this.#stage;
+    this.#isPageRead = false;
+    const { front } = stage.browser;
+    const beginnings = beginningsOf(stage, gesture);
+    // Looking at another tab does not take the demo over, and must not send the gesture there.
+    const returnToTab = () => {
+      if (stage.browser.front !== front) stage.browser = { ...stage.browser, front };
+    };
+    yield { kind: 'point', control: controlOf(gesture) };
+    for (const beginning of beginnings) {
+      returnToTab();
+      makeGesture(stage, beginning);
+      yield { kind: 'fill' };
+    }
+    returnToTab();
+  }
+
+  *#readTaskViewer(): Cues {
+    const { browser } = this.#stage;
+    const { task } = tabOf(browser, browser.front ?? '');
+    if (task === undefined || task === this.#readTask) return;
+    this.#readTask = task;
+    yield { kind: 'read', what: 'task' };
+  }
+
+  *#readPage(): Cues {
+    if (!this.#isPageRead) yield { kind: 'read', what: 'page' };
+    this.#isPageRead = true;
+  }
+}
+
+/** A dialog that somebody has left open would add its entries to those of the step. */
+function withoutWindows({ front, tabs }: Browser): Browser {
+  const places = Object.entries(tabs).map(([host, { resource, row, pages }]) => [
+    host,
+    { resource, row, pages },
+  ]);
+  return { front, tabs: Object.fromEntries(places) };
+}
+
+/** As `instructionsOf`, in the web interface. */
+export function* clickedInstructions(step: Step, stage: ClickStage): Instructions {
+  const { goals, timeoutMs } = step;
+  const { solution, verify } = pathOf(step, stage.world);
+  stage.browser = withoutWindows(stage.browser);
+  const clicked = new ClickedStep(stage);
+  const failure = yield* withTyping(clicked.play(solution, { goals, timeoutMs }));
+  return failure ?? (yield* withTyping(clicked.play(verify, { timeoutMs })));
+}

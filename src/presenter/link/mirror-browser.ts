@@ -1,0 +1,41 @@
+/** Shows the same web interface in all windows of a talk: its tabs, its dialogs and the demo's pointer. */
+import { batch } from '@preact/signals';
+import type { Browser } from '../../course/clicks/browser.ts';
+import { browserOf } from '../../widgets/workbench/browser.ts';
+import type { ClusterScene } from '../../widgets/workbench/scene/page-scenes.ts';
+import type { Lead } from './lead.ts';
+import { mirror } from './mirror.ts';
+
+/** Told by name, because the definitions of the dialogs load later. */
+const SECRET_FIELD = /password|confirm/i;
+
+/** Replaces each character of a password in an open dialog. */
+export function maskPasswords(browser: Browser, mask: string): Browser {
+  const tabs = Object.entries(browser.tabs).map(([host, tab]) => {
+    const { dialog } = tab;
+    if (!dialog) return [host, tab];
+    const entered = Object.entries(dialog.entered).map(([name, value]) => [
+      name,
+      SECRET_FIELD.test(name) ? mask.repeat(value.length) : value,
+    ]);
+    return [host, { ...tab, dialog: { ...dialog, entered: Object.fromEntries(entered) } }];
+  });
+  return { ...browser, tabs: Object.fromEntries(tabs) };
+}
+
+export function mirrorBrowser(name: string, lead: Lead, scene: ClusterScene): void {
+  const { state, marker, isScripted } = browserOf(scene);
+  mirror(name, lead, {
+    read: () => ({ browser: maskPasswords(state.value, '•'), marker: marker.value }),
+    write: (shown) =>
+      batch(() => {
+        state.value = lead.isLeading.peek() ? maskPasswords(shown.browser, '') : shown.browser;
+        marker.value = shown.marker;
+        isScripted.value = true;
+      }),
+  });
+  // A mask must not be submitted from the window that takes the lead.
+  lead.isLeading.subscribe((isLeading) => {
+    if (isLeading) state.value = maskPasswords(state.peek(), '');
+  });
+}

@@ -1,0 +1,32 @@
+/** What a step types or clicks, and the choice between the two. */
+import type { Step } from '../../../course/exercise/exercise.ts';
+import { InputModeSwitch } from '../../workbench/InputModeSwitch.tsx';
+import type { ControlProps } from './DemoControls.tsx';
+import { rememberForm } from './demo-form.ts';
+import { StepCommands } from './StepCommands.tsx';
+
+interface Props extends ControlProps {
+  readonly step: Step;
+  readonly detail: 'where' | 'all';
+}
+
+export function StepInput({ lang, play, performer, step, detail }: Props) {
+  const clicks = performer?.screen.clicks.value;
+  const world = performer?.screen.world;
+  if (play.form === 'type') return <StepCommands step={step} />;
+  return clicks && world ? <clicks.StepClicks {...{ lang, step, world, detail }} /> : null;
+}
+
+export function FormSwitch({ lang, play, performer }: ControlProps) {
+  if (performer && !performer.canClick) return null;
+  return (
+    <InputModeSwitch
+      lang={lang}
+      value={play.form}
+      onChange={(form) => {
+        rememberForm(form);
+        void performer?.chooseForm(form);
+      }}
+    />
+  );
+}

@@ -1,0 +1,31 @@
+/** All that the demo needs to play in the web interface, as one download. */
+
+import { useMemo } from 'preact/hooks';
+import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/click-path.en.json' with { type: 'json' };
+import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
+import { stepMoves } from '../../../course/demo/clicked-step.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { type Lang, textsFor } from '../../ui/frame/texts.ts';
+import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
+import { describePath } from '../../workbench/click-path/describe.ts';
+
+export { clickedInstructions, viewAfter, viewBefore } from '../../../course/demo/clicked-step.ts';
+export { clickStageOf } from '../../workbench/web-interface/click-stage.ts';
+
+export function shellNote(reason: ShellReason, lang: Lang): string {
+  return textsFor(lang, { de, en })(`reason.${reason}`);
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly step: Step;
+  readonly world: ShellWorld;
+  readonly detail: 'where' | 'all';
+}
+
+export function StepClicks({ lang, step, world, detail }: Props) {
+  const steps = useMemo(() => describePath(stepMoves(step, world), world, lang), [step, lang]);
+  return <ClickPath steps={steps} detail={detail} />;
+}

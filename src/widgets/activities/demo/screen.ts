@@ -1,0 +1,157 @@
+/** Shows what the player does, in the terminal and the web interface, and says how long each thing takes. */
+import { type Signal, signal } from '@preact/signals';
+import { NEW_BROWSER } from '../../../course/clicks/browser.ts';
+import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
+import type { Cue } from '../../../course/demo/instruction.ts';
+import type { ClickedForm } from '../../../course/demo/player.ts';
+import { typedCommands } from '../../../course/demo/typed-commands.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
+import { download } from '../../ui/frame/download.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { browserOf, type SceneBrowser, showTab } from '../../workbench/browser.ts';
+import type { InputMode } from '../../workbench/input-mode.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import type { Desk } from '../../workbench/terminal/desk.ts';
+import { hasCommands, type Phase, typingDelayMs } from './model.ts';
+
+const ENTER_PAUSE_MS = 350;
+/** The pointer travels, and rests on its control before it clicks. */
+const POINT_MS = 800;
+const FILL_MS = 60;
+const READ_MS = { page: 2500, task: 3500 };
+
+type Clicks = typeof import('./clicked-form.tsx');
+
+export interface ScreenOptions {
+  readonly lang: Lang;
+  /** Without motion a line or a field's value appears at once. */
+  readonly isCalm: boolean;
+}
+
+export class DemoScreen {
+  /** Undefined until the clicked form is first asked for. */
+  readonly clicks: Signal<Clicks | undefined> = signal(undefined);
+  form: InputMode = 'type';
+  /** Set while the chosen form is downloading. */
+  loading: Promise<void> | undefined;
+  /** Why the clicked form is in the terminal now. */
+  shellReason: ShellReason | undefined;
+  readonly #scene: ClusterScene;
+  readonly #desk: Desk;
+  readonly #browser: SceneBrowser;
+  readonly #options: ScreenOptions;
+  #typed = '';
+
+  constructor(scene: ClusterScene, desk: Desk, options: ScreenOptions) {
+    this.#scene = scene;
+    this.#desk = desk;
+    this.#browser = browserOf(scene);
+    this.#options = options;
+  }
+
+  choose(form: InputMode): void {
+    this.form = form;
+    if (form === 'type' || this.clicks.peek()) this.loading = undefined;
+    else this.loading ??= this.#loadClicks();
+  }
+
+  /** The world for the click path of a step. */
+  get world() {
+    return this.#scene.world;
+  }
+
+  /** For the player. Undefined while the demo types. */
+  get clickedForm(): ClickedForm | undefined {
+    const clicks = this.#activeClicks;
+    return (
+      clicks &&
+      ((step) => clicks.clickedInstructions(step, clicks.clickStageOf(this.#scene, this.#options.lang)))
+    );
+  }
+
+  /** Brings to the front where a step takes place. What was open in the web interface before is closed. */
+  showStep(step: Step | undefined, phase: Phase): void {
+    this.clearInput();
+    this.#browser.marker.value = undefined;
+    this.#browser.isScripted.value = true;
+    this.shellReason = undefined;
+    const { world } = this.#scene;
+    if (!step || !world) return;
+    const command = typedCommands(step).at(phase === 'done' ? -1 : 0);
+    if (command) this.#desk.choose(command.host);
+    const clicks = this.#activeClicks;
+    const { state } = this.#browser;
+    if (!clicks) {
+      // A failover can be watched in a node's tab.
+      const staysInTab = phase === 'running' && !hasCommands(step);
+      if (!staysInTab) state.value = NEW_BROWSER;
+    } else if (phase !== 'running') {
+      const view = (phase === 'done' ? clicks.viewAfter : clicks.viewBefore)(step, world);
+      state.value = view.browser;
+      this.shellReason = view.shellReason;
+    }
+  }
+
+  /** Returns the milliseconds that it stays on the screen. */
+  show(cue: Cue): number {
+    const { isCalm } = this.#options;
+    const { marker } = this.#browser;
+    switch (cue.kind) {
+      case 'type':
+        this.#typed += cue.isSecret ? '' : cue.character;
+        showTab(this.#scene, undefined);
+        this.#desk.demonstrate(cue.session, this.#typed);
+        return isCalm ? 0 : typingDelayMs(this.#typed.length, cue.character);
+      case 'enter':
+        this.clearInput();
+        return ENTER_PAUSE_MS;
+      case 'shell':
+        marker.value = undefined;
+        this.shellReason = cue.reason;
+        return 0;
+      case 'point':
+        marker.value = { control: cue.control, style: 'pointer' };
+        this.shellReason = undefined;
+        return POINT_MS;
+      case 'fill':
+        return isCalm ? 0 : FILL_MS;
+      case 'read':
+        return READ_MS[cue.what];
+    }
+  }
+
+  /** A person works here now. What has been typed or entered so far stays, so that they can go on from there. */
+  release(): void {
+    this.#typed = '';
+    this.shellReason = undefined;
+    this.#browser.marker.value = undefined;
+    this.allowFocus();
+  }
+
+  /** The dialogs that a person opens take the keyboard focus. */
+  allowFocus(): void {
+    this.#browser.isScripted.value = false;
+  }
+
+  get isTyping(): boolean {
+    return this.#typed !== '';
+  }
+
+  clearInput(): void {
+    this.#typed = '';
+    this.#desk.clear();
+  }
+
+  /** Includes the web interface, so that a demo that has started needs no network. */
+  async #loadClicks(): Promise<void> {
+    const [clicks] = await download(() =>
+      Promise.all([import('./clicked-form.tsx'), import('../../workbench/browser-view/index.ts')]),
+    );
+    this.loading = undefined;
+    this.clicks.value = clicks;
+  }
+
+  get #activeClicks(): Clicks | undefined {
+    return this.form === 'click' ? this.clicks.peek() : undefined;
+  }
+}
