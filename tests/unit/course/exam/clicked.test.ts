@@ -1,0 +1,19 @@
+/** The practical part can be worked by clicking, and is graded as when it is typed. */
+import { expect, it } from 'vitest';
+import { clickPath } from '../../../../src/course/clicks/path.ts';
+import { checkTasks } from '../../../../src/course/exam/practical.ts';
+import { practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
+import { openClicker } from '../clicks/clicker.ts';
+import { tasksOf } from './solution.ts';
+
+it.each([1, 2])('has all tasks met after their click paths, with seed %i', async (seed) => {
+  const { stage, play } = await openClicker(practicalStart(seed));
+  const tasks = tasksOf(seed);
+  const needsShell = tasks.filter(({ solution, goals, timeoutMs }) => {
+    const moves = clickPath(solution, stage.world);
+    play(moves, { goals, timeoutMs });
+    return moves.some(({ kind }) => kind === 'shell');
+  });
+  expect(checkTasks(stage.world, tasks)).toEqual(TASKS);
+  expect(needsShell.map(({ id }) => id)).toEqual(['qdevice', 'rescue']);
+});
