@@ -21,7 +21,7 @@ async function playBothWays(incident: Incident, script, goals) {
   const [typist, clicker] = [await openClicker(incident.start), await openClicker(incident.start)];
   expect(runAtOnce(script, typist.stage, options)).toBeUndefined();
   clicker.play(clickPath(script, clicker.stage.world), options);
-  return { typed: verdictOf(incident, typist), clicked: verdictOf(incident, clicker), clicker };
+  return { typed: verdictOf(incident, typist), clicked: verdictOf(incident, clicker) };
 }
 
 describe.each(TICKETS.flatMap(({ drills }) => drills))('%s', (id) => {

@@ -32,11 +32,15 @@ function serviceAction(verb: Verb): Action {
       const units = readArguments(words, `systemctl ${verb}`)?.positional ?? [];
       if (units.length === 0 || !world.os[host]?.units.pveproxy) return undefined;
       const rows = units.map((unit) => unit.replace(/\.service$/, '').replace(/^ssh$/, 'sshd'));
-      const listed = serviceRows(world, host).map(({ name }) => name);
+      const services = serviceRows(world, host);
+      const stateOf = (row: string) => services.find(({ name }) => name === row)?.state;
+      // Restart is disabled for a service that has stopped.
+      const verbOf = (row: string) => (verb === 'restart' && stateOf(row) !== 'running' ? 'start' : verb);
       const hasButton = (row: string) =>
-        listed.includes(row) && (verb === 'restart' || !ESSENTIAL.includes(row));
+        stateOf(row) !== undefined && (verbOf(row) === 'restart' || !ESSENTIAL.includes(row));
       if (!rows.every(hasButton)) return undefined;
-      return rows.map((row) => ({ host, resource: `node/${host}`, page: 'system', row, action: id }));
+      const place = { host, resource: `node/${host}`, page: 'system' } as const;
+      return rows.map((row) => ({ ...place, row, action: `service.${verbOf(row)}` }));
     },
   };
 }
