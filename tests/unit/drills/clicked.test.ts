@@ -20,7 +20,12 @@ async function playBothWays(incident: Incident, script, goals) {
   const options = { timeoutMs: incident.step.timeoutMs, goals };
   const [typist, clicker] = [await openClicker(incident.start), await openClicker(incident.start)];
   expect(runAtOnce(script, typist.stage, options)).toBeUndefined();
-  clicker.play(clickPath(script, clicker.stage.world), options);
+  const moves = clickPath(script, clicker.stage.world);
+  const cut = moves.at(-1)?.click?.action === 'guest.start' ? moves.length - 1 : moves.length;
+  clicker.play(moves.slice(0, cut), { ...options, goals: [] });
+  // Start is disabled for a guest that has come back by itself, where `qm start` only prints an error.
+  const isBack = goals.length > 0 && goals.every(({ isMet }) => isMet(clicker.stage.world));
+  clicker.play(isBack ? [] : moves.slice(cut), options);
   return { typed: verdictOf(incident, typist), clicked: verdictOf(incident, clicker) };
 }
 

@@ -15,5 +15,6 @@ it.each([1, 2])('has all tasks met after their click paths, with seed %i', async
     return moves.some(({ kind }) => kind === 'shell');
   });
   expect(checkTasks(stage.world, tasks)).toEqual(TASKS);
-  expect(needsShell.map(({ id }) => id)).toEqual(['qdevice', 'rescue']);
+  // The solution of `master-failover` replicates at once with `pvesr run`, which the task does not ask for.
+  expect(needsShell.map(({ id }) => id)).toEqual(['qdevice', 'master-failover', 'rescue']);
 });
