@@ -4,13 +4,14 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 
 const PATIENT = { timeout: 60_000 };
 
+const control = (within: Locator, name: string) => within.locator(`[data-control="${name}"]`);
+
 /** The lab with its web interface in front, and time running fast. */
 async function openWeb(page: Page, id: string, isPhone = false): Promise<Locator> {
   await page.goto(`/en/labs/${id}/`);
   const lab = page.locator(`#${id}`);
   await expect(lab.locator('.lab-progress')).toBeVisible(PATIENT);
-  if (isPhone) await lab.getByRole('button', { name: 'Overview' }).click();
-  await lab.getByRole('button', { name: 'Web interface' }).click();
+  await lab.getByRole('button', { name: isPhone ? 'Web interface' : 'https://pmx1:8006' }).click();
   await expect(lab.getByRole('treeitem').first()).toBeVisible(PATIENT);
   await lab.getByRole('combobox', { name: 'Speed' }).selectOption('60');
   return lab;
@@ -28,23 +29,25 @@ test('a node is isolated under HA without a terminal @main', async ({ page }) =>
     expect(lab.locator('.lab-progress')).toHaveText(`Step ${number} of 4`, PATIENT);
 
   await lab.getByRole('treeitem', { name: /^100/ }).click();
-  await lab.getByRole('button', { name: 'Manage HA' }).click();
-  await dialog.getByRole('button', { name: 'Add' }).click();
-  await lab.getByRole('treeitem', { name: /^Datacenter/ }).click();
-  await lab.getByRole('tab', { name: 'HA', exact: true }).click();
-  await lab
-    .getByRole('group', { name: 'HA Node Affinity Rules' })
-    .getByRole('button', { name: 'Add' })
-    .click();
-  await dialog.getByLabel('Node PMX1').check();
-  await dialog.getByLabel('Priority PMX1').fill('2');
-  await dialog.getByLabel('Node PMX2').check();
-  await dialog.getByRole('button', { name: 'Add' }).click();
+  await control(lab, 'menu:more').click();
+  await control(lab, 'button:ha.manage').click();
+  await control(dialog, 'submit').click();
+  await control(lab, 'tree:datacenter').click();
+  await control(lab, 'page:ha-rules').click();
+  await control(lab, 'button:node-affinity.add').click();
+  await control(dialog, 'field:resources').click();
+  await dialog.getByRole('checkbox', { name: /100/ }).check();
+  await page.keyboard.press('Escape');
+  await dialog.getByRole('checkbox', { name: /PMX1/ }).check();
+  await dialog.getByRole('checkbox', { name: /PMX2/ }).check();
+  await dialog.getByLabel(/Priority.*PMX1/).fill('2');
+  await control(dialog, 'submit').click();
 
   await step(2);
   await choose('PMX1 shuts it down cleanly.');
   await lab.getByRole('button', { name: 'Disconnect PMX1' }).click();
-  await lab.getByLabel('Connected to').selectOption('PMX2');
+  await control(lab, 'tab:PMX2').click();
+  await control(lab, 'page:ha').click();
   await letTimeRun();
   await step(3);
   await expect(lab).toContainText('What happened: It stops because PMX1 resets itself.');
@@ -66,6 +69,7 @@ test.describe('on a phone', () => {
   test('guests are moved without a terminal', async ({ page }) => {
     const lab = await openWeb(page, 'l1-2', true);
     const moveTo = async (guest: RegExp, node: string) => {
+      await lab.getByRole('button', { name: 'Resource tree' }).tap();
       await lab.getByRole('treeitem', { name: guest }).tap();
       await lab.getByRole('button', { name: 'Migrate', exact: true }).tap();
       await page.getByRole('dialog').getByLabel('Target node').selectOption(node);
@@ -74,7 +78,10 @@ test.describe('on a phone', () => {
     await moveTo(/^100/, 'PMX2');
     await expect(lab.locator('.lab-progress')).toHaveText('Step 2 of 2', PATIENT);
     await expectNoSidewaysScroll(page);
+    await control(lab, 'close').first().tap();
+    await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
     await lab.getByRole('button', { name: 'Skip', exact: true }).tap();
+    await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
     await moveTo(/^101/, 'PMX2');
     await expect(lab.locator('.lab-goals')).toContainText('Reached: CT 101', PATIENT);
     await expectNoViolations(page, { within: '#l1-2', state: 'the lab on a phone' });

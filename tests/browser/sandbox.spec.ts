@@ -23,7 +23,7 @@ const TEXT = {
     build: 'Diesen Cluster aufbauen',
     built: 'Der neue Cluster läuft.',
     machines: 'Hosts',
-    web: 'Weboberfläche',
+    picture: 'Bild und Zeitverlauf',
     returns: /Ohne Eingriff ist VM 100 in .* auf PMX2 wieder erreichbar/,
     blocked: 'PMX1 hat kein Quorum: 1 von 3 Stimmen',
     resets: /setzt der Watchdog PMX1 in .* zurück/,
@@ -36,7 +36,7 @@ const TEXT = {
     build: 'Build this cluster',
     built: 'The new cluster is running.',
     machines: 'Hosts',
-    web: 'Web interface',
+    picture: 'Picture and timeline',
     returns: /VM 100 will be reachable on PMX2 in/,
     blocked: 'PMX1 has no quorum: 1 of 3 votes',
     resets: /watchdog resets PMX1 in/,
@@ -148,8 +148,11 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await build(page, lang, (form) => form.getByLabel('Nodes').selectOption('3').then());
     await powerButton(panel, text.cut, 'PMX3').click();
     const terminal = await awakeWidget(page, 'sandbox');
-    await terminal.getByRole('button', { name: text.web }).click();
+    await terminal.getByRole('button', { name: 'https://pmx1:8006' }).click();
     await expect(terminal.getByRole('treeitem', { name: /^PMX3/ })).toBeVisible();
+    await expect(nodeIn(panel, 'PMX3')).toHaveAttribute('data-power', 'off');
+    await expectNoViolations(page, { state: 'the web interface' });
+    await terminal.getByRole('button', { name: text.picture }).click();
     const timeline = page.locator('[data-pane="timeline"]');
     await expect(timeline).toContainText('PMX3');
     await expectNoViolations(page);
@@ -185,10 +188,10 @@ test('a window that was chosen before the page listened is opened', async ({ pag
   const release = await network.hold('**/_astro/FreeWorkbench.*.js');
   await page.goto('/en/sandbox/', { waitUntil: 'commit' });
   const terminal = page.locator('#sandbox');
-  await terminal.getByRole('button', { name: TEXT.en.web }).click();
+  await terminal.getByRole('button', { name: 'https://pmx2:8006' }).click();
   release();
   await expect(terminal.getByRole('treeitem').first()).toBeVisible({ timeout: 60_000 });
-  await expect(terminal.getByRole('button', { name: TEXT.en.web, pressed: true })).toBeVisible();
+  await expect(terminal.getByRole('button', { name: 'https://pmx2:8006', pressed: true })).toBeVisible();
 });
 
 test('a link brings the chosen cluster back with its faults', async ({ page, context }) => {

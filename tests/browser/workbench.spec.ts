@@ -97,3 +97,55 @@ test('the sandbox shows a failover on one screen, by keyboard @main', async ({ p
   await page.getByRole('separator', { name: 'Height of the cluster view' }).press('ArrowUp');
   expect(await height()).toBeGreaterThan(before);
 });
+
+test('the sandbox opens as the learner chose, and a node’s Shell is its terminal @main', async ({ page }) => {
+  const complaints = complaintsOf(page);
+  const control = (name: string) => page.locator(`[data-control="${name}"]`);
+  const log = page.locator('.term-log');
+  await page.goto('/en/sandbox/');
+  await expect(page.locator('[data-control^="tab:"]')).toHaveText(['https://pmx1:8006', 'https://pmx2:8006']);
+  await page.getByRole('button', { name: 'Click', exact: true }).click();
+  await control('tree:node/PMX2').click();
+  await control('page:shell').click();
+  await page.locator('.term-entry input').fill('echo $(hostname)-$((6 * 7))');
+  await page.keyboard.press('Enter');
+  await expect(log).toContainText('PMX2-42');
+  await expectPanesInViewport(page, ['guide', 'web']);
+  const size = await page.locator('[data-pane="web"]').boundingBox();
+  expect(size?.width).toBeGreaterThanOrEqual(1030);
+  expect(size?.height).toBeGreaterThanOrEqual(620);
+  await expectNoViolations(page);
+
+  await page.getByRole('button', { name: 'Terminal and overview' }).click();
+  await expect(log).toContainText('PMX2-42');
+  await control('tab:PMX2').click();
+  await page.getByRole('button', { name: 'Cut power: PMX1' }).click();
+  await expect(control('tab:PMX1')).toHaveAccessibleName(/not responding/);
+  await page.reload();
+  await expect(control('tab:PMX2')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByRole('tree')).toBeVisible();
+  await page.getByRole('button', { name: 'Run: ha-manager status' }).click();
+  await expect(log).toContainText('service vm:100');
+  await expectPanesInViewport(page);
+
+  await page.goto('/en/drills/');
+  await page.locator('#red-node a[href]').first().click();
+  await expect(page.locator('[data-control^="tab:"][aria-pressed=true]')).toBeVisible();
+  await expect(page.locator('.drill[data-ready=true]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-pane="web"]')).toBeVisible();
+  await expect(page.locator('[data-picture], .browser-tabs .sign')).toHaveCount(0);
+  expect(complaints).toEqual([]);
+});
+
+test('the web interface beside a lesson can fill the window', async ({ page }) => {
+  await page.goto('/en/live-demo/setting-up/');
+  const run = page.getByRole('button', { name: 'Run: pvecm status' });
+  const dock = page.locator(DOCK);
+  await run.click();
+  await dock.getByRole('button', { name: 'https://pmx1:8006' }).click();
+  await dock.getByRole('button', { name: 'Full size' }).click();
+  await expect.poll(() => dock.boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
+  await dock.getByRole('button', { name: 'Exit full size' }).click();
+  await run.click();
+  await expect(dock.locator('.term-log')).toContainText(/Total votes:\s+2/);
+});

@@ -2,6 +2,7 @@
 import { Ellipsis } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { CopyLink } from '../ui/frame/CopyLink.tsx';
+import { resetTabs } from './browser.ts';
 import type { WorkbenchProps } from './props.ts';
 import { ReleaseChoice } from './scene/ReleaseChoice.tsx';
 import type { Desk } from './terminal/desk.ts';
@@ -43,6 +44,7 @@ export function Menu({ lang, scene, desk, host, screen, link, onReset, canBeOlde
     if (onReset) onReset();
     else void scene.reset();
     desk.clear();
+    resetTabs(scene);
     close();
   };
   return (

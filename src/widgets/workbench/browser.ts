@@ -33,3 +33,9 @@ export function showTab(scene: ClusterScene, front: string | undefined): void {
   const { state } = browserOf(scene);
   if (state.peek().front !== front) state.value = { ...state.peek(), front };
 }
+
+/** Every tab returns to its first page. The same tab stays in front. */
+export function resetTabs(scene: ClusterScene): void {
+  const { state } = browserOf(scene);
+  state.value = { ...NEW_BROWSER, front: state.peek().front };
+}

@@ -24,7 +24,8 @@ async function playBothWays(incident: Incident, script, goals) {
   const cut = moves.at(-1)?.click?.action === 'guest.start' ? moves.length - 1 : moves.length;
   clicker.play(moves.slice(0, cut), { ...options, goals: [] });
   // Start is disabled for a guest that has come back by itself, where `qm start` only prints an error.
-  const isBack = goals.length > 0 && goals.every(({ isMet }) => isMet(clicker.stage.world));
+  const start = moves[cut]?.click;
+  const isBack = start && clicker.context(start, start.host).selected?.status === 'running';
   clicker.play(isBack ? [] : moves.slice(cut), options);
   return { typed: verdictOf(incident, typist), clicked: verdictOf(incident, clicker) };
 }

@@ -44,10 +44,13 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
   );
 }
 
+/** Only what a fault has cost. The age of the replica always counts, and is left to the full picture. */
 function Counters({ summary }: { readonly summary: Summary }) {
+  const counters = summary.counters.filter(({ id, ms }) => id !== 'unreplicated' && ms > 0);
+  if (counters.length === 0) return null;
   return (
     <p class="small-counters">
-      {summary.counters.map(({ id, label, ms, tone }) => (
+      {counters.map(({ id, label, ms, tone }) => (
         <span key={id} data-counter={id} data-tone={tone}>
           {label} <b>{clockText(ms).replace(/^0/, '')}</b> {ms < HOUR_MS ? 'min' : 'h'}
         </span>
@@ -83,7 +86,6 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, ad
                   <span class="draw-qdevice">
                     <Sign />
                   </span>
-                  {witness.label}
                 </Part>
               ))}
               {networks.map((network) => (
