@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/clicks/browser.ts';
 import { isAnswering } from '../../../course/clicks/press.ts';
 import { makeGesture } from '../../../course/clicks/run.ts';
-import { latestRequest } from '../../../shell/requests.ts';
+import { latestRequest, requestError } from '../../../shell/requests.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -72,7 +72,8 @@ export default function WebInterface({ lang, scene, host, shell, onTab }: Props)
   useEffect(() => watchRequests(scene, text), [scene]);
   useFocusFallback(root, takesFocus);
   const hasWindow = (tab.dialog ?? tab.task ?? tab.error) !== undefined;
-  const revision = `${changes}:${world && latestRequest(world)?.number}`;
+  const request = world && latestRequest(world);
+  const revision = `${changes}:${request?.number}`;
   return (
     <div class="pve not-content" ref={root} data-pagefind-ignore>
       <ControlsContext.Provider value={controls}>
@@ -86,7 +87,10 @@ export default function WebInterface({ lang, scene, host, shell, onTab }: Props)
             world && <NotResponding world={world} host={host} />
           )}
         </div>
-        <CommandBar world={world} />
+        <CommandBar
+          request={request && { ...request }}
+          error={world && request && requestError(world, request)}
+        />
       </ControlsContext.Provider>
       <Tooltip root={root} />
     </div>

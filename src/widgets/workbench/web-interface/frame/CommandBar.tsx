@@ -1,15 +1,18 @@
 /** The command that does the same as the latest action, and its result. */
 import { latestRequest, requestError, requestText } from '../../../../shell/requests.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
+import type { RequestState } from '../../../../shell/types.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';
 import { MarkSign } from '../MarkSign.tsx';
 
-export function CommandBar({ world }: { readonly world: ShellWorld | undefined }) {
+interface Props {
+  readonly request: RequestState | undefined;
+  readonly error: string | undefined;
+}
+
+export function CommandBar({ request, error }: Props) {
   const { text } = useControls();
   const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
-  const request = world && latestRequest(world);
-  const error = request && requestError(world, request)?.split('\n')[0];
   const isRunning = request?.exitCode === undefined;
   return (
     <div class="pve-command" role="status" ref={ref} tabIndex={tabIndex}>
@@ -22,7 +25,7 @@ export function CommandBar({ world }: { readonly world: ShellWorld | undefined }
             <MarkSign mark={error === undefined ? (isRunning ? 'running' : 'available') : 'error'} />
             {error === undefined
               ? text(isRunning ? 'mark.running' : 'ok')
-              : text('failed', { status: error })}
+              : text('failed', { status: error.split('\n')[0] ?? '' })}
           </p>
         </>
       ) : (
