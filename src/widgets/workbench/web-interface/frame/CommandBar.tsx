@@ -1,5 +1,5 @@
 /** The command that does the same as the latest action, and its result. */
-import { latestRequest, requestError, requestText } from '../../../../shell/requests.ts';
+import { requestText } from '../../../../shell/requests.ts';
 import type { RequestState } from '../../../../shell/types.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';
