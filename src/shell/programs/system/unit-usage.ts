@@ -39,14 +39,25 @@ const WORK: Readonly<Record<string, Work>> = {
   pvedaemon: { events: /^pmxcfs\.cluster-log$/, cpuMs: 350, bytes: 65_536 },
 };
 
+/** Counts up to an event, by host, unit and start time. The web interface asks again and again while the history grows. */
+const counted = new WeakMap<object, Map<string, number>>();
+
 /** How often this unit had work since it started. */
 function piecesOfWork(world: World, host: string, state: UnitState, work: Work): number {
+  const key = `${host} ${state.name} ${state.sinceMs}`;
   let count = 0;
   for (let at = world.events.length - 1; at >= 0; at--) {
     const event = world.events[at];
     if (event === undefined || event.atMs < state.sinceMs) break;
+    const known = counted.get(event)?.get(key);
+    if (known !== undefined) {
+      count += known;
+      break;
+    }
     if ((work.isClusterWide || event.host === host) && work.events.test(event.type)) count += 1;
   }
+  const last = world.events.at(-1);
+  if (last) counted.set(last, (counted.get(last) ?? new Map<string, number>()).set(key, count));
   return count;
 }
 
