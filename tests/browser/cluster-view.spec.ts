@@ -15,7 +15,10 @@ async function openSandbox(page: Page, root = '/en/'): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto(`${root}sandbox/`);
   await expect(page.locator('.term-panel')).toContainText('Debian GNU/Linux', PATIENT);
-  await control(page, 'tab:PMX1').click();
+  await page
+    .locator('.wb')
+    .getByText(/^(Click|Klicken)$/)
+    .click();
   await expect(page.getByRole('tree')).toBeAttached(PATIENT);
 }
 

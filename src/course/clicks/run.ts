@@ -1,20 +1,14 @@
 /** Plays a click path. Like the script runner, it applies inputs and leaves the pace to its caller. */
-import { findRequest, nextRequestNumber } from '../../shell/requests.ts';
+import { findRequest } from '../../shell/requests.ts';
 import { type Failure, type Pause, type RunOptions, runScript } from '../script/run.ts';
 import type { Condition, ScriptLine } from '../script/script.ts';
-import type { Stage } from '../script/stage.ts';
 import { contextOf, isEnabled } from './action.ts';
 import { findAction } from './actions/index.ts';
-import { type Browser, controlOf, type Gesture, tabOf } from './browser.ts';
-import type { LabelText } from './labels.ts';
+import { controlOf, type Gesture, tabOf } from './browser.ts';
+import { type ClickStage, makeGesture } from './make-gesture.ts';
 import { nextGesture } from './next-gesture.ts';
 import type { Move } from './path.ts';
-import { isAnswering, press, withAnswers } from './press.ts';
-
-export interface ClickStage extends Pick<Stage, 'world' | 'apply'> {
-  browser: Browser;
-  readonly text: LabelText;
-}
+import { isAnswering, withAnswers } from './press.ts';
 
 /** `gesture` comes before it is made, and `shown` after a page or window was opened to be read. */
 export type ClickPause =
@@ -27,16 +21,6 @@ type ClickMove = Move & { readonly kind: 'click' };
 
 /** More than the longest wizard takes. */
 const GESTURES_MAX = 60;
-
-/** Makes one gesture. Returns the number of the request that it sent, if any. */
-export function makeGesture(stage: ClickStage, gesture: Gesture): number | undefined {
-  const { browser, request } = press(stage.browser, gesture, stage.world, stage.text);
-  const number = request && nextRequestNumber(stage.world);
-  stage.browser = browser;
-  if (request) stage.apply({ kind: 'shell.request', ...request });
-  stage.browser = withAnswers(stage.browser, stage.world, stage.text);
-  return number;
-}
 
 function waitFor(stage: ClickStage, condition: Condition, options: RunOptions): ClickRun {
   return runScript([{ kind: 'until', conditions: [condition] }], stage, options);

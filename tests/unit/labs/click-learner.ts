@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import type { Click } from '../../../src/course/clicks/action.ts';
 import { controlOf, type Gesture } from '../../../src/course/clicks/browser.ts';
+import { makeGesture } from '../../../src/course/clicks/make-gesture.ts';
 import { nextGesture } from '../../../src/course/clicks/next-gesture.ts';
 import { withAnswers } from '../../../src/course/clicks/press.ts';
-import { makeGesture } from '../../../src/course/clicks/run.ts';
 import type { LabEvent } from '../../../src/course/exercise/credit.ts';
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';
 import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-guide.ts';

@@ -3,8 +3,8 @@ import { batch } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/clicks/browser.ts';
+import { makeGesture } from '../../../course/clicks/make-gesture.ts';
 import { isAnswering } from '../../../course/clicks/press.ts';
-import { makeGesture } from '../../../course/clicks/run.ts';
 import { latestRequest, requestError } from '../../../shell/requests.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { browserOf } from '../browser.ts';
@@ -41,10 +41,9 @@ export default function WebInterface({ lang, scene, host, shell, onTab }: Props)
   const changes = useWorldChanges(scene);
   const { world } = scene;
   const stored = tabOf(state.value, host);
-  // The World is changed in place, so a gesture between two repaints must not meet an older picture.
   const picture = useMemo(
     () => (world && isAnswering(world, host) ? pictureOf({ world, host, text }, stored.view) : undefined),
-    [world, host, text, stored.view, changes, scene.version.peek()],
+    [world, host, text, stored.view, changes],
   );
   const tab = useMemo(() => (picture ? existingPart(picture, stored) : stored), [picture, stored]);
   const shown = useRef({ stored, tab });
@@ -73,14 +72,13 @@ export default function WebInterface({ lang, scene, host, shell, onTab }: Props)
   useFocusFallback(root, takesFocus);
   const hasWindow = (tab.dialog ?? tab.task ?? tab.error) !== undefined;
   const request = world && latestRequest(world);
-  const revision = `${changes}:${request?.number}`;
   return (
     <div class="pve not-content" ref={root} data-pagefind-ignore>
       <ControlsContext.Provider value={controls}>
         <div class="pve-stage" key={host}>
           {picture ? (
             <>
-              <Workspace picture={picture} tab={tab} shell={shell} revision={revision} isInert={hasWindow} />
+              <Workspace picture={picture} tab={tab} shell={shell} isInert={hasWindow} />
               <Windows picture={picture} tab={tab} />
             </>
           ) : (

@@ -1,19 +1,18 @@
-import type { ClickStage } from '../../../course/clicks/run.ts';
+import type { ClickStage } from '../../../course/clicks/make-gesture.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { stageOf } from '../scene/scene-stage.ts';
 import { clusterViewTexts } from './texts.ts';
 
 /** A page's scene and browser, for `makeGesture` and `runClicks`. */
 export function clickStageOf(scene: ClusterScene, lang: Lang): ClickStage {
-  const stage = stageOf(scene);
   const { state } = browserOf(scene);
   return {
     text: clusterViewTexts(lang),
-    apply: stage.apply,
+    apply: (input) => scene.apply(input),
     get world() {
-      return stage.world;
+      if (!scene.world) throw new Error('A gesture was made before its cluster was there.');
+      return scene.world;
     },
     get browser() {
       return state.peek();

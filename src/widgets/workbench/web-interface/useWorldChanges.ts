@@ -1,8 +1,13 @@
+import { computed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
+import { latestRequest } from '../../../shell/requests.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
+import { pageDownloads } from './panels/on-demand.ts';
 
-/** How long a repaint waits: after an event, and while only time passes. */
-const WAIT_MS = { event: 250, time: 1000 } as const;
+/** How long a repaint waits: after a request has begun or ended, after an event, and while only time passes. */
+const WAIT_MS = { request: 30, event: 250, time: 1000 } as const;
+/** Where a repaint is slow, the next one waits this many times as long, up to a limit, to leave time for clicks. */
+const REST = { factor: 20, mostMs: 2000 } as const;
 
 /** Renders again shortly after the World has changed, and at once when its past has. Returns a counter for memos. */
 export function useWorldChanges(scene: ClusterScene): number {
@@ -10,23 +15,40 @@ export function useWorldChanges(scene: ClusterScene): number {
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let dueMs = Number.POSITIVE_INFINITY;
-    const renderWithin = (waitMs: number) => () => {
+    let restMs = 0;
+    const renderWithin = (leastMs: number) => () => {
+      const waitMs = Math.max(leastMs, restMs);
       if (performance.now() + waitMs >= dueMs) return;
       dueMs = performance.now() + waitMs;
       clearTimeout(timer);
       timer = setTimeout(() => {
         dueMs = Number.POSITIVE_INFINITY;
+        const beganMs = performance.now();
         setCount((before) => before + 1);
+        // Preact has rendered before this runs.
+        queueMicrotask(() => {
+          restMs = Math.min(REST.mostMs, REST.factor * (performance.now() - beganMs));
+        });
       }, waitMs);
     };
+    const requests = computed(() => {
+      void scene.version.value;
+      const latest = scene.world && latestRequest(scene.world);
+      return `${latest?.number} ${latest?.exitCode}`;
+    });
     const stops = [
       scene.version.subscribe(renderWithin(WAIT_MS.event)),
       scene.nowMs.subscribe(renderWithin(WAIT_MS.time)),
+      // What a click has done shows right after the click's own paint.
+      requests.subscribe(() => {
+        restMs = 0;
+        renderWithin(WAIT_MS.request)();
+      }),
     ];
     return () => {
       for (const stop of stops) stop();
       clearTimeout(timer);
     };
   }, [scene]);
-  return count + scene.generation.value;
+  return count + scene.generation.value + pageDownloads.value;
 }

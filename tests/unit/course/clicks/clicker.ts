@@ -13,8 +13,9 @@ import {
 } from '../../../../src/course/clicks/action.ts';
 import { NEW_BROWSER, tabOf } from '../../../../src/course/clicks/browser.ts';
 import { type Field, isEditable, type Values } from '../../../../src/course/clicks/form.ts';
+import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
 import { clickPath, type Move } from '../../../../src/course/clicks/path.ts';
-import { type ClickStage, runClicks } from '../../../../src/course/clicks/run.ts';
+import { runClicks } from '../../../../src/course/clicks/run.ts';
 import {
   describeFailure,
   type RunOptions,

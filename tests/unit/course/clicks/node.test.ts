@@ -12,6 +12,10 @@ import { parseSolution } from '../../../../src/course/script/script.ts';
 import { tasksOfNode } from '../../../../src/shell/api/tasks.ts';
 import { isUnitActive } from '../../../../src/simulator/os/units.ts';
 import { NODE_AREA } from '../../../../src/widgets/workbench/web-interface/panels/node/index.ts';
+import {
+  serviceLog,
+  systemLog,
+} from '../../../../src/widgets/workbench/web-interface/panels/node/journal.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 
 const PAIR = { cluster: 'pair-qdevice' };
@@ -79,9 +83,9 @@ describe('a node by clicking', () => {
       .slice(length)
       .map(({ text }) => text)
       .join('');
-    const [{ lines }] = NODE_AREA.pages.node.syslog(clicker.context(NODE));
+    const [{ lines }] = systemLog(clicker.context(NODE));
     expect(printed).toContain(lines.slice(-20).join('\n'));
-    const [log] = NODE_AREA.windows['service.log'](clicker.context({ ...NODE, row: 'corosync' })).parts;
+    const [log] = serviceLog(clicker.context({ ...NODE, row: 'corosync' })).parts;
     expect(log.lines.join('\n')).toMatch(/corosync\[\d+\]/);
     expect(log.lines.join('\n')).not.toMatch(/pmxcfs\[/);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Gesture } from '../../../../src/course/clicks/browser.ts';
-import { makeGesture } from '../../../../src/course/clicks/run.ts';
+import { makeGesture } from '../../../../src/course/clicks/make-gesture.ts';
 import { openClicker } from './clicker.ts';
 
 const SETUP = `

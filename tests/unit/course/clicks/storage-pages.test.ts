@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CEPH_AREA } from '../../../../src/widgets/workbench/web-interface/panels/ceph/index.ts';
 import { STORAGE_AREA } from '../../../../src/widgets/workbench/web-interface/panels/storage/index.ts';
+import { poolWindow } from '../../../../src/widgets/workbench/web-interface/panels/storage/pool-detail.ts';
 import { panelOf, pictureOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
 import { openClicker } from './clicker.ts';
 
@@ -32,7 +33,7 @@ describe('disk and storage pages', () => {
       { cluster: 'pair' },
       `${POOL}\nPMX1# zpool scrub -w tank; zpool offline tank nvme-B`,
     );
-    const { parts } = STORAGE_AREA.windows['zfs.detail'](clicker.context({ ...NODE, row: 'tank' }));
+    const { parts } = poolWindow(clicker.context({ ...NODE, row: 'tank' }));
     expect(lines(parts[0])).toEqual([
       'Health|DEGRADED',
       expect.stringMatching(/^Scan\|scrub repaired 0B/),

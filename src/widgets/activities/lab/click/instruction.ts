@@ -2,10 +2,11 @@
 import { type Click, contextOf } from '../../../../course/clicks/action.ts';
 import { findAction } from '../../../../course/clicks/actions/index.ts';
 import { controlOf, type Gesture, tabOf } from '../../../../course/clicks/browser.ts';
+import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
 import { nextGesture } from '../../../../course/clicks/next-gesture.ts';
 import type { Move } from '../../../../course/clicks/path.ts';
 import { isAnswering, readDialog } from '../../../../course/clicks/press.ts';
-import { type ClickStage, isReady } from '../../../../course/clicks/run.ts';
+import { isReady } from '../../../../course/clicks/run.ts';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { faultWords } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';

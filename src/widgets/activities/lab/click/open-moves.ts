@@ -3,8 +3,8 @@ import { type Click, contextOf, fillForm } from '../../../../course/clicks/actio
 import { findAction } from '../../../../course/clicks/actions/index.ts';
 import { statementsOf } from '../../../../course/clicks/command-line.ts';
 import { itemsOf } from '../../../../course/clicks/form.ts';
+import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
 import { clickPath, type Move } from '../../../../course/clicks/path.ts';
-import type { ClickStage } from '../../../../course/clicks/run.ts';
 import { faultWords } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';

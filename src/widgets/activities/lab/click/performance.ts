@@ -1,7 +1,8 @@
 /** "Do it for me": plays moves in the learner's own run, at a pace that can be followed. */
 import { controlOf } from '../../../../course/clicks/browser.ts';
+import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
 import type { Move } from '../../../../course/clicks/path.ts';
-import { type ClickPause, type ClickStage, runClicks } from '../../../../course/clicks/run.ts';
+import { type ClickPause, runClicks } from '../../../../course/clicks/run.ts';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { type Failure, type Pause, timeToPass, type Wait } from '../../../../course/script/run.ts';
 import type { Condition } from '../../../../course/script/script.ts';

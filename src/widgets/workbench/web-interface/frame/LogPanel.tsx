@@ -7,15 +7,12 @@ import { Grid } from '../parts/Grid.tsx';
 import { clusterLogTable, clusterTaskTable } from '../task-log.ts';
 import { Tabs } from './Tabs.tsx';
 
-export function LogPanel({ viewer, revision }: { readonly viewer: Viewer; readonly revision: string }) {
+export function LogPanel({ viewer }: { readonly viewer: Viewer }) {
   const { text } = viewer;
   const [open, setOpen] = useState(0);
   const [row, setRow] = useState<string>();
   const [isTall, setTall] = useState(false);
-  const table = useMemo(
-    () => (open === 0 ? clusterTaskTable : clusterLogTable)(viewer),
-    [open, revision, text],
-  );
+  const table = useMemo(() => (open === 0 ? clusterTaskTable : clusterLogTable)(viewer), [open, viewer]);
   const resize = (
     <button
       type="button"

@@ -19,12 +19,10 @@ interface Props {
   readonly picture: Picture;
   readonly tab: NodeTab;
   readonly shell: ComponentChildren;
-  /** Changes when the log is to be read again. */
-  readonly revision: string;
   readonly isInert: boolean;
 }
 
-export function Workspace({ picture, tab, shell, revision, isInert }: Props) {
+export function Workspace({ picture, tab, shell, isInert }: Props) {
   const { text } = useControls();
   const { resource, pages, row } = tab;
   const hasShell = shell !== undefined;
@@ -42,7 +40,10 @@ export function Workspace({ picture, tab, shell, revision, isInert }: Props) {
     });
   }, []);
   // Each part is kept while a dialog is filled in or another part changes.
-  const top = useMemo(() => <TopBar version={picture.version} context={panel.context} />, [panel]);
+  const top = useMemo(
+    () => <TopBar version={picture.version} context={panel.context} />,
+    [picture, resource],
+  );
   const tree = useMemo(
     () => (
       <TreePane picture={picture} selected={resource} hasShell={hasShell} onOpen={() => setPane('panel')} />
@@ -54,7 +55,7 @@ export function Workspace({ picture, tab, shell, revision, isInert }: Props) {
     () => <PanelView panel={panel} resource={resource} row={row} shell={shownShell} />,
     [panel, row, shownShell],
   );
-  const log = useMemo(() => <LogPanel viewer={picture} revision={revision} />, [revision, text]);
+  const log = useMemo(() => <LogPanel viewer={picture} />, [picture]);
   return (
     <div class="pve-workspace" data-shown={pane} inert={isInert} ref={root}>
       {top}

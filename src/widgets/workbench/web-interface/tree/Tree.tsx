@@ -1,6 +1,6 @@
 /** The resource tree. It has the focus itself and names its selected entry, so that entries can come and go. */
 import { ChevronDown, ChevronRight } from 'lucide-preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/clicks/browser.ts';
 import { DATACENTER } from '../../../../course/clicks/menus.ts';
 import { useControls } from '../controls.ts';
@@ -41,7 +41,8 @@ const controlFor = ({ id }: TreeItem) => controlOf({ kind: 'tree', resource: res
 function Entry({ item, isFolded }: { readonly item: TreeItem; readonly isFolded: boolean }) {
   const { text } = useControls();
   const { kind, label, mark, used, hasChildren } = item;
-  return (
+  const share = used === undefined ? undefined : `${Math.round(100 * used)}%`;
+  const render = () => (
     <>
       <span class="pve-fold">
         {hasChildren ? <Icon shape={isFolded ? ChevronRight : ChevronDown} /> : null}
@@ -49,14 +50,13 @@ function Entry({ item, isFolded }: { readonly item: TreeItem; readonly isFolded:
       <span class="pve-symbol" data-mark={mark}>
         <Icon shape={ITEM_ICONS[kind]} />
         {mark && mark !== 'stopped' && mark !== 'available' ? <MarkSign mark={mark} /> : null}
-        {used === undefined ? null : (
-          <span class="pve-fill" style={{ '--share': `${Math.round(100 * used)}%` }} />
-        )}
+        {share === undefined ? null : <span class="pve-fill" style={{ '--share': share }} />}
       </span>
       <span class="pve-label">{label}</span>
       {mark ? <span class="sr-only"> {text(`mark.${mark}`)}</span> : null}
     </>
   );
+  return useMemo(render, [kind, label, mark, share, hasChildren, isFolded, text]);
 }
 
 export function Tree({ label, items, selected, onOpen, onMenu }: Props) {

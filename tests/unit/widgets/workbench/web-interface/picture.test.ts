@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { contextMenuOf } from '../../../../../src/widgets/workbench/web-interface/picture.ts';
+import { contextMenuOf, panelOf } from '../../../../../src/widgets/workbench/web-interface/picture.ts';
 import { taskDescription } from '../../../../../src/widgets/workbench/web-interface/task-description.ts';
 import {
   clusterLogTable,
@@ -95,6 +95,19 @@ describe('the web interface', () => {
       task: undefined,
     });
     expect(look({ resource: 'storage/PMX2/gone' }).panel.title).toBe("Node 'PMX2'");
+  });
+
+  it('draws a page from resources that the World has lost since the last repaint', () => {
+    const { type, look } = pairWithMachine();
+    type('PMX1', 'pvesm add dir spare --path /mnt/spare --content images');
+    const before = look();
+    const menus = ['qemu/100', 'storage/PMX1/spare', 'datacenter'].map((resource) => look({ resource }));
+    type('PMX1', 'qm destroy 100', 'pvesm remove spare');
+    for (const { tab, panel } of menus)
+      for (const { id } of panel.menu) {
+        const pages = { qemu: id, storage: id, datacenter: id };
+        expect(panelOf(before, { ...tab, pages }, true).title).toBe(panel.title);
+      }
   });
 
   it.each(['empty-pair', 'pair-7.3', 'trio-ceph', 'talk-screenshot'] as const)(

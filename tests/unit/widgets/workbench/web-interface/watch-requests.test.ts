@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { tabOf } from '../../../../../src/course/clicks/browser.ts';
-import { makeGesture } from '../../../../../src/course/clicks/run.ts';
+import { makeGesture } from '../../../../../src/course/clicks/make-gesture.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { clickStageOf } from '../../../../../src/widgets/workbench/web-interface/click-stage.ts';
 import { watchRequests } from '../../../../../src/widgets/workbench/web-interface/watch-requests.ts';

@@ -6,7 +6,7 @@ import { showServiceLog } from '../../../../../course/clicks/actions/node/servic
 import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
 import type { Area, Part, Tool } from '../../panel.ts';
 import { taskTable } from '../../task-log.ts';
-import { serviceLog, systemLog } from './journal.ts';
+import { pageOnDemand, windowOnDemand } from '../on-demand.ts';
 import { summaryParts } from './summary.ts';
 import { hostsParts, networkParts, serviceParts, timeParts } from './system.ts';
 
@@ -28,11 +28,11 @@ export const NODE_AREA: Area = {
       network: networkParts,
       hosts: hostsParts,
       time: timeParts,
-      syslog: systemLog,
+      syslog: pageOnDemand(async () => (await import('./journal.ts')).systemLog),
       tasks: taskHistory,
     },
   },
-  windows: { [showServiceLog.id]: serviceLog },
+  windows: { [showServiceLog.id]: windowOnDemand(async () => (await import('./journal.ts')).serviceLog) },
   titleTools: {
     node: (context) => [
       rebootNode,

@@ -1,7 +1,8 @@
 import type { Area } from '../../panel.ts';
+import { windowOnDemand } from '../on-demand.ts';
 import { disksPage, smartWindow } from './disks.ts';
 import { contentPage, storageListPage, storageSummary } from './storage.ts';
-import { poolWindow, zfsPage } from './zfs.ts';
+import { zfsPage } from './zfs.ts';
 
 export const STORAGE_AREA: Area = {
   pages: {
@@ -16,5 +17,8 @@ export const STORAGE_AREA: Area = {
       'ct-templates': (context) => contentPage(context, 'ct-templates'),
     },
   },
-  windows: { 'disk.smart': smartWindow, 'zfs.detail': poolWindow },
+  windows: {
+    'disk.smart': smartWindow,
+    'zfs.detail': windowOnDemand(async () => (await import('./pool-detail.ts')).poolWindow),
+  },
 };

@@ -1,0 +1,30 @@
+/** For pages and windows that need a large part of the simulator: they are downloaded when they are first opened. */
+import { signal } from '@preact/signals';
+import type { Context } from '../../../../course/clicks/action.ts';
+import { download } from '../../../ui/frame/download.ts';
+import type { Part, WindowContent } from '../panel.ts';
+
+/** Rises when a download has arrived. */
+export const pageDownloads = signal(0);
+
+function onDemand<T>(load: () => Promise<(context: Context) => T>, meanwhile: (title: string) => T) {
+  let render: ((context: Context) => T) | undefined;
+  let isRequested = false;
+  return (context: Context): T => {
+    if (!isRequested)
+      void download(load).then((loaded) => {
+        render = loaded;
+        pageDownloads.value++;
+      });
+    isRequested = true;
+    return render ? render(context) : meanwhile(context.text('loadingPage'));
+  };
+}
+
+export function pageOnDemand(load: () => Promise<(context: Context) => readonly Part[]>) {
+  return onDemand<readonly Part[]>(load, (title) => [{ kind: 'message', title }]);
+}
+
+export function windowOnDemand(load: () => Promise<(context: Context) => WindowContent>) {
+  return onDemand<WindowContent>(load, (title) => ({ title, parts: [{ kind: 'message', title }] }));
+}

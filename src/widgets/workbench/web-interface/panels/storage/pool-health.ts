@@ -1,0 +1,14 @@
+import type { Mark } from '../../marks.ts';
+import type { Cell } from '../../panel.ts';
+
+const HEALTH: Readonly<Record<string, Mark>> = {
+  ONLINE: 'online',
+  AVAIL: 'online',
+  INUSE: 'online',
+  DEGRADED: 'warning',
+  REMOVED: 'warning',
+};
+
+export function healthCell(state: string): Cell {
+  return state && { text: state, mark: HEALTH[state] ?? 'offline' };
+}
