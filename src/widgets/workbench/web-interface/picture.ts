@@ -75,7 +75,9 @@ function titleOf({ text, selected }: Context): string {
 }
 
 function isInMenu(context: Context, { id, since, until }: MenuEntry): boolean {
-  if (AREAS.some(({ hidesPage }) => hidesPage?.(context, id))) return false;
+  const { selected } = context;
+  const content = CONTENT_PAGES[id];
+  if (content && selected?.type === 'storage') return selected.content.split(',').includes(content);
   return (!since || isAtLeast(context, since)) && !(until && isAtLeast(context, until));
 }
 
