@@ -50,6 +50,10 @@ describe('Ceph by clicking', () => {
     );
     expect(cluster(clicker).isNoout).toBe(true);
     expect(osd()).toMatchObject({ isUp: false, isIn: false });
+    expect(fillForm(osds.destroyOsd, clicker.context({ ...NODE, row }), {}).form.notes).toMatchObject([
+      { mark: 'warning', text: expect.stringMatching(/^Global flags/) },
+      { mark: 'warning', text: expect.stringMatching(/^Objects are degraded/) },
+    ]);
     for (const action of [osds.startOsd, osds.markOsdIn, osds.destroyOsd])
       expectRoundTrip(clicker, { action, ...NODE, row });
     clicker.clickThrough(`PMX1# ceph osd unset noout; pveceph osd destroy ${id} --cleanup`);

@@ -96,6 +96,7 @@ PMX2# qm create 102 --name web1`);
     clicker.click({ ...HEADER, action: createVm.id, values: { ...windows, ...storages } });
     expect(guestConfig(clicker.stage.world, 'PMX1', 'qemu', '100')).toMatchObject({
       bios: 'ovmf',
+      memory: '4096',
       efidisk0: expect.stringMatching(/^vmdata:/),
       tpmstate0: expect.stringMatching(/^vmdata:/),
     });

@@ -154,6 +154,15 @@ describe('settings', () => {
     expect(buttons('ide2')).toEqual(['guest.remove-device', 'guest.edit', 'guest.move-disk']);
   });
 
+  test('name the row in the title or question of its dialog', async () => {
+    const clicker = await open(GUESTS);
+    const form = (id: string, resource: string, row: string) =>
+      findAction(id).form(clicker.context({ resource, row }), {});
+    expect(form('guest.edit', 'qemu/100', 'cores').title).toBe('Edit: Processors');
+    expect(form('guest.edit', 'lxc/101', 'cores').title).toBe('Edit: CPU');
+    expect(form('guest.detach', 'qemu/100', 'scsi0').question).toMatch(/entry 'Hard Disk \(scsi0\)'$/);
+  });
+
   test('keep notes as text', async () => {
     const clicker = await open(GUESTS);
     const description = "it's $(reboot)\n!! second line";

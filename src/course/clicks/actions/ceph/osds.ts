@@ -1,14 +1,16 @@
 /** Node > Ceph > OSD: Create, Start, Stop, Out, In, Destroy and the global flags. */
 import { diskRows } from '../../../../shell/api/disks.ts';
+import { copyCounts } from '../../../../simulator/ceph/groups.ts';
 import type { Osd } from '../../../../simulator/ceph/types.ts';
 import { bytesText } from '../../../../simulator/os/amounts.ts';
 import type { Action, Click, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
-import { type Field, optionsFor, type Values } from '../../form.ts';
+import type { Field, Note, Values } from '../../form.ts';
+import { labelled } from '../guests/selectors.ts';
 import { namedDisk } from '../storage/fields.ts';
 import { answeringCluster } from './state.ts';
 
-const CLASSES = ['hdd', 'ssd', 'nvme'];
+const CLASSES = { hdd: 'HDD', ssd: 'SSD', nvme: 'NVMe' };
 const FLAGS =
   'nobackfill nodeep-scrub nodown noin noout norebalance norecover noscrub notieragent noup pause';
 
@@ -50,7 +52,7 @@ export const createOsd: Action = {
             label: `${devpath} (${bytesText(size)})`,
           })),
         },
-        other('db_dev', 'DB Disk', 'use OSD disk'),
+        other('db_dev', 'DB Disk', text('ceph.useOsd')),
         {
           kind: 'switch',
           name: 'encrypted',
@@ -65,10 +67,10 @@ export const createOsd: Action = {
           label: text('ceph.deviceClass'),
           initial: '',
           placeholder: text('ceph.autoDetect'),
-          options: optionsFor(CLASSES),
+          options: labelled(CLASSES),
           isAdvanced: true,
         },
-        { ...other('wal_dev', 'WAL Disk', 'use OSD/DB disk'), isAdvanced: true },
+        { ...other('wal_dev', 'WAL Disk', text('ceph.useOsdOrDb')), isAdvanced: true },
       ],
       notes: [{ mark: 'info', text: text('ceph.hardwareRaid') }],
       submit: text('create'),
@@ -81,7 +83,7 @@ export const createOsd: Action = {
   recognize({ host, words }, world) {
     const given = readArguments(words, 'pveceph osd create', { options: ['crush-device-class'] });
     const disk = given && namedDisk({ world, host }, given.positional[0] ?? '');
-    if (!disk || !CLASSES.includes(given.options['crush-device-class'] ?? 'ssd')) return undefined;
+    if (!disk || !Object.hasOwn(CLASSES, given.options['crush-device-class'] ?? 'ssd')) return undefined;
     return [osdClick(host, 'ceph.osd.create', { values: { dev: `/dev/${disk.device}`, ...given.options } })];
   },
 };
@@ -127,6 +129,16 @@ export const stopOsd = serviceAction('stop');
 export const markOsdOut = membershipAction('out');
 export const markOsdIn = membershipAction('in');
 
+function destroyWarnings(context: Context): Note[] {
+  const { world, text } = context;
+  const cluster = answeringCluster(context);
+  const warnings = [
+    ...(cluster?.isNoout ? [text('ceph.flagsLimitHealing')] : []),
+    ...(cluster && copyCounts(world, cluster).degraded > 0 ? [text('ceph.objectsDegraded')] : []),
+  ];
+  return warnings.map((warning) => ({ mark: 'warning', text: warning }));
+}
+
 export const destroyOsd: Action = {
   id: 'ceph.osd.destroy',
   label: 'destroy',
@@ -134,11 +146,15 @@ export const destroyOsd: Action = {
   needsRow: true,
   showsTask: true,
   isEnabled: (context) => selectedOsd(context)?.isUp === false,
-  form: ({ text, row }) => ({
-    title: `${text('destroy')}: Ceph OSD ${row}`,
-    fields: [{ kind: 'switch', name: 'cleanup', label: text('disk.cleanup'), initial: '1' }],
-    submit: text('remove'),
-  }),
+  form(context) {
+    const { text, row } = context;
+    return {
+      title: `${text('destroy')}: Ceph OSD ${row}`,
+      fields: [{ kind: 'switch', name: 'cleanup', label: text('disk.cleanup'), initial: '1' }],
+      notes: destroyWarnings(context),
+      submit: text('remove'),
+    };
+  },
   request: (context, { cleanup }) => ({
     host: selectedOsd(context)?.host ?? context.node,
     line: commandLine(['pveceph', 'osd', 'destroy', context.row?.replace('osd.', '') ?? ''], { cleanup }),

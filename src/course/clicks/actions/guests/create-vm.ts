@@ -140,7 +140,7 @@ export const createVm: Action = {
         [text('page.system'), systemTab(there, values)],
         [text('page.disks'), disksTab(there, values)],
         ['CPU', cpuTab(there, values)],
-        [text('memory'), memoryTab(there)],
+        [text('memory'), memoryTab(there, values)],
         [text('page.network'), networkTab(there, values)],
       ],
       { ...settingsOf(values), nodename, vmid },

@@ -99,7 +99,7 @@ export const removeGuest: Action = {
   form(context) {
     const { text } = context;
     const id = selectedId(context);
-    const label = `${text('enterIdToConfirm')} (${id})`;
+    const label = `${text('confirmId')} (${id})`;
     return {
       ...question(context, 'destroy'),
       fields: [

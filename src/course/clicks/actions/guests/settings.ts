@@ -8,38 +8,43 @@ import type { Field, Values } from '../../form.ts';
 import type { Label } from '../../labels.ts';
 import type { PageId } from '../../menus.ts';
 import { cdromFields, cdromText, readCdrom } from './cdrom.ts';
+import { deviceLabel, deviceName } from './devices.ts';
 import { guestRequest, ifSet, readGuestCommand, selectedFile, selectedKind } from './guest.ts';
-import { count, storageChoice, toggle } from './selectors.ts';
+import { count, storageChoice, toggle, unsimulated } from './selectors.ts';
 
 const DRIVES = ['ide0', 'ide1', 'ide2', 'ide3', 'sata0', 'sata1'];
-const DEVICE = /^(?:ide|sata|scsi|virtio|net|hostpci|usb|serial|unused|mp|efidisk|tpmstate)\d+$/;
 
-interface Editor {
-  readonly label: Label;
-  readonly isOption?: boolean;
-  /** Its field has the name of the setting. */
-  readonly field: (label: string, value: string | undefined) => Field;
+const OPTIONS: Readonly<Record<string, Label>> = { onboot: 'startAtBoot', protection: 'protection' };
+
+function hasEditor(key: string): boolean {
+  return key === 'memory' || key === 'cores' || Object.hasOwn(OPTIONS, key);
 }
 
-const EDITORS: Readonly<Record<string, Editor>> = {
-  memory: { label: 'memory', field: (label, value = '512') => count('memory', `${label} (MiB)`, value, 16) },
-  cores: { label: 'cores', field: (label, value = '1') => count('cores', label, value, 1, 256) },
-  onboot: {
-    label: 'startAtBoot',
-    isOption: true,
-    field: (label, value) => toggle('onboot', label, value === '1'),
-  },
-  protection: {
-    label: 'protection',
-    isOption: true,
-    field: (label, value) => toggle('protection', label, value === '1'),
-  },
-};
-
-/** The value that the selected row has, or will have after the next start. */
-function rowValue(context: Context): string | undefined {
+/** The settings as they are, or will be after the next start. */
+function nextConfig(context: Context): Values {
   const { config, pending } = selectedFile(context);
-  return { ...config, ...pending }[context.row ?? ''];
+  return { ...config, ...pending };
+}
+
+function rowValue(context: Context): string | undefined {
+  return nextConfig(context)[context.row ?? ''];
+}
+
+/** The subject and the fields of the selected row's dialog. The field that is sent has the row's name. */
+function editor(context: Context, values: Values): [subject: string, ...fields: Field[]] {
+  const { text, row = '' } = context;
+  const { memory = '512', swap = '512', sockets = '1', cores = '1', [row]: value = '' } = nextConfig(context);
+  const isVm = selectedKind(context).type === 'qemu';
+  const shown = (name: string, label: string, initial: string) => ({ ...unsimulated(name, label), initial });
+  const option = OPTIONS[row];
+  if (option) return [text(option), toggle(row, text(option), value === '1')];
+  if (row === 'memory') {
+    const swapField = isVm ? [] : [shown('swap', `${text('swap')} (MiB)`, swap)];
+    return [text(row), count(row, `${text(row)} (MiB)`, memory, 16), ...swapField];
+  }
+  if (row !== 'cores') return [text('cdDrive'), ...cdromFields(context, values, readCdrom(value))];
+  const field = count(row, text(row), cores, 1, isVm ? 256 : 8192);
+  return isVm ? [text('vmProcessors'), shown('sockets', text('sockets'), sockets), field] : ['CPU', field];
 }
 
 function hardwarePage({ type }: GuestKind): PageId {
@@ -66,9 +71,10 @@ type Change = Omit<Click, 'host' | 'resource'> | undefined;
 function changeFor(kind: GuestKind, key: string, value: string): Change {
   if (key === 'description')
     return { page: 'summary', action: 'guest.notes', values: { description: value } };
-  const editor = EDITORS[key];
-  const page = editor?.isOption ? 'options' : hardwarePage(kind);
-  const values = editor ? { [key]: value } : readCdrom(key === 'cdrom' ? `${value},media=cdrom` : value);
+  const page = OPTIONS[key] ? 'options' : hardwarePage(kind);
+  const values = hasEditor(key)
+    ? { [key]: value }
+    : readCdrom(key === 'cdrom' ? `${value},media=cdrom` : value);
   const row = key === 'cdrom' ? 'ide2' : key;
   return values && value !== '' ? { page, row, action: 'guest.edit', values } : undefined;
 }
@@ -77,17 +83,11 @@ export const editSetting: Action = {
   id: 'guest.edit',
   label: 'edit',
   needsRow: true,
-  isEnabled: (context) => (EDITORS[context.row ?? ''] ?? readCdrom(rowValue(context) ?? '')) !== undefined,
+  isEnabled: (context) => hasEditor(context.row ?? '') || readCdrom(rowValue(context) ?? '') !== undefined,
   form(context, values) {
-    const { text, row = '' } = context;
-    const editor = EDITORS[row];
-    const label = text(editor?.label ?? 'cdDrive');
-    const value = rowValue(context);
-    return {
-      title: `${text('edit')}: ${label}`,
-      fields: editor ? [editor.field(label, value)] : cdromFields(context, values, readCdrom(value ?? '')),
-      submit: text('ok'),
-    };
+    const { text } = context;
+    const [subject, ...fields] = editor(context, values);
+    return { title: `${text('edit')}: ${subject}`, fields, submit: text('ok') };
   },
   request(context, values) {
     const { row = '' } = context;
@@ -132,17 +132,18 @@ export const removeDevice: Action = {
   id: 'guest.remove-device',
   label: 'remove',
   needsRow: true,
-  isEnabled: (context) => DEVICE.test(context.row ?? '') && rowValue(context) !== undefined,
+  isEnabled: (context) => deviceLabel(context.row ?? '') !== undefined && rowValue(context) !== undefined,
   form(context) {
-    const { text, row: entry = '' } = context;
+    const { text, row = '' } = context;
+    const entry = deviceName(text, row, rowValue(context) ?? '');
     const question = text(isDiskRow(context) ? 'detachEntry' : 'removeEntry', { entry });
-    return confirmation(context, entry.startsWith('unused') ? `${question} ${text('erasesData')}` : question);
+    return confirmation(context, row.startsWith('unused') ? `${question} ${text('erasesData')}` : question);
   },
   request: (context) => guestRequest(context, 'set', [], { delete: context.row ?? '' }),
   recognize(command, world) {
     const row = command.words.at(-1) ?? '';
     const given = readGuestCommand(command, 'set', { options: ['delete', row] });
-    if (!given || !DEVICE.test(row) || Object.keys(given.options).join() !== row) return undefined;
+    if (!given || !deviceLabel(row) || Object.keys(given.options).join() !== row) return undefined;
     if (given.kind.type === 'lxc' && row.startsWith('net')) return undefined;
     const action = holdsDisk(world, given.vmid, row) ? 'guest.detach' : 'guest.remove-device';
     return [{ ...given.place, page: hardwarePage(given.kind), row, action }];
@@ -165,7 +166,7 @@ export const moveDisk: Action = {
       title: text('moveDisk'),
       fields: [
         { kind: 'fact', name: 'disk', label: text('disk'), initial: row },
-        { ...storageChoice(context, 'storage', 'images'), label: text('targetStorage'), initial: '' },
+        { ...storageChoice(context, 'storage', 'images'), label: text('moveTarget'), initial: '' },
         toggle('delete', text('deleteSource')),
       ],
       submit: text('moveDisk'),

@@ -149,9 +149,9 @@ export function cpuTab(context: Context, { sockets, cores }: Values): Field[] {
   ];
 }
 
-export function memoryTab({ text }: Context): Field[] {
+export function memoryTab({ text }: Context, { ostype }: Values): Field[] {
   return [
-    count('memory', `${text('memory')} (MiB)`, '2048', 16),
+    count('memory', `${text('memory')} (MiB)`, ostype === 'win11' ? '4096' : '2048', 16),
     ...advanced({ ...toggle('ballooning', text('ballooningDevice'), true), isNotSimulated: true }),
   ];
 }

@@ -1,5 +1,6 @@
 /** Hardware of a VM, Resources of a container, and the Options of both. */
 import { type Context, isEnabled } from '../../../../../course/clicks/action.ts';
+import { DEVICES, deviceName } from '../../../../../course/clicks/actions/guests/devices.ts';
 import { selectedFile, selectedId } from '../../../../../course/clicks/actions/guests/guest.ts';
 import {
   detachDisk,
@@ -20,31 +21,12 @@ type Setting = readonly [key: string, name: string, value: string];
 type Tools = (context: Context) => readonly Tool[];
 type Settings = (config: GuestConfig) => readonly Setting[];
 
-/** The kinds of devices, in the order of the real table. */
-const DEVICES: readonly (readonly [RegExp, Label])[] = [
-  [/^(?:ide|sata|scsi|virtio)\d+$/, 'hardDisk'],
-  [/^mp\d+$/, 'mountPoint'],
-  [/^net\d+$/, 'networkDevice'],
-  [/^efidisk0$/, 'efiDisk'],
-  [/^tpmstate0$/, 'tpmState'],
-  [/^usb\d+$/, 'usbDevice'],
-  [/^hostpci\d+$/, 'pciDevice'],
-  [/^serial\d+$/, 'serialPort'],
-  [/^unused\d+$/, 'unusedDisk'],
-];
-
-function deviceName(text: LabelText, label: Label, key: string, value: string): string {
-  if (label === 'efiDisk' || label === 'tpmState') return text(label);
-  if (label === 'unusedDisk') return `${text(label)} ${key.replace('unused', '')}`;
-  return `${text(value.includes('media=cdrom') ? 'cdDrive' : label)} (${key})`;
-}
-
 function devices(text: LabelText, config: GuestConfig): Setting[] {
   const entries = Object.entries(config).sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
-  return DEVICES.flatMap(([pattern, label]) =>
+  return DEVICES.flatMap(([pattern]) =>
     entries
       .filter(([key]) => pattern.test(key))
-      .map(([key, value]): Setting => [key, deviceName(text, label, key, value), value]),
+      .map(([key, value]): Setting => [key, deviceName(text, key, value), value]),
   );
 }
 
