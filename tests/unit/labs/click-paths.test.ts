@@ -8,6 +8,7 @@ import { DEMO_ID, playStep } from '../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { specOf } from '../../../src/shell/simulation.ts';
 import { hasEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
+import { stepPath } from '../../../src/widgets/activities/lab/click/step-path.ts';
 import { clickStep } from './click-step.ts';
 import { clusterLabs } from './learner.ts';
 
@@ -48,7 +49,7 @@ describe('by its click paths', () => {
 async function shellSteps({ start }: Exercise, steps: readonly Step[]) {
   const { world } = await loadSimulation({ cluster: start.cluster }, loadSetup);
   return steps
-    .flatMap(({ solution, verify = [] }) => clickPath([...solution, ...verify], world))
+    .flatMap((step) => [...stepPath(step, world), ...clickPath(step.verify ?? [], world)])
     .flatMap((move) => (move.kind === 'shell' ? [move] : []));
 }
 

@@ -6,7 +6,7 @@ import { type Gesture, NEW_BROWSER, tabOf } from '../../../src/course/clicks/bro
 import { isEditable } from '../../../src/course/clicks/form.ts';
 import type { ClickStage } from '../../../src/course/clicks/make-gesture.ts';
 import { kindOf, MENUS } from '../../../src/course/clicks/menus.ts';
-import { clickPath, type Move } from '../../../src/course/clicks/path.ts';
+import type { Move } from '../../../src/course/clicks/path.ts';
 import { readDialog } from '../../../src/course/clicks/press.ts';
 import { runClicks } from '../../../src/course/clicks/run.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
@@ -14,6 +14,7 @@ import { describeFailure, timeToPass } from '../../../src/course/script/run.ts';
 import { latestRequest, requestError } from '../../../src/shell/requests.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';
+import { stepPath } from '../../../src/widgets/activities/lab/click/step-path.ts';
 import { describeMove } from '../../../src/widgets/workbench/click-path/describe.ts';
 import { AREAS } from '../../../src/widgets/workbench/web-interface/panels/index.ts';
 import { clusterViewTexts } from '../../../src/widgets/workbench/web-interface/texts.ts';
@@ -64,10 +65,8 @@ function labelsOf(moves: readonly Move[], world: ShellWorld): string[] {
 }
 
 /** Returns the errors of the requests that failed. */
-export function clickStep(
-  { id, solution, goals, guards, timeoutMs }: Step,
-  simulation: Simulation<ShellWorld>,
-): string[] {
+export function clickStep(step: Step, simulation: Simulation<ShellWorld>): string[] {
+  const { id, goals, guards, timeoutMs } = step;
   const stage: ClickStage = {
     browser: NEW_BROWSER,
     text,
@@ -76,7 +75,7 @@ export function clickStep(
       return simulation.world;
     },
   };
-  const moves = clickPath(solution, stage.world);
+  const moves = stepPath(step, stage.world);
   const labels = labelsOf(moves, stage.world);
   const errors = new Map<number, string | undefined>();
   const earlier = latestRequest(stage.world)?.number;

@@ -99,7 +99,8 @@ function groupsOf(form: Form, click: Click, context: Context, text: PathTexts): 
       const fields = entered
         .filter(({ field }) => (field.tab ?? 0) === index && (field.isAdvanced ?? false) === isAdvanced)
         .map(({ label, value }) => ({ label, value }));
-      const place = [...(tab === undefined ? [] : [tab]), ...(isAdvanced ? [context.text('advanced')] : [])];
+      const isInView = tab === undefined || (index === 0 && !form.isWizard);
+      const place = [...(isInView ? [] : [tab]), ...(isAdvanced ? [context.text('advanced')] : [])];
       return fields.length === 0 ? [] : [{ place, fields }];
     }),
   );

@@ -126,7 +126,12 @@ export const addResource: Action = {
   recognize(command, world) {
     const given = readResource(command, world, 'add');
     if (!given) return undefined;
-    const values = { guest: given.sid.replace(/^.*:/, ''), ...given.values };
+    const { state = 'started', ...settings } = given.values;
+    const values = {
+      guest: given.sid.replace(/^.*:/, ''),
+      ...(state !== 'started' && { state }),
+      ...settings,
+    };
     return [{ host: command.host, resource: DATACENTER, page: 'ha', action: 'ha.add', values }];
   },
 };
