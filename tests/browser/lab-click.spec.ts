@@ -1,0 +1,54 @@
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './support/accessibility.ts';
+import { complaintsOf } from './support/complaints.ts';
+import { test } from './support/network.ts';
+
+const PATIENT = { timeout: 60_000 };
+
+test.describe.configure({ timeout: 180_000 });
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('LAB-01 is done by clicking, with help that is counted', async ({ page }) => {
+  const complaints = complaintsOf(page);
+  const guide = page.getByRole('region', { name: 'Guide' });
+  const button = (name: string) => guide.getByRole('button', { name, exact: true });
+  const sentence = guide.locator('.lab-help [role=status]');
+  const marked = page.locator('[data-marked]');
+  await page.goto('/en/labs/lab-01/');
+  await expect(button('Type')).toHaveAttribute('aria-pressed', 'true', PATIENT);
+  await button('Click').click();
+  await expect(guide.locator('.lab-where')).toContainText('Datacenter → Cluster → Create Cluster');
+
+  await button('Show me where').click();
+  await expect(sentence).toHaveText('Select “Cluster” in the menu.');
+  await button('Go there').press('Enter');
+  await expect(marked).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(marked).toHaveText('Create Cluster');
+  await marked.click();
+  await expect(sentence).toContainText('In “Cluster Name”');
+  await expectNoViolations(page);
+  await page.getByLabel('Cluster Name').fill('office');
+  await expect(sentence).toContainText('Link 1');
+  await marked.click();
+  await expect(marked).toHaveText('Create');
+  await marked.click();
+  await expect(guide.locator('.lab-progress')).toHaveText('Step 2 of 3', PATIENT);
+  await expect(page.getByRole('dialog', { name: /Task viewer/ })).toBeVisible();
+
+  await page.reload();
+  await expect(button('Click')).toHaveAttribute('aria-pressed', 'true', PATIENT);
+  await button('Do it for me').click();
+  await expect(page.getByRole('dialog', { name: 'Cluster Join', exact: true })).toBeVisible(PATIENT);
+  await expect(button('Stop')).toBeFocused();
+  await expect(guide.locator('.lab-progress')).toHaveText('Step 3 of 3', PATIENT);
+
+  await expect(guide.locator('.lab-where')).toContainText('cannot read or write a node’s files');
+  await button('Open the terminal of PMX1').click();
+  await expect(page.locator('[data-pane=terminal] :focus')).toBeAttached();
+  await page.keyboard.type('touch /etc/pve/probe.txt\n');
+  await guide.getByRole('radio', { name: 'Yes' }).check(PATIENT);
+  await page.keyboard.press('Enter');
+  await expect(guide).toContainText('Finished with help (hints: 1, solutions shown: 1)');
+  expect(complaints).toEqual([]);
+});
