@@ -28,7 +28,7 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page }) =
   await marked.click();
   await expect(sentence).toContainText('In “Cluster Name”');
   await expectNoViolations(page);
-  await page.getByLabel('Cluster Name').fill('office');
+  await page.getByLabel('Cluster Name').fill('pve-cluster');
   await expect(sentence).toContainText('Link 1');
   await marked.click();
   await expect(marked).toHaveText('Create');
@@ -43,7 +43,7 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page }) =
   await expect(button('Stop')).toBeFocused();
   await expect(guide.locator('.lab-progress')).toHaveText('Step 3 of 3', PATIENT);
 
-  await expect(guide.locator('.lab-where')).toContainText('cannot read or write a node’s files');
+  await expect(guide.locator('.lab-where')).toContainText(/This step needs the Shell.*files on a node/);
   await button('Open the terminal of PMX1').click();
   await expect(page.locator('[data-pane=terminal] :focus')).toBeAttached();
   await page.keyboard.type('touch /etc/pve/probe.txt\n');

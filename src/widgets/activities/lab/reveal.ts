@@ -2,7 +2,9 @@
 export function reveal(element: Element | null): void {
   // As a ref callback this runs before the rest of the guide has its final layout.
   queueMicrotask(() => {
-    const pane = element?.closest('.lab-text');
+    const text = element?.closest('.lab-text');
+    // Above the web interface, a narrow guide scrolls as a whole.
+    const pane = text && text.scrollHeight <= text.clientHeight ? text.closest('[data-pane]') : text;
     if (!element || !pane) return;
     const inner = element.getBoundingClientRect();
     const outer = pane.getBoundingClientRect();

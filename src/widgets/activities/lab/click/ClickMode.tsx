@@ -8,6 +8,7 @@ import { ClickPath } from '../../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../../workbench/click-path/describe.ts';
 import { loadAllPrograms } from '../../../workbench/scene/page-scenes.ts';
 import type { GuideProps } from '../guide-props.ts';
+import { reveal } from '../reveal.ts';
 import type { ClickGuide } from './click-guide.ts';
 import './click-mode.css';
 import { focusControl, focusTerminal } from './focus.ts';
@@ -48,6 +49,8 @@ function OpenButton({ lang, clicks }: Props) {
   );
 }
 
+const revealTask = (element: Element | null) => reveal(element?.closest('.lab-task') ?? null);
+
 /** Where the step is done. This costs no hint. */
 export function Where({ step, ...props }: Props & { readonly step: Step }) {
   const text = clickTexts(props.lang);
@@ -55,7 +58,7 @@ export function Where({ step, ...props }: Props & { readonly step: Step }) {
   if (kinds.every((kind) => kind === 'line')) return null;
   const hasPath = kinds.includes('click') && props.guide.view.value.hints >= hintsOf(step, props).length;
   return (
-    <section class="lab-where" aria-label={text('where')}>
+    <section class="lab-where" aria-label={text('where')} ref={revealTask}>
       {kinds.includes('click') ? null : <p>{text('onlyShell')}</p>}
       {step.hidesPath && !hasPath ? <p>{text('hidden')}</p> : null}
       {step.hidesPath || hasPath ? null : <Path {...props} detail="where" />}
@@ -81,7 +84,7 @@ export function HelpButtons({ lang, clicks }: Props) {
   };
   const first = activity === 'showing' ? 'goThere' : 'show';
   return (
-    <div class="lab-help">
+    <div class="lab-help" data-activity={activity}>
       <p role="status">
         <Words text={sentence} />
       </p>

@@ -75,7 +75,11 @@ function sentenceOf(gesture: Gesture, click: Click, situation: Situation): strin
     case 'menu':
     case 'button': {
       const name = gesture.kind === 'menu' ? action?.menu : action?.label;
-      return text('button', { label: name ? label(name) : '' });
+      const section = action?.section && label(action.section);
+      return text(section ? 'buttonIn' : 'button', {
+        label: name ? label(name) : '',
+        section: section ?? '',
+      });
     }
     default:
       return inDialog(gesture, click.host, situation);
