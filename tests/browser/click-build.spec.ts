@@ -124,6 +124,7 @@ async function repairStorage(admin: Admin) {
   await admin.hands.press(admin.field('button', 'Nodes PMX1'));
   await admin.tick('PMX2');
   await admin.submit('OK');
+  await admin.expectCommand('PMX1# pvesm set tank --nodes PMX1,PMX2');
   await expect(admin.tree.getByRole('treeitem', { name: /^tank \(PMX2\)/ })).toBeVisible();
   await admin.open(VM, 'Replication');
   const job = admin.row('Replication', /PMX2/);
@@ -137,6 +138,7 @@ async function addToHa(admin: Admin) {
   await admin.press('Resources', 'Add');
   await admin.choose('VM', '100 (web1)');
   await admin.submit('Add');
+  await admin.expectCommand('PMX1# ha-manager add vm:100 --state started');
   await expect(admin.row('Resources', /^vm:100 started PMX1/)).toBeVisible(PATIENT);
   await admin.open(DATACENTER, 'Affinity Rules');
   await admin.press('HA Node Affinity Rules', 'Add');

@@ -89,6 +89,12 @@ export class Admin {
     await this.hands.press(button);
   }
 
+  async expectCommand(line: string): Promise<void> {
+    const bar = this.page.getByRole('status').filter({ hasText: 'Same as:' });
+    await expect(bar).toContainText(line);
+    await expect(bar).toContainText('OK');
+  }
+
   async closeTask(title: string): Promise<void> {
     const viewer = this.page.getByRole('dialog', { name: `Task viewer: ${title}` });
     await expect(viewer.getByRole('log')).toContainText('TASK OK', PATIENT);
