@@ -114,9 +114,11 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
   terminal.element?.addEventListener('paste', onPaste, { capture: true });
 
   let linesBack: number | undefined;
+  let isDisposed = false;
   // xterm.js parses what is written asynchronously, so scroll only after that.
   const scroll = () =>
     terminal.write('', () => {
+      if (isDisposed) return;
       if (linesBack === undefined) terminal.scrollToBottom();
       else terminal.scrollToLine(rowAbove(terminal, linesBack));
     });
@@ -158,6 +160,7 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
     },
     focus: () => terminal.focus(),
     dispose() {
+      isDisposed = true;
       dropText();
       stopPainting();
       watcher.disconnect();
