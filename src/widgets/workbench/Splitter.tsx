@@ -22,7 +22,8 @@ export function Splitter({ label, orientation, property }: Props) {
   const [percent, setPercent] = useState(MIN_PERCENT);
   const percentAt = (handle: HTMLElement, position = handle.getBoundingClientRect()[axis.start]) => {
     const box = (handle.parentElement ?? handle).getBoundingClientRect();
-    return (100 * (position - box[axis.start])) / box[axis.size];
+    const pane = (handle.previousElementSibling ?? handle).getBoundingClientRect();
+    return (100 * (position - pane[axis.start])) / box[axis.size];
   };
   const resize = (handle: HTMLElement, wanted: number) => {
     const next = Math.min(MAX_PERCENT, Math.max(MIN_PERCENT, wanted));
