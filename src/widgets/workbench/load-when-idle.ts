@@ -27,6 +27,7 @@ export async function loadWhenIdle({ steps }: Exercise): Promise<void> {
         () =>
           registry.load(wordsIn(names)),
     ),
+    () => import('./terminal/PlainEditor.tsx'),
     () => import('./browser-view/index.ts'),
   ];
   try {

@@ -1,12 +1,12 @@
 /** The terminal as plain HTML: a log and an input field. Works before anything else is loaded, and for everybody. */
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Texts } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { Desk } from './desk.ts';
 import { isKeyForDesk, keyOf } from './keys.ts';
 import { LogLine } from './LogLine.tsx';
 import type { ScreenSize } from './output-scroll.ts';
-import { PlainEditor } from './PlainEditor.tsx';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';
 
@@ -176,10 +176,11 @@ function Entry({ text, desk, view }: Props) {
 export function PlainScreen(props: Props) {
   const { text, desk, view } = props;
   const { host, editor } = view;
+  const PlainEditor = useModule(() => import('./PlainEditor.tsx'), editor !== undefined)?.PlainEditor;
   return (
     <div class="term-plain">
       <Log key={host} {...props} />
-      {editor ? (
+      {editor && PlainEditor ? (
         <PlainEditor text={text} editor={editor} type={(data) => desk.type(host, data)} />
       ) : (
         <Entry {...props} />
