@@ -34,7 +34,7 @@ function read(file: string): string {
 }
 
 /** Labels that are quoted from Proxmox VE are written as there. */
-const QUOTED = 'i18n/proxmox-ve.';
+const QUOTED = 'i18n/proxmox-ve';
 
 /** Every data file's words, by language; without what is quoted. */
 export function dataTexts(): readonly DataText[] {
