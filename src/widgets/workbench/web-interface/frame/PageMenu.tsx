@@ -31,7 +31,9 @@ export function PageMenu({ label, items, page, pageId }: Props) {
     const open = menu?.querySelector('[aria-selected="true"]');
     if (!menu || !open) return undefined;
     // An observer also waits for a menu in a hidden pane.
-    const observer = new ResizeObserver(() => scrollWithin(open, menu.parentElement));
+    const observer = new ResizeObserver(() =>
+      scrollWithin(menu.querySelector('[data-marked]') ?? open, menu.parentElement),
+    );
     observer.observe(menu);
     return () => observer.disconnect();
   }, [page]);

@@ -1,10 +1,17 @@
 /** Shows the `data-tip` of the element that is hovered, focused or tapped. Screen readers get it from that element. */
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { placeAt } from './place.ts';
+import { type Anchor, placeAt } from './place.ts';
 
 /** A tip that only adds information waits, so that it does not cover a list while the pointer crosses it. */
 const DELAY_MS = 600;
+
+/** In a vertical list the tip goes beside its entry, so that the next one can still be read. */
+function anchorOf(owner: HTMLElement): Anchor {
+  const { left, right, top, bottom } = owner.getBoundingClientRect();
+  const isListed = owner.nextElementSibling?.getBoundingClientRect().left === left;
+  return isListed ? { left: right, top, bottom: top } : { left, top, bottom };
+}
 
 export function Tooltip({ root }: { readonly root: RefObject<HTMLElement> }) {
   const [owner, setOwner] = useState<HTMLElement | null>(null);
@@ -27,7 +34,11 @@ export function Tooltip({ root }: { readonly root: RefObject<HTMLElement> }) {
       root.current?.addEventListener(type, show, options);
     for (const type of ['focusout', 'keydown', 'contextmenu', 'wheel', 'touchmove'])
       root.current?.addEventListener(type, hide, options);
-    root.current?.addEventListener('mouseleave', hide, { signal: stop.signal });
+    const leave = () => {
+      clearTimeout(timer);
+      setOwner((shown) => (shown?.matches(':focus') ? shown : null));
+    };
+    root.current?.addEventListener('mouseleave', leave, { signal: stop.signal });
     return () => {
       stop.abort();
       clearTimeout(timer);
@@ -35,7 +46,7 @@ export function Tooltip({ root }: { readonly root: RefObject<HTMLElement> }) {
   }, []);
   useLayoutEffect(() => {
     if (!ref.current || !owner) return;
-    if (owner.checkVisibility()) placeAt(ref.current, owner.getBoundingClientRect());
+    if (owner.checkVisibility()) placeAt(ref.current, anchorOf(owner));
     else setOwner(null);
   });
   return owner ? (

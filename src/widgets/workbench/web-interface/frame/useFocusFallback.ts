@@ -13,9 +13,13 @@ const FALLBACKS = [
 /** When the focused control vanishes, as a removed guest's buttons do, moves the focus to the nearest useful place. */
 export function useFocusFallback(root: RefObject<HTMLElement>, takesFocus: boolean): void {
   const last = useRef<EventTarget | null>(null);
+  /** A window that another one has replaced no longer knows the button that opened it. */
+  const opener = useRef<HTMLElement>();
   useEffect(() => {
     const remember = ({ type, target }: Event) => {
       const isInside = target instanceof Node && root.current?.contains(target);
+      if (type === 'focusin' && isInside && target instanceof HTMLElement && target.closest('.pve-workspace'))
+        opener.current = target;
       if (type === 'focusin' || !isInside) last.current = isInside ? target : null;
     };
     const stop = new AbortController();
@@ -28,8 +32,11 @@ export function useFocusFallback(root: RefObject<HTMLElement>, takesFocus: boole
     if (!takesFocus || !(lost instanceof Element) || document.activeElement !== document.body) return;
     const isUsable = (element: Element) => element.checkVisibility() && !element.closest('[inert]');
     if (isUsable(lost)) return;
-    FALLBACKS.flatMap((selector) => [...(root.current?.querySelectorAll<HTMLElement>(selector) ?? [])])
-      .find(isUsable)
+    const others = FALLBACKS.flatMap((selector) => [
+      ...(root.current?.querySelectorAll<HTMLElement>(selector) ?? []),
+    ]);
+    [opener.current, ...others]
+      .find((element) => element && isUsable(element))
       ?.focus({ preventScroll: true });
   });
 }

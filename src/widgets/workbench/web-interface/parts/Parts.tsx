@@ -112,8 +112,11 @@ function PartView({ part, ...shared }: Props & { readonly part: Part }) {
 
 export function Parts({ parts, ...shared }: Props & { readonly parts: readonly Part[] }) {
   const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
+  const [first] = parts;
+  const isFilled =
+    parts.length === 1 && (first?.kind === 'table' ? first.hidesTitle : first?.kind !== 'tiles');
   return (
-    <div class="pve-parts" ref={ref} tabIndex={tabIndex}>
+    <div class={isFilled ? 'pve-parts is-filled' : 'pve-parts'} ref={ref} tabIndex={tabIndex}>
       {parts.map((part, at) => (
         // A title may contain the uptime, so it cannot be the key.
         <PartView key={`${part.kind}:${at}`} part={part} {...shared} />
