@@ -13,8 +13,11 @@ const BUDGET_KB = {
   withFullTerminal: 482,
   lesson: 32,
   lab: 450,
-  webInterface: 70,
 };
+const WEB_INTERFACE_KB = [
+  { name: 'on its own', hasPrograms: true, budget: 70 },
+  { name: 'with what it shares with the programs', hasPrograms: false, budget: 93 },
+];
 /** Pages, style sheets and scripts up to the first command. */
 const REQUESTS = { terminal: 32, lab: 46 };
 
@@ -73,14 +76,15 @@ test('the terminal page stays within its budgets', async ({ page, network }) => 
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.withFullTerminal);
 });
 
-test('the web interface loads on demand, within its budget', async ({ page }) => {
-  await page.goto('/sandbox/', { waitUntil: 'networkidle' });
-  const kilobytes = (await weighWebInterface(page)) / 1000;
-  test.info().annotations.push({ type: 'kB', description: String(kilobytes) });
-  // Less would mean that the page had loaded it before it was asked for.
-  expect(kilobytes).toBeGreaterThan(BUDGET_KB.webInterface / 2);
-  expect(kilobytes).toBeLessThanOrEqual(BUDGET_KB.webInterface);
-});
+for (const { name, hasPrograms, budget } of WEB_INTERFACE_KB) {
+  test(`the web interface loads on demand within its budget, ${name}`, async ({ page }) => {
+    const kilobytes = (await weighWebInterface(page, '', hasPrograms)) / 1000;
+    test.info().annotations.push({ type: 'kB', description: String(kilobytes) });
+    // Less would mean that the page had loaded it before it was asked for.
+    expect(kilobytes).toBeGreaterThan(budget / 2);
+    expect(kilobytes).toBeLessThanOrEqual(budget);
+  });
+}
 
 for (const lab of ['lab-02', 'lab-09', 'lab-10']) {
   test(`${lab} answers its first command within its budget`, async ({ page, network }) => {

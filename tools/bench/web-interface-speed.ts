@@ -1,5 +1,5 @@
 /** What the web interface downloads, and how soon it answers a click while the sandbox's clock runs. */
-import type { Browser, Page, Response } from '@playwright/test';
+import type { Page, Response } from '@playwright/test';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { clickOn, PATIENT, timeRounds } from './interaction-speed.ts';
 import { weightOf } from './page-weights.ts';
@@ -11,57 +11,77 @@ const FIRST_ID = 1000;
 /** Pages, a long grid, a drop-down, a wizard and a request. */
 const CLICKS = [
   ...['tree:qemu/100', 'page:hardware', 'page:replication', 'row:100-0', 'button:replication.schedule'],
-  ...['page:summary', 'menu:more', 'tree:node/PMX1', 'page:network', 'page:summary'],
-  ...['tree:datacenter', 'page:search', 'page:ha', 'page:summary', 'button:guest.create-vm', 'close'],
+  ...['page:summary', 'menu:more', 'tree:datacenter', 'page:search', 'page:ha', 'page:summary'],
+  ...['tree:node/PMX1', 'page:network', 'page:summary', 'button:guest.create-vm', 'close'],
 ];
 
 const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`).first();
 
-/** Opens the first node's tab. Returns the gzipped bytes of the scripts and styles that this downloads. */
-export async function weighWebInterface(page: Page): Promise<number> {
-  const responses: Response[] = [];
-  const collect = (response: Response) => responses.push(response);
-  page.on('response', collect);
+async function openSandbox(page: Page, address: string): Promise<void> {
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto(address, { waitUntil: 'networkidle' });
+}
+
+async function enter(page: Page, line: string, lastOutput: string): Promise<void> {
+  const field = page.locator('.term-entry input');
+  await field.fill(line);
+  await field.press('Enter');
+  await page.locator('.term-panel', { hasText: lastOutput }).waitFor({ timeout: 600_000 });
+}
+
+async function openInterface(page: Page): Promise<void> {
   await control(page, 'tab:PMX1').click();
   await page.getByRole('tree').waitFor(PATIENT);
-  page.off('response', collect);
+}
+
+/**
+ * The gzipped bytes that the first node's tab downloads in the German sandbox. The interface shares parts of the
+ * simulator with the terminal's programs: `hasPrograms` loads those first, as a lab does while it is idle.
+ */
+export async function weighWebInterface(page: Page, base: string, hasPrograms: boolean): Promise<number> {
+  await openSandbox(page, `${base}/sandbox/`);
+  if (hasPrograms) await enter(page, 'help --all > /dev/null; echo "loaded $?"', 'loaded 0');
+  const responses: Response[] = [];
+  page.on('response', (response) => responses.push(response));
+  await openInterface(page);
   const { jsBytes, cssBytes } = await weightOf(page.url(), responses);
   return jsBytes + cssBytes;
 }
 
-/** They run, because a running guest has figures that change with the clock. */
+/** They are started, because a running guest has figures that change with the clock. */
 async function addGuests(page: Page, count: number): Promise<void> {
-  const field = page.locator('.term-entry input');
   const ids = `$(seq ${FIRST_ID} ${FIRST_ID + count - 1})`;
+  const loop = `for id in ${ids}; do qm create $id --memory 16 && qm start $id; done`;
   await page.getByLabel('Speed', { exact: true }).selectOption('60');
-  await field.fill(
-    `for id in ${ids}; do qm create $id --memory 16 && qm start $id; done; echo $(qm list | grep -c running) guests`,
-  );
-  await field.press('Enter');
-  await page.locator('.term-panel', { hasText: `${count + 1} guests` }).waitFor({ timeout: 600_000 });
+  await enter(page, `${loop}; echo $(qm list | grep -c ' VM ') added`, `${count} added`);
 }
 
 async function useInterface(page: Page): Promise<void> {
   for (const name of CLICKS) await clickOn(page, control(page, name));
 }
 
-async function measure(browser: Browser, base: string, guests: number) {
-  const page = await browser.newPage(LAPTOP);
-  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await page.goto(`${base}/en/sandbox/`, { waitUntil: 'networkidle' });
+async function timeClicks(page: Page, base: string, guests: number) {
+  await openSandbox(page, `${base}/en/sandbox/`);
   if (guests > GUESTS.few) await addGuests(page, guests - GUESTS.few);
-  const bytes = await weighWebInterface(page);
+  await openInterface(page);
   await page.getByLabel('Speed', { exact: true }).selectOption('10');
-  const speed = await timeRounds(page, CLICKS.length, useInterface);
-  await page.close();
-  return { bytes, speed: { guests, ...speed } };
+  return { guests, ...(await timeRounds(page, CLICKS.length, useInterface)) };
 }
 
 /** Served at `base`. */
 export function measureWebInterface(base: string) {
   return withBrowser(async (browser) => {
-    const few = await measure(browser, base, GUESTS.few);
-    const many = await measure(browser, base, GUESTS.many);
-    return { bytes: few.bytes, clicks: [few.speed, many.speed] };
+    const inNewPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {
+      const page = await browser.newPage(LAPTOP);
+      return measure(page).finally(() => page.close());
+    };
+    return {
+      ownBytes: await inNewPage((page) => weighWebInterface(page, base, true)),
+      withSharedBytes: await inNewPage((page) => weighWebInterface(page, base, false)),
+      clicks: [
+        await inNewPage((page) => timeClicks(page, base, GUESTS.few)),
+        await inNewPage((page) => timeClicks(page, base, GUESTS.many)),
+      ],
+    };
   });
 }
