@@ -60,8 +60,10 @@ function* playClick(stage: ClickStage, move: ClickMove, options: RunOptions): Cl
     }
     const isCopy = gesture.kind === 'submit' && stage.browser.copied !== undefined;
     const { dialog, error } = tabOf(stage.browser, click.host);
-    // An error window is a result, as a command that fails is.
-    if (error !== undefined || (isCopy && dialog === tabOf(before, click.host).dialog)) return undefined;
+    const earlier = tabOf(before, click.host);
+    // A new error window is a result, as a command that fails is.
+    const hasFailed = error !== undefined && earlier.error === undefined;
+    if (hasFailed || (isCopy && dialog === earlier.dialog)) return undefined;
   }
   return { kind: 'check', reasons: [`${line} (${last})`] };
 }
