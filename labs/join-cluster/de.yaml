@@ -1,6 +1,6 @@
 title: Cluster erstellen und beitreten
 intro: Sie verbinden zwei Nodes zu einem Cluster mit zwei getrennten Corosync-Netzen.
-onHardware: Befehle und Dialoge sind dieselben. Prüfen Sie vorher Uhrzeit, Hostnamen und Latenz (unter 5 ms). Geben Sie jedem Corosync-Netz eigene Ports und einen eigenen Switch.
+onHardware: Befehle und Dialoge sind dieselben. Prüfen Sie vorher Uhrzeit, Hostnamen und Latenz (unter 5 ms). Geben Sie jedem Corosync-Netz eigene Ports und einen eigenen Switch.
 steps:
   create:
     title: Cluster anlegen

@@ -1,6 +1,6 @@
 title: Create and join a cluster
 intro: Join two standalone nodes into a cluster with two separate Corosync networks.
-onHardware: The commands and dialogs are the same. Check clocks, host names and latency (below 5 ms) first. Give each Corosync network its own ports and switch.
+onHardware: The commands and dialogs are the same. Check clocks, host names and latency (below 5 ms) first. Give each Corosync network its own ports and switch.
 steps:
   create:
     title: Create the cluster

@@ -37,7 +37,7 @@ steps:
     warnings:
       too-early: For this failover, PMX2 must stay off and the other two nodes on. Reset the step and let time run.
     hints:
-      - The HA status (`ha-manager status`) shows the progress. HA takes 120 to 150 s, or longer if the master failed. Then the VM boots.
+      - The HA status (`ha-manager status`) shows the progress. HA takes 120 to 150 s, or longer if the master failed. Then the VM boots.
       - "`explain` prints the downtime at the end of its output."
     questions:
       downtime:

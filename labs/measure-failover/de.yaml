@@ -44,7 +44,7 @@ steps:
       failover: VM 100 wurde migriert, es gibt also keinen Failover zu messen. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
       wrong-node: Sie haben PMX2 ausgeschaltet, VM 100 lief aber auf PMX1. Setzen Sie den Schritt zurück und trennen Sie PMX1 vom Strom.
     hints:
-      - Die erste Messung finden Sie im erledigten Schritt 1. MTTF = MTTR · A / (1 − A); ein Tag hat 86.400 s.
+      - Die erste Messung finden Sie im erledigten Schritt 1. MTTF = MTTR · A / (1 − A); ein Tag hat 86.400 s.
       - "`explain` zeigt den letzten Ausfall, `explain 2` den davor."
     questions:
       downtime:

@@ -44,7 +44,7 @@ steps:
       failover: VM 100 was migrated, so there is no failover to measure. Reset the step and cut the power to PMX1.
       wrong-node: You have powered off PMX2, but VM 100 was running on PMX1. Reset the step and cut the power to PMX1.
     hints:
-      - Your first measurement is listed under the completed step 1. MTTF = MTTR · A / (1 − A); a day has 86,400 s.
+      - Your first measurement is listed under the completed step 1. MTTF = MTTR · A / (1 − A); a day has 86,400 s.
       - "`explain` shows the latest outage, `explain 2` the one before."
     questions:
       downtime:

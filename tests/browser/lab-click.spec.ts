@@ -38,6 +38,9 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page }) =
 
   await page.reload();
   await expect(button('Click')).toHaveAttribute('aria-pressed', 'true', PATIENT);
+  await button('Show solution').click();
+  await expect(guide.locator('.click-path')).toContainText('Link 1: 10.10.20.12');
+  await button('Back to my attempt').click();
   await button('Do it for me').click();
   await expect(page.getByRole('dialog', { name: 'Cluster Join', exact: true })).toBeVisible(PATIENT);
   await expect(button('Stop')).toBeFocused();
@@ -49,6 +52,6 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page }) =
   await page.keyboard.type('touch /etc/pve/probe.txt\n');
   await guide.getByRole('radio', { name: 'Yes' }).check(PATIENT);
   await page.keyboard.press('Enter');
-  await expect(guide).toContainText('Finished with help (hints: 1, solutions shown: 1)');
+  await expect(guide).toContainText('Finished with help (hints: 1, solutions shown: 2)');
   expect(complaints).toEqual([]);
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { tabOf } from '../../../src/course/clicks/browser.ts';
 import { labStatus, withLabEvent } from '../../../src/course/exercise/credit.ts';
 import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
+import { hintsOf } from '../../../src/widgets/activities/lab/click/ClickMode.tsx';
 import { openClickLab } from './click-learner.ts';
 
 const CLUSTER = { host: 'PMX1', resource: 'datacenter', page: 'cluster', action: 'cluster.create' } as const;
@@ -41,6 +42,24 @@ describe('the tab in front', () => {
     learner.make({ kind: 'tab', host: 'PMX1' });
     learner.guide.predict('refuses');
     expect(learner.browser().front).toBe('PMX2');
+  });
+});
+
+describe('the hints', () => {
+  async function firstHints(id: string) {
+    const { guide, scene, clicks } = await openClickLab(id);
+    const [step] = guide.lab.steps;
+    return { written: step.hints, shown: hintsOf(step, { lang: 'en', guide, scene, clicks }) };
+  }
+
+  it('end with the full click path instead of the command', async () => {
+    const { written, shown } = await firstHints('LAB-01');
+    expect(shown).toMatchObject([written[0], { props: { detail: 'all' } }]);
+  });
+
+  it('stay as they are in a step that has only Shell moves', async () => {
+    const { written, shown } = await firstHints('LAB-08');
+    expect(shown).toEqual(written);
   });
 });
 

@@ -35,7 +35,7 @@ describe('the guide of a lab', () => {
   it('explains a near miss and accepts any way to the goal', async () => {
     const learner = await openLab(joinCluster);
     learner.type('PMX1', 'pvecm create mein-cluster');
-    expect(learner.warnings()).toEqual([expect.stringContaining('other links')]);
+    expect(learner.warnings()).toEqual([expect.stringContaining('does not have these two links')]);
     learner.guide.resetStep();
     expect(missing(learner)).toEqual(['cluster', 'links']);
     learner.type('PMX1', CREATE);
