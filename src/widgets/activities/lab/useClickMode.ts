@@ -17,6 +17,7 @@ export function useClickMode({ guide, scene }: GuideProps): ClickMode | undefine
       setMode({ ...loaded, clicks: new loaded.ClickGuide(guide, scene, deskOf(scene, [])) }),
     );
   }, [isChosen]);
+  useEffect(() => (isChosen ? mode?.keepTaskInView() : undefined), [isChosen, mode]);
   useEffect(() => (isChosen ? mode?.clicks.begin() : undefined), [isChosen, mode]);
   return isChosen ? mode : undefined;
 }

@@ -16,6 +16,9 @@ import { clickTexts } from './texts.ts';
 
 export { ClickGuide } from './click-guide.ts';
 
+/** A smaller change of the guide's height comes from the small picture, and must not scroll it. */
+const SHRUNK_SHARE = 2 / 3;
+
 interface Props extends GuideProps {
   readonly clicks: ClickGuide;
 }
@@ -50,6 +53,19 @@ function OpenButton({ lang, clicks }: Props) {
 }
 
 const revealTask = (element: Element | null) => reveal(element?.closest('.lab-task') ?? null);
+
+/** On a narrow screen, the guide shrinks to a few lines when the web interface comes to the front. */
+export function keepTaskInView(): () => void {
+  const pane = document.querySelector('[data-pane="guide"]');
+  let before = pane?.clientHeight ?? 0;
+  const observer = new ResizeObserver(() => {
+    const height = pane?.clientHeight ?? 0;
+    if (height < before * SHRUNK_SHARE) reveal(pane?.querySelector('.lab-task') ?? null);
+    before = height;
+  });
+  if (pane) observer.observe(pane);
+  return () => observer.disconnect();
+}
 
 /** Where the step is done. This costs no hint. */
 export function Where({ step, ...props }: Props & { readonly step: Step }) {
