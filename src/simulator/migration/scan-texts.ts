@@ -43,7 +43,7 @@ function reasonText({ noun }: GuestKind, problem: VolumeProblem): string {
   }
 }
 
-export function problemText(kind: GuestKind, problem: ScanProblem): string {
+function problemText(kind: GuestKind, problem: ScanProblem): string {
   const { rule, volume } = problem;
   const reason = reasonText(kind, problem);
   if (kind.noun === 'CT') return `can't migrate local volume '${volume}': ${reason}`;

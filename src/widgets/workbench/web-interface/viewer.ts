@@ -1,7 +1,7 @@
-import { isAtLeast, type Viewer } from '../../../course/clicks/action.ts';
+import type { Viewer } from '../../../course/clicks/action.ts';
 import { breakDown, logStamp, timezoneOf } from '../../../simulator/os/wall-clock.ts';
 
-export { isAtLeast, type Viewer };
+export type { Viewer };
 
 /** `Nov 22 10:31:00` on the clock of the host that is looked at, of seconds since 1970. */
 export function momentText({ world, host }: Viewer, seconds: number): string {

@@ -51,12 +51,7 @@ describe('a session of a lesson', () => {
       );
     expect(paths('en')).toEqual([
       [],
-      [
-        [
-          'Datacenter → Replication → Add (CT/VM ID: 100; Target: PMX2; Schedule: */5) → Create',
-          true,
-        ],
-      ],
+      [['Datacenter → Replication → Add (CT/VM ID: 100; Target: PMX2; Schedule: */5) → Create', true]],
       [['PMX1 → Replication', false]],
       [],
       [],

@@ -5,7 +5,7 @@ import type { Field, Option, Values } from '../../form.ts';
 export const LINK_NAMES: readonly string[] = Array.from({ length: 8 }, (_, number) => `link${number}`);
 
 /** Sorted by interface, so the first is often not the management address. */
-export function addressOptions({ world, host }: Pick<Viewer, 'world' | 'host'>): Option[] {
+function addressOptions({ world, host }: Pick<Viewer, 'world' | 'host'>): Option[] {
   return (world.hardware.hosts[host]?.nics ?? [])
     .filter(({ address }) => address !== '')
     .map(({ name, bridge = name, address }) => ({ value: address, label: `${address} (${bridge})`, bridge }))

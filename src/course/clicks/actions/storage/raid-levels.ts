@@ -1,6 +1,6 @@
 /** The RAID levels of Create: ZFS, as vdevs of `zpool create` and back. */
 
-export const LEAST_DISKS: Readonly<Record<string, number>> = {
+const LEAST_DISKS: Readonly<Record<string, number>> = {
   single: 1,
   mirror: 2,
   raid10: 4,
