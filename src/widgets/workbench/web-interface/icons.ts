@@ -17,13 +17,10 @@ import {
   File,
   Folder,
   Globe,
-  Grid3x3,
   HardDrive,
   HeartPulse,
   History,
-  Key,
   LayoutGrid,
-  LifeBuoy,
   List,
   LockOpen,
   type LucideIcon,
@@ -48,7 +45,6 @@ import {
   Undo2,
   User,
   X,
-  Zap,
 } from 'lucide-preact';
 import type { Label, LabelText } from '../../../course/clicks/labels.ts';
 import type { PageId } from '../../../course/clicks/menus.ts';
@@ -78,7 +74,7 @@ const PAGE_ICONS: Partial<Readonly<Record<PageId, LucideIcon>>> = {
   permissions: LockOpen,
   users: User,
   tokens: User,
-  factors: Key,
+  factors: LockOpen,
   groups: User,
   pools: Tags,
   roles: User,
@@ -86,7 +82,7 @@ const PAGE_ICONS: Partial<Readonly<Record<PageId, LucideIcon>>> = {
   ha: HeartPulse,
   'ha-groups': LayoutGrid,
   'ha-rules': Settings,
-  fencing: Zap,
+  fencing: Power,
   sdn: Network,
   acme: Award,
   firewall: Shield,
@@ -112,7 +108,7 @@ const PAGE_ICONS: Partial<Readonly<Record<PageId, LucideIcon>>> = {
   monitor: Eye,
   osd: HardDrive,
   cephfs: Folder,
-  subscription: LifeBuoy,
+  subscription: MessagesSquare,
   console: Terminal,
   hardware: Monitor,
   'cloud-init': Cloud,
@@ -123,7 +119,7 @@ const PAGE_ICONS: Partial<Readonly<Record<PageId, LucideIcon>>> = {
   'ct-volumes': HardDrive,
   'iso-images': Disc,
   'ct-templates': File,
-  members: Grid3x3,
+  members: LayoutGrid,
 };
 
 export function pageIcon(page: PageId): LucideIcon {
@@ -140,7 +136,7 @@ const BUTTON_ICONS: readonly (readonly [Label, LucideIcon])[] = [
   ['remove', X],
   ['clone', Copy],
   ['convertToTemplate', File],
-  ['reset', Zap],
+  ['reset', Power],
   ['page.shell', Terminal],
   ['page.console', Terminal],
   ['help', CircleQuestionMark],

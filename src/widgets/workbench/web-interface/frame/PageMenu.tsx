@@ -1,5 +1,5 @@
 /** The menu of the selected resource. A group is folded at first if none of its entries is simulated. */
-import { ChevronDown, ChevronRight } from 'lucide-preact';
+import { ChevronDown } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/clicks/browser.ts';
 import type { PageId } from '../../../../course/clicks/menus.ts';
@@ -87,7 +87,7 @@ export function PageMenu({ label, items, page, pageId }: Props) {
             {text(`page.${id}`)}
             {isGroup ? (
               <span class="pve-fold">
-                <Icon shape={isOpen(id) ? ChevronDown : ChevronRight} />
+                <Icon shape={ChevronDown} />
               </span>
             ) : null}
           </button>

@@ -1,5 +1,5 @@
 /** A grid with one selected row. The grid itself has the focus, so that rows can come and go. */
-import { ChevronRight } from 'lucide-preact';
+import { ChevronDown } from 'lucide-preact';
 import { useId } from 'preact/hooks';
 import { controlOf } from '../../../../course/clicks/browser.ts';
 import { useControls } from '../controls.ts';
@@ -106,7 +106,7 @@ export function Grid({ table, selected, onSelect }: Props) {
                 <td key={column} class={classOf(column)}>
                   {row.upid !== undefined && column === 0 ? (
                     <span class="pve-open" data-tip={text('taskViewer')}>
-                      <Icon shape={ChevronRight} />
+                      <Icon shape={ChevronDown} />
                     </span>
                   ) : null}
                   <CellView cell={cell} />

@@ -1,5 +1,5 @@
 /** The resource tree. It has the focus itself and names its selected entry, so that entries can come and go. */
-import { ChevronDown, ChevronRight } from 'lucide-preact';
+import { ChevronDown } from 'lucide-preact';
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/clicks/browser.ts';
 import { DATACENTER } from '../../../../course/clicks/menus.ts';
@@ -38,15 +38,13 @@ function useTyping(): (event: KeyboardEvent) => string | undefined {
 
 const controlFor = ({ id }: TreeItem) => controlOf({ kind: 'tree', resource: resourceOf(id) });
 
-function Entry({ item, isFolded }: { readonly item: TreeItem; readonly isFolded: boolean }) {
+function Entry({ item }: { readonly item: TreeItem }) {
   const { text } = useControls();
   const { kind, label, mark, used, hasChildren } = item;
   const share = used === undefined ? undefined : `${Math.round(100 * used)}%`;
   const render = () => (
     <>
-      <span class="pve-fold">
-        {hasChildren ? <Icon shape={isFolded ? ChevronRight : ChevronDown} /> : null}
-      </span>
+      <span class="pve-fold">{hasChildren ? <Icon shape={ChevronDown} /> : null}</span>
       <span class="pve-symbol" data-mark={mark}>
         <Icon shape={ITEM_ICONS[kind]} />
         {mark && mark !== 'stopped' && mark !== 'available' ? <MarkSign mark={mark} /> : null}
@@ -56,7 +54,7 @@ function Entry({ item, isFolded }: { readonly item: TreeItem; readonly isFolded:
       {mark ? <span class="sr-only"> {text(`mark.${mark}`)}</span> : null}
     </>
   );
-  return useMemo(render, [kind, label, mark, share, hasChildren, isFolded, text]);
+  return useMemo(render, [kind, label, mark, share, hasChildren, text]);
 }
 
 export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
@@ -145,7 +143,7 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
             openMenu(event, { left: event.clientX, top: event.clientY, bottom: event.clientY });
           }}
         >
-          <Entry item={item} isFolded={folded.has(item.id)} />
+          <Entry item={item} />
         </div>
       ))}
     </div>
