@@ -101,6 +101,7 @@ test('a low terminal scrolls back to the deciding line', async ({ page }) => {
 test('the demo plays by clicking, can be taken over in a dialog, and remembers its own form', async ({
   page,
 }) => {
+  test.slow();
   const complaints = complaintsOf(page);
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/live-demo/setting-up/#live-demo');

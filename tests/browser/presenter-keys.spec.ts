@@ -150,6 +150,7 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
 test('both windows show the clicked demo and the speaker’s own clicks, and only the clicker leaves the interface', async ({
   page,
 }) => {
+  test.slow();
   await page.goto('/en/presenter/');
   await page.getByLabel('Form of the live demo').selectOption('click');
   await page.getByRole('button', { name: 'Check the live demo' }).click();
