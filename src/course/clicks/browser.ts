@@ -28,6 +28,8 @@ export interface NodeTab extends Target {
   readonly sent?: { readonly number: number; readonly action: string } | undefined;
   /** The task whose viewer is open. */
   readonly task?: string | undefined;
+  /** The dialog behind that task. It opens again if the task fails. */
+  readonly retry?: { readonly number: number; readonly dialog: OpenDialog } | undefined;
   /** The text of an error window. */
   readonly error?: string | undefined;
 }

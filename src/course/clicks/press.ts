@@ -77,6 +77,11 @@ function submit(viewer: Viewer, { dialog, sent }: NodeTab): Change {
   return send(shown.action, shown.context, values);
 }
 
+function closeTask({ world }: Viewer, { retry, dialog }: NodeTab): Change {
+  const hasFailed = retry && findRequest(world, retry.number)?.exitCode;
+  return { tab: { task: undefined, retry: undefined, dialog: hasFailed ? retry.dialog : dialog } };
+}
+
 function changeOf(viewer: Viewer, tab: NodeTab, gesture: Exclude<Gesture, { kind: 'tab' }>): Change {
   const { dialog } = tab;
   const inDialog = (change: Partial<OpenDialog>): Change => ({
@@ -110,7 +115,9 @@ function changeOf(viewer: Viewer, tab: NodeTab, gesture: Exclude<Gesture, { kind
       return submit(viewer, tab);
     case 'close':
       if (tab.error !== undefined) return { tab: { error: undefined } };
-      return { tab: tab.task === undefined ? { dialog: undefined, sent: undefined } : { task: undefined } };
+      return tab.task === undefined
+        ? { tab: { dialog: undefined, sent: undefined } }
+        : closeTask(viewer, tab);
   }
 }
 
@@ -147,6 +154,15 @@ function refused(viewer: Viewer, dialog: OpenDialog, error: string): OpenDialog 
   return { ...showing(dialog, atFields[0]?.field), refusals };
 }
 
+/** What was entered, without passwords. A question that has no fields is not worth asking again. */
+function keptForRetry(viewer: Viewer, number: number, dialog: OpenDialog | undefined): NodeTab['retry'] {
+  const fields = (dialog && readDialog(viewer, dialog)?.filled?.form.fields) ?? [];
+  if (!dialog || fields.length === 0) return undefined;
+  const isSecret = (name: string) => fields.some((field) => field.name === name && field.kind === 'secret');
+  const entered = Object.entries(dialog.entered).filter(([name]) => !isSecret(name));
+  return { number, dialog: { ...dialog, entered: Object.fromEntries(entered) } };
+}
+
 function answered(viewer: Viewer, { sent, dialog }: NodeTab): Partial<NodeTab> | undefined {
   const { world, host } = viewer;
   if (!isAnswering(world, host)) return sent && { sent: undefined, dialog: undefined };
@@ -154,8 +170,12 @@ function answered(viewer: Viewer, { sent, dialog }: NodeTab): Partial<NodeTab> |
   if (!sent || !request || (request.upid === undefined && request.exitCode === undefined)) return undefined;
   const done = { sent: undefined, dialog: undefined };
   const error = requestError(world, request);
-  if (request.upid !== undefined)
-    return findAction(sent.action)?.showsTask || error !== undefined ? { ...done, task: request.upid } : done;
+  if (request.upid !== undefined) {
+    const showsTask = findAction(sent.action)?.showsTask || error !== undefined;
+    return showsTask
+      ? { ...done, task: request.upid, retry: keptForRetry(viewer, sent.number, dialog) }
+      : done;
+  }
   if (error === undefined) return done;
   const reopened = dialog && refused(viewer, dialog, error);
   return reopened ? { ...done, dialog: reopened } : { ...done, error };

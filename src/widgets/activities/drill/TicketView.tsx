@@ -6,6 +6,7 @@ import type { Incident } from '../../../course/drill/incident.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { inputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { drillTexts } from './texts.ts';
 import type { TicketWork } from './ticket-work.ts';
@@ -25,7 +26,9 @@ function hintsOf({ step, clues, fix }: Incident, lang: Lang): string[] {
   const commands = clues.map(({ command }) =>
     text('commandOn', { host: command.host, command: command.text }),
   );
-  return [...step.hints, text('hintCommands', { commands: commands.join(', ') }), fix];
+  const list = new Intl.ListFormat(lang).format(commands);
+  const repair = inputMode.value === 'click' ? `${fix} ${text('hintShell')}` : fix;
+  return [...step.hints, text('hintCommands', { commands: list }), repair];
 }
 
 function scrollTo(element: Element | null): void {

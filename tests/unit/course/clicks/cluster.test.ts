@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { fillForm } from '../../../../src/course/clicks/action.ts';
 import { createCluster } from '../../../../src/course/clicks/actions/cluster/create.ts';
 import { joinCluster, showJoinInformation } from '../../../../src/course/clicks/actions/cluster/join.ts';
+import { makeGesture } from '../../../../src/course/clicks/make-gesture.ts';
 import { configuredNodes } from '../../../../src/shell/api/cluster-config.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
 
@@ -65,10 +66,12 @@ describe('joining by clicking', () => {
       expect(fill({ information }).problems.information).toMatch(/valid encoded Cluster Information/);
   });
 
-  test('a wrong password fails the task, and the node can try again', async () => {
+  test('a wrong password fails the task, and the dialog comes back without it', async () => {
     const { clicker } = await beforeJoin();
     clicker.clickThrough(`${JOIN}\n@ answer "password" reboot`);
     expect(clicker.error()).toContain('401 authentication failure');
+    makeGesture(clicker.stage, { kind: 'close' });
+    expect(Object.keys(clicker.tab().dialog.entered)).toEqual(['information', 'link0', 'link1']);
     clicker.clickThrough(`${JOIN}\n@ answer "password" proxmox`);
     expect(configuredNodes(clicker.stage.world, 'PMX1')).toHaveLength(2);
   });

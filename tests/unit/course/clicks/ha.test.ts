@@ -80,6 +80,7 @@ describe('HA resources by clicking', () => {
     expect(form.notes.map(({ text }) => text)).toEqual([
       expect.stringMatching(/^Disabling the resource/),
       expect.stringMatching(/^At least three quorum votes/),
+      expect.stringMatching(/does not count the QDevice/),
     ]);
     expect(Object.keys(problems)).toEqual(['guest', 'max_restart']);
   });

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { fillForm } from '../../../../src/course/clicks/action.ts';
+import { findAction } from '../../../../src/course/clicks/actions/index.ts';
 import type { Gesture } from '../../../../src/course/clicks/browser.ts';
 import { makeGesture } from '../../../../src/course/clicks/make-gesture.ts';
 import { openClicker } from './clicker.ts';
@@ -64,6 +66,16 @@ describe('gestures', () => {
     type('@ fault power-off PMX1\n@ advance 1s');
     make({ kind: 'tab', host: 'PMX1' }, SUBMIT);
     expect(request()).toBeUndefined();
+  });
+
+  test('dialogs explain a directory storage, and a warning that ignores the QDevice', async () => {
+    const setup = 'PMX1# pvesm set local --content images\nPMX1# qm create 100 --scsi0 local:4';
+    const { context } = await openClicker({ cluster: 'pair-qdevice' }, setup);
+    const form = (id, resource) => fillForm(findAction(id), context({ resource }), {}).form;
+    expect(form('snapshot.take', 'qemu/100').notes[0].text).toMatch(/^local:100\/.* has no snapshots/);
+    const storage = form('guest.create-vm', 'datacenter').fields.find(({ name }) => name === 'storage');
+    expect(storage.hint).toMatch(/cannot be replicated/);
+    expect(form('ha.add', 'datacenter').notes.at(-1).text).toMatch(/does not count the QDevice/);
   });
 
   test('a click path starts from whatever is open', async () => {

@@ -12,7 +12,9 @@ const NAME_LENGTH_MAX = 15;
 function nameProblem(name: string, text: LabelText): string | undefined {
   if (name.length > NAME_LENGTH_MAX) return text('tooLong', { maximum: NAME_LENGTH_MAX });
   const isValid = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/i.test(name);
-  return isValid ? undefined : 'invalid format - value does not look like a valid node name';
+  return isValid
+    ? undefined
+    : `invalid format - value does not look like a valid node name (${text('nameCharacters')})`;
 }
 
 export const createCluster: Action = {

@@ -9,6 +9,7 @@ import {
   bridgeChoice,
   choice,
   count,
+  diskStorageChoice,
   fileOptions,
   labelled,
   onRight,
@@ -152,7 +153,7 @@ export const createCt: Action = {
       [
         [text('general'), generalTab(context, values)],
         [text('template'), templateTab(there, values)],
-        [text('page.disks'), [storageChoice(there, 'storage', 'rootdir'), sizeField(there, '8')]],
+        [text('page.disks'), [diskStorageChoice(there, 'rootdir', values.storage), sizeField(there, '8')]],
         ['CPU', [count('cores', text('cores'), '1', 1, 8192)]],
         [text('memory'), memory],
         [text('page.network'), networkTab(there, values)],

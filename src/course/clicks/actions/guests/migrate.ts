@@ -84,7 +84,8 @@ function preconditions(context: Context, target: string, isForced: boolean): Not
   if (storages !== '') notes.push({ mark: 'error', text: text('storageNotOnTarget', { storages }) });
   if (names !== '' && isForced) notes.push({ mark: 'warning', text: text('forcedResources', { names }) });
   if (names !== '' && !isForced) notes.push({ mark: 'error', text: text('localResources', { names }) });
-  if (hasCdrom) notes.push({ mark: 'error', text: text('localCdrom') });
+  if (hasCdrom)
+    notes.push({ mark: 'error', text: text('localCdrom') }, { mark: 'info', text: text('ejectFirst') });
   for (const { volume, sizeBytes } of disks)
     notes.push({ mark: 'warning', text: text('localDisk', { volume, size: `(${bytesText(sizeBytes)})` }) });
   return isHaManaged(context) ? [...notes, ...affinityNotes(context, target)] : notes;

@@ -65,6 +65,18 @@ export function storageChoice({ resources, node, text }: Context, name: string, 
   return choice(name, text('storage'), optionsFor(storages.sort()));
 }
 
+export function isDirectory({ resources }: Context, storage: string | undefined): boolean {
+  return resources.some(
+    (row) => row.type === 'storage' && row.storage === storage && row.plugintype === 'dir',
+  );
+}
+
+/** For a new guest's disk. As in Proxmox VE, the first storage is preselected, which is seldom the ZFS pool. */
+export function diskStorageChoice(context: Context, content: string, chosen: string | undefined): Choice {
+  const hint = isDirectory(context, chosen) ? context.text('rawInDirectory') : undefined;
+  return { ...storageChoice(context, 'storage', content), hint };
+}
+
 /** ISO images or container templates. As in Proxmox VE, none is preselected. */
 export function fileOptions({ world, node }: Context, storage: string, content: string): Option[] {
   const usable = usableStorage(world, node, storage);

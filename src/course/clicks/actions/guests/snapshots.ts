@@ -1,6 +1,8 @@
 /** Take Snapshot, Rollback and Remove. A row's id is the snapshot's name. */
+import { attachedDisks } from '../../../../simulator/guests/disks.ts';
+import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import { type Action, type Context, confirmation } from '../../action.ts';
-import type { Field } from '../../form.ts';
+import type { Field, Note } from '../../form.ts';
 import {
   guestRequest,
   guestTitle,
@@ -11,7 +13,13 @@ import {
   selectedId,
   selectedKind,
 } from './guest.ts';
-import { toggle } from './selectors.ts';
+import { isDirectory, toggle } from './selectors.ts';
+
+function obstacles(context: Context): Note[] {
+  return attachedDisks(selectedFile(context).config)
+    .filter(({ volume }) => isDirectory(context, storageOf(volume)))
+    .map(({ volume }) => ({ mark: 'warning', text: `${volume}: ${context.text('rawInDirectory')}` }));
+}
 
 export const takeSnapshot: Action = {
   id: 'snapshot.take',
@@ -36,6 +44,7 @@ export const takeSnapshot: Action = {
         ...(noun === 'VM' && isRunning(context) ? [memory] : []),
         { kind: 'lines', name: 'description', label: text('description'), initial: '' },
       ],
+      notes: obstacles(context),
       submit: text('takeSnapshot'),
     };
   },

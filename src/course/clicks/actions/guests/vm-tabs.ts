@@ -7,6 +7,7 @@ import {
   bridgeChoice,
   choice,
   count,
+  diskStorageChoice,
   labelled,
   onRight,
   storageChoice,
@@ -118,7 +119,7 @@ export function disksTab(context: Context, values: Values): Field[] {
   return [
     disk,
     { ...choice('bus', text('busDevice'), labelled(BUSES)), initial: firstBus },
-    storageChoice(context, 'storage', 'images'),
+    diskStorageChoice(context, 'images', values.storage),
     sizeField(context, '32'),
     unsimulated('format', text('format'), `${text('rawImage')} (raw)`),
     ...onRight(

@@ -1,5 +1,5 @@
 /** HA resources: Add, Edit and Remove, and a guest's "Manage HA". */
-import { configuredNodes } from '../../../../shell/api/cluster-config.ts';
+import { configuredNodes, corosyncConfig } from '../../../../shell/api/cluster-config.ts';
 import { type HaResourceRow, haResourceRows } from '../../../../shell/api/ha.ts';
 import { groupSections } from '../../../../shell/api/ha-rules.ts';
 import type { Request, ShellWorld } from '../../../../shell/types.ts';
@@ -36,10 +36,12 @@ function settingsOf(row: HaResourceRow | undefined): Values {
 }
 
 /** Like the real dialog, it counts only the votes of nodes, so a QDevice does not end the hint. */
-function notesOf({ world, host }: Context, state: string | undefined): Note[] {
+function notesOf({ world, host, text }: Context, state: string | undefined): Note[] {
   const votes = configuredNodes(world, host).reduce((sum, node) => sum + node.votes, 0);
   const hints = [...(state === 'disabled' ? [DISABLING] : []), ...(votes < ENOUGH_VOTES ? [FEW_VOTES] : [])];
-  return hints.map((text) => ({ mark: 'warning', text }));
+  const notes = hints.map((hint): Note => ({ mark: 'warning', text: hint }));
+  const isMisleading = votes < ENOUGH_VOTES && corosyncConfig(world, host)?.device !== undefined;
+  return isMisleading ? [...notes, { mark: 'info', text: text('qdeviceNotCounted') }] : notes;
 }
 
 function resourceForm(context: Context, guest: Field, row: HaResourceRow | undefined, values: Values): Form {
