@@ -8,13 +8,21 @@ import { describeMove } from '../../widgets/workbench/click-path/describe.ts';
 import { ARROW, type PathStep } from '../../widgets/workbench/click-path/step.ts';
 
 export interface ClickLine {
-  readonly host: string;
+  /** The browser tab, unless the path begins with that node. */
+  readonly host: string | undefined;
   /** The entries of the tree and the menu, and the button. */
   readonly where: string;
   /** The dialog's values and its button, or what the page does not show. */
   readonly rest: string;
-  /** It opens a dialog or sends a request, and does not just show a page. */
-  readonly isAction: boolean;
+  /** Its command up to the first option. Absent if the path only shows a page. */
+  readonly action: string | undefined;
+}
+
+/** Plain words only, so that they need no escaping in HTML. */
+function leadingWords({ text }: Command): string {
+  const words = text.trim().split(/\s+/);
+  const end = words.findIndex((word) => !/^[\w/][\w/.:@-]*$/.test(word));
+  return end < 0 ? words.join(' ') : [...words.slice(0, end), '…'].join(' ');
 }
 
 function restOf({ groups, submit, note }: PathStep): string {
@@ -34,6 +42,8 @@ export function clickLines(command: Command, world: ShellWorld, lang: Lang): rea
     if (move.kind !== 'click' || !step) return [];
     const { form, request } = findAction(move.click.action ?? '') ?? {};
     const where = step.crumbs.map(({ label }) => label).join(ARROW);
-    return [{ host: move.click.host, where, rest: restOf(step), isAction: Boolean(form ?? request) }];
+    const host = step.tab === undefined ? undefined : move.click.host;
+    const action = (form ?? request) ? leadingWords(move.command) : undefined;
+    return [{ host, where, rest: restOf(step), action }];
   });
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../course/clicks/action.ts';
 import { findAction } from '../../../course/clicks/actions/index.ts';
 import { type Field, type Form, isEditable, itemsOf } from '../../../course/clicks/form.ts';
+import type { LabelText } from '../../../course/clicks/labels.ts';
 import { DATACENTER, kindOf, MENUS } from '../../../course/clicks/menus.ts';
 import type { Move } from '../../../course/clicks/path.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
@@ -44,14 +45,21 @@ export function resourceLabel({ selected, text }: Context, resource: string): st
   return name === undefined ? `${kind === 'qemu' ? 'VM' : 'CT'} ${first}` : `${first} (${name})`;
 }
 
-function crumbsOf(context: Context, { resource, page, row }: Click, action: Action | undefined): Crumb[] {
+/** The grid of replication jobs shows a job's id in two columns. */
+export function rowLabel(text: LabelText, { page, row = '' }: Click): string {
+  const [guest, job] = row.split('-');
+  return page === 'replication' ? `${text('guest')} ${guest}, ${text('job')} ${job}` : row;
+}
+
+function crumbsOf(context: Context, click: Click, action: Action | undefined): Crumb[] {
+  const { resource, page, row } = click;
   const parent = MENUS[kindOf(resource)].find(({ id }) => id === page)?.parent;
   const isInHeader = resource === DATACENTER && page === undefined && action !== undefined;
   return [
     ...(isInHeader ? [] : [{ label: resourceLabel(context, resource) }]),
     ...[parent, page].flatMap((id) => (id ? [{ label: context.text(`page.${id}`) }] : [])),
     ...(action?.section ? [{ label: context.text(action.section) }] : []),
-    ...(row === undefined ? [] : [{ label: row, isRow: true }]),
+    ...(row === undefined ? [] : [{ label: rowLabel(context.text, click), isRow: true }]),
     ...[action?.menu, action?.label].flatMap((label) => (label ? [{ label: context.text(label) }] : [])),
   ];
 }
@@ -129,7 +137,7 @@ export function describeMove(move: Move, world: ShellWorld, lang: Lang): PathSte
   const action = click.action === undefined ? undefined : findAction(click.action);
   const form = formOf(action, context, click);
   return {
-    tab: text('on', { host: click.host }),
+    tab: click.resource === `node/${click.host}` ? undefined : text('on', { host: click.host }),
     crumbs: crumbsOf(context, click, action),
     groups: form ? groupsOf(form, click, context, text) : [],
     submit: form && (form.isWizard ? `${form.tabs?.at(-1)}${ARROW}${form.submit}` : form.submit),

@@ -16,8 +16,8 @@ export interface FieldGroup {
 }
 
 export interface PathStep {
-  /** "On PMX2:" */
-  readonly tab: string;
+  /** "On PMX2:". Absent if the first crumb is that node. */
+  readonly tab: string | undefined;
   readonly crumbs: readonly Crumb[];
   readonly groups: readonly FieldGroup[];
   /** The dialog's final button, after a wizard's last tab. */

@@ -47,16 +47,28 @@ describe('a session of a lesson', () => {
     ];
     const paths = (lang) =>
       playSession({ start: 'pair-qdevice', stage: 'guests', lines }, lang).map(({ path }) =>
-        path.map(({ where, rest, isAction }) => [`${where}${rest}`.replaceAll('\u00a0', ' '), isAction]),
+        path.map(({ where, rest, action }) => [`${where}${rest}`.replaceAll('\u00a0', ' '), action]),
       );
     expect(paths('en')).toEqual([
       [],
-      [['Datacenter → Replication → Add (CT/VM ID: 100; Target: PMX2; Schedule: */5) → Create', true]],
-      [['PMX1 → Replication', false]],
+      [
+        [
+          'Datacenter → Replication → Add (CT/VM ID: 100; Target: PMX2; Schedule: */5) → Create',
+          'pvesr create-local-job 100-0 PMX2 …',
+        ],
+      ],
+      [['PMX1 → Replication', undefined]],
       [],
       [],
     ]);
-    expect(paths('de')[2]).toEqual([['PMX1 → Replizierung', false]]);
+    expect(paths('de')[2]).toEqual([['PMX1 → Replizierung', undefined]]);
+  });
+
+  it('gives no click path for a command that fails where the dialog would succeed', () => {
+    const migrate = 'PMX1# qm migrate 100 PMX2 --online';
+    const lines = [migrate, `${migrate} --with-local-disks`];
+    const steps = playSession({ start: 'pair-qdevice', stage: 'guests', lines });
+    expect(steps.map(({ path }) => path.length)).toEqual([0, 1]);
   });
 
   it('prints no control characters', () => {

@@ -26,13 +26,19 @@ describe('a written click path', () => {
 
   it('leaves out fixed defaults', () => {
     expect(written('PMX1# zpool create -o ashift=12 tank mirror nvme0n1 nvme1n1')).toEqual([
-      'On PMX1: PMX1 → Disks → ZFS → Create: ZFS Name: tank Add Storage: unticked RAID Level: Mirror Devices: /dev/nvme0n1, /dev/nvme1n1 → Create',
+      'PMX1 → Disks → ZFS → Create: ZFS Name: tank Add Storage: unticked RAID Level: Mirror Devices: /dev/nvme0n1, /dev/nvme1n1 → Create',
     ]);
   });
 
   it('keeps the value for a row that does not exist yet, even if it is the default', () => {
     expect(written('PMX1# ha-manager set vm:100 --failback 1')).toEqual([
       'On PMX1: Datacenter → HA → vm:100 → Edit Failback: ticked → OK',
+    ]);
+  });
+
+  it('names a replication job as its grid does', () => {
+    expect(written('PMX1# pvesr schedule-now 100-0')).toEqual([
+      'PMX1 → Replication → Guest 100, Job 0 → Schedule now',
     ]);
   });
 

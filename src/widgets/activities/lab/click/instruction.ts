@@ -12,7 +12,7 @@ import { faultWords } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { describeValue, resourceLabel } from '../../../workbench/click-path/describe.ts';
+import { describeValue, resourceLabel, rowLabel } from '../../../workbench/click-path/describe.ts';
 import { faultControl, WAIT_CONTROL } from '../controls.ts';
 import type { LabView } from '../guide.ts';
 import { labTexts } from '../texts.ts';
@@ -71,7 +71,7 @@ function sentenceOf(gesture: Gesture, click: Click, situation: Situation): strin
     case 'page':
       return text('page', { label: label(`page.${gesture.page}`) });
     case 'row':
-      return text('row', { label: gesture.row });
+      return text('row', { label: rowLabel(label, click) });
     case 'menu':
     case 'button': {
       const name = gesture.kind === 'menu' ? action?.menu : action?.label;
