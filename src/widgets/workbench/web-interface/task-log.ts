@@ -31,7 +31,7 @@ export function taskTable(viewer: Viewer, title: string, tasks: readonly TaskRow
     title,
     hidesTitle: true,
     head: head.map((label) => text(label)),
-    minor: [1, 3],
+    minor: [1, 2, 3],
     rows: tasks.map((task) => ({
       id: task.upid,
       upid: task.upid,
