@@ -107,7 +107,8 @@ test('the sandbox opens as the learner chose, and a node’s Shell is its termin
   await page.getByRole('button', { name: 'Click', exact: true }).click();
   await control('tree:node/PMX2').click();
   await control('page:shell').click();
-  await page.locator('.term-entry input').fill('echo $(hostname)-$((6 * 7))');
+  await expect(page.locator('.term-entry input')).toBeFocused();
+  await page.keyboard.type('echo $(hostname)-$((6 * 7))');
   await page.keyboard.press('Enter');
   await expect(log).toContainText('PMX2-42');
   await expectPanesInViewport(page, ['guide', 'web']);

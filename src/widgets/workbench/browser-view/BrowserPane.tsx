@@ -30,10 +30,18 @@ function NodeShell({ scene, front, desk, terminal }: Props) {
   return <>{terminal([node], node)}</>;
 }
 
+/** Scripts and the menu's arrow keys open the Shell without a click, and leave the focus alone. */
+function focusShell({ target, currentTarget }: MouseEvent & { readonly currentTarget: HTMLElement }): void {
+  if (!(target instanceof Element && target.closest('[data-control="page:shell"]'))) return;
+  const focus = () => currentTarget.querySelector<HTMLElement>('.term :is(input, textarea)')?.focus();
+  // A narrow interface brings the page to the front one frame later.
+  requestAnimationFrame(() => requestAnimationFrame(focus));
+}
+
 export function BrowserPane(props: Props) {
   const { lang, scene, front } = props;
   return (
-    <div data-pane="web">
+    <div data-pane="web" onClickCapture={focusShell}>
       <ErrorBoundary lang={lang}>
         <WebInterface lang={lang} scene={scene} host={front} shell={<NodeShell {...props} />} />
       </ErrorBoundary>
