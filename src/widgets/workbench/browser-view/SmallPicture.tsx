@@ -3,7 +3,7 @@
 import { type Controls, Part, PowerButton, Sign } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
 import { usePicture } from '../picture/usePicture.ts';
-import type { ClusterView, NodeItem, Summary } from '../picture/view.ts';
+import type { ClusterView, NetworkItem, NodeItem, Summary } from '../picture/view.ts';
 import { clockText } from '../scene/clock-text.ts';
 import { workbenchTexts } from '../texts.ts';
 import './small-picture.css';
@@ -40,6 +40,32 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
           </Part>
         ))}
       </div>
+    </div>
+  );
+}
+
+interface NetworkProps {
+  readonly controls: Controls;
+  readonly network: NetworkItem;
+  readonly nodes: readonly NodeItem[];
+}
+
+/** A cable appears only while it is faulty, with the name of its node. */
+function SmallNetwork({ controls, network, nodes }: NetworkProps) {
+  const faulty = network.cables.filter(({ tone }) => tone === 'failed' || tone === 'degraded');
+  const tone = network.tone === 'healthy' && faulty.length > 0 ? 'degraded' : network.tone;
+  return (
+    <div class="small-network" data-tone={tone}>
+      <Part controls={controls} item={{ ...network, tone }} class="small-link">
+        <Sign />
+        {network.label}
+      </Part>
+      {faulty.map((cable) => (
+        <Part key={cable.key} controls={controls} item={cable} class="small-link">
+          <Sign />
+          {nodes[cable.column]?.label}
+        </Part>
+      ))}
     </div>
   );
 }
@@ -89,10 +115,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, ad
                 </Part>
               ))}
               {networks.map((network) => (
-                <Part key={network.key} controls={controls} item={network} class="small-link">
-                  <Sign />
-                  {network.label}
-                </Part>
+                <SmallNetwork key={network.key} {...{ controls, network, nodes }} />
               ))}
             </div>
             {summary && !conceal ? <Counters summary={summary} /> : null}
