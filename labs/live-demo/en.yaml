@@ -3,7 +3,7 @@ steps:
   look-around:
     title: Check the prerequisites
     task: Two freshly installed nodes. Are version, clock and latency fit for a cluster?
-    done: The versions match, the clocks are synchronized, and latency is low enough for Corosync.
+    done: The versions match, the clocks are in sync, and latency is low enough for Corosync.
     notes: The two nodes do not know each other yet. Check these three things before you build any cluster. Corosync needs a latency below 5 ms.
   create:
     title: Create the cluster

@@ -73,7 +73,7 @@ export function StepButtons({ lang, play, performer }: ControlProps) {
     <div class="demo-buttons">
       <button
         type="button"
-        class="button"
+        class={play.astray ? 'button button-primary' : 'button'}
         aria-disabled={!performer || isAtStart}
         onClick={() => void (isTakenOver ? performer?.returnToStep() : performer?.back())}
       >
@@ -81,7 +81,7 @@ export function StepButtons({ lang, play, performer }: ControlProps) {
       </button>
       <button
         type="button"
-        class="button button-primary"
+        class={play.astray ? 'button' : 'button button-primary'}
         aria-disabled={play.state.kind === 'finished'}
         aria-busy={next.isQueued}
         onClick={({ currentTarget }) => {

@@ -65,7 +65,9 @@ export function DemoGuide({ outline, onSlide, ...controls }: Props) {
             <Words text={notice} />
           </p>
         ) : null}
-        {shellNote ? <p class="demo-shell-note">{shellNote}</p> : null}
+        {shellNote ? (
+          <p class="demo-shell-note">{onSlide ? shellNote : text('inTerminal', { reason: shellNote })}</p>
+        ) : null}
       </div>
       {powerCut ? <OutageResult lang={lang} powerCut={powerCut} /> : null}
       {onSlide ? null : (

@@ -32,7 +32,9 @@ it('reads the reasons of a talk that 0.2.0 stored', () => {
   const astray = JSON.parse(
     '{"kind":"astray","reasons":[{"de":"PMX1 läuft noch.","en":"PMX1 is still running."}]}',
   );
-  expect(noticeOf(demoTexts('de'), 'de', play({ astray }))).toMatch(/werden\. PMX1 läuft noch\.$/);
+  expect(noticeOf(demoTexts('de'), 'de', play({ astray }))).toMatch(
+    /werden\. PMX1 läuft noch\. Verwerfen Sie/,
+  );
 });
 
 it('types as unevenly as a hand, the same each time, never faster than it can be read', () => {
