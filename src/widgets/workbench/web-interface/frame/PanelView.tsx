@@ -4,8 +4,8 @@ import { useId } from 'preact/hooks';
 import { kindOf } from '../../../../course/clicks/menus.ts';
 import { Parts } from '../parts/Parts.tsx';
 import type { Panel } from '../picture.ts';
+import { Toolbar } from '../tools/Toolbar.tsx';
 import { PageMenu } from './PageMenu.tsx';
-import { Toolbar } from './Toolbar.tsx';
 
 interface Props {
   readonly panel: Panel;

@@ -1,7 +1,7 @@
 import type { Context } from '../../../../course/clicks/action.ts';
 import { notSimulated } from '../controls.ts';
 import { headerButtons } from '../picture.ts';
-import { Toolbar } from './Toolbar.tsx';
+import { Toolbar } from '../tools/Toolbar.tsx';
 
 export function TopBar({ version, context }: { readonly version: string; readonly context: Context }) {
   const { text } = context;

@@ -3,10 +3,10 @@ import { EllipsisVertical } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/clicks/browser.ts';
 import { useControls } from '../controls.ts';
-import { PopupMenu } from '../frame/PopupMenu.tsx';
-import type { Anchor } from '../frame/place.ts';
 import { Icon } from '../Icon.tsx';
 import { contextMenuOf, type Picture } from '../picture.ts';
+import { PopupMenu } from '../tools/PopupMenu.tsx';
+import type { Anchor } from '../tools/place.ts';
 import { resourceOf } from './item.ts';
 import { Tree } from './Tree.tsx';
 
