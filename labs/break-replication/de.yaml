@@ -4,7 +4,7 @@ onHardware: "Die Befehle sind dieselben. Für die Replikation lohnt sich ein eig
 steps:
   job:
     title: Replikationsjob anlegen
-    task: Legen Sie einen Job an, der VM 100 alle fünf Minuten von PMX1 nach PMX2 repliziert. Warten Sie den ersten Lauf ab. Im Terminal verwenden Sie `pvesr` und die Job-ID 100-0.
+    task: Legen Sie einen Job an, der VM 100 alle fünf Minuten von PMX1 nach PMX2 repliziert. Die Replikation heißt in der Weboberfläche „Replizierung“. Warten Sie den ersten Lauf ab. Im Terminal verwenden Sie `pvesr` und die Job-ID 100-0.
     warnings:
       other-interval: Der Job läuft nicht alle fünf Minuten. Bearbeiten Sie ihn und tragen Sie den Zeitplan `*/5` ein, oder führen Sie `pvesr update 100-0 --schedule '*/5'` aus.
       other-guest: Ihr Job repliziert Container 101. Legen Sie einen für VM 100 an. Die ID eines Jobs beginnt mit der seines Gasts und lautet dann 100-0.

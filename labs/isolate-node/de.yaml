@@ -4,7 +4,7 @@ onHardware: "Ziehen Sie alle Netzkabel eines Nodes, nicht nur eines: Mit zwei Co
 steps:
   arm:
     title: HA einschalten
-    task: Nehmen Sie VM 100 mit dem Status „started“ in HA auf. Legen Sie dann eine Node-Affinity-Regel für sie an, mit Priorität 2 für PMX1 und 1 für PMX2; HA bevorzugt die höhere. Im Terminal verwenden Sie `ha-manager add` und `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`
+    task: Nehmen Sie VM 100 mit dem Status „started“ in HA auf. Legen Sie dann eine Node-Affinity-Regel („HA Knoten-Affinitätsregeln“) für sie an, mit Priorität 2 für PMX1 und 1 für PMX2; HA bevorzugt die höhere. Im Terminal verwenden Sie `ha-manager add` und `ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1`
     warnings:
       other-node: Ihre Regel bevorzugt PMX2. Bearbeiten Sie sie und geben Sie PMX1 die höhere Priorität, oder führen Sie `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1` aus.
       other-state: HA soll VM 100 nicht am Laufen halten. Bearbeiten Sie die Ressource und fordern Sie den Status „started“ an, oder führen Sie `ha-manager set vm:100 --state started` aus.
@@ -29,10 +29,10 @@ steps:
       wanted: HA soll VM 100 nicht mehr am Laufen halten. Setzen Sie den Schritt zurück und überlassen Sie die VM HA.
       powered-off: PMX1 ist ausgeschaltet statt isoliert. Setzen Sie den Schritt zurück.
     buttons:
-      partition PMX1 PMX2,zeuge: PMX1 vom Netz trennen
+      partition PMX1 PMX2,zeuge: PMX1 vom Netzwerk trennen
     hints:
       - Beobachten Sie mindestens 70 s Cluster-Zeit. Sie müssen nichts eingeben.
-      - Wählen Sie „PMX1 vom Netz trennen“, dann „Zeit laufen lassen“. Danach zeigt `explain` auf PMX2, was passiert ist.
+      - Wählen Sie „PMX1 vom Netzwerk trennen“, dann „Zeit laufen lassen“. Danach zeigt `explain` auf PMX2, was passiert ist.
     done: Ohne Quorum setzt der Local Resource Manager (LRM) den Watchdog nicht mehr zurück. 70 s nach dem letzten Zurücksetzen startet der Watchdog den Node neu.
   recover:
     title: Den Failover verfolgen

@@ -24,7 +24,7 @@ steps:
     done: "PMX2 hat dabei sein eigenes `/etc/pve` gegen das des Clusters getauscht. Ab jetzt sind zwei Stimmen nötig: Beide Nodes müssen da sein."
   share:
     title: Das Cluster-Dateisystem testen
-    task: Legen Sie auf PMX1 die Datei `/etc/pve/probe.txt` an. Suchen Sie sie dann auf PMX2.
+    task: Legen Sie auf PMX1 die Datei `/etc/pve/probe.txt` an, zum Beispiel mit `touch /etc/pve/probe.txt`. Suchen Sie sie dann auf PMX2 mit `ls /etc/pve`.
     warnings:
       local-file: Sie haben `/root/probe.txt` angelegt. Geteilt werden nur Dateien unter `/etc/pve`.
     hints:

@@ -24,7 +24,7 @@ steps:
     done: PMX2 has replaced its `/etc/pve` with the cluster’s. Quorum now takes two votes, so both nodes must be online.
   share:
     title: Test the cluster file system
-    task: Create the file `/etc/pve/probe.txt` on PMX1. Then look for it on PMX2.
+    task: Create the file `/etc/pve/probe.txt` on PMX1, for example with `touch /etc/pve/probe.txt`. Then look for it on PMX2 with `ls /etc/pve`.
     warnings:
       local-file: You have created `/root/probe.txt`. Only files below `/etc/pve` are shared.
     hints:

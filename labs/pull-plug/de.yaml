@@ -33,7 +33,7 @@ steps:
     done: Die Gäste sind vom letzten Replikat gestartet. Was sie danach noch geschrieben hatten, liegt nur auf PMX1.
   hold:
     title: Replikation und Failback abschalten
-    task: Lassen Sie PMX1 aus. Deaktivieren Sie auf PMX2 die Replikationsjobs 100-0 und 101-0. Schalten Sie für `vm:100` und `ct:101` die HA-Option `failback` ab, damit sie nicht zurückmigrieren.
+    task: Lassen Sie PMX1 aus. Deaktivieren Sie auf PMX2 die Replikationsjobs 100-0 und 101-0 (in der Weboberfläche unter „Replizierung“). Schalten Sie für `vm:100` und `ct:101` die HA-Option `failback` ab, damit sie nicht zurückmigrieren.
     warnings:
       off: Sie haben PMX1 zu früh eingeschaltet; die Replikation kann seine Disks überschreiben. Setzen Sie den Schritt zurück.
     hints:

@@ -21,14 +21,16 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page }) =
 
   await button('Show me where').click();
   await expect(sentence).toHaveText('Select “Cluster” in the menu.');
-  await button('Go there').press('Enter');
+  await expect(button('Reset step')).toBeVisible();
+  await button('Open page').press('Enter');
+  await expect(marked).toHaveText('Create Cluster');
+  await expect(marked).toBeFocused();
+  await button('Focus control').click();
   await expect(marked).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(marked).toHaveText('Create Cluster');
-  await marked.click();
   await expect(sentence).toContainText('In “Cluster Name”');
   await expectNoViolations(page);
-  await page.getByLabel('Cluster Name').fill('pve-cluster');
+  await page.getByLabel('Cluster Name').fill('prod');
   await expect(sentence).toContainText('Link 1');
   await marked.click();
   await expect(marked).toHaveText('Create');

@@ -1,4 +1,5 @@
 /** A learner's way through the steps of an exercise: what is reached, and where each step began. */
+import type { Fault } from '../../simulator/hardware/types.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import type { Failure } from '../script/run.ts';
 import type { Stage, StageMark } from '../script/stage.ts';
@@ -132,9 +133,10 @@ export class Attempt {
     this.#returnTo(this.stepIndex);
   }
 
-  /** Plays the solution of the current step from its beginning. */
-  solve(): Failure | undefined {
+  /** Plays the solution of the current step from its beginning, after the `repairs`. */
+  solve(repairs: readonly Fault[] = []): Failure | undefined {
     this.#returnTo(this.stepIndex);
+    for (const fault of repairs) this.#stage.apply({ kind: 'hardware.fault', fault });
     return this.step && playStep(this.step, this.#stage);
   }
 

@@ -53,8 +53,10 @@ export async function openClickLab(source: Exercise | string) {
       if (sentence().includes('Ctrl-C')) desk.press(terminal, { name: 'c', ctrl: true, alt: false });
       else desk.run(terminal, line ?? '');
       untilPaused();
-    } else if (button) learner.press(button.fault);
-    else if (control === WAIT_CONTROL) {
+    } else if (button) {
+      guide.inject(button.fault);
+      untilPaused();
+    } else if (control === WAIT_CONTROL) {
       guide.clock.wait();
       untilPaused();
     } else {

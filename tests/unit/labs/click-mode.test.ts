@@ -57,9 +57,9 @@ describe('the hints', () => {
     expect(shown).toMatchObject([written[0], { props: { detail: 'all' } }]);
   });
 
-  it('stay as they are in a step that has only Shell moves', async () => {
+  it('are followed by the commands in a step that has only Shell moves', async () => {
     const { written, shown } = await firstHints('LAB-08');
-    expect(shown).toEqual(written);
+    expect(shown).toMatchObject([...written, { props: { detail: 'all' } }]);
   });
 });
 
@@ -87,6 +87,7 @@ describe('what the dialogs send', () => {
     const storage = { host: 'PMX1', resource: 'datacenter', page: 'storage', row: 'tank' } as const;
     learner.click({ ...storage, action: 'storage.edit', values: { nodes: 'PMX1,PMX2' } });
     expect(learner.warnings()).toEqual([expect.stringContaining('needs the ID vmdata')]);
+    learner.clicks.showAnyway();
     learner.follow();
     expect(learner.view().stepIndex).toBe(2);
   });

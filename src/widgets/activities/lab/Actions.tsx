@@ -1,12 +1,13 @@
 /** The buttons of the current step. They stay in view below the guide's text. */
 
-import { Hourglass, RotateCcw } from 'lucide-preact';
+import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { browserOf } from '../../workbench/browser.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
 import type { GuideProps } from './guide-props.ts';
 import { HintButton } from './Hints.tsx';
+import { ResetButton } from './ResetButton.tsx';
 import { labTexts } from './texts.ts';
 import type { ClickMode } from './useClickMode.ts';
 
@@ -25,7 +26,7 @@ function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step:
           type="button"
           class={isWaitNext || guide.hasInjected(fault) ? 'button' : 'button button-primary'}
           {...control(faultControl(fault))}
-          onClick={() => scene.apply({ kind: 'hardware.fault', fault })}
+          onClick={() => guide.inject(fault)}
         >
           {label}
         </button>
@@ -73,15 +74,7 @@ export function Actions({ mode, ...props }: GuideProps & { readonly mode: ClickM
         <button type="button" class="button" onClick={() => loadAllPrograms().then(() => guide.solve())}>
           {text('solve')}
         </button>
-        <button
-          type="button"
-          class="button lab-reset"
-          aria-label={text('reset')}
-          title={text('reset')}
-          onClick={() => guide.resetStep()}
-        >
-          <RotateCcw />
-        </button>
+        <ResetButton {...props} />
       </div>
     </>
   );

@@ -105,6 +105,7 @@ export function LabGuide({ lesson, ...props }: GuideProps & { readonly lesson: L
   return (
     <Steps
       {...{ lang, lesson, steps, stepIndex, resultOf }}
+      task={mode?.clicks.task}
       id={guide.lab.id}
       goal={intro}
       asked={finished.map(({ questions }) => questions)}

@@ -23,6 +23,8 @@ interface Props {
   readonly goal: string;
   readonly steps: readonly Pick<Step, 'id' | 'title' | 'task' | 'done'>[];
   readonly stepIndex: number;
+  /** Replaces the task of the current step. */
+  readonly task?: string | undefined;
   readonly asked: readonly (readonly LocalQuestion[])[];
   /** Shown above the explanation of a finished step. */
   readonly resultOf?: (index: number) => ComponentChildren;
@@ -64,9 +66,10 @@ function Finished({ lang, steps, stepIndex, asked, resultOf }: Props) {
   );
 }
 
-function Task({ lang, id, lesson, steps, stepIndex, inputMode, children }: Props) {
+function Task({ lang, id, lesson, steps, stepIndex, task, resultOf, inputMode, children }: Props) {
   const text = labTexts(lang);
   const step = steps[stepIndex];
+  const hasPrediction = Boolean(resultOf?.(stepIndex - 1));
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => reveal(ref.current), [stepIndex]);
   return (
@@ -75,10 +78,11 @@ function Task({ lang, id, lesson, steps, stepIndex, inputMode, children }: Props
         <button
           type="button"
           class="lab-previous"
+          data-predicted={hasPrediction}
           onClick={() => reveal(ref.current?.previousElementSibling?.lastElementChild ?? null)}
         >
           <Check />
-          {text('previous', { step: stepIndex })}
+          {text(hasPrediction ? 'previous.predicted' : 'previous', { step: stepIndex })}
         </button>
       ) : null}
       {step ? inputMode : null}
@@ -89,7 +93,7 @@ function Task({ lang, id, lesson, steps, stepIndex, inputMode, children }: Props
         <h2 tabIndex={-1}>{step ? step.title : text('complete')}</h2>
         {step ? (
           <p class="lab-caption">
-            <Words text={step.task} />
+            <Words text={task ?? step.task} />
           </p>
         ) : null}
       </div>

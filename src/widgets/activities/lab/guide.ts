@@ -30,6 +30,7 @@ import { stageOf } from '../../workbench/scene/scene-stage.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { LabClock } from './clock.ts';
+import { repairsFor } from './repairs.ts';
 
 /** What is shown instead of the learner's own attempt. */
 type Aside = 'solution' | 'mistake' | 'way-back';
@@ -152,9 +153,20 @@ export class Guide {
 
   /** What has been done to the cluster since the current step began. */
   get inputs(): readonly Input[] {
-    return (
-      this.#scene.run?.entries.slice(this.history.marks.at(-1)?.position).map(({ input }) => input) ?? []
-    );
+    return this.#inputsIn(this.#stepStart);
+  }
+
+  /** Undoes the learner's own faults that would defeat this button. A node may be unplugged on purpose just before it starts. */
+  prepareFor(button: Fault): void {
+    const inputs = this.#inputsIn(0, button.kind === 'heal' ? undefined : this.#stepStart);
+    for (const fault of repairsFor(button, this.lab, inputs))
+      this.#scene.apply({ kind: 'hardware.fault', fault });
+  }
+
+  /** One of the step's buttons. */
+  inject(fault: Fault): void {
+    this.prepareFor(fault);
+    this.#scene.apply({ kind: 'hardware.fault', fault });
   }
 
   /** Whether the learner has caused this fault in the current step, by its button or in the picture. */
@@ -188,14 +200,17 @@ export class Guide {
   }
 
   resetStep(): void {
-    if (this.#scene.mark().position > (this.history.marks.at(-1)?.position ?? 0)) this.countHelp('resets');
+    if (this.#scene.mark().position > this.#stepStart) this.countHelp('resets');
     this.#run.resetStep();
     this.#scene.setPace('paused');
   }
 
   solve(): void {
     this.#report({ kind: 'solutions' });
-    this.#show('solution', this.#run.step, () => this.#run.solve());
+    const { step } = this.#run;
+    const earlier = this.#inputsIn(0, this.#stepStart);
+    const repairs = step?.buttons.flatMap(({ fault }) => repairsFor(fault, this.lab, earlier));
+    this.#show('solution', step, () => this.#run.solve(repairs));
   }
 
   showMistake(): void {
@@ -214,6 +229,14 @@ export class Guide {
     this.#isReturning = true;
     await this.#scene.play(this.#own.run);
     this.#isReturning = false;
+  }
+
+  get #stepStart(): number {
+    return this.history.marks.at(-1)?.position ?? 0;
+  }
+
+  #inputsIn(from: number, to?: number): readonly Input[] {
+    return this.#scene.run?.entries.slice(from, to).map(({ input }) => input) ?? [];
   }
 
   #openStep(): Step | undefined {

@@ -1,12 +1,9 @@
 /** The parts of a lab's guide that only Click mode has. They load when it is chosen. */
-import { X } from 'lucide-preact';
 import type { VNode } from 'preact';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../../course/script/script.ts';
-import { Words } from '../../../ui/text/Words.tsx';
 import { ClickPath } from '../../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../../workbench/click-path/describe.ts';
-import { loadAllPrograms } from '../../../workbench/scene/page-scenes.ts';
 import type { GuideProps } from '../guide-props.ts';
 import { reveal } from '../reveal.ts';
 import type { ClickGuide } from './click-guide.ts';
@@ -15,6 +12,7 @@ import { focusControl, focusTerminal } from './focus.ts';
 import { clickTexts } from './texts.ts';
 
 export { ClickGuide } from './click-guide.ts';
+export { HelpButtons } from './HelpButtons.tsx';
 
 /** A smaller change of the guide's height comes from the small picture, and must not scroll it. */
 const SHRUNK_SHARE = 2 / 3;
@@ -29,11 +27,12 @@ export function Path({ lang, scene, clicks, detail }: Props & { readonly detail:
   ) : null;
 }
 
-/** The click path takes the place of a last hint that gives the commands. */
+/** The last hint is the whole path. If that has clicks, it takes the place of a hint that gives the commands. */
 export function hintsOf({ hints, solution }: Step, props: Props): readonly (string | VNode)[] {
-  if (!props.clicks.moves.some(({ kind }) => kind === 'click')) return hints;
+  const kinds = props.clicks.moves.map(({ kind }) => kind);
+  if (kinds.every((kind) => kind === 'line')) return hints;
   const programs = commandsOf(solution).map(({ text }) => `\`${text.split(' ')[0]}`);
-  const givesCommand = programs.some((program) => hints.at(-1)?.includes(program));
+  const givesCommand = kinds.includes('click') && programs.some((program) => hints.at(-1)?.includes(program));
   return [...(givesCommand ? hints.slice(0, -1) : hints), <Path key="path" {...props} detail="all" />];
 }
 
@@ -72,71 +71,21 @@ export function Where({ step, ...props }: Props & { readonly step: Step }) {
   const text = clickTexts(props.lang);
   const kinds = props.clicks.moves.map(({ kind }) => kind);
   if (kinds.every((kind) => kind === 'line')) return null;
-  const hasPath = kinds.includes('click') && props.guide.view.value.hints >= hintsOf(step, props).length;
+  const failure = props.clicks.failure.value;
+  const hasPath = props.guide.view.value.hints >= hintsOf(step, props).length;
   return (
     <section class="lab-where" aria-label={text('where')} ref={revealTask}>
       {kinds.includes('click') ? null : <p>{text('onlyShell')}</p>}
       {step.hidesPath && !hasPath ? <p>{text('hidden')}</p> : null}
       {step.hidesPath || hasPath ? null : <Path {...props} detail="where" />}
       <OpenButton {...props} />
-    </section>
-  );
-}
-
-/** The buttons keep their places while their jobs change, so that none loses the keyboard focus. */
-export function HelpButtons({ lang, clicks }: Props) {
-  const text = clickTexts(lang);
-  const activity = clicks.activity.value;
-  const { sentence = '', control, terminal } = clicks.instruction.value ?? {};
-  const goThere = () => {
-    if (control !== undefined) focusControl(control);
-    if (terminal === undefined) return;
-    clicks.bringToFront({ host: terminal, isTerminal: true });
-    focusTerminal();
-  };
-  const doIt = async () => {
-    await loadAllPrograms();
-    clicks.doIt(matchMedia('(prefers-reduced-motion: reduce)').matches);
-  };
-  const first = activity === 'showing' ? 'goThere' : 'show';
-  return (
-    <div class="lab-help" data-activity={activity}>
-      <p role="status">
-        <Words text={sentence} />
-      </p>
-      <div class="button-row">
-        <button
-          type="button"
-          class="button"
-          title={text(`${first}.title`)}
-          aria-disabled={activity !== undefined && (control ?? terminal) === undefined}
-          onClick={activity === 'showing' ? goThere : () => clicks.showWhere()}
-        >
-          {text(first)}
-        </button>
-        <button
-          type="button"
-          class="button"
-          title={activity === 'doing' ? undefined : text('do.title')}
-          onClick={activity === 'doing' ? () => clicks.stop() : doIt}
-        >
-          {text(activity === 'doing' ? 'stop' : 'do')}
-        </button>
-        {activity === 'showing' ? (
-          <button
-            type="button"
-            class="button lab-reset"
-            aria-label={text('hide')}
-            title={text('hide')}
-            onClick={({ currentTarget }) => {
-              currentTarget.parentElement?.querySelector('button')?.focus();
-              clicks.stop();
-            }}
-          >
-            <X />
-          </button>
+      <div role="status">
+        {failure ? (
+          <p class="lab-warning" ref={reveal}>
+            {failure}
+          </p>
         ) : null}
       </div>
-    </div>
+    </section>
   );
 }

@@ -1,6 +1,7 @@
 /** A lab in Click mode: what is in front, "Show me where" and "Do it for me". */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
 import { tabOf } from '../../../../course/clicks/browser.ts';
+import { makeGesture } from '../../../../course/clicks/make-gesture.ts';
 import { nextGesture } from '../../../../course/clicks/next-gesture.ts';
 import type { Move } from '../../../../course/clicks/path.ts';
 import { isAnswering } from '../../../../course/clicks/press.ts';
@@ -11,10 +12,12 @@ import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
 import type { Desk } from '../../../workbench/terminal/desk.ts';
 import { clickStageOf } from '../../../workbench/web-interface/click-stage.ts';
 import type { Guide, LabView } from '../guide.ts';
+import { failureAdvice } from './failure.ts';
 import { type Instruction, instructionFor } from './instruction.ts';
 import { isChange, openMoves } from './open-moves.ts';
+import { inOwnWay } from './own-way.ts';
 import { type Ending, type Performance, type Place, perform } from './performance.ts';
-import { stepPath } from './step-path.ts';
+import { stepPath, taskForClicks } from './step-path.ts';
 import { clickTexts } from './texts.ts';
 
 /** A node's web interface, or a host's terminal. */
@@ -22,6 +25,9 @@ export interface Front {
   readonly host: string;
   readonly isTerminal: boolean;
 }
+
+/** Tab, tree, page and row. */
+const NAVIGATIONS_MAX = 4;
 
 function frontOf(move: Move): Front[] {
   if (move.kind === 'line') return [];
@@ -36,6 +42,7 @@ export class ClickGuide {
   readonly instruction: Signal<Instruction | undefined> = signal(undefined);
   /** Where the next move is made, while something else is in front. */
   readonly elsewhere: Signal<Front | undefined> = signal(undefined);
+  readonly failure: Signal<string | undefined> = signal(undefined);
   /** The first move that is still to be made. */
   next: Move | undefined;
   readonly #place: Place;
@@ -45,6 +52,8 @@ export class ClickGuide {
   #reading: Move | undefined;
   #performance: Performance | undefined;
   #dueMs = 0;
+  /** The ids of the advice in spite of which the learner wants to be shown the way. */
+  #passedAdvice: readonly string[] = [];
 
   constructor(guide: Guide, scene: ClusterScene, desk: Desk) {
     this.#place = { guide, scene, desk, stage: clickStageOf(scene, guide.lab.lang) };
@@ -57,6 +66,10 @@ export class ClickGuide {
     const moves = this.#paths.get(step) ?? stepPath(step, this.#place.stage.world);
     this.#paths.set(step, moves);
     return moves;
+  }
+
+  get task(): string {
+    return this.#step ? taskForClicks(this.#step, this.moves, this.#place.guide.lab.lang) : '';
   }
 
   /** Follows the learner until the returned function is called. `runClock` is for tests. */
@@ -107,6 +120,23 @@ export class ClickGuide {
     if (host !== undefined) this.bringToFront({ host, isTerminal: true });
   }
 
+  /** Some advice stays until the goal is met, and the click path is its remedy. */
+  showAnyway(): void {
+    this.#passedAdvice = this.#place.guide.view.peek().warnings.map(({ id }) => id);
+    this.#follow();
+  }
+
+  /** Opens the page of the next click. It stops at a page that is to be read. */
+  openPage(): void {
+    const reading = this.#reading;
+    for (let count = 0; count < NAVIGATIONS_MAX; count++) {
+      const gesture = this.instruction.peek()?.navigation;
+      if (!gesture || (this.#reading && this.#reading !== reading)) return;
+      makeGesture(this.#place.stage, gesture);
+      this.#follow();
+    }
+  }
+
   /** All programs must have loaded. */
   doIt(isAtOnce: boolean): void {
     const { guide, scene, desk } = this.#place;
@@ -115,7 +145,8 @@ export class ClickGuide {
     guide.countHelp('solutions');
     if (scene.isInPast.peek()) scene.returnToPresent();
     this.#end();
-    this.#performance = perform(this.#openMoves(), step, this.#place, isAtOnce);
+    const moves = this.#openMoves().map((move) => this.#inOwnWay(move));
+    this.#performance = perform(moves, step, this.#place, isAtOnce);
     this.#dueMs = 0;
     desk.onHands = () => this.stop();
     browserOf(scene).isScripted.value = true;
@@ -169,7 +200,12 @@ export class ClickGuide {
     return openMoves(this.moves, { ...soFar, hasMetGoals: isReached && goals.length > 0 });
   }
 
-  #isInView(move: Move | undefined): boolean {
+  #inOwnWay(move: Move): Move {
+    return inOwnWay(move, this.task, this.#place.stage);
+  }
+
+  #isInView(planned: Move | undefined): boolean {
+    const move = planned && this.#inOwnWay(planned);
     if (move?.kind !== 'click' || isChange(move)) return false;
     const { browser, world, text } = this.#place.stage;
     return nextGesture(browser, move.click, world, text) === undefined;
@@ -198,6 +234,7 @@ export class ClickGuide {
   /** The run was taken back, so what was under way no longer fits. */
   #forget(): void {
     this.#seen.clear();
+    this.#passedAdvice = [];
     this.#reading = undefined;
     if (this.activity.peek() !== 'showing') this.#end();
   }
@@ -217,7 +254,8 @@ export class ClickGuide {
   }
 
   #follow(): void {
-    const { stage, desk } = this.#place;
+    const { guide, stage, desk } = this.#place;
+    assign(this.failure, this.#canHelp ? failureAdvice(guide, stage.world) : undefined);
     let open = this.#canHelp ? this.#openMoves() : [];
     for (let [move] = open; move?.kind === 'click' && this.#isInView(move); [move] = open) {
       if (move.until && !move.until.isMet(stage.world)) break;
@@ -233,7 +271,7 @@ export class ClickGuide {
       : tab === front?.host;
     assign(this.elsewhere, isThere ? undefined : front);
     const previous = this.next;
-    [this.next] = open;
+    this.next = open[0] && this.#inOwnWay(open[0]);
     if (this.activity.peek() === 'showing') this.#show(previous);
   }
 
@@ -250,10 +288,11 @@ export class ClickGuide {
       view: guide.view.peek(),
       isPaused: scene.pace.peek() === 'paused',
       hasWaited: scene.nowMs.peek() - sinceMs >= step.timeoutMs,
+      hasAdvice: guide.view.peek().warnings.some(({ id }) => !this.#passedAdvice.includes(id)),
     };
     const instruction = instructionFor(this.next, situation);
     const { sentence, control, terminal } = instruction;
-    const prefix = this.#reading && this.next ? `${clickTexts(lang)('read')} ` : '';
+    const prefix = this.#reading && this.next && !instruction.isAdvice ? `${clickTexts(lang)('read')} ` : '';
     assign(this.instruction, { ...instruction, sentence: prefix + sentence });
     assign(browserOf(scene).marker, control === undefined ? undefined : { control, style: 'frame' });
     const isReading = this.#reading !== undefined || this.#hasWindow || previous?.kind === 'shell';

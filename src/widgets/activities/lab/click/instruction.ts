@@ -25,7 +25,13 @@ export interface Instruction {
   readonly control?: string;
   /** The host whose terminal takes it. */
   readonly terminal?: string;
+  /** The gesture, if it only leads to another place. */
+  readonly navigation?: Gesture | undefined;
+  /** It refers to the step's advice instead of the next move. */
+  readonly isAdvice?: boolean;
 }
+
+const NAVIGATION: readonly Gesture['kind'][] = ['tab', 'tree', 'page', 'row'];
 
 export interface Situation {
   readonly lang: Lang;
@@ -35,6 +41,8 @@ export interface Situation {
   readonly isPaused: boolean;
   /** The step's timeout has passed since the last input. */
   readonly hasWaited: boolean;
+  /** The step shows advice, and the learner has not asked to go on in spite of it. */
+  readonly hasAdvice: boolean;
 }
 
 function inDialog(gesture: Gesture, host: string, { lang, stage }: Situation): string {
@@ -106,7 +114,8 @@ function forClick(move: Move & { readonly kind: 'click' }, situation: Situation)
     const label = stage.text(action.label);
     return { sentence: view.warnings.length > 0 ? text('stuck') : text('unavailable', { label }) };
   }
-  return { sentence: sentenceOf(gesture, click, situation), control: controlOf(gesture) };
+  const navigation = NAVIGATION.includes(gesture.kind) ? gesture : undefined;
+  return { sentence: sentenceOf(gesture, click, situation), control: controlOf(gesture), navigation };
 }
 
 function forCommand(command: Command, situation: Situation): Instruction {
@@ -132,10 +141,11 @@ function forFault(fault: Fault, { lang, step }: Situation): Instruction {
 
 /** `move` is the first one that is still to be made. */
 export function instructionFor(move: Move | undefined, situation: Situation): Instruction {
+  const text = clickTexts(situation.lang);
+  if (situation.hasAdvice) return { sentence: text('advice'), isAdvice: true };
   if (move?.kind === 'click') return forClick(move, situation);
   if (move?.kind === 'shell') return forCommand(move.command, situation);
   if (move?.line.kind === 'fault') return forFault(move.line.fault, situation);
-  const text = clickTexts(situation.lang);
   const { isReached, warnings } = situation.view;
   if (isReached) return { sentence: text('answer') };
   if (!situation.isPaused) return waiting(situation);

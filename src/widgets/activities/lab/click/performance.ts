@@ -109,8 +109,11 @@ export function* perform(moves: readonly Move[], step: Step, place: Place, isAtO
     if (pause.kind === 'typing') yield* typeLine(pause, place, isAtOnce);
     else if (pause.kind === 'wait') {
       if (!(yield* letTimePass(pause, place, isAtOnce))) return 'stopped';
+    } else if (pause.kind === 'fault') {
+      if (!isAtOnce) yield* pointAt(faultControl(pause.fault), place);
+      guide.prepareFor(pause.fault);
     } else if (isAtOnce) continue;
     else if (pause.kind === 'shown') yield READING_MS;
-    else yield* pointAt(pause.kind === 'fault' ? faultControl(pause.fault) : controlOf(pause.gesture), place);
+    else yield* pointAt(controlOf(pause.gesture), place);
   }
 }

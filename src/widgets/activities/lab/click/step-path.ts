@@ -1,6 +1,8 @@
 import { clickPath, type Move } from '../../../../course/clicks/path.ts';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { clickTexts } from './texts.ts';
 
 /** The click path of the step's solution. It leads to the Shell where a page would not answer the step's questions. */
 export function stepPath({ solution, inShell = [] }: Step, world: ShellWorld): readonly Move[] {
@@ -9,4 +11,10 @@ export function stepPath({ solution, inShell = [] }: Step, world: ShellWorld): r
       ? { kind: 'shell', command: move.command, reason: move.lacks === 'votes' ? 'votes' : 'detail' }
       : move,
   );
+}
+
+/** A task may end with a sentence about its commands, which a step without Shell moves does not need. */
+export function taskForClicks({ task }: Step, moves: readonly Move[], lang: Lang): string {
+  if (moves.some(({ kind }) => kind === 'shell')) return task;
+  return task.split(new RegExp(clickTexts(lang)('terminalSentencePattern')))[0] ?? task;
 }

@@ -1,0 +1,15 @@
+import { requestError } from '../../../../shell/requests.ts';
+import type { ShellWorld } from '../../../../shell/types.ts';
+import type { Guide } from '../guide.ts';
+import { clickTexts } from './texts.ts';
+
+/** Advice after a failed request, if the lab has none of its own. Once the goals are met, a refusal is part of the lesson. */
+export function failureAdvice(guide: Guide, world: ShellWorld): string | undefined {
+  const { isReached, warnings } = guide.view.peek();
+  const last = guide.inputs.findLast(({ kind }) => kind === 'shell.request' || kind === 'shell.line');
+  const request = world.shell.requests?.at(-1);
+  if (isReached || warnings.length > 0 || last?.kind !== 'shell.request' || !request?.exitCode)
+    return undefined;
+  const isPassword = requestError(world, request)?.includes('401 authentication failure');
+  return clickTexts(guide.lab.lang)(isPassword ? 'wrongPassword' : 'refused');
+}

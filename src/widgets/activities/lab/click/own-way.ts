@@ -1,0 +1,28 @@
+/** Adapts a move to a choice of the learner that is as good as the solution's. */
+import type { Click } from '../../../../course/clicks/action.ts';
+import { tabOf } from '../../../../course/clicks/browser.ts';
+import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
+import type { Move } from '../../../../course/clicks/path.ts';
+import { readDialog } from '../../../../course/clicks/press.ts';
+
+/** No later click depends on these, so any valid value does, unless the task names one. */
+const FREE_FIELDS = ['clustername', 'comment', 'description'];
+
+function ownClick(click: Click, task: string, { browser, world, text }: ClickStage): Click {
+  const { host, resource, action, values } = click;
+  const { dialog, pages } = tabOf(browser, host);
+  // The node's whole log has the service's lines too, and its place has the same name.
+  if (action === 'service.log' && pages.node === 'syslog') return { host, resource, page: 'syslog' };
+  if (!values || !dialog || dialog.action !== action) return click;
+  const filled = readDialog({ world, host, text }, dialog)?.filled;
+  const own = Object.entries(values).map(([name, value]) => {
+    const isFree = FREE_FIELDS.includes(name) && !task.includes(value);
+    const entered = name in dialog.entered && !filled?.problems[name] && filled?.values[name];
+    return [name, (isFree && entered) || value];
+  });
+  return { ...click, values: Object.fromEntries(own) };
+}
+
+export function inOwnWay(move: Move, task: string, stage: ClickStage): Move {
+  return move.kind === 'click' ? { ...move, click: ownClick(move.click, task, stage) } : move;
+}

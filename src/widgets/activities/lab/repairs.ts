@@ -1,0 +1,27 @@
+/** A learner may cut off a node in the picture instead of with the step's button. The later repair must undo that too. */
+import type { Exercise } from '../../../course/exercise/exercise.ts';
+import { faultWords } from '../../../course/script/directives.ts';
+import type { Fault } from '../../../simulator/hardware/types.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
+
+function inverseOf(fault: Fault): Fault | undefined {
+  if (fault.kind === 'unplug') return { ...fault, kind: 'plug' };
+  if (fault.kind === 'switch-off') return { ...fault, kind: 'switch-on' };
+  if (fault.kind === 'feed-off') return { ...fault, kind: 'feed-on' };
+  return fault.kind === 'cut-path' ? { ...fault, kind: 'restore-path' } : undefined;
+}
+
+/** What must go with the button's fault. Faults that the lab itself asks for are left to its own steps. */
+export function repairsFor(button: Fault, { steps }: Exercise, inputs: readonly Input[]): Fault[] {
+  if (button.kind !== 'heal' && button.kind !== 'power-on') return [];
+  const planned = steps.flatMap(({ buttons }) => buttons.map(({ fault }) => faultWords(fault)));
+  const repairs = new Map<string, Fault>();
+  for (const input of inputs) {
+    if (input.kind !== 'hardware.fault') continue;
+    const words = faultWords(input.fault);
+    const inverse = inverseOf(input.fault);
+    repairs.delete(words);
+    if (inverse && !planned.includes(words)) repairs.set(faultWords(inverse), inverse);
+  }
+  return [...repairs.values()];
+}
