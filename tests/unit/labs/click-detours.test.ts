@@ -14,8 +14,7 @@ async function openUnplugged() {
   learner.guide.predict('');
   for (const { name } of learner.stage.world.hardware.hosts.PMX1.nics)
     learner.press({ kind: 'unplug', host: 'PMX1', nic: name });
-  learner.guide.clock.wait();
-  learner.untilPaused();
+  expect(learner.follow()).toEqual(['Select “Let time run”.']);
   learner.guide.predict('');
   expect(learner.view().stepIndex).toBe(2);
   return learner;

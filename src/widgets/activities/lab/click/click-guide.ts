@@ -197,7 +197,8 @@ export class ClickGuide {
     const { isReached, goals } = guide.view.peek();
     const { world, browser, text } = stage;
     const soFar = { world, browser, text, inputs: guide.inputs, seen: this.#seen, isAsking: isReached };
-    return openMoves(this.moves, { ...soFar, hasMetGoals: isReached && goals.length > 0 });
+    const hasMetFirstGoal = goals[0]?.isMet === true;
+    return openMoves(this.moves, { ...soFar, hasMetFirstGoal, hasMetGoals: isReached && goals.length > 0 });
   }
 
   #inOwnWay(move: Move): Move {

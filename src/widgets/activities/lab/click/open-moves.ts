@@ -16,6 +16,7 @@ export interface StepSoFar extends Pick<ClickStage, 'world' | 'browser' | 'text'
   readonly seen: ReadonlySet<Move>;
   /** The step has goals, and they are met. */
   readonly hasMetGoals: boolean;
+  readonly hasMetFirstGoal: boolean;
   /** Only questions are left. They may be about a refusal, so a failed request counts too. */
   readonly isAsking: boolean;
 }
@@ -103,6 +104,12 @@ function hasFailed(at: number, { inputs, world }: StepSoFar): boolean {
   return Boolean(world.shell.requests?.at(-later)?.exitCode);
 }
 
+/** A step's only fault may be caused in another way in the picture, such as by pulling the cables. */
+function findOtherFault(move: Move, moves: readonly Move[], { inputs, hasMetFirstGoal }: StepSoFar): number {
+  const isOnlyFault = move.kind === 'line' && moves.every((other) => other === move || !isChange(other));
+  return isOnlyFault && hasMetFirstGoal ? inputs.findLastIndex(({ kind }) => kind === 'hardware.fault') : -1;
+}
+
 /** The position of the input that made this change, or -1. A Shell command counts only after position `after`. */
 function findChange(move: Move, after: number, soFar: StepSoFar): number {
   const { inputs, world, isAsking } = soFar;
@@ -156,7 +163,8 @@ export function openMoves(moves: readonly Move[], soFar: StepSoFar): Move[] {
   for (const move of moves.slice(passed + 1).filter(isChange)) {
     const earlier = [...madeAt].flatMap(([other, at]) => (isParallel(move, other) ? [] : [at]));
     const isEarly = move.kind === 'shell' && earlier.includes(-1);
-    madeAt.set(move, isEarly ? -1 : findChange(move, Math.max(-1, ...earlier), soFar));
+    const at = isEarly ? -1 : findChange(move, Math.max(-1, ...earlier), soFar);
+    madeAt.set(move, at >= 0 ? at : findOtherFault(move, moves, soFar));
   }
   const isMade = (move: Move) => (madeAt.get(move) ?? -1) >= 0;
   const lastMade = moves.findLastIndex(isMade);
