@@ -81,7 +81,7 @@ function Task({ lang, id, lesson, steps, stepIndex, task, resultOf, inputMode, c
           data-predicted={hasPrediction}
           onClick={() => reveal(ref.current?.previousElementSibling?.lastElementChild ?? null)}
         >
-          <Check />
+          {hasPrediction ? null : <Check />}
           {text(hasPrediction ? 'previous.predicted' : 'previous', { step: stepIndex })}
         </button>
       ) : null}

@@ -14,8 +14,8 @@ import { clickTexts } from './texts.ts';
 export { ClickGuide } from './click-guide.ts';
 export { HelpButtons } from './HelpButtons.tsx';
 
-/** A smaller change of the guide's height comes from the small picture, and must not scroll it. */
-const SHRUNK_SHARE = 2 / 3;
+/** A smaller change of the guide's height is a new line in the small picture, and must not scroll it. */
+const SHRUNK_PX = 72;
 
 interface Props extends GuideProps {
   readonly clicks: ClickGuide;
@@ -53,14 +53,16 @@ function OpenButton({ lang, clicks }: Props) {
 
 const revealTask = (element: Element | null) => reveal(element?.closest('.lab-task') ?? null);
 
-/** On a narrow screen, the guide shrinks to a few lines when the web interface comes to the front. */
+/** When the web interface comes to the front, the guide makes room for it or for the small picture. */
 export function keepTaskInView(): () => void {
   const pane = document.querySelector('[data-pane="guide"]');
   let before = pane?.clientHeight ?? 0;
   const observer = new ResizeObserver(() => {
     const height = pane?.clientHeight ?? 0;
-    if (height < before * SHRUNK_SHARE) reveal(pane?.querySelector('.lab-task') ?? null);
-    before = height;
+    const hasShrunk = height < before - SHRUNK_PX;
+    if (hasShrunk) reveal(pane?.querySelector('.lab-task') ?? null);
+    // The small picture arrives in stages, which add up.
+    if (hasShrunk || height > before) before = height;
   });
   if (pane) observer.observe(pane);
   return () => observer.disconnect();
