@@ -8,8 +8,10 @@ import {
 import { cephConfigText } from '../../../../../simulator/ceph/config.ts';
 import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
 import type { Area, Message, Part } from '../../panel.ts';
+import { pageOnDemand } from '../on-demand.ts';
 import { monitorPage, osdPage, poolsPage } from './lists.ts';
-import { statusPage } from './status.ts';
+
+const statusPage = pageOnDemand(async () => (await import('./status.ts')).statusPage);
 
 function setupMessage(context: Context): Message {
   const { text } = context;
@@ -19,8 +21,8 @@ function setupMessage(context: Context): Message {
 }
 
 /** Without a monitor, only the page that creates one can be used. */
-function cephPage(page: (context: Context, cluster: CephCluster) => Part[]) {
-  return (context: Context): Part[] => {
+function cephPage(page: (context: Context, cluster: CephCluster) => readonly Part[]) {
+  return (context: Context): readonly Part[] => {
     const cluster = configuredCluster(context);
     if (!cluster) return [setupMessage(context)];
     const hasMonitors = cluster.monitors.length > 0;

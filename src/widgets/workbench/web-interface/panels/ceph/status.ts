@@ -1,30 +1,15 @@
 /** The status page of Ceph: health, OSDs, placement groups and services. */
-import type { Context, Viewer } from '../../../../../course/clicks/action.ts';
-import { answeringCluster, configuredCluster } from '../../../../../course/clicks/actions/ceph/state.ts';
+import type { Context } from '../../../../../course/clicks/action.ts';
+import { answeringCluster } from '../../../../../course/clicks/actions/ceph/state.ts';
 import { groupStates } from '../../../../../simulator/ceph/groups.ts';
-import { healthChecks, healthWord } from '../../../../../simulator/ceph/health.ts';
+import { healthChecks } from '../../../../../simulator/ceph/health.ts';
 import { heardHosts } from '../../../../../simulator/ceph/reach.ts';
 import { totalBytes, usedBytes } from '../../../../../simulator/ceph/space.ts';
-import type { CephCluster, HealthCheck } from '../../../../../simulator/ceph/types.ts';
+import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
 import type { Mark } from '../../marks.ts';
 import type { Part, Table, Tile } from '../../panel.ts';
 import { ofText } from '../../values.ts';
-
-const MARKS: Readonly<Record<string, Mark>> = { HEALTH_OK: 'online', HEALTH_WARN: 'warning' };
-
-function healthTile(title: string, checks: readonly HealthCheck[]): Tile {
-  const word = healthWord(checks);
-  return { title, mark: MARKS[word] ?? 'error', text: word };
-}
-
-/** The part of Datacenter > Summary that only clusters with Ceph have. */
-export function cephTile({ world, host }: Viewer): Tile | undefined {
-  if (!configuredCluster({ world, node: host })) return undefined;
-  const cluster = answeringCluster({ world, node: host });
-  return cluster
-    ? healthTile('Ceph', healthChecks(world, cluster))
-    : { title: 'Ceph', mark: 'unknown', text: 'HEALTH_UNKNOWN' };
-}
+import { healthTile } from './health-tile.ts';
 
 function osdTile({ osds }: CephCluster): Tile {
   const count = (isUp: boolean, isIn: boolean) =>
@@ -73,8 +58,10 @@ function serviceTable({ world, text }: Context, cluster: CephCluster): Table {
   };
 }
 
-export function statusPage(context: Context, cluster: CephCluster): Part[] {
+export function statusPage(context: Context): Part[] {
   const { world, text } = context;
+  const cluster = answeringCluster(context);
+  if (!cluster) return [];
   const checks = healthChecks(world, cluster);
   const [used, total] = [usedBytes(cluster, world.kernel.nowMs), totalBytes(cluster)];
   const usage = {

@@ -6,7 +6,7 @@ import type { Part, Table, Tile, Tiles } from '../../panel.ts';
 import { isGuest } from '../../tree/item.ts';
 import { NOTHING, ofText, shareCell, uptimeText, yesCell } from '../../values.ts';
 import type { Viewer } from '../../viewer.ts';
-import { cephTile } from '../ceph/status.ts';
+import { cephTile } from '../ceph/health-tile.ts';
 
 type MemberRow = Extract<ClusterStatusRow, { type: 'node' }>;
 
