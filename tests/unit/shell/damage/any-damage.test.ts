@@ -2,12 +2,15 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { kindOf } from '../../../../src/course/clicks/menus.ts';
+import { isAnswering } from '../../../../src/course/clicks/press.ts';
 import { ensureSession } from '../../../../src/course/script/directives.ts';
 import { shellDefinition } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { clusterView } from '../../../../src/widgets/workbench/picture/model/cluster.ts';
-import { clusterPicture } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { panelOf, pictureOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 import { play, REPLICATED_VM } from './play.ts';
 import { CREATE_CONTAINER, pveCommands } from './pve-commands.ts';
 
@@ -72,10 +75,11 @@ function copyOf({ world }: Simulation<ShellWorld>): Simulation<ShellWorld> {
 /** Computes the cluster picture and every page of the web interface. */
 function renderViews({ world }: Simulation<ShellWorld>): void {
   clusterView(world, 'en');
-  const open = (selected: string, page = '') =>
-    clusterPicture(world, { host: 'PMX2', view: 'server', selected, page }, 'en');
-  for (const { id } of open('')?.items ?? [])
-    for (const { value } of open(id)?.panel.menu ?? []) open(id, value);
+  if (!isAnswering(world, 'PMX2')) return;
+  const picture = pictureOf({ world, host: 'PMX2', text: clusterViewTexts('en') }, 'server');
+  const open = (resource: string, page?: string) =>
+    panelOf(picture, { resource, pages: { [kindOf(resource)]: page } }, false);
+  for (const { id } of picture.items) for (const page of open(id).menu) open(id, page.id);
 }
 
 function isBusy({ world }: Simulation<ShellWorld>): boolean {

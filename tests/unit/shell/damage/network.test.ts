@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
-import { clusterPicture } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { panelOf, pictureOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 import { JOIN, play, REPLICATED_VM } from './play.ts';
 
 test.each([
@@ -98,12 +99,9 @@ test.each([
   ['ifdown vmbr0', 'No route to host (595)'],
 ])('after %s on a node, the web interface of another shows %s', (command, text) => {
   const { world } = play('pair', `PMX2# ${command}`);
-  const picture = clusterPicture(
-    world,
-    { host: 'PMX1', view: 'server', selected: 'node/PMX2', page: 'summary' },
-    'en',
-  );
-  expect(JSON.stringify(picture?.panel.parts)).toContain(text);
+  const picture = pictureOf({ world, host: 'PMX1', text: clusterViewTexts('en') }, 'server');
+  const { parts } = panelOf(picture, { resource: 'node/PMX2', pages: {} }, false);
+  expect(JSON.stringify(parts)).toContain(text);
 });
 
 test('clients reach a guest again after a reboot has brought the network back', () => {
