@@ -2,6 +2,7 @@
 import * as z from 'zod/mini';
 import { integer, list, name } from '../start/cluster-schema.ts';
 import { LIMITS, VDEV_CLASSES, VDEV_TYPES } from './parse/paste.ts';
+import { CLUSTER_TOPICS, NODE_TOPICS } from './topics.ts';
 
 export const DISKS_PER_NODE_MAX = 99;
 export const POOLS_MAX = 256;
@@ -18,6 +19,23 @@ export const SCHEDULE = /^[\w */:.,-]{1,100}$/;
 const flag = z.optional(z.boolean());
 const address = z.string().check(z.regex(/^[\w.:%-]{1,100}$/));
 
+/** Free text from the paste. It is shown, but never becomes part of a command. */
+const excerpt = z.string().check(z.maxLength(120));
+const mebibytes = integer(0, 2 ** 26);
+
+/** A physical port or a bond, with everything that runs over it, including its VLANs and bridges. */
+const uplink = z.object({
+  name,
+  /** Several for a bond. */
+  ports: list(name, 16),
+  /** Corosync links, by their place in the node's `addresses`. */
+  links: list(integer(0, 7), 8),
+  bridges: list(name, 256),
+  /** The Ceph and external storages that the node reaches through it. */
+  storages: list(name, LIMITS.guests),
+  reachesQdevice: flag,
+});
+
 const node = z.object({
   name,
   id: integer(1, 2 ** 32 - 1),
@@ -25,6 +43,18 @@ const node = z.object({
   addresses: list(address, 8),
   isAssumed: flag,
   isOffline: flag,
+  /** What the text shows completely for this node. */
+  read: z.optional(list(z.enum(NODE_TOPICS), NODE_TOPICS.length)),
+  /** Major version of Proxmox VE. */
+  version: z.optional(integer(1, 99)),
+  /** Its local resource manager. `stopped`: an old timestamp, or restart or shutdown mode. */
+  lrm: z.optional(z.enum(['active', 'idle', 'maintenance', 'stopped', 'unknown'])),
+  memoryMib: z.optional(mebibytes),
+  usedMemoryMib: z.optional(mebibytes),
+  /** Absent where its network configuration was not read or does not show all corosync links. */
+  uplinks: z.optional(list(uplink, 64)),
+  /** All bridges, including those without a port. */
+  bridges: z.optional(list(name, 256)),
 });
 
 const disk = z.object({
@@ -53,22 +83,48 @@ const pool = z.object({
   isRoot: flag,
   /** `copy`: taken from another node. `mirror`: nothing is known about its disks. */
   assumed: z.optional(z.enum(['copy', 'mirror'])),
+  /** The text does not say which node it is on. */
+  isNodeAssumed: flag,
 });
 
 const storage = z.object({
   id: name,
-  /** `external`: shared storage that the simulator does not model. */
+  /** `external`: shared storage outside the cluster, such as NFS, iSCSI or another Ceph cluster. */
   kind: z.enum(['zfs', 'ceph', 'local', 'external']),
   type: name,
+  /** The ZFS or Ceph pool. */
   pool: z.optional(name),
+  /** The nodes that it is restricted to. */
+  nodes: z.optional(list(name, LIMITS.nodes)),
+  /** Server or portal of an external storage. Storages with the same one fail together. */
+  server: z.optional(address),
+  isDisabled: flag,
+  /** The nodes on which `pvesm status` shows it as inactive. */
+  inactiveOn: z.optional(list(name, LIMITS.nodes)),
 });
 
 const replica = z.object({
   node: name,
   schedule: z.string().check(z.regex(SCHEDULE)),
   isScheduleAssumed: flag,
-  /** Its job is disabled, failing or has never run. */
-  isStale: flag,
+  /** Such as `100-0`. */
+  job: z.optional(z.string().check(z.regex(/^\d{3,9}-\d{1,9}$/))),
+  /** Absent where the job's status was not read. `overdue`: no error, but far older than its schedule allows. */
+  state: z.optional(z.enum(['ok', 'disabled', 'failing', 'neverRun', 'overdue'])),
+  /** Of the last replication, at the time of the paste. */
+  ageS: z.optional(integer(0, 2 ** 32)),
+});
+
+/** Something on a guest's own node that it needs. Disks on storages are in `storages` instead. */
+const tie = z.object({
+  /**
+   * `mapping`: a mapped device, which other nodes may have too. `path`: a bind mount or a raw disk. `iso` and `snippet`: a file on a
+   * storage that is not shared. `unreplicated`: a disk with `replicate=0`. `other`: an older link does not say which.
+   */
+  kind: z.enum(['pci', 'usb', 'device', 'mapping', 'path', 'iso', 'snippet', 'unreplicated', 'other']),
+  /** The setting, such as `hostpci0` or `ide2`. */
+  key: z.string().check(z.regex(/^[a-z][\w.]{0,39}$/)),
+  value: excerpt,
 });
 
 const guest = z.object({
@@ -79,18 +135,87 @@ const guest = z.object({
   isNodeAssumed: flag,
   memoryMib: integer(16, 2 ** 24),
   diskGib: integer(1, 2 ** 20),
-  /** The storage of the system disk first; empty if unknown. */
+  /** The storages of its disks, the system disk's first; empty if unknown. */
   storages: list(name, 16),
   isStorageAssumed: flag,
   replicas: list(replica, LIMITS.nodes),
   isHa: flag,
   isStopped: flag,
   startsOnBoot: flag,
-  /** Something that is not simulated decides where it can run. */
-  constraint: z.optional(z.enum(['device', 'group'])),
-  rule: z.optional(
-    z.object({ nodes: list(z.object({ name, priority: integer(0, 1000) }), LIMITS.nodes), isStrict: flag }),
+  /** Its whole configuration was read and understood. */
+  isConfigRead: flag,
+  ties: z.optional(list(tie, 32)),
+  /** Shared storages that it needs only for an ISO image or a snippet. */
+  fileStorages: z.optional(list(name, 16)),
+  bridges: z.optional(list(name, 32)),
+  /** Such as `backup`. A locked guest does not start. */
+  lock: z.optional(name),
+  /** Present for every HA resource; `isHa` is set unless this is `ignored`. `busy`: being moved, fenced or recovered. */
+  haState: z.optional(
+    z.enum(['started', 'stopped', 'disabled', 'ignored', 'error', 'freeze', 'queued', 'busy', 'unknown']),
   ),
+  /** It is in an HA group that the text does not show. */
+  isGroupUnknown: flag,
+  /** Its HA group or node affinity rule. A rule that avoids nodes is stored as the other nodes. */
+  rule: z.optional(
+    z.object({
+      id: z.optional(name),
+      isGroup: flag,
+      nodes: list(z.object({ name, priority: integer(0, 1000) }), LIMITS.nodes),
+      isStrict: flag,
+    }),
+  ),
+  /** The storages that enabled backup jobs write it to. Empty if there is no job, absent if the text does not show it. */
+  backups: z.optional(list(name, 16)),
+});
+
+const guestId = integer(100, 999_999_999);
+
+const ceph = z.object({
+  health: z.optional(z.enum(['OK', 'WARN', 'ERR'])),
+  /** The health messages, such as `1 osds down`. */
+  messages: list(excerpt, 32),
+  /** Empty if unknown. */
+  monitors: list(z.object({ node: name, isDown: flag }), LIMITS.nodes),
+  /** Empty if unknown. An OSD's `node` is absent if the text shows only their number. */
+  osds: list(
+    z.object({
+      id: integer(0, 99_999),
+      node: z.optional(name),
+      class: z.optional(name),
+      isDown: flag,
+      isOut: flag,
+    }),
+    2000,
+  ),
+  /** Empty if unknown. */
+  pools: list(
+    z.object({
+      name,
+      size: integer(1, 32),
+      minSize: integer(1, 32),
+      /** Where its copies are kept apart; absent if its CRUSH rule was not read. `other`: rack, room and the like. */
+      domain: z.optional(z.enum(['host', 'osd', 'other'])),
+      /** The device class that its CRUSH rule takes. */
+      class: z.optional(name),
+    }),
+    POOLS_MAX,
+  ),
+  /** Some placement groups have fewer copies than they should. */
+  isDegraded: flag,
+  /** Some placement groups serve no I/O. */
+  isInactive: flag,
+});
+
+/** Why a topic or a guest does not count as read, although the text has something on it. */
+const flaw = z.object({
+  /** `unclear`: a line that was not understood. `failed`: a command. `unreachable`: a node. `cutOff`: the text ends early. */
+  kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff']),
+  topic: z.optional(z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS])),
+  node: z.optional(name),
+  guest: z.optional(guestId),
+  line: z.optional(integer(1, 2 ** 32)),
+  text: z.optional(excerpt),
 });
 
 export const inventorySchema = z.object({
@@ -108,13 +233,25 @@ export const inventorySchema = z.object({
   autoTieBreaker: flag,
   master: z.optional(name),
   hasBonds: flag,
-  hasResourceAffinity: flag,
-  isHaUnknown: flag,
-  isReplicationUnknown: flag,
+  /** What the text shows completely for the whole cluster. */
+  read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
+  flaws: z.optional(list(flaw, 200)),
+  /** The day of the newest timestamp in the text. */
+  date: z.optional(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/))),
+  /** Absent while HA works, or where `ha-manager status` was not read. `noMaster`: there are resources, but no live master. */
+  haFault: z.optional(z.enum(['disarmed', 'noMaster', 'unknown'])),
+  /** From `crs` in `datacenter.cfg`; absent for the default, `basic`. */
+  scheduler: z.optional(z.enum(['static', 'dynamic'])),
+  /** Enabled resource affinity rules. */
+  affinities: z.optional(
+    list(z.object({ id: name, isApart: z.boolean(), guests: list(guestId, LIMITS.guests) }), LIMITS.guests),
+  ),
+  ceph: z.optional(ceph),
   /** At the time of the paste. */
   missingVotes: z.optional(integer(1, 100_000)),
   lacksQuorum: flag,
   pools: list(pool, POOLS_MAX),
+  /** Those that guests use, those that can hold guest disks, and backup targets. */
   storages: list(storage, LIMITS.guests),
   guests: list(guest, LIMITS.guests),
 });
@@ -125,6 +262,11 @@ export type Vdev = z.infer<typeof vdev>;
 export type Pool = z.infer<typeof pool>;
 export type Storage = z.infer<typeof storage>;
 export type Guest = z.infer<typeof guest>;
+export type Uplink = z.infer<typeof uplink>;
+export type Replica = z.infer<typeof replica>;
+export type Tie = z.infer<typeof tie>;
+export type Ceph = z.infer<typeof ceph>;
+export type Flaw = z.infer<typeof flaw>;
 
 export const ASSUMPTION_RANGES = { diskGb: [10, 100_000], bootSeconds: [1, 900] } as const;
 export const STORAGE_GUESSES = ['unknown', 'local', 'replicated', 'ceph'] as const;
@@ -139,6 +281,7 @@ export const assumptionsSchema = z.object({
   /** The corosync link that also carries clients, replication and the QDevice; -1 for a separate LAN. */
   clientLink: integer(-1, 7),
   hasSharedSwitch: z.boolean(),
+  /** For nodes whose network configuration the text does not show. */
   hasBonds: z.boolean(),
   /** For guests whose storage the text does not show. */
   storage: z.enum(STORAGE_GUESSES),

@@ -1,4 +1,5 @@
 /** The state that all readers share, and how they add to it. What is printed twice becomes one entry. */
+import type { Topic } from '../topics.ts';
 import type { Line } from './lines.ts';
 import {
   type Format,
@@ -6,6 +7,7 @@ import {
   LimitError,
   type Note,
   type Paste,
+  type PastedFlaw,
   type PastedGuest,
   type PastedJob,
   type PastedNode,
@@ -33,6 +35,20 @@ const NOTES_MAX = 100;
 
 export function addNote({ notes }: Pick<Paste, 'notes'>, note: Note): void {
   if (notes.length < NOTES_MAX) notes.push(note);
+}
+
+/** Notes that the text shows a topic completely. */
+export function markRead({ paste, host }: Context, topic: Topic, on: string | undefined = host): void {
+  if (!paste.topics.some((each) => each.topic === topic && each.host === on))
+    paste.topics.push({ topic, host: on });
+}
+
+/** Notes that a topic or a guest cannot be relied on. One flaw for each is enough. */
+export function addFlaw({ paste, host }: Context, flaw: PastedFlaw): void {
+  const added = { host, ...flaw, text: flaw.text?.slice(0, 120) };
+  const isSame = ({ kind, topic, host: on, guest }: PastedFlaw) =>
+    kind === added.kind && topic === added.topic && on === added.host && guest === added.guest;
+  if (!paste.flaws.some(isSame)) paste.flaws.push(added);
 }
 
 export function wholeNumber(text: string | undefined): number | undefined {

@@ -75,6 +75,8 @@ function hasFacts({ nodes, pools, storages, guests, jobs, settings }: Paste): bo
 
 function parseLines(lines: readonly Line[]): ParseResult {
   const paste: Paste = {
+    topics: [],
+    flaws: [],
     settings: {},
     nodes: [],
     pools: new Map(),

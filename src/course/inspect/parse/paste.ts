@@ -1,5 +1,7 @@
 /** What pasted output says, before anything is assumed. All strings are untrusted. */
 
+import type { Topic } from '../topics.ts';
+
 export const LIMITS = { bytes: 5 * 2 ** 20, nodes: 32, guests: 1000 } as const;
 
 export const FORMATS = [
@@ -181,7 +183,25 @@ export interface LineRange {
   to: number;
 }
 
+/** The text shows a topic completely, even if as an empty list. A node's topic without a host is on an unknown node; `*` is every node. */
+export interface PastedTopic {
+  readonly topic: Topic;
+  readonly host?: string;
+}
+
+/** Overrides a `PastedTopic`. With a guest, it concerns only that guest. */
+export interface PastedFlaw {
+  readonly kind: 'unclear' | 'failed' | 'unreachable' | 'cutOff';
+  readonly line: number;
+  readonly topic?: Topic;
+  readonly host?: string;
+  readonly guest?: number;
+  readonly text?: string;
+}
+
 export interface Paste {
+  readonly topics: PastedTopic[];
+  readonly flaws: PastedFlaw[];
   readonly settings: PastedSettings;
   nodes: PastedNode[];
   /** By host and name. */
