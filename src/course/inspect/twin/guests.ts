@@ -45,7 +45,8 @@ export function withAssumedStorage(cluster: Cluster): Cluster {
     return {
       ...guest,
       storages: [id],
-      replicas: targets.map(({ name }) => ({ node: name, schedule: DEFAULT_SCHEDULE })),
+      isStorageAssumed: true,
+      replicas: targets.map(({ name }) => ({ node: name, schedule: DEFAULT_SCHEDULE, state: 'ok' as const })),
     };
   });
   return {

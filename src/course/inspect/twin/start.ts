@@ -1,7 +1,5 @@
 /** The `Start` of the simulated copy. Every name in its commands has passed the inventory's patterns. */
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { SavedRun } from '../../saved-run.ts';
-import { DEFAULT_SEED, type GuestSpec, type Start } from '../../start/start.ts';
+import type { GuestSpec, Start } from '../../start/start.ts';
 import type { Cluster, Guest, Pool, Storage, Vdev } from '../inventory.ts';
 import { CEPH_POOL, withCeph } from './ceph.ts';
 import { simulatedStorage, standIns } from './guests.ts';
@@ -158,13 +156,4 @@ export function twinStart(cluster: Cluster): Start {
       `@ advance ${assumptions.bootSeconds + 30}s`,
     ],
   };
-}
-
-/** The run in which these faults have just happened. `startMs`: when the setup of the Start ends. */
-export function failureRun(cluster: Cluster, faults: readonly Fault[], startMs: number): SavedRun {
-  const entries = faults.map((fault) => ({
-    atMs: startMs,
-    input: { kind: 'hardware.fault', fault } as const,
-  }));
-  return { scenario: twinStart(cluster), seed: DEFAULT_SEED, startMs, entries, endMs: startMs };
 }

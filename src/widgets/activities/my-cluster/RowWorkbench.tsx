@@ -1,9 +1,9 @@
 /** A row of the report in the workbench. It opens over the page, so the user's names reach neither address nor storage. */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Cluster } from '../../../course/inspect/inventory.ts';
-import type { Row } from '../../../course/inspect/report/simulate.ts';
+import type { Row } from '../../../course/inspect/report/types.ts';
 import { rowText } from '../../../course/inspect/sentences/row-text.ts';
-import { failureRun } from '../../../course/inspect/twin/start.ts';
+import { failureRun } from '../../../course/inspect/twin/failure-run.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
@@ -20,7 +20,6 @@ interface Props {
   readonly lang: Lang;
   readonly cluster: Cluster;
   readonly row: Row;
-  readonly startMs: number;
   readonly onClose: () => void;
 }
 
@@ -29,11 +28,11 @@ function hostToWatch({ failure: { kind, node } }: Row, hosts: readonly string[])
   return (kind === 'disk' ? node : hosts.find((host) => host !== node)) ?? hosts[0] ?? '';
 }
 
-export function RowWorkbench({ lang, cluster, row, startMs, onClose }: Props) {
+export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   const text = myClusterTexts(lang);
   const dialog = useRef<HTMLDialogElement>(null);
   useCloseOnBack(() => dialog.current?.close());
-  const run = useMemo(() => failureRun(cluster, row.failure.faults, startMs), [row]);
+  const run = useMemo(() => failureRun(cluster, row.failure), [row]);
   const scene = openScene(NAME, { scenario: run.scenario, lang, pace: '10' });
   const hosts = cluster.inventory.nodes.map(({ name }) => name);
   const adaptPicture = useCallback(
