@@ -15,6 +15,8 @@ import { LIMITS } from '../../src/course/inspect/parse/paste.ts';
 import { importCluster } from '../../src/course/inspect/resolve/resolve.ts';
 import { refusalText } from '../../src/course/inspect/sentences/input-text.ts';
 import type { ClusterTexts } from '../../src/course/inspect/sentences/names.ts';
+import { jsonLines } from './json.ts';
+import { reportLines } from './report.ts';
 import { inspectTexts } from './texts.ts';
 import { INSPECT_USAGE } from './usage.ts';
 
@@ -55,6 +57,7 @@ export async function inspect(args: readonly string[]): Promise<void> {
     args: [...args],
     allowPositionals: true,
     options: {
+      json: { type: 'boolean' },
       facts: { type: 'boolean' },
       lang: { type: 'string', default: FALLBACK_LANGUAGE },
       assume: { type: 'string', multiple: true, default: [] },
@@ -62,6 +65,7 @@ export async function inspect(args: readonly string[]): Promise<void> {
   });
   const { lang } = values;
   if (!isLang(lang)) throw new Error(`Unknown language '${lang}'. Use ${LANGUAGES.join(' or ')}.`);
+  if (values.json && values.facts) throw new Error('Use either --json or --facts.');
   if (positionals.length === 0 && process.stdin.isTTY)
     throw new Error(`Name a file: inspect ${INSPECT_USAGE}`);
   const text = inspectTexts(lang);
@@ -77,9 +81,8 @@ export async function inspect(args: readonly string[]): Promise<void> {
   if (!imported.ok) throw new Error(refusalText(text, imported.refusal));
   const { paste, inventory } = imported;
   const assumptions = values.assume.reduce(assume, defaultAssumptions(inventory));
-  // `--facts` does without the simulator.
-  const { reportLines } = await import('./report.ts');
+  const cluster = { inventory, assumptions };
+  const lines = values.json ? jsonLines(lang, cluster) : reportLines(lang, paste, cluster);
   // Pasted text must not control the terminal.
-  for (const line of reportLines(lang, paste, { inventory, assumptions }))
-    console.log(line.replaceAll('\u00A0', ' ').replace(/\p{Cc}/gu, '?'));
+  for await (const line of lines) console.log(line.replace(/[\u00A0\u2009]/g, ' ').replace(/\p{Cc}/gu, '?'));
 }

@@ -1,17 +1,23 @@
 /** The report as plain text, with the page's own sentences. */
-import { languageFolder } from '../../src/availability/notation/language.ts';
 import type { Cluster } from '../../src/course/inspect/inventory.ts';
 import type { Paste } from '../../src/course/inspect/parse/paste.ts';
-import { RISK_LESSONS, risksOf } from '../../src/course/inspect/report/risks.ts';
-import { simulateFailures } from '../../src/course/inspect/report/simulate.ts';
 import { assumedSentences } from '../../src/course/inspect/sentences/assumed-text.ts';
-import { poolText, rangeText, riskSummary, riskText } from '../../src/course/inspect/sentences/input-text.ts';
+import { poolText, rangeText } from '../../src/course/inspect/sentences/input-text.ts';
 import { type ClusterTexts, guestLabel, guestMarks } from '../../src/course/inspect/sentences/names.ts';
-import { type RowText, rowText } from '../../src/course/inspect/sentences/row-text.ts';
+import {
+  assess,
+  dateText,
+  type Finding,
+  isoDay,
+  type TableRow,
+  tableOf,
+} from '../../src/course/inspect/sentences/report-text.ts';
 import { withAssumedStorage } from '../../src/course/inspect/twin/guests.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
-import { inspectTexts } from './texts.ts';
+import { simulateRows } from './simulate.ts';
+import { inspectTexts, sitePath } from './texts.ts';
 
+/** For lists about the input. Risks and failures are never cut. */
 const ENTRIES_MAX = 200;
 
 function section(text: ClusterTexts, title: string, entries: readonly string[]): string[] {
@@ -34,29 +40,39 @@ function nodeLines(text: ClusterTexts, { inventory }: Cluster): string[] {
   ]);
 }
 
-function rowLines(text: ClusterTexts, { title, detail, quorum, effects, downtime, loss }: RowText): string[] {
+function riskLines(lang: Lang, { risk, title, why, fix, commands, page }: Finding): string[] {
+  const text = inspectTexts(lang);
+  return [
+    '',
+    `  ${text(`severity.${risk.severity}`)}: ${title}`,
+    `    ${why}`,
+    `    ${text('report.fix')}: ${fix}`,
+    ...commands.flatMap(({ node, line }, at) => [
+      ...(node === commands[at - 1]?.node ? [] : [`      # ${text('report.runOn', { node })}`]),
+      ...line.split('\n').map((part) => `      ${part}`),
+    ]),
+    `    ${text('report.guide')}: ${sitePath(lang, page)}`,
+  ];
+}
+
+function rowLines(text: ClusterTexts, row: TableRow): string[] {
+  const { title, detail, quorum, effects, downtime, loss, findings } = row;
   const figures = [
     ...(quorum ? [`${text('column.quorum')}: ${quorum.text}`] : []),
     `${text('column.downtime')}: ${downtime}`,
     `${text('column.loss')}: ${loss}`,
   ];
+  const titles = findings.map((finding) => finding.title).join('; ');
   return [
     '',
     `  ${title}${detail ? ` (${detail})` : ''}`,
     `    ${figures.join(' | ')}`,
     ...effects.map((effect) => `    - ${effect.guests ? `${effect.guests}: ` : ''}${effect.text}`),
+    ...(titles ? [`    ${text('report.rowRisk', { titles })}`] : []),
   ];
 }
 
-/** @throws Error if the cluster cannot be simulated. */
-export function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): Generator<string> {
-  const text = inspectTexts(lang);
-  const cluster = withAssumedStorage(pasted);
-  const risks = risksOf(cluster).map((risk) => {
-    const { title, why } = riskText(text, risk);
-    return `${title}. ${why} (/${languageFolder(lang)}${RISK_LESSONS[risk.code]}/)`;
-  });
-  yield* [text('title', { name: cluster.inventory.name }), text('disclaimer')];
+function* inputLines(text: ClusterTexts, cluster: Cluster, paste: Paste): Generator<string> {
   yield* section(text, text('nodes'), nodeLines(text, cluster));
   yield* section(
     text,
@@ -75,13 +91,26 @@ export function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): Generat
       ({ code, line, values }) => `${text('line', { from: line })}: ${text(`note.${code}`, values)}`,
     ),
   );
+}
+
+/**
+ * Yields the verdict on the present state before it starts the simulation.
+ * @throws Error if the cluster cannot be simulated.
+ */
+export async function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): AsyncGenerator<string> {
+  const text = inspectTexts(lang);
+  const cluster = withAssumedStorage(pasted);
+  const { name, date } = cluster.inventory;
+  yield* [text('title', { name }), dateText(text, lang, isoDay(new Date()), date), text('disclaimer')];
+  yield* ['', assess(text, cluster).summary];
+  const rows = await simulateRows(text, cluster);
+  const { summary, findings, notChecked } = assess(text, cluster, rows);
+  yield* ['', `${text('report.verdict')}: ${summary}`];
+  if (findings.length > 0)
+    yield* ['', text('report.risks'), ...findings.flatMap((finding) => riskLines(lang, finding))];
+  yield* section(text, text('report.notChecked'), notChecked);
   yield* section(text, text('assumed.title'), assumedSentences(text, pasted));
-  const summary = riskSummary(text, cluster, risks.length);
-  yield* section(text, text('risks.title'), [...risks, summary]);
-  yield* ['', text('report.title')];
-  for (const part of simulateFailures(cluster)) {
-    if (part.kind === 'error') throw new Error(text('report.error', { message: part.message }));
-    if (part.kind === 'built') yield `  ${text(part.rows === 0 ? 'report.nothing' : 'report.footnote')}`;
-    if (part.kind === 'row') yield* rowLines(text, rowText(text, cluster.inventory, part.row));
-  }
+  yield* ['', text('report.title'), `  ${text(rows.length === 0 ? 'report.nothing' : 'report.footnote')}`];
+  yield* tableOf(text, cluster, rows, findings).flatMap((row) => rowLines(text, row));
+  yield* inputLines(text, cluster, paste);
 }

@@ -1,5 +1,11 @@
 import de from '../../content/i18n/my-cluster.de.json' with { type: 'json' };
 import en from '../../content/i18n/my-cluster.en.json' with { type: 'json' };
+import { languageFolder } from '../../src/availability/notation/language.ts';
 import { type Lang, textsFor } from '../../src/widgets/ui/frame/texts.ts';
 
 export const inspectTexts = (lang: Lang) => textsFor(lang, { de, en });
+
+/** `/en/how-to/grow-pool/`; the page may have an anchor. */
+export function sitePath(lang: Lang, page: string): string {
+  return `/${languageFolder(lang)}${page.replace(/\/?(#|$)/, '/$1')}`;
+}

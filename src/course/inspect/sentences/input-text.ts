@@ -1,9 +1,8 @@
-/** Sentences about the input: refusals, notes, pools and risks. */
+/** Sentences about the input: refusals, line numbers and pools. */
 
-import type { Cluster, Pool, Vdev } from '../inventory.ts';
+import type { Pool, Vdev } from '../inventory.ts';
 import { FORMATS, LIMITS, type LineRange, type Refusal } from '../parse/paste.ts';
-import { missingInputs, type Risk } from '../report/risks.ts';
-import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+import type { ClusterTexts } from './names.ts';
 
 export function refusalText(text: ClusterTexts, refusal: Refusal): string {
   const formats = [...FORMATS, 'corosync-quorumtool', 'pvereport'].join(', ');
@@ -32,29 +31,4 @@ export function poolText(text: ClusterTexts, { vdevs, usedPercent, assumed, stat
     ...(state ? [state] : []),
     ...used,
   ].join(', ');
-}
-
-export function riskText(text: ClusterTexts, { code, guests = [], pool }: Risk) {
-  const failed = pool?.vdevs.flatMap(({ disks }) => disks.filter(({ isFailed }) => isFailed)) ?? [];
-  const values = {
-    guests: nameList(text, guests.map(guestLabel)),
-    pool: pool ? text('poolOn', { pool: pool.name, node: pool.node }) : '',
-    percent: pool?.usedPercent ?? 0,
-    state: pool?.state ?? '',
-    disks: nameList(
-      text,
-      failed.map(({ name }) => name),
-    ),
-  };
-  return { title: text(`risk.${code}`), why: text(`why.${code}`, values) };
-}
-
-/** Says what was not checked, so that a short or empty list is not taken for an all-clear. */
-export function riskSummary(text: ClusterTexts, cluster: Cluster, riskCount: number): string {
-  const missing = missingInputs(cluster);
-  return [
-    ...(riskCount === 0 ? [text('risks.none')] : []),
-    text('risks.unchecked'),
-    ...(missing.length > 0 ? [text('risks.incomplete', { formats: missing.join(', ') })] : []),
-  ].join(' ');
 }

@@ -1,16 +1,17 @@
-/** A row of the failure report in words. */
-
-import type { Tone } from '../../tone.ts';
+/** A row of the failure report in words, and equal rows of several nodes as one. */
 import type { Inventory } from '../inventory.ts';
-import type { Outcome } from '../report/outcome.ts';
-import type { Result, Row } from '../report/simulate.ts';
-import { type ClusterTexts, guestLabel, nameList } from './names.ts';
-
-export interface Statement {
-  readonly tone: Tone;
-  readonly text: string;
-  readonly guests?: string;
-}
+import type { Impact, Row } from '../report/types.ts';
+import { type ClusterTexts, nameList } from './names.ts';
+import {
+  downtimeText,
+  type Fate,
+  fateKey,
+  fatesOf,
+  guestLossText,
+  guestStatements,
+  mergedGuestStatements,
+  type Statement,
+} from './outcome-text.ts';
 
 export interface RowText {
   readonly title: string;
@@ -24,163 +25,187 @@ export interface RowText {
   readonly canOpen: boolean;
 }
 
+export type RowGroup = readonly [Row, ...Row[]];
+
+/** Words a list of nodes. */
+type Naming = (nodes: readonly string[]) => string;
+
 const DISK_NAMES_MAX = 2;
-const GUEST_NAMES_MAX = 40;
+/** Up to this size, each node that has guests keeps its own row, which names their targets. */
+const SMALL_CLUSTER_NODES = 3;
 const NOT_APPLICABLE = '–';
-
-/** `45 s`, `2 min 21 s`, `24 h`. */
-function timeText(seconds: number): string {
-  const parts = [
-    [Math.floor(seconds / 3600), 'h'],
-    [Math.floor(seconds / 60) % 60, 'min'],
-    [seconds % 60, 's'],
-  ];
-  return (
-    parts
-      .filter(([count]) => count !== 0)
-      .flat()
-      .join('\u00A0') || '0\u00A0s'
-  );
-}
-
-function downtimesOf(outcomes: readonly Outcome[]): number[] {
-  return outcomes.flatMap((outcome) => ('downtimeS' in outcome ? (outcome.downtimeS ?? []) : []));
-}
-
-function statementOf(
-  text: ClusterTexts,
-  outcome: Outcome,
-  times: readonly number[],
-  hasMoved: boolean,
-): Statement {
-  const time = [...new Set([Math.min(...times), Math.max(...times)])].map(timeText).join(' – ');
-  if (outcome.kind === 'unaffected') return { tone: 'healthy', text: text('effect.none') };
-  if (outcome.kind === 'back')
-    return {
-      tone: 'degraded',
-      text: text(hasMoved ? 'effect.back' : 'effect.stayed', { node: outcome.node, time }),
-    };
-  if (outcome.kind === 'down') return { tone: 'failed', text: text(`down.${outcome.reason}`) };
-  const doubt = text(`doubt.${outcome.doubt}`, { storage: outcome.storage ?? '' });
-  return { tone: 'unknown', text: times.length > 0 ? text('doubt.atBest', { doubt, time }) : doubt };
-}
-
-/** Guests with the same fate share a statement. */
-function guestStatements(text: ClusterTexts, inventory: Inventory, { guests }: Result): Statement[] {
-  const outcomes = new Map(guests.map(({ id, outcome }) => [id, outcome]));
-  const groups = new Map<string, { first: Outcome; hasMoved: boolean; names: string[]; times: number[] }>();
-  for (const guest of inventory.guests) {
-    const outcome = outcomes.get(guest.id);
-    if (!outcome || outcome.kind === 'unaffected') continue;
-    const hasMoved = outcome.kind === 'back' && outcome.node !== guest.node;
-    const times = downtimesOf([outcome]);
-    const key = statementOf(
-      text,
-      outcome,
-      times.map(() => 0),
-      hasMoved,
-    ).text;
-    const group = groups.get(key) ?? { first: outcome, hasMoved, names: [], times: [] };
-    group.names.push(guestLabel(guest));
-    group.times.push(...times);
-    groups.set(key, group);
-  }
-  if (groups.size === 0 && guests.length > 0) return [{ tone: 'healthy', text: text('effect.none') }];
-  return [...groups.values()].map(({ first, hasMoved, names, times }) => ({
-    ...statementOf(text, first, times, hasMoved),
-    guests: nameList(text, names, GUEST_NAMES_MAX),
-  }));
-}
+const STORAGE_TONES = { lost: 'failed', stalled: 'failed', unknown: 'unknown', paused: 'degraded' } as const;
 
 function isLost(state: string): boolean {
-  return state !== 'ONLINE' && state !== 'DEGRADED';
+  return state !== 'ONLINE' && state !== 'DEGRADED' && state !== 'UNKNOWN';
 }
 
-function effectsOf(text: ClusterTexts, inventory: Inventory, result: Result): Statement[] {
-  const { fenced, pools } = result;
-  const effects: Statement[] = [
-    ...(fenced.length > 0
-      ? [{ tone: 'fenced', text: text('effect.fenced', { names: nameList(text, fenced) }) } as const]
-      : []),
-    ...pools.map(
-      ({ name: pool, state }): Statement =>
-        isLost(state)
-          ? { tone: 'failed', text: text('effect.poolLost', { pool, state }) }
-          : { tone: 'degraded', text: text('effect.degraded', { pool, state }) },
-    ),
-    ...guestStatements(text, inventory, result),
-  ];
-  return effects.length > 0 ? effects : [{ tone: 'unknown', text: text('effect.noGuests') }];
+function lacksLayout({ pools }: Impact): boolean {
+  return pools.some(({ state }) => state === 'UNKNOWN');
 }
 
-function quorumOf(text: ClusterTexts, { hasQuorum, withoutQuorum }: Result): Statement {
-  if (!hasQuorum) return { tone: 'blocked', text: text('quorum.lost') };
+/** Names the nodes as seen from the failure's node, so that the words fit the same failure on another. */
+function relativeNaming(text: ClusterTexts, { nodes }: Inventory, { failure: { node } }: Row): Naming {
+  const otherCount = nodes.filter(({ name, isOffline }) => name !== node && !isOffline).length;
+  return (names) => {
+    const others = names.filter((name) => name !== node);
+    return nameList(text, [
+      ...(others.length < names.length ? [text('nodes.own')] : []),
+      ...(others.length > 0 && others.length === otherCount ? [text('nodes.others')] : others),
+    ]);
+  };
+}
+
+function quorumOf(text: ClusterTexts, { quorum, withoutQuorum }: Impact, naming: Naming): Statement {
+  if (quorum === 'unknown') return { tone: 'unknown', text: text('cannotTell') };
+  if (quorum === 'lost') return { tone: 'blocked', text: text('quorum.lost') };
   if (withoutQuorum.length === 0) return { tone: 'healthy', text: text('quorum.holds') };
-  return { tone: 'degraded', text: text('quorum.partly', { names: nameList(text, withoutQuorum) }) };
+  return { tone: 'degraded', text: text('quorum.partly', { names: naming(withoutQuorum) }) };
 }
 
-/** The worst case among the guests. */
-function downtimeText(text: ClusterTexts, outcomes: readonly Outcome[]): string {
-  if (outcomes.length === 0) return NOT_APPLICABLE;
-  if (outcomes.some(({ kind }) => kind === 'down')) return text('untilRepair');
-  if (outcomes.some(({ kind }) => kind === 'unknown')) return text('cannotTell');
-  const times = downtimesOf(outcomes);
-  return times.length === 0 ? text('none') : timeText(Math.max(...times));
+function poolStatement(text: ClusterTexts, { name: pool, state }: Impact['pools'][number]): Statement {
+  if (state === 'UNKNOWN') return { tone: 'unknown', text: text('effect.noLayout') };
+  return isLost(state)
+    ? { tone: 'failed', text: text('effect.poolLost', { pool, state }) }
+    : { tone: 'degraded', text: text('effect.degraded', { pool, state }) };
 }
 
-function lossText(text: ClusterTexts, { pools }: Result, outcomes: readonly Outcome[]): string {
-  if (pools.some(({ state }) => isLost(state))) return text('wholePool');
-  if (outcomes.length === 0 && pools.length === 0) return NOT_APPLICABLE;
-  const losses = outcomes.flatMap((outcome) =>
-    outcome.kind === 'back' ? [outcome.lossS ?? Number.POSITIVE_INFINITY] : [],
-  );
-  const worst = Math.max(0, ...losses);
-  if (worst > 0)
-    return Number.isFinite(worst) ? text('upTo', { time: timeText(worst) }) : text('sinceLastSync');
-  return text(outcomes.some(({ kind }) => kind === 'unknown') ? 'cannotTell' : 'noLoss');
+/** What happens to nodes and storage. What the guests' statements already say is left out. */
+function impactStatements(text: ClusterTexts, { impact, guests }: Row, naming: Naming): Statement[] {
+  const { fenced, pools, storages, cutOff } = impact;
+  const statements = pools.map((pool) => poolStatement(text, pool));
+  if (fenced.length > 0)
+    statements.unshift({ tone: 'fenced', text: text('effect.fenced', { names: naming(fenced) }) });
+  for (const state of ['lost', 'stalled', 'unknown', 'paused'] as const) {
+    const ids = new Set(storages.filter((each) => each.state === state).map(({ id }) => id));
+    if (ids.size === 0 || (state === 'paused' && guests.length > 0)) continue;
+    const sentence = text(`effect.storage.${state}`, { storages: nameList(text, [...ids]) });
+    statements.push({ tone: STORAGE_TONES[state], text: sentence });
+  }
+  const isolated = cutOff.filter(({ node, bridges }) => !bridges && !fenced.includes(node));
+  if (isolated.length > 0 && guests.length === 0) {
+    const names = naming(isolated.map(({ node }) => node));
+    statements.push({ tone: 'degraded', text: text('effect.cutOff', { names }) });
+  }
+  return statements;
 }
 
-function detailOf(text: ClusterTexts, { failure: { network, disks = [] }, result }: Row): string {
-  if (result?.wasMaster) return text('failure.master');
-  if (disks.length > 1) return text('failure.oneOf', { names: nameList(text, disks, DISK_NAMES_MAX) });
-  return network ?? disks[0] ?? '';
+/** Says that the guests are unaffected only as far as the text shows them. */
+function coverageStatements(text: ClusterTexts, inventory: Inventory, row: Row, naming: Naming): Statement[] {
+  const isCalm = row.guests.length === 0 && !lacksLayout(row.impact);
+  const hasGuests = inventory.guests.some(({ isStopped }) => !isStopped);
+  if (isCalm && !hasGuests) return [{ tone: 'unknown', text: text('effect.noGuests') }];
+  if (row.unseen.length === 0) return isCalm ? [{ tone: 'healthy', text: text('effect.none') }] : [];
+  return [
+    ...(isCalm ? [{ tone: 'unknown', text: text('effect.knownRun') } as const] : []),
+    { tone: 'unknown', text: text('effect.unseen', { names: naming(row.unseen) }) },
+  ];
+}
+
+function figuresOf(text: ClusterTexts, inventory: Inventory, row: Row, fates: readonly Fate[]) {
+  const { impact, failure, unseen } = row;
+  const isUncertain =
+    unseen.length > 0 ||
+    lacksLayout(impact) ||
+    impact.storages.some(({ state }) => state === 'unknown') ||
+    fates.some(({ outcome }) => outcome.kind === 'unknown');
+  const isEmpty = !isUncertain && inventory.guests.every(({ isStopped }) => isStopped);
+  const downtime = isEmpty ? NOT_APPLICABLE : downtimeText(text, fates, isUncertain);
+  if (impact.pools.some(({ state }) => isLost(state))) return { downtime, loss: text('wholePool') };
+  if (impact.storages.some(({ state }) => state === 'lost')) return { downtime, loss: text('loss.storage') };
+  const loss = guestLossText(text, fates);
+  if (loss) return { downtime, loss: isUncertain ? text('loss.partly', { loss }) : loss };
+  if (isUncertain) return { downtime, loss: text('cannotTell') };
+  if (isEmpty && impact.pools.length === 0) return { downtime, loss: NOT_APPLICABLE };
+  const holdsData = failure.kind === 'node' || failure.kind === 'storage';
+  const waitsForRepair = holdsData && fates.some(({ outcome }) => outcome.kind === 'down');
+  return { downtime, loss: text(waitsForRepair ? 'loss.ifRepaired' : 'noLoss') };
+}
+
+function nodesOf(rows: RowGroup): string[] {
+  return [...new Set(rows.flatMap(({ failure }) => failure.node ?? []))];
+}
+
+function titleOf(text: ClusterTexts, rows: RowGroup): string {
+  const { kind, pools = [], storages = [] } = rows[0].failure;
+  const nodes = nodesOf(rows);
+  const last = nodes.pop() ?? '';
+  const node = nodes.length > 0 ? text('failure.either', { names: nodes.join(', '), last }) : last;
+  const values = { node, pools: pools.join(', '), storages: nameList(text, storages) };
+  if (kind === 'storage' && node) return text('failure.localStorage', values);
+  return text(kind === 'osd' && !node ? 'failure.anyOsd' : `failure.${kind}`, values);
+}
+
+function detailOf(text: ClusterTexts, rows: RowGroup): string {
+  const { network, isBonded, isAssumed } = rows[0].failure;
+  const master = rows.find(({ impact }) => impact.wasMaster)?.failure.node;
+  const ports = new Set(rows.flatMap(({ failure }) => failure.port ?? []));
+  const disks = rows.flatMap(({ failure }) => failure.disks ?? []);
+  const anyDisk =
+    rows.length > 1
+      ? text('failure.anyDisk', { count: disks.length })
+      : text('failure.oneOf', { names: nameList(text, disks, DISK_NAMES_MAX) });
+  const detail = [
+    master && text(rows.length > 1 ? 'failure.masterIs' : 'failure.master', { node: master }),
+    nameList(text, [...ports], 3),
+    network,
+    isBonded && text('failure.bonded'),
+    disks.length > 1 ? anyDisk : disks[0],
+  ]
+    .filter(Boolean)
+    .join(' · ');
+  return isAssumed ? `${detail} (${text('assumedMark')})`.trim() : detail;
+}
+
+/** The text of rows that `groupRows` has put together. */
+export function groupText(text: ClusterTexts, inventory: Inventory, rows: RowGroup): RowText {
+  const [row] = rows;
+  const isMerged = nodesOf(rows).length > 1;
+  const naming = isMerged
+    ? relativeNaming(text, inventory, row)
+    : (names: readonly string[]) => nameList(text, names);
+  const fates = rows.flatMap((each) => fatesOf(inventory, each));
+  return {
+    title: titleOf(text, rows),
+    detail: detailOf(text, rows),
+    quorum: inventory.nodes.length > 1 ? quorumOf(text, row.impact, naming) : undefined,
+    effects: [
+      ...impactStatements(text, row, naming),
+      ...(isMerged ? mergedGuestStatements : guestStatements)(text, fates),
+      ...coverageStatements(text, inventory, row, naming),
+    ],
+    ...figuresOf(text, inventory, row, fates),
+    canOpen: !lacksLayout(row.impact),
+  };
 }
 
 export function rowText(text: ClusterTexts, inventory: Inventory, row: Row): RowText {
-  const {
-    failure: { kind, node = '', pools = [] },
-    result,
-  } = row;
-  const assumed = inventory.pools.find(
-    (pool) => pool.assumed && pool.node === node && pools.includes(pool.name),
-  )?.assumed;
-  const detail = detailOf(text, row);
-  const head = {
-    canOpen: result !== undefined && assumed !== 'mirror',
-    title: text(`failure.${kind}`, { node, pools: pools.join(', ') }),
-    detail: assumed ? `${detail} (${text('assumedMark')})` : detail,
-  };
-  if (!result) {
-    const unknown = text('cannotTell');
-    return {
-      ...head,
-      quorum: { tone: 'unknown', text: unknown },
-      effects: [{ tone: 'unknown', text: text('effect.bonds') }],
-      downtime: unknown,
-      loss: unknown,
-    };
+  return groupText(text, inventory, [row]);
+}
+
+/** Equal for rows that differ only in their own node, its guests, and times. */
+export function mergeKey(text: ClusterTexts, inventory: Inventory, row: Row): string {
+  const { id, kind, node, network, isBonded, isAssumed, pools, storages } = row.failure;
+  const isSmall = inventory.nodes.length <= SMALL_CLUSTER_NODES;
+  if (!node || (kind === 'node' && isSmall && row.guests.length > 0)) return id;
+  const naming = relativeNaming(text, inventory, row);
+  const fates = new Set(fatesOf(inventory, row).map((fate) => `${fate.isOwn} ${fateKey(fate, true)}`));
+  return JSON.stringify([
+    [kind, network, isBonded ?? false, isAssumed ?? false, pools, storages],
+    quorumOf(text, row.impact, naming),
+    impactStatements(text, row, naming),
+    naming(row.unseen),
+    [...fates].sort(),
+  ]);
+}
+
+/** Puts rows with the same key together, in the order of each group's first row. */
+export function groupRows(rows: readonly Row[], keyOf: (row: Row) => string): RowGroup[] {
+  const groups = new Map<string, RowGroup>();
+  for (const row of rows) {
+    const key = keyOf(row);
+    const group = groups.get(key);
+    groups.set(key, group ? [...group, row] : [row]);
   }
-  const quorum = inventory.nodes.length > 1 ? quorumOf(text, result) : undefined;
-  if (assumed === 'mirror') {
-    const effects = [{ tone: 'unknown', text: text('effect.noLayout') } as const];
-    return { ...head, quorum, effects, downtime: text('cannotTell'), loss: text('cannotTell') };
-  }
-  const outcomes = result.guests.map(({ outcome }) => outcome);
-  return {
-    ...head,
-    quorum,
-    effects: effectsOf(text, inventory, result),
-    downtime: downtimeText(text, outcomes),
-    loss: lossText(text, result, outcomes),
-  };
+  return [...groups.values()];
 }

@@ -1,0 +1,73 @@
+/** The parts of the report that the page and the command line share. */
+import type { Cluster } from '../inventory.ts';
+import { gapsOf } from '../report/gaps.ts';
+import type { Row } from '../report/types.ts';
+import { verdictOf } from '../report/verdict.ts';
+import { type Risk, risksOf } from '../risks/risks.ts';
+import { gapTexts, verdictText } from './gap-text.ts';
+import type { ClusterTexts } from './names.ts';
+import { riskText } from './risk-text.ts';
+import { groupRows, groupText, mergeKey, type RowGroup, type RowText } from './row-text.ts';
+
+export type Finding = ReturnType<typeof riskText> & { readonly risk: Risk };
+
+export interface Assessment {
+  /** `provisional` until every failure has been simulated. */
+  readonly verdict: ReturnType<typeof verdictOf> | 'provisional';
+  readonly summary: string;
+  readonly findings: readonly Finding[];
+  readonly notChecked: readonly string[];
+}
+
+export interface TableRow extends RowText {
+  readonly rows: RowGroup;
+  /** The risks that it belongs to, one for each title. */
+  readonly findings: readonly Finding[];
+}
+
+/** @param rows The whole failure table. Without it, only the present state is judged. */
+export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row[]): Assessment {
+  const risks = risksOf(cluster, rows ?? []);
+  const gaps = gapsOf(cluster, rows ?? []);
+  return {
+    verdict: rows ? verdictOf(risks, gaps) : 'provisional',
+    summary: verdictText(text, { risks, gaps, isFinished: rows !== undefined }),
+    findings: risks.map((risk) => ({ ...riskText(text, cluster, risk), risk })),
+    notChecked: gapTexts(text, cluster, gaps),
+  };
+}
+
+/** The table for display, with equal rows merged. */
+export function tableOf(
+  text: ClusterTexts,
+  { inventory }: Cluster,
+  rows: readonly Row[],
+  findings: readonly Finding[],
+): TableRow[] {
+  const findingsOf = ({ failure }: Row) => findings.filter(({ risk }) => risk.rows.includes(failure.id));
+  const distinct = (all: readonly Finding[]) =>
+    all.filter(({ title }, at) => all.findIndex((other) => other.title === title) === at);
+  const keyOf = (row: Row) =>
+    `${[...new Set(findingsOf(row).map(({ risk }) => risk.code))].sort()} ${mergeKey(text, inventory, row)}`;
+  return groupRows(rows, keyOf).map((group) => ({
+    ...groupText(text, inventory, group),
+    rows: group,
+    findings: distinct(group.flatMap(findingsOf)),
+  }));
+}
+
+/** The local day as `2026-03-02`. */
+export function isoDay(date: Date): string {
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+}
+
+/** When the report was made, and how old its data is. Both days are in ISO format. */
+export function dateText(text: ClusterTexts, lang: string, today: string, dataDay?: string): string {
+  const format = (day: string) => {
+    const date = new Date(day);
+    if (Number.isNaN(date.getTime())) return day;
+    return date.toLocaleDateString(lang === 'en' ? 'en-GB' : lang, { dateStyle: 'long', timeZone: 'UTC' });
+  };
+  const data = dataDay ? text('report.dataDate', { date: format(dataDay) }) : text('report.noDataDate');
+  return `${text('report.date', { date: format(today) })} ${data}`;
+}

@@ -1,0 +1,26 @@
+import type { ClusterTexts } from './names.ts';
+
+const DAY_S = 86_400;
+
+/** `45 s`, `2 min 21 s`, `24 h`, `120 days`. */
+export function timeText(text: ClusterTexts, exactSeconds: number): string {
+  const seconds = Math.round(exactSeconds);
+  if (seconds >= 2 * DAY_S) return text('effect.days', { count: Math.ceil(seconds / DAY_S) });
+  const parts = [
+    [Math.floor(seconds / 3600), 'h'],
+    [Math.floor(seconds / 60) % 60, 'min'],
+    [seconds % 60, 's'],
+  ];
+  return (
+    parts
+      .filter(([count]) => count !== 0)
+      .flat()
+      .join('\u00A0') || '0\u00A0s'
+  );
+}
+
+/** From the shortest to the longest. */
+export function timeRangeText(text: ClusterTexts, seconds: readonly number[]): string {
+  const ends = [seconds.reduce((a, b) => Math.min(a, b)), seconds.reduce((a, b) => Math.max(a, b))];
+  return [...new Set(ends.map((end) => timeText(text, end)))].join('\u2009–\u2009');
+}
