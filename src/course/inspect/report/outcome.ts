@@ -1,105 +1,108 @@
-/** What a failure did to each guest, and where the simulation cannot speak for the real cluster. */
-import type { World } from '../../../simulator/cluster.ts';
-import { clientView, downtimeMs } from '../../../simulator/experiments/client-view.ts';
-import { obstacleOf } from '../../../simulator/story/outages.ts';
-import type { Cluster, Guest } from '../inventory.ts';
-import { simulatedStorage, storagesOf } from '../twin/guests.ts';
-import type { Failure } from './failures.ts';
-import { longestGap } from './schedule-gap.ts';
+/** A row of the table: what the impact of a failure means for each guest. */
+import type { Guest } from '../inventory.ts';
+import { isRead } from '../topics.ts';
+import { hasOnlyCopy, recoverGuests } from './recovery.ts';
+import { hasUnknownStorage, type Setting, storagesIn } from './setting.ts';
+import { networkObstacle, type Obstacle, storageObstacle, worstOf } from './start-on.ts';
+import type { Failure, Impact, Outcome, Row } from './types.ts';
 
-export type DownReason = 'notHa' | 'noQuorum' | 'noDisk' | 'unreachable' | 'poolLost' | 'noNode';
-export type Doubt = 'external' | 'storage' | 'device' | 'group' | 'rootPool' | 'otherDisk' | 'notSimulated';
-
-export type Outcome =
-  | { readonly kind: 'unaffected' }
-  /** `lossS`: the most that can be lost; absent if the age of the replica is unknown. */
-  | { readonly kind: 'back'; readonly node: string; readonly downtimeS: number; readonly lossS?: number }
-  | { readonly kind: 'down'; readonly reason: DownReason }
-  /** `downtimeS`: if the part that is not modelled keeps working. */
-  | {
-      readonly kind: 'unknown';
-      readonly doubt: Doubt;
-      readonly storage?: string;
-      readonly downtimeS?: number;
-    };
-
-export interface Aftermath {
-  readonly cluster: Cluster;
-  readonly failure: Failure;
-  readonly world: World;
-  readonly sinceMs: number;
-  readonly lostPools: readonly string[];
+function poolObstacle(
+  setting: Setting,
+  { node }: Failure,
+  impact: Impact,
+  guest: Guest,
+): Obstacle | undefined {
+  const hit = impact.pools.filter(({ state }) => state !== 'ONLINE' && state !== 'DEGRADED');
+  if (node !== guest.node || hit.length === 0) return undefined;
+  const storages = storagesIn(setting, guest.storages);
+  const isRoot = (name: string) =>
+    setting.inventory.pools.some((pool) => pool.node === node && pool.name === name && pool.isRoot);
+  return worstOf(
+    hit.map(({ name, state }) => {
+      const own = storages.find(({ kind, pool }) => kind === 'zfs' && pool === name);
+      if (state === 'UNKNOWN') return (!!own || isRoot(name)) && { kind: 'unknown', doubt: 'layout' };
+      if (own)
+        return {
+          kind: 'down',
+          reason: 'poolLost',
+          storage: own.id,
+          isOnlyCopy: hasOnlyCopy(setting, guest) || undefined,
+        };
+      if (isRoot(name)) return { kind: 'unknown', doubt: 'rootPool' };
+      if (hasUnknownStorage(guest)) return { kind: 'unknown', doubt: 'storage' };
+      // A directory storage may be on any pool.
+      return storages.some(({ type }) => type === 'dir') && { kind: 'unknown', doubt: 'otherDisk' };
+    }),
+  );
 }
 
-function downReason({ world, cluster }: Aftermath, guest: Guest): DownReason {
-  const { kind } = obstacleOf(world, String(guest.id));
-  if (kind === 'disk-silent') return 'poolLost';
-  if (kind === 'unreached') return 'unreachable';
-  if (kind === 'all-off' || cluster.inventory.nodes.length === 1) return 'noNode';
-  if (kind === 'no-quorum') return 'noQuorum';
-  if (!guest.isHa) return 'notHa';
-  return kind === 'error' ? 'noDisk' : 'noNode';
+/** A node without quorum is reset only if its watchdog is armed, and only `ha-manager status` shows that for certain. */
+function fencingDoubt(setting: Setting, impact: Impact, node: string): Obstacle | undefined {
+  const { inventory, listsHaResources } = setting;
+  if (impact.quorum !== 'unknown' && !impact.withoutQuorum.includes(node)) return undefined;
+  const managed = inventory.guests.filter(({ isHa }) => isHa);
+  const isArmed = managed.some((guest) => guest.node === node && !guest.isStopped && !guest.isNodeAssumed);
+  const isUnseen = !isRead(inventory, 'haStatus') && (!listsHaResources || managed.length > 0);
+  if (impact.quorum === 'unknown')
+    return isArmed || isUnseen || inventory.master === node
+      ? { kind: 'unknown', doubt: 'quorum' }
+      : undefined;
+  return isUnseen && !(isArmed && impact.fenced.includes(node))
+    ? { kind: 'unknown', doubt: 'ha' }
+    : undefined;
 }
 
-function lossOf(cluster: Cluster, guest: Guest, node: string): number | undefined {
-  if (node === guest.node || simulatedStorage(cluster, guest)?.kind !== 'zfs') return 0;
-  const replica = guest.replicas.find((each) => each.node === node);
-  return replica && !replica.isStale ? longestGap(replica.schedule) : undefined;
+/** For a guest whose node keeps running. */
+function outcomeInPlace(
+  setting: Setting,
+  failure: Failure,
+  impact: Impact,
+  guest: Guest,
+): Outcome | undefined {
+  const obstacle = worstOf([
+    poolObstacle(setting, failure, impact, guest),
+    storageObstacle(impact, guest, guest.node),
+    networkObstacle(impact, guest, guest.node),
+  ]);
+  const pauses = impact.storages
+    .filter(
+      ({ id, nodes, state }) =>
+        state === 'paused' && nodes.includes(guest.node) && guest.storages.includes(id),
+    )
+    .map(({ pauseS = 0 }) => pauseS);
+  return obstacle ?? (pauses.length > 0 ? { kind: 'paused', downtimeS: Math.max(...pauses) } : undefined);
 }
 
-function simulatedOutcome(aftermath: Aftermath, guest: Guest, standIn: Guest): Outcome {
-  const { world, sinceMs, cluster } = aftermath;
-  const vmid = String(standIn.id);
-  const view = clientView(world, vmid, { sinceMs, untilMs: world.kernel.nowMs });
-  if (!view.isAnswered) return { kind: 'down', reason: downReason(aftermath, standIn) };
-  if (view.outages.length === 0) return { kind: 'unaffected' };
-  const node = world.guests.answering[vmid]?.at(-1)?.host ?? guest.node;
-  return {
-    kind: 'back',
-    node,
-    downtimeS: Math.round(downtimeMs(view) / 1000),
-    lossS: lossOf(cluster, guest, node),
+export function rowOf(setting: Setting, failure: Failure, impact: Impact): Row {
+  const { guests, nodes } = setting.inventory;
+  const failed = failure.kind === 'node' ? failure.node : undefined;
+  const doubts = new Map(
+    nodes.map(({ name }) => [name, name === failed ? undefined : fencingDoubt(setting, impact, name)]),
+  );
+  const lostNodes = new Set([...(failed === undefined ? [] : [failed]), ...impact.fenced]);
+  const recovered = lostNodes.size > 0 ? recoverGuests(setting, failure, impact, lostNodes) : undefined;
+  const affected = new Set([
+    ...lostNodes,
+    ...impact.withoutQuorum,
+    ...impact.cutOff.map(({ node }) => node),
+    ...impact.storages.flatMap((storage) => (storage.state === 'paused' ? [] : storage.nodes)),
+    ...(impact.pools.some(({ state }) => state !== 'ONLINE' && state !== 'DEGRADED') ? [failure.node] : []),
+  ]);
+  const outcomeOf = (guest: Guest): Outcome | undefined => {
+    if (!setting.running.has(guest)) return recovered?.get(guest);
+    const isSomewhere = nodes.some(({ name }) => !affected.has(name)) || failed !== undefined;
+    if (guest.isNodeAssumed && affected.size > 0 && isSomewhere) return { kind: 'unknown', doubt: 'node' };
+    return doubts.get(guest.node) ?? recovered?.get(guest) ?? outcomeInPlace(setting, failure, impact, guest);
   };
-}
-
-function poolDoubt({ cluster, failure, lostPools }: Aftermath, guest: Guest): Doubt | undefined {
-  if (failure.node !== guest.node || lostPools.length === 0) return undefined;
-  const pools = cluster.inventory.pools.filter(
-    ({ node, name }) => node === guest.node && lostPools.includes(name),
-  );
-  if (pools.some(({ isRoot }) => isRoot)) return 'rootPool';
-  if (guest.storages.length === 0) return 'storage';
-  // A directory storage may be on any pool.
-  const isAtRisk = storagesOf(cluster, guest).some(
-    ({ type, pool = '' }) => type === 'dir' || lostPools.includes(pool),
-  );
-  return isAtRisk ? 'otherDisk' : undefined;
-}
-
-function doubtOf(aftermath: Aftermath, guest: Guest, outcome: Outcome): Doubt | undefined {
-  const { cluster, failure } = aftermath;
-  const isExternal = storagesOf(cluster, guest).some(({ kind }) => kind === 'external');
-  if (outcome.kind === 'down')
-    return outcome.reason === 'noDisk' && guest.constraint === 'group' ? 'group' : undefined;
-  if (outcome.kind === 'unaffected') {
-    const isCutOff = failure.kind === 'cable' ? failure.node === guest.node : /switch/i.test(failure.kind);
-    return isExternal && isCutOff ? 'external' : poolDoubt(aftermath, guest);
-  }
-  if (isExternal) return 'external';
-  return simulatedStorage(cluster, guest) ? guest.constraint : 'storage';
-}
-
-export function outcomeOf(aftermath: Aftermath, guest: Guest, standIn: Guest | undefined): Outcome {
-  if (!standIn) return { kind: 'unknown', doubt: 'notSimulated' };
-  const outcome = simulatedOutcome(aftermath, guest, standIn);
-  const doubt = doubtOf(aftermath, guest, outcome);
-  if (!doubt) return outcome;
-  const external = storagesOf(aftermath.cluster, guest).find(({ kind }) => kind === 'external');
-  const storage = external && `${external.id} (${external.type})`;
   return {
-    kind: 'unknown',
-    doubt,
-    storage,
-    downtimeS: outcome.kind === 'back' ? outcome.downtimeS : undefined,
+    failure,
+    impact,
+    guests: guests.flatMap((guest) => {
+      const outcome = outcomeOf(guest);
+      return outcome ? [{ id: guest.id, outcome }] : [];
+    }),
+    unseen: nodes
+      .filter((node) => affected.has(node.name) && !node.isOffline && !isRead(node, 'guests'))
+      .map(({ name }) => name),
   };
 }

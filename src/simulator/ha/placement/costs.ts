@@ -10,7 +10,7 @@ export type LoadMode = Exclude<SchedulerMode, 'basic'>;
 
 const NOTHING: Usage = { cpu: 0, memBytes: 0 };
 
-function countServices(services: Services, online: readonly string[]): Map<string, number> {
+export function countServices(services: Services, online: readonly string[]): Map<string, number> {
   const counts = new Map(online.map((node) => [node, 0]));
   for (const status of Object.values(services)) {
     for (const node of occupiedNodes(status, (name) => counts.has(name))) {

@@ -1,0 +1,27 @@
+/** Which guests run at the time of the paste. */
+import type { Guest, Inventory, Pool, Storage } from '../inventory.ts';
+
+export function storagesById({ storages }: Inventory): ReadonlyMap<string, Storage> {
+  return new Map(storages.map((storage) => [storage.id, storage]));
+}
+
+export function isPoolDown({ state }: Pool): boolean {
+  return state !== undefined && state !== 'DEGRADED';
+}
+
+/** Leaves out stopped guests, and those that are already down because of their node, their storage or an HA error. */
+export function runningGuests(inventory: Inventory): Guest[] {
+  const offline = new Set(inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name));
+  const downPools = inventory.pools.filter(isPoolDown);
+  const storages = storagesById(inventory);
+  const isBlocked = (node: string, storage: Storage | undefined) =>
+    storage?.inactiveOn?.includes(node) ||
+    (storage?.kind === 'zfs' && downPools.some((pool) => pool.node === node && pool.name === storage.pool));
+  return inventory.guests.filter(
+    (guest) =>
+      !guest.isStopped &&
+      guest.haState !== 'error' &&
+      !offline.has(guest.node) &&
+      !guest.storages.some((id) => isBlocked(guest.node, storages.get(id))),
+  );
+}
