@@ -1,78 +1,149 @@
-/** The single failures that the report tries. */
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Cluster } from '../inventory.ts';
-import { disksOf, hardwareOf } from '../twin/hardware.ts';
-import { networksOf } from '../twin/networks.ts';
+/** The single failures that the report tries. The page uses this, so it imports no simulator code. */
+import type { Cluster, Inventory, Storage } from '../inventory.ts';
+import { physicalName, uniqueName } from '../resolve/names.ts';
+import { type Cable, cablesOf, labelOf, switchesOf } from '../twin/cabling.ts';
+import type { Failure } from './types.ts';
 
-export interface Failure {
-  readonly kind: 'node' | 'qdevice' | 'cable' | 'switch' | 'sharedSwitch' | 'disk';
-  readonly faults: readonly Fault[];
-  readonly node?: string;
-  readonly network?: string;
-  /** Disks in the same vdevs, which are interchangeable. The first one fails. */
-  readonly disks?: readonly string[];
-  readonly pools?: readonly string[];
+export function qdeviceName({ nodes }: Inventory): string {
+  return uniqueName('qnetd', new Set(nodes.map(({ name }) => name)));
 }
 
-function diskFailures(cluster: Cluster, host: string): Failure[] {
-  const healthy = disksOf(cluster, host).filter(({ isFailed }) => !isFailed);
-  const vdevs = [...new Set(healthy.map(({ vdev }) => vdev))];
-  const failures = new Map<string, Failure>();
-  for (const name of new Set(healthy.map(({ physical }) => physical))) {
-    const parts = healthy.filter(({ physical }) => physical === name);
-    const key = parts.map(({ vdev }) => vdevs.indexOf(vdev)).join();
-    const first = failures.get(key) ?? {
-      kind: 'disk',
-      node: host,
-      pools: [...new Set(parts.map(({ pool }) => pool.name))],
-      faults: parts.map(({ disk }) => ({ kind: 'pull-disk', host, disk: disk.device })),
-    };
-    failures.set(key, { ...first, disks: [...(first.disks ?? []), name] });
-  }
-  return [...failures.values()];
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
+  return groups;
+}
+
+function hostFailures({ inventory, assumptions }: Cluster): Failure[] {
+  const { nodes, guests, isQdeviceSilent } = inventory;
+  const isOnlyStorage = nodes.length === 1 && guests.length === 0;
+  const qdevice: Failure = { id: 'qdevice', kind: 'qdevice', node: qdeviceName(inventory) };
+  return [
+    ...(isOnlyStorage ? [] : nodes).map(
+      ({ name }): Failure => ({ id: `node:${name}`, kind: 'node', node: name }),
+    ),
+    ...(assumptions.hasQdevice && !isQdeviceSilent ? [qdevice] : []),
+  ];
+}
+
+const cableId = ({ node, name }: Cable) => `cable:${node}:${name}`;
+
+/** Those of the cables that stop working. A bond is assumed to go to two switches, unless there is only one. */
+export function cablesDown(cables: readonly Cable[], { id, kind }: Pick<Failure, 'id' | 'kind'>): Cable[] {
+  if (kind === 'sharedSwitch') return [...cables];
+  if (kind === 'cable') return cables.filter((cable) => !cable.isBonded && cableId(cable) === id);
+  const failed =
+    kind === 'switch' ? switchesOf(cables).find(({ name }) => `switch:${name}` === id) : undefined;
+  return failed?.cables.filter(({ isBonded }) => !isBonded) ?? [];
+}
+
+function carriedBy(cables: readonly Cable[]) {
+  return {
+    network: labelOf(cables),
+    links: [...new Set(cables.flatMap(({ links }) => links))].sort(),
+    isBonded: cables.every(({ isBonded }) => isBonded),
+    isAssumed: cables.some(({ isAssumed }) => isAssumed),
+  };
 }
 
 function networkFailures(cluster: Cluster): Failure[] {
-  const { inventory, assumptions } = cluster;
-  if (inventory.nodes.length === 1) return [];
-  const networks = networksOf(cluster);
-  const cables = networks.flatMap(({ label, nic }) =>
-    inventory.nodes.map(
-      ({ name }): Failure => ({
-        kind: 'cable',
-        node: name,
-        network: label,
-        faults: [{ kind: 'unplug', host: name, nic }],
-      }),
-    ),
-  );
-  const switches = networks.map(
-    ({ name, label }): Failure => ({
-      kind: 'switch',
-      network: label,
-      faults: [{ kind: 'switch-off', switch: name }],
+  if (cluster.inventory.nodes.length === 1) return [];
+  const all = cablesOf(cluster);
+  const switches = switchesOf(all);
+  const cables = [...new Set(switches.flatMap((each) => each.cables))].map(
+    (cable): Failure => ({
+      id: cableId(cable),
+      kind: 'cable',
+      node: cable.node,
+      port: cable.isAssumed ? undefined : cable.name,
+      ...carriedBy([cable]),
     }),
   );
-  if (!assumptions.hasSharedSwitch || switches.length === 1) return [...switches, ...cables];
-  return [{ kind: 'sharedSwitch', faults: switches.flatMap(({ faults }) => faults) }, ...cables];
+  if (cluster.assumptions.hasSharedSwitch && (switches.length > 1 || all.some(({ isBonded }) => isBonded)))
+    return [{ id: 'sharedSwitch', kind: 'sharedSwitch', ...carriedBy(all), isBonded: false }, ...cables];
+  return [
+    ...switches.map(
+      (each): Failure => ({ id: `switch:${each.name}`, kind: 'switch', ...carriedBy(each.cables) }),
+    ),
+    ...cables,
+  ];
+}
+
+/** Disks are interchangeable if their partitions are in the same vdevs. */
+function diskFailures({ pools }: Inventory, node: string): Failure[] {
+  const members = pools
+    .filter((pool) => pool.node === node)
+    .flatMap((pool) =>
+      pool.vdevs.flatMap(({ disks }, at) =>
+        disks
+          .filter(({ isFailed }) => !isFailed)
+          .map(({ name }) => ({ pool, vdev: `${pool.name}/${at}`, disk: physicalName(name) })),
+      ),
+    );
+  const disks = [...groupBy(members, ({ disk }) => disk)];
+  return [...groupBy(disks, ([, parts]) => parts.map(({ vdev }) => vdev).join('+'))].map(([vdevs, alike]) => {
+    const own = [...new Set(alike.flatMap(([, parts]) => parts.map(({ pool }) => pool)))];
+    return {
+      id: `disk:${node}:${vdevs}`,
+      kind: 'disk',
+      node,
+      disks: alike.map(([name]) => name),
+      pools: own.map(({ name }) => name),
+      isAssumed: own.some(({ assumed, isNodeAssumed }) => assumed !== undefined || isNodeAssumed),
+    };
+  });
+}
+
+function osdFailures({ ceph, storages }: Inventory, node: string): Failure[] {
+  const ids = storages.filter(({ kind }) => kind === 'ceph').map(({ id }) => id);
+  if (ids.length === 0) return [];
+  const failure = { id: `osd:${node}`, kind: 'osd', node, storages: ids } as const;
+  if (!ceph?.osds.some((osd) => osd.node !== undefined)) return [{ ...failure, isAssumed: true }];
+  const own = ceph.osds.filter((osd) => osd.node === node && !osd.isDown && !osd.isOut);
+  const classes = groupBy(own, (osd) => osd.class ?? '');
+  return [...classes].map(([name, osds]) => ({
+    ...failure,
+    id: classes.size > 1 ? `${failure.id}:${name}` : failure.id,
+    disks: osds.map(({ id }) => `osd.${id}`),
+  }));
+}
+
+/** The storages of one kind that running guests need, on one node or anywhere. */
+function usedStorages({ guests, storages }: Inventory, kind: Storage['kind'], node?: string): Storage[] {
+  const used = new Set(
+    guests
+      .filter((guest) => !guest.isStopped && (node === undefined || guest.node === node))
+      .flatMap((guest) => [...guest.storages, ...(guest.fileStorages ?? [])]),
+  );
+  return storages.filter((storage) => storage.kind === kind && used.has(storage.id));
+}
+
+function serverFailures(inventory: Inventory): Failure[] {
+  const servers = groupBy(usedStorages(inventory, 'external'), ({ id, server }) => server ?? `/${id}`);
+  return [...servers.values()].map((storages) => ({
+    id: `storage:${storages[0]?.id}`,
+    kind: 'storage',
+    storages: storages.map(({ id }) => id),
+  }));
+}
+
+function localFailures(inventory: Inventory, node: string): Failure[] {
+  const storages = usedStorages(inventory, 'local', node).map(({ id }) => id);
+  return storages.length === 0 ? [] : [{ id: `local:${node}`, kind: 'storage', node, storages }];
 }
 
 export function failuresOf(cluster: Cluster): Failure[] {
-  const hosts = hardwareOf(cluster).hosts.map(
-    ({ name, role }): Failure => ({
-      kind: role === 'pve' ? 'node' : 'qdevice',
-      node: name,
-      faults: [{ kind: 'power-off', host: name }],
-    }),
-  );
-  const { nodes, guests, isQdeviceSilent } = cluster.inventory;
-  const isOnlyStorage = nodes.length === 1 && guests.length === 0;
+  const { inventory } = cluster;
+  const names = inventory.nodes.map(({ name }) => name);
   const offline = new Set<string | undefined>(
-    nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name),
+    inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name),
   );
   return [
-    ...hosts.filter(({ kind }) => (kind === 'node' ? !isOnlyStorage : !isQdeviceSilent)),
+    ...hostFailures(cluster),
     ...networkFailures(cluster),
-    ...cluster.inventory.nodes.flatMap(({ name }) => diskFailures(cluster, name)),
+    ...serverFailures(inventory),
+    ...names.flatMap((name) => diskFailures(inventory, name)),
+    ...names.flatMap((name) => osdFailures(inventory, name)),
+    ...names.flatMap((name) => localFailures(inventory, name)),
   ].filter(({ node }) => !offline.has(node));
 }

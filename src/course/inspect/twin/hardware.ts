@@ -5,6 +5,7 @@ import type { CorosyncConfig } from '../../../simulator/quorum/types.ts';
 import type { ClusterSpec, HostSpec } from '../../../simulator/scenario.ts';
 import { LAB, QDEVICE_VERSION } from '../../../simulator/scenarios/lab-world.ts';
 import type { Cluster, Pool, Vdev } from '../inventory.ts';
+import { qdeviceName } from '../report/failures.ts';
 import { physicalName, uniqueName } from '../resolve/names.ts';
 import { SIMULATED_GUESTS_MAX } from './guests.ts';
 import { networksOf } from './networks.ts';
@@ -140,12 +141,12 @@ export function hardwareOf(cluster: Cluster): ClusterSpec {
         : {}),
     }),
   );
-  const [lan] = networks;
-  const qdeviceAddress = lan?.addresses.at(-1) ?? '';
+  const toQdevice = networks.find((network) => network.hasQdevice);
+  const qdeviceAddress = toQdevice?.addresses.at(-1) ?? '';
   const qdevice: HostSpec = {
-    name: uniqueName('qnetd', new Set(hosts.map(({ name }) => name))),
+    name: qdeviceName(inventory),
     role: 'witness',
-    addresses: { [lan?.name ?? '']: qdeviceAddress },
+    addresses: { [toQdevice?.name ?? '']: qdeviceAddress },
     packages: { 'corosync-qnetd': QDEVICE_VERSION },
   };
   const links = networks

@@ -1,0 +1,131 @@
+/** Which cable of each node carries what, as read or as assumed. The page uses this, so it imports no simulator code. */
+import type { Cluster, Inventory, Node, Uplink } from '../inventory.ts';
+
+/** A port or a bond. */
+export interface Cable extends Pick<Uplink, 'name' | 'links' | 'bridges' | 'storages'> {
+  readonly node: string;
+  readonly isBonded: boolean;
+  /** Clients reach most of the node's guests through it. Each node has exactly one such cable. */
+  readonly isLan: boolean;
+  readonly reachesQdevice: boolean;
+  readonly isAssumed: boolean;
+}
+
+const DEFAULT_BRIDGE = 'vmbr0';
+
+function linksOf({ inventory, assumptions }: Cluster): number[] {
+  return Array.from({ length: inventory.nodes.length > 1 ? assumptions.links : 1 }, (_, link) => link);
+}
+
+function assumedCable(node: Node, name: string, links: number[], isBonded: boolean): Cable {
+  const roles = { links, bridges: [], storages: [], isLan: false, reachesQdevice: false };
+  return { node: node.name, name, isBonded, isAssumed: true, ...roles };
+}
+
+function lanOf({ guests }: Inventory, uplinks: readonly Uplink[]): Uplink | undefined {
+  const users = ({ bridges }: Uplink) =>
+    guests.filter((guest) => (guest.bridges ?? [DEFAULT_BRIDGE]).some((name) => bridges.includes(name)))
+      .length + (bridges.includes(DEFAULT_BRIDGE) ? 0.5 : 0);
+  const bridged = uplinks.filter(({ bridges }) => bridges.length > 0);
+  return bridged.sort((one, other) => users(other) - users(one))[0] ?? uplinks[0];
+}
+
+/** The node's own uplinks, or else those of another node. Empty if no node shows any. */
+function shownCables(cluster: Cluster, node: Node): Cable[] {
+  const { inventory } = cluster;
+  const source = [node, ...inventory.nodes].find(({ uplinks }) => uplinks?.length);
+  const uplinks = source?.uplinks ?? [];
+  const lan = lanOf(inventory, uplinks);
+  return uplinks.map((uplink) => ({
+    node: node.name,
+    name: uplink.name,
+    links: linksOf(cluster).filter((link) => uplink.links.includes(link)),
+    bridges: uplink.bridges,
+    storages: uplink.storages,
+    isBonded: uplink.ports.length > 1,
+    isLan: uplink === lan,
+    reachesQdevice: uplink.reachesQdevice ?? false,
+    isAssumed: source !== node,
+  }));
+}
+
+/** A link that no uplink shows gets a port of its own. The QDevice and storages that none shows are on the LAN. */
+function cablesOfNode(cluster: Cluster, node: Node): Cable[] {
+  const { inventory, assumptions } = cluster;
+  const shown = shownCables(cluster, node);
+  const isShown = shown.length > 0;
+  const hasBonds = !isShown && assumptions.hasBonds;
+  const known = isShown ? shown : [{ ...assumedCable(node, 'lan', [], hasBonds), isLan: true }];
+  const missing = linksOf(cluster).filter((link) => !known.some(({ links }) => links.includes(link)));
+  const clientLink = inventory.nodes.length > 1 ? assumptions.clientLink : 0;
+  const lanLinks = missing.filter(
+    (link) => link === clientLink && (!isShown || link < (inventory.links ?? 1)),
+  );
+  const lanStorages = inventory.storages
+    .filter(({ kind }) => kind === 'ceph' || kind === 'external')
+    .map(({ id }) => id)
+    .filter((id) => !known.some(({ storages }) => storages.includes(id)));
+  const toQdevice = known.find(({ reachesQdevice }) => reachesQdevice) ?? known.find(({ isLan }) => isLan);
+  return [
+    ...known.map((cable) => ({
+      ...cable,
+      links: cable.isLan ? [...cable.links, ...lanLinks].sort() : cable.links,
+      storages: cable.isLan ? [...cable.storages, ...lanStorages] : cable.storages,
+      reachesQdevice: assumptions.hasQdevice && cable === toQdevice,
+      isAssumed: cable.isAssumed || (cable.isLan && lanLinks.length > 0),
+    })),
+    ...missing
+      .filter((link) => !lanLinks.includes(link))
+      .map((link) => assumedCable(node, `link${link}`, [link], hasBonds)),
+  ];
+}
+
+function isInUse({ isLan, links, bridges, storages, reachesQdevice }: Cable): boolean {
+  return isLan || reachesQdevice || links.length + bridges.length + storages.length > 0;
+}
+
+/** By node, in the order of the inventory. */
+export function cablesOf(cluster: Cluster): Cable[] {
+  return cluster.inventory.nodes.flatMap((node) => cablesOfNode(cluster, node).filter(isInUse));
+}
+
+/** What the cables carry: `LAN + Link 0`. Storages and the QDevice are named only where there is nothing else. */
+export function labelOf(cables: readonly Cable[]): string {
+  const names = new Set([
+    ...(cables.some(({ isLan }) => isLan) ? ['LAN'] : []),
+    ...cables.flatMap(({ links }) => links.map((link) => `Link ${link}`)).sort(),
+  ]);
+  const others = new Set(
+    cables.flatMap(({ storages, bridges, reachesQdevice }) => [
+      ...(storages.length > 0 ? storages : bridges),
+      ...(reachesQdevice ? ['QDevice'] : []),
+    ]),
+  );
+  return [...(names.size > 0 ? names : others)].join(' + ');
+}
+
+export interface Switch {
+  /** The first thing that it carries: `lan`, `link1`. */
+  readonly name: string;
+  readonly cables: readonly Cable[];
+}
+
+/** Each network is assumed to have a switch of its own, unless it runs over the cables of another. */
+export function switchesOf(cables: readonly Cable[]): Switch[] {
+  const rolesOf = ({ isLan, links, storages, bridges, reachesQdevice }: Cable) => [
+    ...(isLan ? ['lan'] : []),
+    ...links.map((link) => `link${link}`),
+    ...storages.map((id) => `storage:${id}`),
+    ...bridges.map((name) => `bridge:${name}`),
+    ...(reachesQdevice ? ['qdevice'] : []),
+  ];
+  const byRole = new Map<string, Cable[]>([['lan', []]]);
+  for (const cable of cables)
+    for (const role of rolesOf(cable)) byRole.set(role, [...(byRole.get(role) ?? []), cable]);
+  const switches: Switch[] = [];
+  for (const [name, own] of byRole) {
+    const isCovered = switches.some((other) => own.every((cable) => other.cables.includes(cable)));
+    if (!isCovered) switches.push({ name, cables: own });
+  }
+  return switches;
+}

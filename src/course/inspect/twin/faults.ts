@@ -1,0 +1,30 @@
+/** What a failure of the report is in the simulated copy. */
+import type { Fault } from '../../../simulator/hardware/types.ts';
+import type { Cluster } from '../inventory.ts';
+import { cablesDown } from '../report/failures.ts';
+import type { Failure } from '../report/types.ts';
+import { type Cable, cablesOf } from './cabling.ts';
+import { disksOf } from './hardware.ts';
+import { networksOf, type TwinNetwork } from './networks.ts';
+
+/** The faults of a cable or switch on these networks. */
+export function networkFaults(networks: readonly TwinNetwork[], down: readonly Cable[]): Fault[] {
+  return networks.flatMap(({ name, nic, cables }): Fault[] => {
+    const hit = cables.filter((cable) =>
+      down.some((each) => each.node === cable.node && each.name === cable.name),
+    );
+    if (hit.length === cables.length) return [{ kind: 'switch-off', switch: name }];
+    return hit.map(({ node }) => ({ kind: 'unplug', host: node, nic }));
+  });
+}
+
+/** Empty where the copy cannot show the failure. */
+export function faultsOf(cluster: Cluster, failure: Failure): Fault[] {
+  const { kind, node: host = '', disks = [] } = failure;
+  if (kind === 'node' || kind === 'qdevice') return [{ kind: 'power-off', host }];
+  if (kind === 'disk')
+    return disksOf(cluster, host)
+      .filter(({ physical, isFailed }) => physical === disks[0] && !isFailed)
+      .map(({ disk }) => ({ kind: 'pull-disk', host, disk: disk.device }));
+  return networkFaults(networksOf(cluster), cablesDown(cablesOf(cluster), failure));
+}
