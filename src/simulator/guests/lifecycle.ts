@@ -129,12 +129,12 @@ export function sameProcess(
   return guest?.pid === pid ? guest : undefined;
 }
 
-/** How long its operating system boots, in milliseconds. */
 /** From the start command until the guest answers. */
 export function startToAnswerMs(type: GuestFile['type'], vmBootMs: number): number {
   return durationsOf(type).start + (type === 'qemu' ? vmBootMs : CONTAINER_BOOT_MS);
 }
 
+/** How long its operating system boots, in milliseconds. */
 export function bootMsOf({ guests }: GuestsWorld, { type }: Pick<RunningGuest, 'type'>): number {
   return type === 'qemu' ? guests.bootMs : CONTAINER_BOOT_MS;
 }

@@ -1,22 +1,35 @@
 /** Everything that the report assumes, as sentences. */
 
-import type { Cluster, Guest, Pool } from '../inventory.ts';
-import { SIMULATED_GUESTS_MAX, simulatedStorage, withAssumedStorage } from '../twin/guests.ts';
-import { networksOf } from '../twin/networks.ts';
+import type { Cluster, Guest, Node, Pool } from '../inventory.ts';
+import { runningGuests } from '../report/running.ts';
+import { isRead } from '../topics.ts';
+import { withAssumedStorage } from '../twin/guests.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
 
 type Sentence = string | false | undefined;
 
-function networkSentences(text: ClusterTexts, cluster: Cluster): Sentence[] {
-  const { inventory } = cluster;
-  const { links, hasQdevice, clientLink, hasSharedSwitch, hasBonds } = cluster.assumptions;
+function aboutNodes(text: ClusterTexts, key: Parameters<ClusterTexts>[0], nodes: readonly Node[]): Sentence {
+  const names = nodes.map(({ name }) => name);
+  return names.length > 0 && text(key, { names: nameList(text, names) });
+}
+
+function networkSentences(text: ClusterTexts, { inventory, assumptions }: Cluster): Sentence[] {
+  const { links, hasQdevice, clientLink, hasSharedSwitch, hasBonds } = assumptions;
   if (inventory.nodes.length === 1) return [];
+  const unread = inventory.nodes.filter(({ uplinks }) => !uplinks);
+  const isGuessed = unread.length === inventory.nodes.length;
+  const isBonded = isGuessed
+    ? hasBonds
+    : inventory.nodes.some(({ uplinks }) => uplinks?.some(({ ports }) => ports.length > 1));
+  const cabling = hasBonds ? 'assumed.bonds' : 'assumed.noBonds';
   return [
+    !isRead(inventory, 'quorum') && text('assumed.allOnline'),
     links !== inventory.links && text('assumed.links', { count: links }),
     hasQdevice !== inventory.hasQdevice && text(hasQdevice ? 'assumed.qdevice' : 'assumed.noQdevice'),
-    clientLink < 0 ? text('assumed.ownLan') : text('assumed.sharedLan', { link: clientLink }),
-    networksOf(cluster).length > 1 && text(hasSharedSwitch ? 'assumed.sharedSwitch' : 'assumed.ownSwitches'),
-    text(hasBonds ? 'assumed.bonds' : 'assumed.noBonds'),
+    isGuessed && (clientLink < 0 ? text('assumed.ownLan') : text('assumed.sharedLan', { link: clientLink })),
+    aboutNodes(text, isGuessed ? cabling : 'assumed.sameCabling', unread),
+    text(hasSharedSwitch ? 'assumed.sharedSwitch' : 'assumed.ownSwitches'),
+    isBonded && !hasSharedSwitch && text('assumed.bondSwitches'),
   ];
 }
 
@@ -24,72 +37,70 @@ export function lacksDiskSize(pools: readonly Pool[]): boolean {
   return pools.some(({ vdevs }) => vdevs.some(({ disks }) => disks.some(({ sizeBytes }) => !sizeBytes)));
 }
 
-function poolSentences(text: ClusterTexts, { inventory: { pools }, assumptions }: Cluster): Sentence[] {
-  const about = (key: 'assumed.poolCopy' | 'assumed.poolMirror', kind: string) => {
-    const names = pools
-      .filter(({ assumed }) => assumed === kind)
-      .map(({ name, node }) => text('poolOn', { pool: name, node }));
+function storageSentences(text: ClusterTexts, { inventory, assumptions }: Cluster): Sentence[] {
+  const { pools, storages, nodes } = inventory;
+  const about = (key: Parameters<ClusterTexts>[0], isMeant: (pool: Pool) => boolean | undefined) => {
+    const names = pools.filter(isMeant).map(({ name, node }) => text('poolOn', { pool: name, node }));
     return names.length > 0 && text(key, { names: nameList(text, names) });
   };
   return [
-    about('assumed.poolCopy', 'copy'),
-    about('assumed.poolMirror', 'mirror'),
+    about('assumed.poolNode', ({ isNodeAssumed }) => isNodeAssumed),
+    about('assumed.poolCopy', ({ assumed }) => assumed === 'copy'),
+    about('assumed.poolMirror', ({ assumed }) => assumed === 'mirror'),
     lacksDiskSize(pools) && text('assumed.diskSize', { size: assumptions.diskGb }),
+    nodes.length > 1 &&
+      storages.length > 0 &&
+      !isRead(inventory, 'storages') &&
+      text('assumed.storageAnywhere'),
+    storages.some(({ kind }) => kind === 'ceph') && !isRead(inventory, 'ceph') && text('assumed.ceph'),
   ];
 }
 
-function guestSentences(text: ClusterTexts, pasted: Cluster, cluster: Cluster): Sentence[] {
-  const { inventory, assumptions } = cluster;
-  const running = inventory.guests.filter(({ isStopped }) => !isStopped);
+function guestSentences(
+  text: ClusterTexts,
+  pasted: Cluster,
+  { inventory, assumptions }: Cluster,
+): Sentence[] {
+  const running = runningGuests(inventory);
   if (running.length === 0) return [];
   const storage = text(`storage.${assumptions.storage}`);
-  const about = (key: Parameters<ClusterTexts>[0], guests: readonly Guest[]) =>
-    guests.length > 0 && text(key, { names: nameList(text, guests.map(guestLabel)), storage });
-  const isCluster = inventory.nodes.length > 1;
+  const about = (
+    key: Parameters<ClusterTexts>[0],
+    all: readonly Guest[],
+    isMeant: (guest: Guest) => boolean | undefined,
+  ) => {
+    const names = all.filter(isMeant).map(guestLabel);
+    return names.length > 0 && text(key, { names: nameList(text, names), storage });
+  };
+  const managed = running.filter(({ isHa }) => isHa && inventory.nodes.length > 1);
+  const unplaced = assumptions.storage === 'unknown' ? [] : runningGuests(pasted.inventory);
+  const lackMemory = inventory.nodes.filter(
+    ({ memoryMib, isOffline }) => memoryMib === undefined && !isOffline,
+  );
   return [
-    about(
-      'assumed.guestNode',
-      running.filter(({ isNodeAssumed }) => isNodeAssumed),
-    ),
+    text('assumed.running'),
     about(
       'assumed.guestStorage',
-      pasted.inventory.guests.filter(({ storages, isStopped }) => storages.length === 0 && !isStopped),
+      unplaced,
+      ({ storages, isConfigRead }) => storages.length === 0 && !isConfigRead,
     ),
-    about(
-      'assumed.impliedStorage',
-      running.filter(({ isStorageAssumed }) => isStorageAssumed),
-    ),
-    about(
-      'assumed.oneDisk',
-      running.filter(({ storages }) => storages.length > 1),
-    ),
-    about(
-      'assumed.diskless',
-      running.filter((guest) => !simulatedStorage(cluster, guest)),
-    ),
-    about(
-      'assumed.schedule',
-      running.filter(({ replicas }) => replicas.some((each) => each.isScheduleAssumed)),
-    ),
-    isCluster && inventory.isHaUnknown && text('assumed.noHa'),
-    isCluster &&
-      inventory.isReplicationUnknown &&
-      assumptions.storage !== 'replicated' &&
-      text('assumed.noReplication'),
-    inventory.storages.some(({ kind }) => kind === 'ceph') && text('assumed.ceph'),
-    inventory.hasResourceAffinity && text('assumed.affinity'),
-    running.length > SIMULATED_GUESTS_MAX && text('assumed.sample', { count: SIMULATED_GUESTS_MAX }),
-    text('assumed.boot', { seconds: assumptions.bootSeconds }),
+    about('assumed.impliedStorage', running, ({ isStorageAssumed }) => isStorageAssumed),
+    about('assumed.noTies', managed, ({ isConfigRead }) => !isConfigRead),
+    about('assumed.hasReplica', managed, ({ replicas }) => replicas.some(({ state }) => state === undefined)),
+    managed.length > 0 && !isRead(inventory, 'haStatus') && !inventory.haFault && text('assumed.haWorks'),
+    managed.length > 0 && !isRead(inventory, 'haRules') && text('assumed.noRules'),
+    managed.length > 0 && aboutNodes(text, 'assumed.memory', lackMemory),
+    managed.length > 0 && text('assumed.boot', { seconds: assumptions.bootSeconds }),
   ];
 }
 
 export function assumedSentences(text: ClusterTexts, pasted: Cluster): string[] {
   const cluster = withAssumedStorage(pasted);
-  const added = cluster.inventory.nodes.filter(({ isAssumed }) => isAssumed).map(({ name }) => name);
+  const added = cluster.inventory.nodes.filter(({ isAssumed }) => isAssumed);
   return [
-    added.length > 0 && text('assumed.nodes', { names: nameList(text, added) }),
+    aboutNodes(text, 'assumed.nodes', added),
     ...networkSentences(text, cluster),
-    ...poolSentences(text, cluster),
+    ...storageSentences(text, cluster),
     ...guestSentences(text, pasted, cluster),
     text('assumed.general'),
   ].filter((sentence) => typeof sentence === 'string');
