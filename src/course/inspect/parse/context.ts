@@ -1,5 +1,6 @@
 /** The state that all readers share, and how they add to it. What is printed twice becomes one entry. */
 import type { Topic } from '../topics.ts';
+import type { KnownCommand } from './commands.ts';
 import type { Line } from './lines.ts';
 import {
   type Format,
@@ -9,10 +10,23 @@ import {
   type Paste,
   type PastedFlaw,
   type PastedGuest,
+  type PastedHost,
   type PastedJob,
   type PastedNode,
   type PastedSettings,
 } from './paste.ts';
+
+/** The output of a known command. */
+export interface Section {
+  readonly known: KnownCommand;
+  readonly line: Line;
+  /** No argument or pipe narrows the output. */
+  readonly isWhole: boolean;
+  hasOutput?: boolean;
+  /** It says that there is nothing to show, such as "no pools available". */
+  saysNone?: boolean;
+  hasFlaw?: boolean;
+}
 
 export interface Context {
   readonly lines: readonly Line[];
@@ -22,6 +36,11 @@ export interface Context {
   /** The most recent command and the host it ran on. */
   command: string;
   host?: string;
+  section?: Section;
+  /** The line of the last complete output of each command. */
+  readonly shown: Map<string, number>;
+  /** Between the collecting command's start and end marks. */
+  isCollecting?: boolean;
 }
 
 /** Reads the output that begins at an index. Without a format, its lines count as ignored. */
@@ -37,18 +56,29 @@ export function addNote({ notes }: Pick<Paste, 'notes'>, note: Note): void {
   if (notes.length < NOTES_MAX) notes.push(note);
 }
 
-/** Notes that the text shows a topic completely. */
-export function markRead({ paste, host }: Context, topic: Topic, on: string | undefined = host): void {
-  if (!paste.topics.some((each) => each.topic === topic && each.host === on))
-    paste.topics.push({ topic, host: on });
+function isNew({ seenAt }: Context, ...parts: unknown[]): boolean {
+  const key = JSON.stringify(parts);
+  return !seenAt.has(key) && Boolean(seenAt.set(key, 0));
+}
+
+/** Notes that the text shows a topic completely. Output that an argument or a pipe has narrowed never does. */
+export function markRead(context: Context, topic: Topic, host: string | undefined = context.host): void {
+  const { section, paste } = context;
+  if (section?.known.topic === topic && !section.isWhole) return;
+  if (isNew(context, topic, host)) paste.topics.push({ topic, host });
 }
 
 /** Notes that a topic or a guest cannot be relied on. One flaw for each is enough. */
-export function addFlaw({ paste, host }: Context, flaw: PastedFlaw): void {
-  const added = { host, ...flaw, text: flaw.text?.slice(0, 120) };
-  const isSame = ({ kind, topic, host: on, guest }: PastedFlaw) =>
-    kind === added.kind && topic === added.topic && on === added.host && guest === added.guest;
-  if (!paste.flaws.some(isSame)) paste.flaws.push(added);
+export function addFlaw(context: Context, flaw: PastedFlaw): void {
+  const section = context.section?.known.topic === flaw.topic ? context.section : undefined;
+  const added = { host: context.host, source: section?.known.id, ...flaw, text: flaw.text?.slice(0, 120) };
+  if (section && flaw.guest === undefined) section.hasFlaw = true;
+  if (isNew(context, added.kind, added.topic, added.host, added.guest, section?.line.number))
+    context.paste.flaws.push(added);
+}
+
+export function addHost({ paste }: Context, name: string | undefined, host: PastedHost): void {
+  paste.hosts.set(name ?? '', { ...paste.hosts.get(name ?? ''), ...host });
 }
 
 export function wholeNumber(text: string | undefined): number | undefined {

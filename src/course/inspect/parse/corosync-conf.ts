@@ -1,11 +1,34 @@
 /** `corosync.conf`. Unlike corosync's own parser, this one accepts excerpts and comments after a value. */
-import { addNode, addNote, addSettings, type Context, type Reader, wholeNumber } from './context.ts';
-import type { Line } from './lines.ts';
+import {
+  addFlaw,
+  addNode,
+  addNote,
+  addSettings,
+  type Context,
+  markRead,
+  type Reader,
+  wholeNumber,
+} from './context.ts';
+import { ELLIPSIS, type Line } from './lines.ts';
 
-const OPENING = /^(?:logging|nodelist|quorum|totem|node) ?\{/;
+const OPENING = /^(?:logging|nodelist|quorum|totem|system|node) ?\{/;
 const TOP_LEVEL = /^(?:logging|nodelist|quorum|totem) ?\{/;
 const CONTENT = /^(?:[#}]|\.{3}|…|[a-z_]+ ?\{|(?!pool:|dir:|local:)[a-z][\w.]* ?:)/;
 const TOKEN = /\b([a-z_]{1,40}) ?\{|\}|\b(\w{1,40}) ?: ?([^\s{}]*[^\s{};,])/g;
+
+/** The values that the simulation models or that change no outcome, for every key that the `quorum` section may have. */
+const QUORUM_SETTING = new RegExp(
+  `^(?:${[
+    'provider corosync_votequorum',
+    '(?:two_node|auto_tie_breaker) [01]',
+    '(?:last_man_standing|allow_downscale|expected_votes_tracking) 0',
+    '(?:auto_tie_breaker_node|tie_breaker) lowest',
+    'model net',
+    'algorithm (?:ffsplit|lms)',
+    'keep_active_partition_tie_breaker on',
+    '(?:votes|host|port|tls|force_ip_version|(?:sync_|connect_)?timeout|last_man_standing_window) .*',
+  ].join('|')})$`,
+);
 
 interface Section {
   readonly name: string;
@@ -26,8 +49,29 @@ function closeNode(context: Context, { values, line }: Section): void {
   if (addresses.length > (settings.links ?? 0)) settings.links = addresses.length;
 }
 
+function checkQuorumSettings(context: Context, { name, values, line }: Section): void {
+  const waitsByDefault = values.get('two_node') ?? '0';
+  const isModelled = ([key, value]: [string, string]) => {
+    if (name === 'heuristics') return key !== 'mode' || value === 'off';
+    return key === 'wait_for_all' ? value === waitsByDefault : QUORUM_SETTING.test(`${key} ${value}`);
+  };
+  const other = [...values].find((setting) => !isModelled(setting));
+  if (other)
+    addFlaw(context, { kind: 'unclear', topic: 'corosync', line, text: `${name}: ${other.join(': ')}` });
+}
+
+/** The file counts as read once both sections that decide the votes are there. */
+function noteWhole(context: Context, { path, line }: Section): void {
+  if (path !== 'nodelist' && path !== 'quorum') return;
+  context.seenAt.set(`section ${path}`, line);
+  if (context.seenAt.has('section nodelist') && context.seenAt.has('section quorum'))
+    markRead(context, 'corosync');
+}
+
 function close(context: Context, section: Section, isWhole: boolean): void {
   const { name, path, values, line } = section;
+  if (path.startsWith('quorum')) checkQuorumSettings(context, section);
+  if (isWhole) noteWhole(context, section);
   if (name === 'node') closeNode(context, section);
   else if (path === 'quorum.device') addSettings(context, line, { qdevice: true });
   else if (path === 'quorum.device.net')
@@ -67,10 +111,15 @@ export const readCorosyncConf: Reader = (context, first, at) => {
   for (let line: Line | undefined = first; line; line = context.lines[at + count]) {
     const isOver = stack.length === 0 || line.command !== undefined || TOP_LEVEL.test(line.text);
     if (count > 0 && (isOver || !CONTENT.test(line.text))) break;
+    if (ELLIPSIS.test(line.text.replace(/^# ?/, '')) || /[{;,] ?(?:\.{3}|…)/.test(line.text))
+      addFlaw(context, { kind: 'cutOff', topic: 'corosync', line: line.number });
     readTokens(context, line, stack);
     count++;
   }
-  if (stack.length > 0) addNote(context.paste, { code: 'cutOff', line: first.number });
+  if (stack.length > 0) {
+    addNote(context.paste, { code: 'cutOff', line: first.number });
+    addFlaw(context, { kind: 'cutOff', topic: 'corosync', line: first.number });
+  }
   for (const section of stack) close(context, section, false);
   return { format: 'corosync.conf', count };
 };

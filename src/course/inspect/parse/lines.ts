@@ -9,9 +9,18 @@ export interface Line {
   /** Present if the line is a prompt, or a heading that names a command or file. */
   readonly command?: string;
   readonly host?: string;
+  /** A command without a prompt sign. */
+  readonly isBare?: boolean;
+  /** The first line after the start or the end of a code block. */
+  readonly isAfterFence?: boolean;
+  /** Present if `text` is cut: the whole line. */
+  readonly whole?: string;
 }
 
-/** No line of a supported format is longer; cutting bounds the work of every pattern. */
+/** Lines that the author has left out. */
+export const ELLIPSIS = /^[[(<]?(?:\.{3}|…|snip)/;
+
+/** Cutting bounds the work of every pattern. */
 const LINE_LENGTH_MAX = 600;
 const TAB_WIDTH = 8;
 
@@ -26,6 +35,10 @@ const QUOTE = /^ {0,8}(?:> ?)+/;
 const PROMPT = /^(?:\(\w+\) )?\[?[\w.-]+ ?@ ?([\w.-]+)(?:[: [][^#$%]{0,120})?\]? ?[#$%](?: ?(.*))?$/;
 const BARE_PROMPT =
   /^(?:[\w.-]{0,63}:?~? ?[#$%❯➜] ?)?((?:sudo )?(?:(?:pvecm|pvesr|ha-manager|qm|pct|zpool) [a-z]+(?: [\w.-]+){0,4}|cat \/\S+|corosync-quorumtool\b.*|hostname|pvereport)(?: [|2].*)?)$/;
+/** The other commands of `pvereport`, and those that are only known by their prompt. */
+const OTHER_PROMPT =
+  /^(?:[\w.-]{0,63}:?~? ?)?[#$%❯➜] ((?:sudo )?(?:(?:pve(?:version|sh|sm|ceph|subscription)|ceph|lscpu|lspci|lsblk|findmnt|dmidecode|iscsiadm|iptables-save|multipath|proxmox-boot-tool|apt-cache|arcstat|zarcstat|zfs list|rbd ls)(?: .*)?|(?:top|ip|df|ls|free|date|grep|pvs|lvs|vgs)(?: -.*)?))$/;
+const REPORT_HEADING = /^==== .* ====$/;
 const FILE_HEADING = /^(?:==> |# ?)?(\/etc\/pve\/\S+?):?(?: <==)?$/;
 
 function indentOf(text: string): number {
@@ -38,11 +51,12 @@ function indentOf(text: string): number {
   return column;
 }
 
-function commandOf(text: string): Pick<Line, 'command' | 'host'> | undefined {
+function commandOf(text: string): Pick<Line, 'command' | 'host' | 'isBare'> | undefined {
+  if (REPORT_HEADING.test(text)) return { command: '' };
   const prompt = text.includes('@') ? PROMPT.exec(text) : null;
   if (prompt) return { host: prompt[1]?.split('.')[0], command: prompt[2] ?? '' };
-  const command = BARE_PROMPT.exec(text)?.[1] ?? FILE_HEADING.exec(text)?.[1];
-  return command === undefined ? undefined : { command };
+  const command = BARE_PROMPT.exec(text)?.[1] ?? OTHER_PROMPT.exec(text)?.[1] ?? FILE_HEADING.exec(text)?.[1];
+  return command === undefined ? undefined : { command, isBare: command === text || undefined };
 }
 
 /** The lines that have content. */
@@ -53,12 +67,21 @@ export function splitLines(pasted: string): Line[] {
     .replace(COLOURS, '')
     .replace(SPACES, ' ')
     .split(/\r{0,2}\n|\r/);
+  let isAfterFence = false;
   for (const [index, whole] of rawLines.entries()) {
     const raw = whole.slice(0, LINE_LENGTH_MAX);
-    if (raw === '' || FENCE.test(raw)) continue;
+    const isFence = FENCE.test(raw);
+    isAfterFence ||= isFence;
+    if (raw === '' || isFence) continue;
     const plain = raw.replace(QUOTE, '').replace(MARKUP, '');
     const text = plain.trim().replace(/\s{2,}|\t/g, ' ');
-    if (text !== '') lines.push({ number: index + 1, indent: indentOf(plain), text, ...commandOf(text) });
+    if (text !== '') {
+      const cut = whole.trimEnd().length > LINE_LENGTH_MAX ? { whole: whole.replace(QUOTE, '').trim() } : {};
+      const fence = isAfterFence ? { isAfterFence } : {};
+      lines.push({ number: index + 1, indent: indentOf(plain), text, ...commandOf(text), ...cut, ...fence });
+      isAfterFence = false;
+    }
+    isAfterFence ||= /\[\/code\]|<\/pre>/i.test(raw);
   }
   return lines;
 }

@@ -3,10 +3,19 @@ import type { Context, Reader } from './context.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { readGuestConfig } from './guest-config.ts';
 import { type Line, splitLines } from './lines.ts';
+import { noteDate, readNodeStatus } from './node-status.ts';
 import { pairNodes } from './pair-nodes.ts';
 import { type Format, LIMITS, LimitError, type Paste, type Refusal } from './paste.ts';
 import { readQuorumStatus } from './quorum-status.ts';
 import { readSectionConfig } from './section-config.ts';
+import {
+  closeSection,
+  finishSections,
+  followIgnored,
+  followMarker,
+  followOutput,
+  openSection,
+} from './sections.ts';
 import { readGuestList, readHaStatus, readReplicationStatus } from './status-rows.ts';
 import { readZpoolList, readZpoolStatus } from './zpool.ts';
 
@@ -15,6 +24,7 @@ export type ParseResult =
   | { readonly ok: false; readonly refusal: Refusal };
 
 const READERS: readonly Reader[] = [
+  readNodeStatus,
   readGuestConfig,
   readCorosyncConf,
   readZpoolStatus,
@@ -31,7 +41,8 @@ function followCommand(context: Context, { command = '', host }: Line, next: Lin
   context.command = command;
   // A report names its host in the output of `hostname`.
   const reported = command === 'hostname' ? /^([\w-]+)[\w.-]*$/.exec(next?.text ?? '')?.[1] : undefined;
-  context.host = /^ssh (?:root@)?([a-z][\w-]*)/i.exec(command)?.[1] ?? reported ?? host ?? context.host;
+  context.host =
+    /^ssh (?:-[tTqn] )*(?:root@)?([a-z][\w-]*)/i.exec(command)?.[1] ?? reported ?? host ?? context.host;
   // Empty output says that there are no jobs.
   if (/^(?:cat \S*replication\.cfg|pvesr list)$/.test(command))
     context.paste.settings.showsReplication = true;
@@ -52,17 +63,27 @@ function record({ paste, lines }: Context, at: number, count: number, format: Fo
 /** Returns the number of lines consumed. */
 function readAt(context: Context, line: Line, at: number): number {
   if (line.command !== undefined) {
+    followMarker(context, line, at);
+    closeSection(context, line);
     followCommand(context, line, context.lines[at + 1]);
+    openSection(context, line);
     return 1;
   }
+  if (line.isAfterFence && context.section?.hasOutput) closeSection(context);
   for (const read of READERS) {
     const result = read(context, line, at);
     if (!result) continue;
-    record(context, at, result.count, result.format);
-    return result.count;
+    const { format, count } = result;
+    const lines = context.lines.slice(at, at + count);
+    if (format) followOutput(context, format);
+    else for (const each of lines) followIgnored(context, each);
+    if (format === 'ha-manager status') for (const { text } of lines) noteDate(context, text);
+    record(context, at, count, format);
+    return count;
   }
   if (/^(?:bond[-_](?:slaves|mode) |ovs_bonds |Bonding Mode:)/.test(line.text))
     context.paste.settings.hasBonds = true;
+  followIgnored(context, line);
   record(context, at, 1, undefined);
   return 1;
 }
@@ -77,6 +98,7 @@ function parseLines(lines: readonly Line[]): ParseResult {
   const paste: Paste = {
     topics: [],
     flaws: [],
+    hosts: new Map(),
     settings: {},
     nodes: [],
     pools: new Map(),
@@ -89,10 +111,11 @@ function parseLines(lines: readonly Line[]): ParseResult {
     ignored: [],
     notes: [],
   };
-  const context: Context = { lines, paste, seenAt: new Map(), command: '' };
+  const context: Context = { lines, paste, seenAt: new Map(), shown: new Map(), command: '' };
   try {
     let at = 0;
     for (let line = lines[0]; line; line = lines[at]) at += readAt(context, line, at);
+    finishSections(context);
   } catch (error) {
     if (error instanceof LimitError) return { ok: false, refusal: error.limit };
     throw error;

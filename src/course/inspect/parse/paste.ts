@@ -21,8 +21,15 @@ export const FORMATS = [
   'qm config',
   'pct config',
 ] as const;
-/** The last two print the same tables as `pvecm status`. */
-export type Format = (typeof FORMATS)[number] | 'pvecm nodes' | 'corosync-quorumtool';
+/** `pvecm nodes` and `corosync-quorumtool` print the same tables as `pvecm status`. */
+export type Format =
+  | (typeof FORMATS)[number]
+  | 'pvecm nodes'
+  | 'corosync-quorumtool'
+  | 'pveversion'
+  | 'free'
+  | 'date'
+  | 'pvesh';
 
 export const VDEV_CLASSES = ['data', 'log', 'cache', 'special', 'dedup', 'spare'] as const;
 export const VDEV_TYPES = [
@@ -48,6 +55,13 @@ export interface PastedNode {
   isMember?: boolean;
   /** `ha-manager status` shows an old timestamp for it, or `pvecm nodes` of Proxmox VE 3 an `X`. */
   isDead?: boolean;
+}
+
+/** What a machine says about itself. It need not be a node. */
+export interface PastedHost {
+  version?: number;
+  memoryBytes?: number;
+  usedMemoryBytes?: number;
 }
 
 export interface PastedDisk {
@@ -132,6 +146,8 @@ export interface PastedRule {
 
 export interface PastedSettings {
   clusterName?: string;
+  /** The day of the newest timestamp that shows the present time. */
+  date?: string;
   expectedVotes?: number;
   expectedVotesLine?: number;
   totalVotes?: number;
@@ -197,11 +213,15 @@ export interface PastedFlaw {
   readonly host?: string;
   readonly guest?: number;
   readonly text?: string;
+  /** The command whose output has it. A later, complete output of that command mends it. */
+  readonly source?: string;
 }
 
 export interface Paste {
   readonly topics: PastedTopic[];
-  readonly flaws: PastedFlaw[];
+  flaws: PastedFlaw[];
+  /** By name; the empty name is the machine of output without a prompt. */
+  readonly hosts: Map<string, PastedHost>;
   readonly settings: PastedSettings;
   nodes: PastedNode[];
   /** By host and name. */

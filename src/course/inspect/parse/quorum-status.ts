@@ -1,6 +1,17 @@
 /** `pvecm status`, `pvecm nodes` and `corosync-quorumtool`, line by line. */
-import { addNode, addSettings, type Context, isAddress, type Reader, wholeNumber } from './context.ts';
+
+import {
+  addFlaw,
+  addNode,
+  addSettings,
+  type Context,
+  isAddress,
+  markRead,
+  type Reader,
+  wholeNumber,
+} from './context.ts';
 import type { Line } from './lines.ts';
+import { noteDate } from './node-status.ts';
 import type { Format } from './paste.ts';
 
 const COMMANDS: readonly Format[] = ['pvecm status', 'pvecm nodes', 'corosync-quorumtool'];
@@ -51,11 +62,20 @@ function readValue(context: Context, { text, number }: Line, isInside: boolean):
   else if (key === 'Quorate') addSettings(context, number, { quorate: /^yes/i.test(value ?? '') });
   else if (key === 'Name' && isInside) addSettings(context, number, { clusterName: value });
   else return false;
+  const { expectedVotes, totalVotes } = context.paste.settings;
+  if (key === 'Total votes' && expectedVotes !== undefined && totalVotes !== undefined)
+    markRead(context, 'quorum');
   return true;
 }
 
 function readFlags(context: Context, { text, number }: Line): void {
   const flags = text.split(/[#<←(]/)[0] ?? '';
+  // The two-node mode implies `WaitForAll`.
+  if (
+    /LastManStanding|AllowDownscale/.test(flags) ||
+    (flags.includes('WaitForAll') && !flags.includes('2Node'))
+  )
+    addFlaw(context, { kind: 'unclear', topic: 'quorum', line: number, text });
   context.paste.settings.quorate ??= flags.includes('Quorate');
   addSettings(context, number, {
     qdevice: flags.includes('Qdevice'),
@@ -85,6 +105,7 @@ function readLine(context: Context, line: Line, at: number, isInside: boolean): 
   if (HEADING.test(text) || readValue(context, line, isInside)) return true;
   if (readCman(context, line, context.lines[at - 1])) return true;
   if (isInside && DETAIL.test(text)) {
+    if (text.startsWith('Date:')) noteDate(context, text);
     if (text.includes('Activity blocked')) context.paste.settings.quorate ??= false;
     return true;
   }

@@ -1,6 +1,6 @@
 /** `zpool status` and `zpool list`, with or without their headings. */
-import { addNote, type Context, parseSize, type Reader } from './context.ts';
-import type { Line } from './lines.ts';
+import { addFlaw, addNote, type Context, parseSize, type Reader } from './context.ts';
+import { ELLIPSIS, type Line } from './lines.ts';
 import type { PastedPool, PastedVdev } from './paste.ts';
 import { buildVdevs, CLASS_HEADINGS, isGroupName, type Row } from './vdev-tree.ts';
 
@@ -15,7 +15,6 @@ const LIST_HEADER = /^NAME SIZE (?:ALLOC|USED) (?:FREE|AVAIL)\b/;
 const LIST_ROW = /^\S+(?: (?:-|[\d.,]+[BKMGTPE]?)){3}(?: |$)/;
 const DEVICE_NAME =
   /^(?:(?:ata|scsi|wwn|usb)-\w|nvme-(?:eui\.|\w+_)|(?:sd[a-z]|nvme\d+n\d+p?|a?da\d+p?|c\d+t\w+d\d+s?)\d*$|(?:replacing|spare)-\d+$|\d+$)|\//;
-const ELLIPSIS = /^[[(<]?(?:\.{3}|…|snip)/;
 /** The scan, status and action texts between `pool:` and the table are no longer than this. */
 const HEAD_LINES_MAX = 40;
 
@@ -31,8 +30,12 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
   const { vdevs, flatLine } = buildVdevs(rows);
   const key = `${host ?? ''} ${head.name}`;
   const known = paste.pools.get(key);
-  if (flatLine !== undefined)
+  if (flatLine !== undefined) {
     addNote(paste, { code: 'flatPool', line: flatLine, values: { pool: head.name } });
+    // Only `zpool list -v` tells a single disk from a member of the vdev above it.
+    if (!rows.some(({ isTopLevel }) => isTopLevel))
+      addFlaw(context, { kind: 'unclear', topic: 'pools', line: flatLine, text: head.name });
+  }
   if (known && vdevs.length === 0) {
     known.state = head.state;
     known.usedPercent = head.usedPercent ?? known.usedPercent;
@@ -93,8 +96,13 @@ function readRows(context: Context, from: number, parse: (line: Line) => Row | u
   for (let line = context.lines[end]; line && line.command === undefined; line = context.lines[++end]) {
     const row = parse(line);
     if (row) rows.push(row);
-    else if (ELLIPSIS.test(line.text)) addNote(context.paste, { code: 'cutOff', line: line.number });
-    else if (!isInterruption(line, context.lines[end + 1], rows[0])) break;
+    else if (ELLIPSIS.test(line.text)) {
+      addNote(context.paste, { code: 'cutOff', line: line.number });
+      addFlaw(context, { kind: 'cutOff', topic: 'pools', line: line.number });
+    } else if (!isInterruption(line, context.lines[end + 1], rows[0])) break;
+    // What looks like a device, but has no state that is known, is more than a remark.
+    else if (/^\S+ \S+(?: [\d.,]+[KMG]?){3}/.test(line.text))
+      addFlaw(context, { kind: 'unclear', topic: 'pools', line: line.number, text: line.text });
   }
   return { rows, end };
 }
@@ -128,6 +136,8 @@ export const readZpoolStatus: Reader = (context, line, at) => {
   const { rows, end } = readRows(context, hasHeader ? from + 1 : from, statusRow);
   const footer = /^errors: ?(.*)/.exec(context.lines[end]?.text ?? '')?.[1];
   const count = Math.max(1, end - at + (footer === undefined ? 0 : 1));
+  if (footer === undefined && end >= context.lines.length && context.section?.known.topic === 'pools')
+    addFlaw(context, { kind: 'cutOff', topic: 'pools', line: line.number });
   const [first] = rows;
   const root = first && isRoot(first, head?.name, hasHeader) ? first : undefined;
   const [name, state] = [head?.name ?? root?.name, head?.state ?? root?.state];

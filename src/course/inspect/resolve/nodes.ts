@@ -1,7 +1,7 @@
 /** The node list: the pasted nodes, plus those that other lines or the vote count imply. */
 import type { Node } from '../inventory.ts';
 import { addNote } from '../parse/context.ts';
-import { LIMITS, LimitError, type Paste, type PastedNode } from '../parse/paste.ts';
+import { LIMITS, LimitError, type Paste, type PastedHost, type PastedNode } from '../parse/paste.ts';
 import { clamp, renamer, uniqueName } from './names.ts';
 
 export interface Nodes {
@@ -13,7 +13,7 @@ export interface Nodes {
 const shortName = (name: string) => name.split('.')[0] ?? name;
 
 /** Names in guest, job and storage lines, which must be nodes, and in prompts, which may be. */
-function mentions({ guests, jobs, storages, pools, settings }: Paste) {
+function mentions({ guests, jobs, storages, pools, settings, topics }: Paste) {
   const all = (line: number, ...names: (string | undefined)[]) =>
     names.flatMap((name) => (name === undefined ? [] : [{ name: shortName(name), line }]));
   return [
@@ -22,6 +22,7 @@ function mentions({ guests, jobs, storages, pools, settings }: Paste) {
     ...[...pools.values()].flatMap(({ line, host }) => all(line, host)),
     ...[...storages.values()].flatMap(({ line, nodes = [] }) => all(line, ...nodes)),
     ...all(1, settings.master),
+    ...topics.flatMap(({ topic, host }) => (topic === 'guests' && host !== '*' ? all(1, host) : [])),
   ];
 }
 
@@ -87,7 +88,9 @@ function completeNodes(paste: Paste): PastedNode[] {
   const isExact = paste.settings.links !== undefined || votesOf(nodes) > (expected ?? 0);
   if (expected !== undefined && isExact && votesOf(nodes) !== expected) {
     const values = { expected: paste.settings.expectedVotes ?? 0, sum: votesOf(nodes) };
-    addNote(paste, { code: 'voteSum', line: paste.settings.expectedVotesLine ?? 1, values });
+    const line = paste.settings.expectedVotesLine ?? 1;
+    addNote(paste, { code: 'voteSum', line, values });
+    paste.flaws.push({ kind: 'unclear', topic: 'quorum', line, text: `Expected votes: ${values.expected}` });
   }
   while (nodes.length === 0 || (!isExact && votesOf(nodes) < (expected ?? 0))) {
     if (nodes.push({ name: undefined, line: 0 }) > LIMITS.nodes) throw new LimitError('nodes');
@@ -115,6 +118,16 @@ function offlineNodes(paste: Paste, nodes: readonly PastedNode[]): Set<PastedNod
   return offline;
 }
 
+function hostFacts({ version, memoryBytes, usedMemoryBytes }: PastedHost = {}) {
+  const mebibytes = (bytes?: number) =>
+    bytes === undefined ? undefined : clamp(Math.round(bytes / 2 ** 20), 0, 2 ** 26);
+  return {
+    version: version || undefined,
+    memoryMib: mebibytes(memoryBytes),
+    usedMemoryMib: mebibytes(usedMemoryBytes),
+  };
+}
+
 /** @throws LimitError */
 export function resolveNodes(paste: Paste): Nodes {
   const pasted = completeNodes(paste);
@@ -128,6 +141,7 @@ export function resolveNodes(paste: Paste): Nodes {
     takenIds.add(id);
     const name = uniqueName(node.name ? rename(node.name, node.line) : `node${id}`, takenNames);
     if (node.name) names.set(node.name, name);
+    const named = node.name ? paste.hosts.get(node.name) : undefined;
     const addresses = (node.addresses ?? []).filter((address) => /^[\w.:%-]{1,100}$/.test(address));
     return {
       name,
@@ -136,6 +150,7 @@ export function resolveNodes(paste: Paste): Nodes {
       addresses,
       isAssumed: node.line === 0 || undefined,
       isOffline: offline.has(node) || undefined,
+      ...hostFacts(named ?? (pasted.length === 1 ? paste.hosts.get('') : undefined)),
     };
   });
   return { list, find: (name) => (name === undefined ? undefined : names.get(shortName(name))) };

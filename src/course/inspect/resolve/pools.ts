@@ -77,9 +77,13 @@ export function resolvePools(
     const { line, usedPercent } = pasted;
     const name = rename(pasted.name, line);
     const node = nodes.find(pasted.host) ?? nodes.list[0]?.name ?? '';
+    const skip = () => {
+      addNote(paste, { code: 'poolSkipped', line, values: { pool: name } });
+      paste.flaws.push({ kind: 'unclear', topic: 'pools', host: pasted.host, line, text: name });
+    };
     const vdevs = withoutUsedSpares(pasted.vdevs);
     if (diskCount([{ vdevs }]) > DISKS_PER_NODE_MAX) {
-      addNote(paste, { code: 'poolSkipped', line, values: { pool: name } });
+      skip();
       continue;
     }
     const taken = diskNames(pools, node);
@@ -94,10 +98,11 @@ export function resolvePools(
       isResilvering: pasted.isResilvering || undefined,
       hasErrors: pasted.hasErrors || undefined,
       isRoot: name === 'rpool' || undefined,
+      isNodeAssumed: (nodes.list.length > 1 && nodes.find(pasted.host) === undefined) || undefined,
     };
     const isValid = vdevs.every(isComplete) && pool.vdevs.some((vdev) => vdev.class === 'data');
     if (isValid && hasRoom(pools, pool)) pools.push(pool);
-    else addNote(paste, { code: 'poolSkipped', line, values: { pool: name } });
+    else skip();
   }
   return pools;
 }
@@ -120,7 +125,7 @@ export function withNeededPools(
   guests: readonly Guest[],
 ): Pool[] {
   const pools = [...known];
-  const poolNames = new Map(storages.map(({ id, pool }) => [id, pool]));
+  const poolNames = new Map(storages.map(({ id, kind, pool }) => [id, kind === 'zfs' ? pool : undefined]));
   const checked = new Set<string>();
   for (const guest of guests) {
     for (const name of guest.storages.flatMap((id) => poolNames.get(id) ?? [])) {

@@ -2,6 +2,8 @@
 import type { Inventory } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
+import { conforming } from './conform.ts';
+import { withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { clamp, renamer, safeName } from './names.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
@@ -30,7 +32,8 @@ function inventoryOf(paste: Paste): Inventory {
   const qdevice = hasQdevice(paste);
   const isQdeviceSilent = qdevice ? settings.isQdeviceSilent : undefined;
   const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);
-  return {
+  const inventory: Inventory = {
+    date: settings.date,
     name: safeName('host', (settings.clusterName ?? 'cluster').slice(0, 15)),
     nodes: nodes.list,
     links: settings.links,
@@ -45,15 +48,13 @@ function inventoryOf(paste: Paste): Inventory {
     autoTieBreaker: settings.autoTieBreaker,
     master: nodes.find(settings.master),
     hasBonds: settings.hasBonds,
-    hasResourceAffinity: settings.hasResourceAffinity,
-    isHaUnknown: !settings.showsHa,
-    isReplicationUnknown: !settings.showsReplication,
     missingVotes: missingVotes > 0 ? clamp(missingVotes, 1, 100_000) : undefined,
     lacksQuorum: settings.quorate === false || undefined,
     pools: withNeededPools(pools, storages, guests),
     storages,
     guests,
   };
+  return conforming(withCoverage(inventory, paste, nodes));
 }
 
 /** Never throws. */

@@ -1,0 +1,63 @@
+/** What a node says about itself: `pveversion`, `free` and `date`. */
+import { plainCommand } from './commands.ts';
+import { addHost, type Context, markRead, parseSize, type Reader } from './context.ts';
+
+const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
+const MONTH = `(?<month>${MONTHS.join('|')})`;
+const TIME = String.raw`\d\d:\d\d:\d\d`;
+const TIMESTAMPS = [
+  String.raw`\b${MONTH} (?<day>\d\d?) ${TIME} (?:[AP]M )?(?:[A-Z+-][\w:]{1,5} )?(?<year>20\d\d)\b`,
+  String.raw`\b(?<day>\d\d?) ${MONTH} (?<year>20\d\d) ${TIME}`,
+  String.raw`\b(?<year>20\d\d)-(?<month>[01]\d)-(?<day>[0-3]\d)[T ]${TIME}`,
+].map((pattern) => new RegExp(pattern));
+
+/** Takes the day from a line that shows the present time. The newest one counts. */
+export function noteDate({ paste: { settings } }: Context, text: string): boolean {
+  const {
+    year,
+    month = '',
+    day = '',
+  } = TIMESTAMPS.map((each) => each.exec(text)).find(Boolean)?.groups ?? {};
+  if (year === undefined) return false;
+  const number = String(MONTHS.indexOf(month) + 1 || month);
+  const date = `${year}-${number.padStart(2, '0')}-${day.padStart(2, '0')}`;
+  if (Number.isNaN(Date.parse(date))) return false;
+  if (date > (settings.date ?? '')) settings.date = date;
+  return true;
+}
+
+/** The bytes of a number that `free` prints. Without a suffix, only the command tells the unit. */
+function bytesOf(word: string | undefined, command: string): number | undefined {
+  if (word === undefined || /[A-Z]i?$/.test(word)) return parseSize(word?.replace(/i$/, ''));
+  const [isFree, unit = 'k'] = /^free(?: -[tw]*([bkmg])[tw]*)?(?: -[tw]+)*$/.exec(command) ?? [];
+  return isFree ? parseSize(`${word}${unit.toUpperCase()}`) : undefined;
+}
+
+const readMemory: Reader = (context, { text }, at) => {
+  const read = { format: 'free', count: 1 } as const;
+  const isHeader = (line = '') => /^(?:total used free|gesamt benutzt frei) /.test(line);
+  const isInside = context.paste.read.at(-1)?.format === 'free';
+  if (isHeader(text) || (isInside && /^(?:Swap|Total|Gesamt): ?\d/.test(text))) return read;
+  const header = context.lines[at - 1]?.text;
+  if (!/^(?:Mem|Speicher): ?\d/.test(text) || !isHeader(header)) return undefined;
+  const words = text.replace(/^\w+: ?/, '').split(' ');
+  const command = plainCommand(context.command);
+  const [total, used, last] = [words[0], words[1], words.at(-1)].map((word) => bytesOf(word, command));
+  if (!total || used === undefined || last === undefined) return undefined;
+  const needed = /(?:available|verfügbar)$/.test(header ?? '') ? total - last : used;
+  addHost(context, context.host, { memoryBytes: total, usedMemoryBytes: needed });
+  markRead(context, 'memory');
+  return read;
+};
+
+export const readNodeStatus: Reader = (context, line, at) => {
+  const version = /^pve-manager(?:\/|: )(\d{1,2})\.\d/.exec(line.text)?.[1];
+  if (version !== undefined) {
+    addHost(context, context.host, { version: Number(version) });
+    return { format: 'pveversion', count: 1 };
+  }
+  const isDate = /^date(?: -[IR]\w*)?$/.test(context.lines[at - 1]?.command ?? '');
+  return isDate && noteDate(context, line.text)
+    ? { format: 'date', count: 1 }
+    : readMemory(context, line, at);
+};

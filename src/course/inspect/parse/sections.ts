@@ -1,0 +1,128 @@
+/** Follows the output of each known command, to tell whether it is complete and whether all of it was understood. */
+import { CLUSTER_TOPICS, type Topic } from '../topics.ts';
+import { knownCommand, plainCommand } from './commands.ts';
+import { addFlaw, type Context, markRead, type Section } from './context.ts';
+import { ELLIPSIS, type Line } from './lines.ts';
+import type { Format } from './paste.ts';
+
+/** What shells, ssh, Perl and `pvereport` print around the output. */
+const NOISE =
+  /^(?:#|[-=_*~]{3,}$|[$>]$|exit$|logout$|Connection to \S+ closed|Last login: |Warning: Permanently added |Process .*\.\.\.(?:OK)?$|perl: warning: |(?:LANGUAGE|LANG|LC_[A-Z]+) = |are supported and installed on your system|-?bash: warning: setlocale)/;
+const ERROR =
+  /\b(?:error|failed|cannot|can't|unable|denied|refused|timed out|timeout|not found|no such file)\b|^\^C/i;
+const GUEST_FILE = /\/(\d{3,9})\.conf\b/;
+
+/** The id under which a later output of the same command mends a flaw. */
+function sourceOf(id: string, topic: Topic | undefined, host: string | undefined): string {
+  return CLUSTER_TOPICS.some((each) => each === topic) ? id : `${id} ${host ?? ''}`;
+}
+
+/** Notes that a command's output is complete and was understood. */
+function markShown(context: Context, id: string, topic: Topic, line: number): void {
+  context.shown.set(sourceOf(id, topic, context.host), line);
+  // Neither list shows all guests of a node.
+  if (topic === 'guests' && ['qm', 'pct'].every((tool) => isShown(context, `${tool} list`, topic)))
+    markRead(context, topic);
+}
+
+function isShown({ shown, host }: Context, id: string, topic: Topic): boolean {
+  return shown.has(sourceOf(id, topic, host));
+}
+
+export function closeSection(context: Context, next?: Line): void {
+  const { section } = context;
+  if (!section) return;
+  const { known, line, isWhole, hasOutput, saysNone, hasFlaw } = section;
+  // A command on its own, without a prompt, may be an instruction that nobody has run, or one of several that were typed ahead.
+  if (isWhole && !hasFlaw && (hasOutput || saysNone || !(line.isBare || next?.isBare))) {
+    const { id, topic, shows } = known;
+    const isEmpty = !hasOutput && (saysNone || shows !== 'never');
+    if (shows === 'always' || (isEmpty && id === topic)) markRead(context, topic);
+    if (!hasOutput && /^pool/.test(topic)) {
+      markRead(context, 'pools');
+      markRead(context, 'poolUsage');
+    }
+    if (hasOutput || isEmpty || topic === 'haRules' || topic === 'guests' || topic === 'backups')
+      markShown(context, id, topic, line.number);
+  }
+  context.section = undefined;
+}
+
+export function openSection(context: Context, line: Line): void {
+  const plain = plainCommand(context.command);
+  const known = knownCommand(plain);
+  if (known) context.section = { known, line, isWhole: known.whole.test(plain) };
+}
+
+/** Output of another kind ends the section: its prompt was left out. */
+export function followOutput(context: Context, format: Format): void {
+  const { section } = context;
+  if (section?.known.formats.test(format)) section.hasOutput = true;
+  else closeSection(context);
+}
+
+function addSectionFlaw(
+  context: Context,
+  { known }: Section,
+  kind: 'failed' | 'cutOff' | 'unclear',
+  line: Line,
+) {
+  addFlaw(context, { kind, topic: known.topic, line: line.number, text: line.text });
+}
+
+/** A line that no reader understands. */
+export function followIgnored(context: Context, line: Line): void {
+  const { section } = context;
+  if (!section?.isWhole || NOISE.test(line.text)) return;
+  if (section.known.none?.test(line.text)) section.saysNone = true;
+  else if (ELLIPSIS.test(line.text)) addSectionFlaw(context, section, 'cutOff', line);
+  else addSectionFlaw(context, section, ERROR.test(line.text) ? 'failed' : 'unclear', line);
+}
+
+/** The text breaks off at this line, so the output that it belongs to is incomplete. */
+function addCut(context: Context, line: Line, kind: 'cutOff' | 'failed'): void {
+  const guest = GUEST_FILE.exec(line.text)?.[1];
+  if (guest) addFlaw(context, { kind, line: line.number, guest: Number(guest) });
+  const topic = context.section?.known.topic ?? (guest ? 'guests' : undefined);
+  const host = guest ? '*' : context.host;
+  addFlaw(context, { kind, topic, host, line: line.number, text: context.command || undefined });
+}
+
+/** The collecting command marks its start, its end, each command that fails and each node that it cannot reach. */
+export function followMarker(context: Context, line: Line, at: number): void {
+  const [, marker = ''] = /^==== Quorate: (.+) ====$/.exec(line.text) ?? [];
+  const { section, lines } = context;
+  const node = /^(\S+) is unreachable$/.exec(marker)?.[1];
+  if (node !== undefined) {
+    // The connection may have broken in the middle of an output.
+    if (section && context.host === node) addCut(context, line, 'cutOff');
+    addFlaw(context, { kind: 'unreachable', host: node, line: line.number });
+  } else if (marker.startsWith('failed') && !section?.saysNone && !section?.hasFlaw)
+    addCut(context, line, 'failed');
+  else if (marker === 'start' && context.isCollecting) addCut(context, lines[at - 1] ?? line, 'cutOff');
+  else if (marker === 'end' && !context.isCollecting) {
+    const first = lines[0] ?? line;
+    const guest = Number(GUEST_FILE.exec(first.text)?.[1]) || undefined;
+    addFlaw(context, { kind: 'cutOff', line: first.number, host: undefined, guest });
+  }
+  if (marker === 'start' || marker === 'end') context.isCollecting = marker === 'start';
+}
+
+/** Rules replaced groups in Proxmox VE 9, so the version says which of the two files has to be shown. */
+function showsHaRules(context: Context): boolean {
+  const isOld = [...context.paste.hosts.values()].some(({ version = 9 }) => version < 9);
+  return isShown(context, isOld ? 'groups.cfg' : 'rules.cfg', 'haRules');
+}
+
+/** Ends the last section, and drops the flaws that a later output has mended. */
+export function finishSections(context: Context): void {
+  const { paste, lines, shown } = context;
+  const last = lines.at(-1);
+  if (last && context.isCollecting) addCut(context, last, 'cutOff');
+  closeSection(context);
+  if (showsHaRules(context)) markRead(context, 'haRules');
+  paste.flaws = paste.flaws.filter(({ kind, source, topic, host, line, guest }) => {
+    const id = kind === 'unreachable' ? 'pools' : (source ?? topic);
+    return id === undefined || guest !== undefined || (shown.get(sourceOf(id, topic, host)) ?? 0) <= line;
+  });
+}

@@ -1,0 +1,83 @@
+/** Which topics the text shows completely, for the cluster and for each node, and why others do not count. */
+import type { Flaw, Inventory, Node } from '../inventory.ts';
+import type { Paste, PastedFlaw, PastedTopic } from '../parse/paste.ts';
+import { CLUSTER_TOPICS, type ClusterTopic, NODE_TOPICS, type NodeTopic } from '../topics.ts';
+import type { Nodes } from './nodes.ts';
+
+const FLAWS_MAX = 200;
+
+/** Whether the text has what the topic stands for. A missing `corosync.conf` fits only a node on its own. */
+function isPlausible(
+  { settings, nodes: pasted }: Paste,
+  nodes: readonly Node[],
+  topic: ClusterTopic,
+): boolean {
+  const { links, expectedVotes, totalVotes } = settings;
+  if (topic === 'corosync') return links !== undefined || nodes.length === 1;
+  if (topic !== 'quorum') return true;
+  if (expectedVotes === undefined) return nodes.length === 1;
+  // Only the member list says whose votes are missing.
+  return expectedVotes === totalVotes || pasted.some(({ isMember }) => isMember);
+}
+
+function toFlaw({ kind, topic, host, guest, line, text }: PastedFlaw, nodes: Nodes): Flaw {
+  const isClusterWide = CLUSTER_TOPICS.some((each) => each === topic);
+  return {
+    kind,
+    topic,
+    node: isClusterWide ? undefined : nodes.find(host),
+    guest: guest !== undefined && guest >= 100 && guest < 1e9 ? guest : undefined,
+    line: line > 0 ? line : undefined,
+    text: text?.slice(0, 120),
+  };
+}
+
+/** One flaw for each subject. Those of single guests come last, because the list is limited. */
+function distinct(flaws: readonly Flaw[]): Flaw[] {
+  const bySubject = new Map<string, Flaw>();
+  for (const flaw of flaws) {
+    const subject = [flaw.topic ?? flaw.kind, flaw.node, flaw.guest].join();
+    if (!bySubject.has(subject)) bySubject.set(subject, flaw);
+  }
+  const rank = ({ guest }: Flaw) => Number(guest !== undefined);
+  return [...bySubject.values()].sort((one, other) => rank(one) - rank(other));
+}
+
+export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): Inventory {
+  // The prompt of a machine outside the cluster, such as the QDevice's host, says nothing about a node.
+  const isForeign = ({ kind, topic, host, guest }: PastedFlaw) =>
+    kind !== 'unreachable' &&
+    guest === undefined &&
+    NODE_TOPICS.some((each) => each === topic) &&
+    host !== undefined &&
+    host !== '*' &&
+    nodes.find(host) === undefined;
+  const flaws = distinct(paste.flaws.filter((flaw) => !isForeign(flaw)).map((flaw) => toFlaw(flaw, nodes)));
+  const ofTopics = flaws.filter(({ guest }) => guest === undefined);
+  const flawedGuests = new Set(flaws.map(({ guest }) => guest));
+
+  const isOn = ({ host }: PastedTopic, node: string) =>
+    host === '*' || (host === undefined ? nodes.list.length === 1 : nodes.find(host) === node);
+  const isNodeRead = (node: string, topic: NodeTopic) =>
+    paste.topics.some((each) => each.topic === topic && isOn(each, node)) &&
+    !ofTopics.some((flaw) => flaw.topic === topic && (flaw.node ?? node) === node);
+  const isClusterRead = (topic: ClusterTopic) =>
+    paste.topics.some((each) => each.topic === topic) &&
+    !ofTopics.some((flaw) => flaw.topic === topic) &&
+    isPlausible(paste, nodes.list, topic);
+
+  const read = CLUSTER_TOPICS.filter(isClusterRead);
+  return {
+    ...inventory,
+    hasQdevice: inventory.hasQdevice ?? (read.includes('corosync') ? false : undefined),
+    read,
+    flaws: flaws.length > 0 ? flaws.slice(0, FLAWS_MAX) : undefined,
+    nodes: inventory.nodes.map((node) => ({
+      ...node,
+      read: NODE_TOPICS.filter((topic) => isNodeRead(node.name, topic)),
+    })),
+    guests: inventory.guests.map((guest) =>
+      flawedGuests.has(guest.id) ? { ...guest, isConfigRead: undefined } : guest,
+    ),
+  };
+}
