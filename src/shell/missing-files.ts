@@ -103,6 +103,6 @@ export function isMissingFile(world: World, host: string, path: string): boolean
   const mounted = /^\/mnt\/pve(?:$|\/([^/]+))/.exec(path);
   if (!mounted) return isListed(OF_NODES, resolved);
   return readSections(readText(world, host, 'storage.cfg') ?? '').some(
-    ({ type, id }) => type === 'cephfs' && id === (mounted[1] ?? id),
+    ({ type, id }) => (type === 'cephfs' || type === 'nfs') && id === (mounted[1] ?? id),
   );
 }

@@ -57,6 +57,8 @@ export interface HostSpec {
   readonly bootMirror?: readonly [string, string];
   /** OpenZFS of a `pve` host; that of its Proxmox VE release when absent. */
   readonly zfs?: { readonly version: OpenZfsVersion; readonly hostId?: string };
+  /** The directories that a `storage` host serves over NFS, to every node that reaches it. */
+  readonly exports?: readonly string[];
   /** Switched off when the scenario begins. */
   readonly isOff?: boolean;
 }
@@ -98,7 +100,9 @@ function macOf(hostIndex: number, nicIndex: number): string {
   return `BC:24:11:${part(0x3a)}:${part(hostIndex + 1)}:${part(nicIndex + 1)}`;
 }
 
-const MEMORY_BYTES: Readonly<Record<HostRole, number>> = { pve: 16 * 2 ** 30, witness: 2 * 2 ** 30 };
+const MEMORY_GIB: Readonly<Record<HostRole, number>> = { pve: 16, witness: 2, storage: 16 };
+/** The space that a storage server has for its exports. */
+const EXPORTED_BYTES = 2 ** 43;
 
 function buildHost(spec: ClusterSpec, host: HostSpec, hostIndex: number): Host {
   const nics = Object.entries(host.addresses).map(([networkName, address], nicIndex): Nic => {
@@ -121,7 +125,8 @@ function buildHost(spec: ClusterSpec, host: HostSpec, hostIndex: number): Host {
     nics,
     disks,
     ...(host.bootMirror ? {} : { systemDisk: newSystemDisk({ name, role, disks }, release) }),
-    memoryBytes: host.memoryBytes ?? MEMORY_BYTES[host.role],
+    memoryBytes: host.memoryBytes ?? MEMORY_GIB[host.role] * 2 ** 30,
+    ...(role === 'storage' ? { exports: host.exports ?? [] } : {}),
   };
 }
 
@@ -221,6 +226,7 @@ function assembleWorld(spec: ClusterSpec, seed: number): World {
       timezone: DEFAULT_TIMEZONE,
     });
     Object.assign(installed.files, clusterFiles(spec, host), certificateFiles(spec, host));
+    if (machine.exports) installed.roomBytes = EXPORTED_BYTES;
     for (const unit of Object.values(installed.units)) {
       if (host.disabledUnits?.includes(unit.name)) unit.enabled = false;
       if (host.enabledUnits?.includes(unit.name)) unit.enabled = true;

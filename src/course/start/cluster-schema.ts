@@ -39,7 +39,7 @@ const disk = () =>
 const host = () =>
   z.strictObject({
     name,
-    role: z.enum(['pve', 'witness']),
+    role: z.enum(['pve', 'witness', 'storage']),
     release: z.optional(z.enum(RELEASES)),
     addresses: z.record(name, address),
     packages: z.optional(z.record(word, word)),
@@ -48,6 +48,7 @@ const host = () =>
     memoryBytes: z.optional(count),
     disks: z.optional(list(disk(), 100)),
     zfs: z.optional(z.strictObject({ version: z.enum(OPENZFS_VERSIONS), hostId: z.optional(word) })),
+    exports: z.optional(list(word.check(z.regex(/^(?:\/\w[\w.-]*)+$/, 'expected an absolute path')), 1000)),
     isOff: flag,
     bootMirror: z.optional(z.tuple([z.string(), z.string()])),
   });
@@ -150,7 +151,8 @@ export const clusterSchema = z.lazy(() =>
     startEpochMs: integer(0, 4e12),
     networks: list(z.strictObject({ name, label: word, prefixLength: integer(1, 32), nic: name }), 16),
     clientNetwork: z.optional(name),
-    hosts: list(host(), HOSTS_MAX),
+    // A full cluster may still have a QDevice and storage servers.
+    hosts: list(host(), 2 * HOSTS_MAX),
     cluster: z.optional(corosync()),
     hasDeviceCertificates: flag,
     clusterFiles: z.optional(

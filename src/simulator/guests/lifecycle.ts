@@ -5,6 +5,7 @@ import type { Context } from '../kernel/types.ts';
 import { takePid } from '../os/units.ts';
 import { isWritable } from '../pmxcfs/cluster-link.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
+import { serverRefusal } from '../storage/activate.ts';
 import type { StorageRefusal } from '../storage/types.ts';
 import { importStoragePools } from '../storage/zfspool/import.ts';
 import { mountSubvolume } from '../storage/zfspool/mount.ts';
@@ -76,6 +77,10 @@ export function hostRefusal(
   type: GuestFile['type'],
   config: GuestConfig,
 ): GuestRefusal | undefined {
+  for (const { key, volume } of attachedDisks(config)) {
+    const refusal = serverRefusal(world, host, volume);
+    if (refusal) return { reason: 'disk-missing', disk: key, refusal };
+  }
   if (type === 'qemu' && Number(config.sockets ?? 1) * Number(config.cores ?? 1) > PROCESSORS)
     return { reason: 'too-many-cpus' };
   const bridge = missingBridge(world, host, config);

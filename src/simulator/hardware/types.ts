@@ -2,7 +2,7 @@
 import type { KernelWorld } from '../kernel/types.ts';
 
 /** What a machine is there for. Only `pve` hosts run the Proxmox VE services. */
-export type HostRole = 'pve' | 'witness';
+export type HostRole = 'pve' | 'witness' | 'storage';
 
 export interface Nic {
   readonly name: string;
@@ -170,6 +170,8 @@ export interface Host {
   systemDisk?: SystemDisk;
   /** RAM that is built in. */
   readonly memoryBytes: number;
+  /** Of a storage server: the directories that it serves over NFS. */
+  readonly exports?: readonly string[];
 }
 
 interface Network {

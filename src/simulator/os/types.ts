@@ -68,7 +68,10 @@ export interface OsHost {
   /** Directories that show another directory, or the files in an image; absent = none. */
   binds?: readonly Bind[];
   /** Files that running guests write to as their disks, by path; absent = none. */
-  guestImages?: Record<string, SteadyWriter>;
+  guestImages?: Record<
+    string,
+    SteadyWriter & { /** On a storage server: the node that runs the guest. */ readonly client?: string }
+  >;
   /** Installed package → version. */
   packages: Record<string, string>;
   /** What sshd read at its last start or reload. */

@@ -28,20 +28,20 @@ export interface UnitDefinition {
   readonly isOneShot?: boolean;
 }
 
-const both: readonly HostRole[] = ['pve', 'witness'];
+const all: readonly HostRole[] = ['pve', 'witness', 'storage'];
 const pve: readonly HostRole[] = ['pve'];
 const none: readonly HostRole[] = [];
 
 /** In boot order; a shutdown goes the other way. */
 export const unitTable: readonly UnitDefinition[] = [
-  { name: 'systemd-journald', description: 'Journal Service', roles: both, startMs: 120 },
+  { name: 'systemd-journald', description: 'Journal Service', roles: all, startMs: 120 },
   {
     name: 'systemd-udevd',
     description: 'Rule-based Manager for Device Events and Files',
-    roles: both,
+    roles: all,
     startMs: 400,
   },
-  { name: 'systemd-logind', description: 'User Login Management', roles: both, startMs: 150 },
+  { name: 'systemd-logind', description: 'User Login Management', roles: all, startMs: 150 },
   {
     name: 'zfs-import-cache',
     description: 'Import ZFS pools by cache file',
@@ -51,12 +51,12 @@ export const unitTable: readonly UnitDefinition[] = [
   },
   { name: 'zfs-mount', description: 'Mount ZFS filesystems', roles: pve, startMs: 200, isOneShot: true },
   { name: 'zfs-zed', description: 'ZFS Event Daemon (zed)', roles: pve, startMs: 100, restartMs: 100 },
-  { name: 'networking', description: 'Network initialization', roles: both, startMs: 2400, isOneShot: true },
-  { name: 'chrony', description: 'chrony, an NTP client/server', roles: both, startMs: 250 },
+  { name: 'networking', description: 'Network initialization', roles: all, startMs: 2400, isOneShot: true },
+  { name: 'chrony', description: 'chrony, an NTP client/server', roles: all, startMs: 250 },
   {
     name: 'cron',
     description: 'Regular background program processing daemon',
-    roles: both,
+    roles: all,
     startMs: 60,
     restartMs: 100,
   },
@@ -64,7 +64,7 @@ export const unitTable: readonly UnitDefinition[] = [
     name: 'ssh',
     description: 'OpenBSD Secure Shell server',
     packageName: 'openssh-server',
-    roles: both,
+    roles: all,
     startMs: 150,
     restartMs: 100,
   },

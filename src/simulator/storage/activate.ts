@@ -6,7 +6,7 @@ import { makePath } from './directory/files.ts';
 import { basePath, creates, DIRECTORIES } from './directory/volumes.ts';
 import type { Inactivity } from './plugin.ts';
 import { pluginOf } from './plugins.ts';
-import type { Storage, StorageResult, StorageWorld, Volume, VolumeId } from './types.ts';
+import type { Storage, StorageRefusal, StorageResult, StorageWorld, Volume, VolumeId } from './types.ts';
 import { storageOf } from './volume-id.ts';
 import { findGuestDisk, findVolume } from './volumes.ts';
 import { importStoragePools } from './zfspool/import.ts';
@@ -34,6 +34,13 @@ export function activateStorage<W extends StorageWorld>(
     if (storage.content.includes(content)) makePath(ctx, host, `${path}/${directory}`);
   }
   return undefined;
+}
+
+/** Why this host cannot open a volume of a storage server. Such volumes are known even while the server does not answer. */
+export function serverRefusal(world: StorageWorld, host: string, id: VolumeId): StorageRefusal | undefined {
+  const storage = usableStorage(world, host, storageOf(id));
+  const obstacle = storage.ok && storage.value.type === 'nfs' && inactivity(world, host, storage.value);
+  return obstacle ? { rule: 'storage.inactive', ...obstacle } : undefined;
 }
 
 /** The volume of a guest that is to start, or what it fails with. */

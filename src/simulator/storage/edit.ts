@@ -24,6 +24,11 @@ const OPTIONS: Readonly<Record<string, TypeOptions>> = {
     optional: words(`bwlimit content content-dirs create-base-path create-subdirs disable format is_mountpoint
       max-protected-backups mkdir nodes preallocation prune-backups shared snapshot-as-volume-chain`),
   },
+  nfs: {
+    required: 'export',
+    optional: words(`bwlimit content content-dirs create-base-path create-subdirs disable format
+      max-protected-backups mkdir nodes options path preallocation prune-backups server snapshot-as-volume-chain`),
+  },
   rbd: {
     optional: words('bwlimit content data-pool disable keyring krbd monhost namespace nodes pool username'),
   },
@@ -46,6 +51,7 @@ const FLAGS = [
 const CONTENT: Readonly<Record<string, readonly string[]>> = {
   cephfs: ['vztmpl', 'iso', 'backup', 'snippets', 'import'],
   dir: ['images', 'rootdir', 'vztmpl', 'iso', 'backup', 'snippets', 'none', 'import'],
+  nfs: ['images', 'rootdir', 'vztmpl', 'iso', 'backup', 'snippets', 'import'],
   rbd: ['images', 'rootdir'],
   zfspool: ['images', 'rootdir'],
 };
@@ -65,9 +71,9 @@ export function strangeContent(type: string, content: string | undefined): reado
 /** A section as it is written: what is required first, then by name; flags as numbers, `disable` alone on its line. */
 function writtenSection({ type, id, properties }: Section): Section {
   const { disable, ...all } = properties;
-  const required = OPTIONS[type]?.required;
+  const required = type === 'nfs' ? ['export', 'path', 'server'] : [OPTIONS[type]?.required];
   const names = Object.keys(all).sort((a, b) => {
-    if ((a === required) !== (b === required)) return a === required ? -1 : 1;
+    if (required.includes(a) !== required.includes(b)) return required.includes(a) ? -1 : 1;
     return a < b ? -1 : 1;
   });
   const textOf = (name: string) =>

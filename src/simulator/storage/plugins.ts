@@ -3,6 +3,7 @@ import { isSet } from '../pmxcfs/section-config.ts';
 import { cephfs } from './directory/cephfs.ts';
 import { directoryDisks } from './directory/disks.ts';
 import { directory } from './directory/volumes.ts';
+import { nfs } from './nfs/plugin.ts';
 import type { StoragePlugin } from './plugin.ts';
 import { rbdContent } from './rbd/content.ts';
 import { rbdDisks } from './rbd/disks.ts';
@@ -15,6 +16,7 @@ import { zfsVolumes } from './zfspool/volumes.ts';
 const PLUGINS: Readonly<Record<string, StoragePlugin>> = {
   cephfs,
   dir: { ...directory, disks: directoryDisks },
+  nfs,
   rbd: { ...rbdVolumes, disks: { ...rbdDisks, ...rbdContent } },
   zfspool: { ...zfsVolumes, disks: { ...zfsDisks, ...zfsContent } },
 };

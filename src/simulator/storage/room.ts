@@ -6,15 +6,25 @@ import '../hardware/events.ts';
 import '../zfs/events.ts';
 import { storagesOf } from './config.ts';
 import { loseFileWriters } from './directory/disks.ts';
+import { loseNfsWriters } from './nfs/plugin.ts';
 import { pluginOf } from './plugins.ts';
 import type { StorageWorld } from './types.ts';
 
-function tellWhatAnswers<W extends StorageWorld>(ctx: Context<W>, { host = '' }: SimEvent): void {
+function tellWhatAnswers<W extends StorageWorld>(
+  ctx: Context<W>,
+  { host = '' }: Pick<SimEvent, 'host'>,
+): void {
   const { world } = ctx;
   const stalled = storagesOf(world, host).filter((storage) =>
     pluginOf(storage)?.isStalled(world, host, storage),
   );
   ctx.emit('storage.io', { stalled: stalled.map(({ id }) => id) }, host);
+}
+
+/** Which nodes reach a storage server may have changed. */
+function reviewServers<W extends StorageWorld>(ctx: Context<W>): void {
+  if (!Object.values(ctx.world.hardware.hosts).some(({ exports }) => exports)) return;
+  for (const host of Object.keys(ctx.world.zfs)) tellWhatAnswers(ctx, { host });
 }
 
 /** Makes the room; it keeps nothing outside the World. */
@@ -34,7 +44,17 @@ export function storageRoom<W extends StorageWorld>(): Room<W> {
       },
       'hardware.power-off'(ctx, { host = '' }) {
         loseFileWriters(ctx, host);
+        loseNfsWriters(ctx, host);
+        reviewServers(ctx);
       },
+      'hardware.address': reviewServers,
+      'hardware.cable': reviewServers,
+      'hardware.heal': reviewServers,
+      'hardware.nic': reviewServers,
+      'hardware.partition': reviewServers,
+      'hardware.path': reviewServers,
+      'hardware.switch': reviewServers,
+      'os.booted': reviewServers,
       'ceph.io': tellWhatAnswers,
       'zfs.pool-suspended': tellWhatAnswers,
       'zfs.pool-resumed': tellWhatAnswers,

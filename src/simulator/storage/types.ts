@@ -10,7 +10,7 @@ export type Content = 'images' | 'rootdir' | 'iso' | 'vztmpl' | 'backup' | 'impo
 /** One entry of `storage.cfg`. */
 export interface Storage {
   readonly id: string;
-  /** `dir`, `zfspool`, `rbd`, `cephfs`, or a type that is kept as it is written but not simulated. */
+  /** `dir`, `zfspool`, `rbd`, `cephfs`, `nfs`, or a type that is kept as it is written but not simulated. */
   readonly type: string;
   readonly content: readonly string[];
   /** Nodes it is restricted to; absent = all. */

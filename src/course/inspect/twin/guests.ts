@@ -45,7 +45,6 @@ export function withAssumedStorage(cluster: Cluster): Cluster {
     return {
       ...guest,
       storages: [id],
-      isStorageAssumed: true,
       replicas: targets.map(({ name }) => ({ node: name, schedule: DEFAULT_SCHEDULE, state: 'ok' as const })),
     };
   });

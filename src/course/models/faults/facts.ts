@@ -154,7 +154,9 @@ export function factsOf(world: World, rack: Rack, foreseen?: Forecast): readonly
   return [
     ...units.flatMap((unit): readonly Fact[] => {
       const { picture, part } = unit;
-      if (!picture) return [witnessFact(world, unit)];
+      // A storage server has no vote to tell of.
+      const isServing = world.hardware.hosts[part.name]?.exports && world.os[part.name]?.boot === 'up';
+      if (!picture) return isServing ? [] : [witnessFact(world, unit)];
       return [
         membership(world, picture),
         ...outlook(part.name, unit, picture.misses),

@@ -10,7 +10,7 @@ import type { ContainerView, Process, Run } from '../../types.ts';
 import { controlByte, nextKeys } from '../guest/raw-keys.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireGuest, vmidArgument } from '../guest/words.ts';
-import { containerView } from './mounts.ts';
+import { openContainer } from './mounts.ts';
 
 declare module '../../memory.ts' {
   interface MemoryMap {
@@ -112,7 +112,7 @@ function fresh(): State {
 function open(process: Process, { text }: Parameters): Run {
   const { vmid = '', escape: typed = '^a' } = text;
   const letter = typed.replace('^', '');
-  const container = containerView(process, vmid, requireGuest(process, CT, vmid));
+  const container = openContainer(process, vmid, requireGuest(process, CT, vmid));
   if (!container || !isRunning(process, vmid)) {
     const place = '../src/lxc/tools/lxc_console.c: lxc_console_main: 130';
     process.err(`lxc-console: ${vmid}: ${place} ${vmid} is not running\n`);

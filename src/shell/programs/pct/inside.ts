@@ -13,11 +13,11 @@ import type { ContainerView, Process, Run } from '../../types.ts';
 import { shellQuoted } from '../core/shell-quote.ts';
 import { isRunning } from '../guest/running.ts';
 import { requireGuest, requireUnlocked, vmidArgument } from '../guest/words.ts';
-import { containerView } from './mounts.ts';
+import { openContainer } from './mounts.ts';
 
 /** A container that runs here. @throws Failure when it does not */
 function requireRunning(process: Process, vmid: string, complaint: string): ContainerView {
-  const container = containerView(process, vmid, requireGuest(process, CT, vmid));
+  const container = openContainer(process, vmid, requireGuest(process, CT, vmid));
   return container && isRunning(process, vmid) ? container : fail(complaint);
 }
 
@@ -89,7 +89,7 @@ function transfer(process: Process, { text }: Parameters, isPush: boolean): Run 
 function* trim(process: Process, { text }: Parameters): Run {
   const { vmid = '', 'ignore-mountpoints': ignoresMounts } = text;
   const { root, mounts } =
-    containerView(process, vmid, requireUnlocked(process, CT, vmid)) ?? fail(`CT ${vmid} has no disk here`);
+    openContainer(process, vmid, requireUnlocked(process, CT, vmid)) ?? fail(`CT ${vmid} has no disk here`);
   yield { for: 'time', ms: 10 };
   for (const { at, source } of [{ at: '/', source: root }, ...(ignoresMounts === '1' ? [] : mounts)]) {
     const place = `/var/lib/lxc/${vmid}/rootfs${at}`;

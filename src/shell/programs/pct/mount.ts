@@ -8,14 +8,14 @@ import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import type { Process, Run } from '../../types.ts';
 import { requireGuest, requireUnlocked, vmidArgument, writeGuest } from '../guest/words.ts';
-import { containerView } from './mounts.ts';
+import { openContainer } from './mounts.ts';
 
 const LOCK = 'mounted';
 
 /** Where the host shows what, the root directory first. @throws Failure when the container's disk is not there */
 function shownPlaces(process: Process, vmid: string, config: GuestConfig): readonly Bind[] {
   const { root, mounts } =
-    containerView(process, vmid, config) ?? fail(`no such volume '${config.rootfs?.split(',')[0]}'`);
+    openContainer(process, vmid, config) ?? fail(`no such volume '${config.rootfs?.split(',')[0]}'`);
   const at = `/var/lib/lxc/${vmid}/rootfs`;
   return [{ at, source: root }, ...mounts.map((mount) => ({ ...mount, at: at + mount.at }))];
 }

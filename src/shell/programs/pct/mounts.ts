@@ -10,13 +10,21 @@ import {
 } from '../../../simulator/guests/disks.ts';
 import { askedVolume } from '../../../simulator/guests/vm-disks.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
+import { usableStorage } from '../../../simulator/storage/config.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
+import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { makeDirectory } from '../../files.ts';
+import { NotSimulated } from '../../not-simulated.ts';
 import type { ContainerView, Process } from '../../types.ts';
 import { newContainerDisk } from './new-disk.ts';
 
 const MOUNT_POINT = /^mp\d+$/;
+
+function isOnServer({ ctx, host }: Process, { volume }: GuestDisk): boolean {
+  const storage = usableStorage(ctx.world, host, storageOf(volume));
+  return storage.ok && storage.value.type === 'nfs';
+}
 
 /** Where something of a container lies on its host; undefined where it is not there. */
 function sourceOf({ ctx, host }: Process, { volume }: GuestDisk): string | undefined {
@@ -34,12 +42,23 @@ export function containerView(
   const disks = guestDisks(config);
   const rootfs = disks.find(({ key }) => key === 'rootfs');
   const root = rootfs && sourceOf(process, rootfs);
-  if (root === undefined) return undefined;
+  if (root === undefined || disks.some((disk) => isOnServer(process, disk))) return undefined;
   const mounts = disks.flatMap((disk) => {
     const source = MOUNT_POINT.test(disk.key) ? sourceOf(process, disk) : undefined;
     return source === undefined ? [] : [{ at: disk.options.mp ?? '/', source }];
   });
   return { vmid, root, hostname: config.hostname ?? `CT${vmid}`, mounts };
+}
+
+/** `containerView` for a command that shows or changes the container's files. */
+export function openContainer(
+  process: Process,
+  vmid: string,
+  config: GuestConfig,
+): ContainerView | undefined {
+  if (guestDisks(config).some((disk) => isOnServer(process, disk)))
+    throw new NotSimulated('files of a container on NFS');
+  return containerView(process, vmid, config);
 }
 
 /** The volume of a mount point: `vmdata:4` asks for a new one of so many GiB, which goes into `made`. @throws Failure */

@@ -9,6 +9,7 @@ import {
   storageOptions,
   strangeContent,
 } from '../../../simulator/storage/edit.ts';
+import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
 import { mountpointOf } from '../../../simulator/zfs/dataset/effective.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
@@ -78,9 +79,10 @@ function withMountpoint(
 
 /** Enters a storage with these settings. @throws Failure when one does not belong there, or this node cannot use it */
 export function* addStorage(process: Process, type: string, id: string, typed: StorageProperties): Run {
-  if (!storageOptions(type)) return yield* refuseOtherType(process, type, id, typed);
-  // Where CephFS is mounted goes without saying.
-  const mounted: StorageProperties = type === 'cephfs' ? { path: `/mnt/pve/${id}` } : {};
+  const lacksServer = type === 'nfs' && !exportsAt(process.ctx.world, process.host, typed.server);
+  if (!storageOptions(type) || lacksServer) return yield* refuseOtherType(process, type, id, typed);
+  // Where CephFS or NFS is mounted goes without saying.
+  const mounted: StorageProperties = type === 'cephfs' || type === 'nfs' ? { path: `/mnt/pve/${id}` } : {};
   const properties = checked(process, type, { ...mounted, ...typed });
   const required = storageOptions(type)?.required;
   if (required !== undefined && properties[required] === undefined)
@@ -110,7 +112,8 @@ function isFor(host: string, nodes: string | undefined): boolean {
 function requireDeletable(type: string, names: readonly string[], properties: StorageProperties): void {
   const { required, optional = [] } = storageOptions(type) ?? {};
   for (const name of names) {
-    if (name === required) fail(`unable to delete required option '${name}'`);
+    if (name === required || (type === 'nfs' && ['path', 'server'].includes(name)))
+      fail(`unable to delete required option '${name}'`);
     if (!optional.includes(name)) fail(`no such option '${name}'`);
     if (properties[name] !== undefined) fail(`cannot set and delete property '${name}' at the same time!`);
   }
@@ -122,7 +125,7 @@ function* set(process: Process, { text }: Parameters): Run {
   yield* waitForDelivery(process.ctx, process.host);
   return changeUnderLock(process, 'update', (sections) => {
     const section = sections.find((other) => other.id === id) ?? fail(`storage '${id}' does not exist`);
-    const fixed = storageOptions(section.type)?.required;
+    const fixed = section.type === 'nfs' ? 'server' : storageOptions(section.type)?.required;
     if (fixed !== undefined && typed[fixed] !== undefined)
       fail(`can't change value of fixed parameter '${fixed}'`);
     const properties = checked(process, section.type, typed);

@@ -24,6 +24,7 @@ const WORDS = {
   blocksize: 'Size of the blocks of new volumes.',
   bwlimit: 'Limits for copies, in KiB/s.',
   'content-dirs': 'Other directories for some contents.',
+  export: 'Directory that the NFS server exports.',
   format: 'Format of new images.',
   'fs-name': 'Name of the CephFS.',
   is_mountpoint: 'The directory counts only while something is mounted there.',
@@ -33,13 +34,14 @@ const WORDS = {
   pool: 'Pool or data set.',
   preallocation: 'How new images are filled.',
   'prune-backups': 'Which backups are kept.',
+  server: 'Name or address of the server.',
 } as const;
 
 /** Of types that are not simulated. */
 const OTHERS =
-  `authsupported base comstar_hg comstar_tg data-pool datastore domain encryption-key export fingerprint iscsiprovider
+  `authsupported base comstar_hg comstar_tg data-pool datastore domain encryption-key fingerprint iscsiprovider
   keyring lio_tpg master-pubkey monhost namespace nocow nowritecache options password port portal
-  saferemove saferemove-stepsize saferemove_throughput server share skip-cert-verification smbversion subdir tagged_only
+  saferemove saferemove-stepsize saferemove_throughput share skip-cert-verification smbversion subdir tagged_only
   target thinpool username vgname zfs-base-path`.split(/\s+/);
 
 function optionsOf(type: 'string' | 'boolean', words: Readonly<Record<string, string>>): OptionDeclaration[] {

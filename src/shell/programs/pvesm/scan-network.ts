@@ -2,7 +2,9 @@
  * `pvesm scan` of servers in the network. None of the hosts here serves files, targets or backups: what comes back is
  * what the client's tool says of a host that refuses, is not there, or is known by no name.
  */
+
 import { resolveName } from '../../../simulator/os/names.ts';
+import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
 import type { Process, Run } from '../../types.ts';
@@ -23,6 +25,12 @@ const RPC: Readonly<Record<Outcome, string>> = {
 
 function* scanNfs(process: Process, { text: { server = '' } }: Parameters): Run {
   const address = addressOf(process, server);
+  const exports = exportsAt(process.ctx.world, process.host, address);
+  if (exports) {
+    const width = Math.max(0, ...exports.map(({ length }) => length));
+    for (const path of exports.toSorted()) process.out(`${path.padEnd(width)} *\n`);
+    return 0;
+  }
   const outcome = yield* connectTo(process, address);
   process.err(`clnt_create: RPC: ${RPC[outcome]}\n`);
   return fail(`command '/sbin/showmount --no-headers --exports ${address}' failed: exit code 1`);

@@ -18,7 +18,7 @@ function contentOf({ os }: OsWorld, host: string, path: string): string | undefi
   return os[host]?.files[path]?.content;
 }
 
-function stopWriting(ctx: Context<OsWorld>, host: string, path: string): void {
+export function stopWriting(ctx: Context<OsWorld>, host: string, path: string): void {
   catchUpImage(ctx, host, path);
   delete ctx.world.os[host]?.guestImages?.[path];
 }

@@ -73,13 +73,13 @@ function requiredMount(storage: Storage): string | undefined {
 const IMAGE = /^(\d+)\/(?:vm|base)-\d+-[^/]+\.raw$/;
 
 /** By its file alone nobody can tell whose disk it is: the guest of this number says so. */
-function contentOf(world: StorageWorld, host: string, vmid: string): Content {
+export function contentOf(world: StorageWorld, host: string, vmid: string): Content {
   const database = runningPmxcfs(world, host)?.pmxcfs.database;
   const guest = database && guestsOf(database).find((other) => other.vmid === vmid);
   return guest?.type === 'lxc' ? 'rootdir' : 'images';
 }
 
-function images(world: StorageWorld, host: string, storage: Storage): readonly Volume[] {
+export function images(world: StorageWorld, host: string, storage: Storage): readonly Volume[] {
   const { id } = storage;
   return filesOf(world, host, storage, 'images').flatMap(({ name, ...file }): Volume[] => {
     const vmid = IMAGE.exec(name)?.[1];

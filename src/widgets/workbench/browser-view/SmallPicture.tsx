@@ -109,7 +109,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, ad
             <div class="small-links">
               {witnesses.map((witness) => (
                 <Part key={witness.key} controls={controls} item={witness} class="small-link">
-                  <span class="draw-qdevice">
+                  <span class="draw-qdevice" data-storage={witness.isStorage}>
                     <Sign />
                   </span>
                 </Part>

@@ -12,7 +12,7 @@ function Witness({ controls, witness }: { readonly controls: Controls; readonly 
     <div class="pic-witness">
       <span class="pic-vote" data-linked={left} data-tone={witness.tone} />
       <Part controls={controls} item={witness} class="pic-witness-name">
-        <span class="draw-qdevice">
+        <span class="draw-qdevice" data-storage={witness.isStorage}>
           <Sign />
         </span>
         <span class="pic-witness-text">

@@ -47,6 +47,8 @@ export interface NodeItem extends HostItem {
 export interface WitnessItem extends HostItem {
   /** Per node: does it reach the QDevice and count its vote? Empty while no QDevice is configured. */
   readonly links: readonly boolean[];
+  /** A storage server, which is drawn in the same place. */
+  readonly isStorage?: true;
 }
 
 export interface NetworkItem extends Item {

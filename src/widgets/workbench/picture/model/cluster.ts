@@ -106,6 +106,23 @@ function witnessItem(
   };
 }
 
+function serverItem(context: Context, facts: readonly Fact[], { part, ports }: HostUnit): WitnessItem {
+  const { text } = context;
+  const isCutOff = ports.every(({ carries }) => carries === 'nothing');
+  const state: readonly [Tone, string] =
+    hostState(context, facts, part.name) ??
+    (isCutOff ? ['failed', text('guest.unreachable')] : ['healthy', text('host.on')]);
+  const name = `Storage ${part.name}`;
+  return {
+    ...itemOf(context, part, ...state),
+    label: name,
+    name,
+    isOn: isPowered(context, part.name),
+    links: [],
+    isStorage: true,
+  };
+}
+
 function replicationArrow(context: Context, nodes: readonly HostUnit[]): Pick<ClusterView, 'replication'> {
   const copies = nodes.flatMap((node) => node.copies);
   if (nodes.length !== 2 || copies.length === 0) return {};
@@ -137,7 +154,11 @@ export function clusterView(world: World, lang: Lang, conceal: Conceal = false):
   const nodes = units.map((unit) => nodeItem(context, facts, unit));
   const witnesses = hosts
     .filter(({ kind }) => kind === 'witness')
-    .map((unit) => witnessItem(context, facts, unit, units));
+    .map((unit) =>
+      world.hardware.hosts[unit.part.name]?.exports
+        ? serverItem(context, facts, unit)
+        : witnessItem(context, facts, unit, units),
+    );
   const networks = rack
     .filter(({ kind }) => kind === 'switch')
     .map(({ part }) => networkItem(context, part, units));
