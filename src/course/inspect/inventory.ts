@@ -53,6 +53,8 @@ const node = z.object({
   usedMemoryMib: z.optional(mebibytes),
   /** Absent where its network configuration was not read or does not show all corosync links. */
   uplinks: z.optional(list(uplink, 64)),
+  /** Storages of guests whose uplink the text does not show, such as Ceph without `ceph.conf`. The topic `network` is then not read. */
+  unplacedStorages: z.optional(list(name, LIMITS.guests)),
   /** All bridges, including those without a port. */
   bridges: z.optional(list(name, 256)),
 });
@@ -175,7 +177,9 @@ const ceph = z.object({
   health: z.optional(z.enum(['OK', 'WARN', 'ERR'])),
   /** The health messages, such as `1 osds down`. */
   messages: list(excerpt, 32),
-  /** Empty if unknown. */
+  /** Such as `noout` or `pauserd`; `full` if an OSD or a pool is. */
+  flags: z.optional(list(name, 32)),
+  /** Empty if unknown. A tiebreaker's `node` is a host outside the cluster. */
   monitors: list(z.object({ node: name, isDown: flag }), LIMITS.nodes),
   /** Empty if unknown. An OSD's `node` is absent if the text shows only their number. */
   osds: list(
@@ -198,6 +202,8 @@ const ceph = z.object({
       domain: z.optional(z.enum(['host', 'osd', 'other'])),
       /** The device class that its CRUSH rule takes. */
       class: z.optional(name),
+      /** `size` then counts chunks, not copies. */
+      isErasure: flag,
     }),
     POOLS_MAX,
   ),

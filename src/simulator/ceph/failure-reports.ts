@@ -4,9 +4,9 @@ import type { CephCluster, Osd } from './types.ts';
 /** `osd_heartbeat_grace` plus `osd_heartbeat_interval`. Recorded failures took 24 to 27 s. */
 export const DETECTION_MS = 26_000;
 /** `mon_osd_min_down_reporters`, counted by host. */
-const MIN_REPORTERS = 2;
+export const MIN_REPORTERS = 2;
 /** `mon_osd_report_timeout`: after this long, the monitors need no reporters. */
-const REPORT_TIMEOUT_MS = 900_000;
+export const REPORT_TIMEOUT_MS = 900_000;
 
 /** OSDs that can report a failure. */
 export function reporters({ osds }: CephCluster): readonly Osd[] {

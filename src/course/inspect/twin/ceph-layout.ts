@@ -1,0 +1,38 @@
+/** The cluster's Ceph with its gaps filled by Proxmox VE's defaults. The page uses it too, so this imports no simulator code. */
+import type { Ceph, Inventory, Storage } from '../inventory.ts';
+
+const DEFAULT_MONITORS = 3;
+
+export type CephPool = Ceph['pools'][number];
+export type PlacedOsd = Ceph['osds'][number] & { readonly node: string };
+
+/** The pasted monitors, or one on each of the first three nodes. */
+export function monitorsOf({ ceph, nodes }: Inventory): Ceph['monitors'] {
+  if (ceph && ceph.monitors.length > 0) return ceph.monitors;
+  return nodes.slice(0, DEFAULT_MONITORS).map(({ name }) => ({ node: name }));
+}
+
+/** The pasted OSDs, or one on each node. Those whose node is unknown are spread evenly. */
+export function osdsOf({ ceph, nodes }: Inventory): PlacedOsd[] {
+  if (!ceph || ceph.osds.length === 0) return nodes.map(({ name }, id) => ({ id, node: name }));
+  const counts = new Map(nodes.map(({ name }) => [name, ceph.osds.filter(({ node }) => node === name).length]));
+  return ceph.osds.map((osd) => {
+    if (osd.node !== undefined) return { ...osd, node: osd.node };
+    const [node, count] = [...counts].reduce((least, each) => (each[1] < least[1] ? each : least));
+    counts.set(node, count + 1);
+    return { ...osd, node };
+  });
+}
+
+/** The pasted pools that a storage needs; none if the text does not show them. */
+export function pastedPoolsOf({ ceph }: Inventory, { type, pool = 'rbd' }: Storage): CephPool[] {
+  // `pveceph` keeps the data of an erasure-coded storage in a second pool.
+  const names = [pool, pool.replace(/-metadata$/, '-data')];
+  const isNeeded = (name: string) => (type === 'cephfs' ? /_(?:meta)?data$/.test(name) : names.includes(name));
+  return ceph?.pools.filter(({ name }) => isNeeded(name)) ?? [];
+}
+
+export function poolsOf(inventory: Inventory, storage: Storage): CephPool[] {
+  const pasted = pastedPoolsOf(inventory, storage);
+  return pasted.length > 0 ? pasted : [{ name: storage.pool ?? 'rbd', size: 3, minSize: 2 }];
+}
