@@ -34,6 +34,8 @@ const compat = '^src/compat/';
 /** The files that released labs and drills import. They may re-export from `src/compat/`. */
 const releasedPaths =
   '^src/course/(demo/(\\w+-checks|checks|screenplay)|lab/(lab|question)|drill/(drill|goals|harms|tickets))\\.ts$';
+/** Reads links of released versions through their migration in `src/compat/`. */
+const clusterLink = '^src/widgets/activities/my-cluster/share-link\\.ts$';
 const presenter = '^src/presenter/';
 const site = '^src/site/';
 const texts = '^content/i18n/';
@@ -82,8 +84,10 @@ const LAYERS = [
   ...WIDGET_GROUPS.map((name, at) => ({
     name,
     from: group(name),
+    except: clusterLink,
     to: [...WIDGET_GROUPS.slice(0, at).map(group), ...belowWidgets],
   })),
+  { name: 'cluster-link', from: clusterLink, to: [compat, group('ui'), course] },
   { name: 'presenter', from: presenter, to: [widgets, course, labs, shell, simulator, availability, texts] },
   {
     name: 'site',

@@ -6,6 +6,7 @@ import { poolText, rangeText } from '../../src/course/inspect/sentences/input-te
 import { type ClusterTexts, guestLabel, guestMarks } from '../../src/course/inspect/sentences/names.ts';
 import {
   assess,
+  commandBlocks,
   dateText,
   type Finding,
   isoDay,
@@ -40,17 +41,17 @@ function nodeLines(text: ClusterTexts, { inventory }: Cluster): string[] {
   ]);
 }
 
-function riskLines(lang: Lang, { risk, title, why, fix, commands, page }: Finding): string[] {
+function riskLines(lang: Lang, finding: Finding): string[] {
+  const { risk, title, why, fix, page } = finding;
   const text = inspectTexts(lang);
   return [
     '',
     `  ${text(`severity.${risk.severity}`)}: ${title}`,
     `    ${why}`,
     `    ${text('report.fix')}: ${fix}`,
-    ...commands.flatMap(({ node, line }, at) => [
-      ...(node === commands[at - 1]?.node ? [] : [`      # ${text('report.runOn', { node })}`]),
-      ...line.split('\n').map((part) => `      ${part}`),
-    ]),
+    ...commandBlocks(finding)
+      .flatMap(({ node, lines }) => [`# ${text('report.runOn', { node })}`, ...lines.join('\n').split('\n')])
+      .map((line) => `      ${line}`),
     `    ${text('report.guide')}: ${sitePath(lang, page)}`,
   ];
 }

@@ -5,7 +5,7 @@ import { type Lang, textsFor } from '../../src/widgets/ui/frame/texts.ts';
 
 export const inspectTexts = (lang: Lang) => textsFor(lang, { de, en });
 
-/** `/en/how-to/grow-pool/`; the page may have an anchor. */
+/** `/en/how-to/grow-pool/` */
 export function sitePath(lang: Lang, page: string): string {
-  return `/${languageFolder(lang)}${page.replace(/\/?(#|$)/, '/$1')}`;
+  return `/${languageFolder(lang)}${page}/`;
 }

@@ -1,59 +1,143 @@
-/** Replaces every name and address with a neutral one. VMIDs, sizes and schedules stay. */
-import type { Inventory } from './inventory.ts';
+/** Replaces every name and address with a neutral one and drops quoted text. VMIDs, sizes, dates and schedules stay. */
+import type { Ceph, Guest, Inventory, Node, Pool, Storage } from './inventory.ts';
 import { physicalName } from './resolve/names.ts';
 
-function numbering(stem: string): (name: string) => string {
+type Rename = (name: string) => string;
+
+const BUILT_IN_TYPE =
+  /^(?:dir|lvm|lvmthin|zfspool|zfs|btrfs|nfs|cifs|rbd|cephfs|glusterfs|iscsi|iscsidirect|drbd|pbs|esxi)$/;
+const BUILT_IN_CLASS = /^(?:hdd|ssd|nvme)$/;
+const BUILT_IN_LOCK =
+  /^(?:backup|clone|create|destroyed|disk|fstrim|migrate|mounted|rollback|snapshot|snapshot-delete|suspended|suspending)$/;
+
+/** `digits` pads the number; names that match `kept` stay. */
+function numbering(stem: string, { digits = 1, kept }: { digits?: number; kept?: RegExp } = {}): Rename {
   const numbers = new Map<string, number>();
   return (name) => {
+    if (kept?.test(name)) return name;
     if (!numbers.has(name)) numbers.set(name, numbers.size + 1);
-    return `${stem}${numbers.get(name)}`;
+    return stem + String(numbers.get(name)).padStart(digits, '0');
   };
 }
 
-const BUILT_IN_TYPE =
-  /^(?:dir|lvm|lvmthin|zfspool|zfs|btrfs|nfs|cifs|rbd|cephfs|glusterfs|iscsi|iscsidirect|drbd)$/;
+function namesFor({ nodes }: Inventory) {
+  const node = numbering('node', { digits: String(nodes.length).length });
+  // HA breaks ties by name, so the nodes keep their alphabetical order.
+  for (const name of nodes.map((each) => each.name).sort()) node(name);
+  return {
+    node,
+    pool: numbering('pool'),
+    storage: numbering('storage'),
+    server: numbering('server'),
+    disk: numbering('disk'),
+    port: numbering('port'),
+    bridge: numbering('bridge'),
+    rule: numbering('rule'),
+    tie: numbering('item'),
+    class: numbering('class', { kept: BUILT_IN_CLASS }),
+  };
+}
+
+type Names = ReturnType<typeof namesFor>;
+
+function anonymousNode(names: Names, node: Node): Node {
+  return {
+    ...node,
+    name: names.node(node.name),
+    addresses: [],
+    uplinks: node.uplinks?.map((uplink) => ({
+      ...uplink,
+      name: names.port(uplink.name),
+      ports: uplink.ports.map(names.port),
+      bridges: uplink.bridges.map(names.bridge),
+      storages: uplink.storages.map(names.storage),
+    })),
+    bridges: node.bridges?.map(names.bridge),
+  };
+}
+
+function anonymousPool(names: Names, pool: Pool): Pool {
+  return {
+    ...pool,
+    name: names.pool(pool.name),
+    node: names.node(pool.node),
+    vdevs: pool.vdevs.map((vdev) => ({
+      ...vdev,
+      disks: vdev.disks.map((disk) => ({
+        ...disk,
+        name: names.disk(`${pool.node} ${physicalName(disk.name)}`),
+      })),
+    })),
+  };
+}
+
+function anonymousStorage(names: Names, storage: Storage): Storage {
+  return {
+    ...storage,
+    id: names.storage(storage.id),
+    type: BUILT_IN_TYPE.test(storage.type) ? storage.type : 'plugin',
+    pool: storage.pool && names.pool(storage.pool),
+    nodes: storage.nodes?.map(names.node),
+    server: storage.server && names.server(storage.server),
+    inactiveOn: storage.inactiveOn?.map(names.node),
+  };
+}
+
+function anonymousGuest(names: Names, guest: Guest): Guest {
+  return {
+    ...guest,
+    name: `${guest.type}${guest.id}`,
+    node: names.node(guest.node),
+    storages: guest.storages.map(names.storage),
+    replicas: guest.replicas.map((replica) => ({ ...replica, node: names.node(replica.node) })),
+    ties: guest.ties?.map((tie) => ({ ...tie, value: tie.value && names.tie(tie.value) })),
+    fileStorages: guest.fileStorages?.map(names.storage),
+    bridges: guest.bridges?.map(names.bridge),
+    lock: guest.lock && (BUILT_IN_LOCK.test(guest.lock) ? guest.lock : 'other'),
+    rule: guest.rule && {
+      ...guest.rule,
+      id: guest.rule.id && names.rule(guest.rule.id),
+      nodes: guest.rule.nodes.map((entry) => ({ ...entry, name: names.node(entry.name) })),
+    },
+    backups: guest.backups?.map(names.storage),
+  };
+}
+
+function anonymousCeph(names: Names, ceph: Ceph): Ceph {
+  return {
+    ...ceph,
+    messages: [],
+    monitors: ceph.monitors.map((monitor) => ({ ...monitor, node: names.node(monitor.node) })),
+    osds: ceph.osds.map((osd) => ({
+      ...osd,
+      node: osd.node && names.node(osd.node),
+      class: osd.class && names.class(osd.class),
+    })),
+    pools: ceph.pools.map((pool) => ({
+      ...pool,
+      name: names.pool(pool.name),
+      class: pool.class && names.class(pool.class),
+    })),
+  };
+}
 
 export function anonymise(inventory: Inventory): Inventory {
-  const [node, pool, storage, disk] = [
-    numbering('node'),
-    numbering('pool'),
-    numbering('storage'),
-    numbering('disk'),
-  ];
+  const names = namesFor(inventory);
   return {
     ...inventory,
     name: 'cluster',
-    nodes: inventory.nodes.map((each) => ({ ...each, name: node(each.name), addresses: [] })),
+    nodes: inventory.nodes.map((node) => anonymousNode(names, node)),
     qdeviceAddress: undefined,
-    master: inventory.master && node(inventory.master),
-    pools: inventory.pools.map((each) => ({
-      ...each,
-      name: pool(each.name),
-      node: node(each.node),
-      vdevs: each.vdevs.map((vdev) => ({
-        ...vdev,
-        disks: vdev.disks.map((member) => ({
-          ...member,
-          name: disk(`${each.node} ${physicalName(member.name)}`),
-        })),
-      })),
+    master: inventory.master && names.node(inventory.master),
+    flaws: inventory.flaws?.map((flaw) => ({
+      ...flaw,
+      node: flaw.node && names.node(flaw.node),
+      text: undefined,
     })),
-    storages: inventory.storages.map((each) => ({
-      ...each,
-      id: storage(each.id),
-      type: BUILT_IN_TYPE.test(each.type) ? each.type : 'plugin',
-      pool: each.pool && pool(each.pool),
-    })),
-    guests: inventory.guests.map((each) => ({
-      ...each,
-      name: `${each.type}${each.id}`,
-      node: node(each.node),
-      storages: each.storages.map(storage),
-      replicas: each.replicas.map((replica) => ({ ...replica, node: node(replica.node) })),
-      rule: each.rule && {
-        ...each.rule,
-        nodes: each.rule.nodes.map((entry) => ({ ...entry, name: node(entry.name) })),
-      },
-    })),
+    affinities: inventory.affinities?.map((rule) => ({ ...rule, id: names.rule(rule.id) })),
+    pools: inventory.pools.map((pool) => anonymousPool(names, pool)),
+    storages: inventory.storages.map((storage) => anonymousStorage(names, storage)),
+    guests: inventory.guests.map((guest) => anonymousGuest(names, guest)),
+    ceph: inventory.ceph && anonymousCeph(names, inventory.ceph),
   };
 }

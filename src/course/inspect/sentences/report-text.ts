@@ -37,6 +37,17 @@ export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row
   };
 }
 
+/** A fix's commands, with those that follow each other on the same node together. */
+export function commandBlocks({ commands }: Finding): { node: string; lines: string[] }[] {
+  const blocks: { node: string; lines: string[] }[] = [];
+  for (const { node, line } of commands) {
+    const last = blocks.at(-1);
+    if (last?.node === node) last.lines.push(line);
+    else blocks.push({ node, lines: [line] });
+  }
+  return blocks;
+}
+
 /** The table for display, with equal rows merged. */
 export function tableOf(
   text: ClusterTexts,

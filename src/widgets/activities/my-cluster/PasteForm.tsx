@@ -107,7 +107,16 @@ export function PasteForm({ text, box, problem, onProblem, onAnalyse, onClear }:
             content={async () => COLLECT_COMMAND}
           />
         </div>
-        <code>{COLLECT_COMMAND}</code>
+        <details>
+          <summary>{text('command.show')}</summary>
+          <textarea
+            class="input"
+            readOnly
+            rows={12}
+            aria-label={text('command.title')}
+            value={COLLECT_COMMAND}
+          />
+        </details>
       </div>
     </div>
   );

@@ -1,22 +1,26 @@
-/** Everything below the paste box: the cluster as it was understood, its risks, and the failure report. */
+/** Everything below the paste box: the verdict, the risks, what was not checked, the failures, and the input. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assumptions, Cluster } from '../../../course/inspect/inventory.ts';
 import type { LineRange, Paste } from '../../../course/inspect/parse/paste.ts';
-import { RISK_LESSONS, risksOf } from '../../../course/inspect/report/risks.ts';
 import { assumedSentences } from '../../../course/inspect/sentences/assumed-text.ts';
-import { riskSummary, riskText } from '../../../course/inspect/sentences/input-text.ts';
+import { assess, dateText, isoDay } from '../../../course/inspect/sentences/report-text.ts';
 import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
-import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { AssumptionFields } from './AssumptionFields.tsx';
-import { FailureReport } from './FailureReport.tsx';
+import { FailureTable } from './FailureTable.tsx';
 import { NodeCards } from './NodeCards.tsx';
+import { Progress } from './Progress.tsx';
 import { Notes, ReadLines } from './ReadLines.tsx';
+import { Risks } from './Risks.tsx';
+import { Verdict } from './Severity.tsx';
 import { encodeCluster, WIDGET_ID } from './share-link.ts';
 import { myClusterTexts } from './texts.ts';
+import { useSimulation } from './useSimulation.ts';
+import './failures.css';
+import './risks.css';
 
 interface Props {
   readonly lang: Lang;
@@ -24,39 +28,6 @@ interface Props {
   readonly paste?: Paste;
   readonly onAssume: (assumptions: Assumptions) => void;
   readonly onShowLines: (range: LineRange) => void;
-}
-
-function Risks({ lang, cluster }: Pick<Props, 'lang' | 'cluster'>) {
-  const text = myClusterTexts(lang);
-  const risks = risksOf(cluster);
-  const summary = riskSummary(text, cluster, risks.length);
-  if (risks.length === 0) return <p>{summary}</p>;
-  return (
-    <>
-      <ul class="mc-risks">
-        {risks.map((risk) => {
-          const { title, why } = riskText(text, risk);
-          return (
-            <li key={why}>
-              <b data-tone={risk.code === 'poolDown' || risk.code === 'noQuorum' ? 'failed' : 'degraded'}>
-                {title}
-              </b>
-              {why}{' '}
-              <a
-                href={pagePath(lang, RISK_LESSONS[risk.code])}
-                target="_blank"
-                rel="noopener"
-                aria-label={`${text('risks.lesson')}: ${title}`}
-              >
-                {text('risks.lesson')}
-              </a>
-            </li>
-          );
-        })}
-      </ul>
-      {summary ? <p class="mc-muted">{summary}</p> : null}
-    </>
-  );
 }
 
 function Actions({ lang, cluster }: Pick<Props, 'lang' | 'cluster'>) {
@@ -79,47 +50,76 @@ function Actions({ lang, cluster }: Pick<Props, 'lang' | 'cluster'>) {
   );
 }
 
+function Sentences({ sentences }: { readonly sentences: readonly string[] }) {
+  return (
+    <ul class="mc-list">
+      {sentences.map((sentence) => (
+        <li key={sentence}>{sentence}</li>
+      ))}
+    </ul>
+  );
+}
+
 export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: Props) {
   const text = myClusterTexts(lang);
   const cluster = useMemo(() => withAssumedStorage(pasted), [pasted]);
   const assumed = useMemo(() => assumedSentences(text, pasted), [pasted]);
+  const simulation = useSimulation(cluster);
+  const rows = simulation.phase === 'done' ? simulation.rows : undefined;
+  const assessment = useMemo(() => assess(text, cluster, rows), [cluster, rows]);
+  const { findings, notChecked } = assessment;
+  const { name, date } = cluster.inventory;
+  // Progress renders the report for every row. Unchanged elements are skipped.
+  const risks = useMemo(() => <Risks {...{ lang, cluster, assessment, rows }} />, [assessment]);
+  const nodes = useMemo(() => <NodeCards {...{ lang, cluster }} />, [cluster]);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
     heading.current?.scrollIntoView();
   }, [pasted.inventory]);
-  const assumedList = (
-    <ul class="mc-list">
-      {assumed.map((sentence) => (
-        <li key={sentence}>{sentence}</li>
-      ))}
-    </ul>
-  );
+  useEffect(() => {
+    // The button that cancels has gone, and may have had the focus.
+    if (rows && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+  }, [rows]);
+  const count = rows?.length === 0 ? text('report.nothing') : text('report.done', { total: simulation.done });
   return (
-    <section class="mc-report" aria-labelledby="mc-title">
-      <h2 id="mc-title" ref={heading} tabIndex={-1}>
-        {text('title', { name: cluster.inventory.name })}
+    <section class="mc-report" aria-labelledby="mc-title" data-phase={simulation.phase}>
+      <h2 id="mc-title" ref={heading} tabIndex={-1} aria-describedby="mc-verdict">
+        {text('title', { name })}
       </h2>
-      <p class="mc-muted">{text('disclaimer')}</p>
-      <NodeCards lang={lang} cluster={cluster} />
-      {paste ? <Notes {...{ text, paste, onShowLines }} /> : null}
-      <h3>{text('risks.title')}</h3>
-      <Risks lang={lang} cluster={cluster} />
+      <div id="mc-verdict" role="status">
+        <Verdict {...{ text, assessment }} />
+      </div>
+      <p class="mc-muted">
+        {dateText(text, lang, isoDay(new Date()), date)} {text('disclaimer')}
+      </p>
+      <Progress {...{ text, simulation }} />
+      {findings.length > 0 ? (
+        <>
+          <h3>{text('report.risks')}</h3>
+          {risks}
+        </>
+      ) : null}
+      <h3>{text('report.notChecked')}</h3>
+      {notChecked.length > 0 ? <Sentences sentences={notChecked} /> : null}
+      {notChecked.length === 0 && rows ? <p>{text('report.allRead')}</p> : null}
+      <h4>{text('assumed.title')}</h4>
+      <Sentences sentences={assumed} />
       <h3>{text('report.title')}</h3>
+      <p class="mc-muted">{rows ? count : text('report.unfinished')}</p>
+      {simulation.rows.length > 0 ? (
+        <FailureTable {...{ lang, cluster, findings }} rows={simulation.rows} />
+      ) : null}
+      <h3>{text('nodes')}</h3>
+      {nodes}
+      {paste ? <Notes {...{ text, paste, onShowLines }} /> : null}
       <div class="mc-folds">
         {paste ? <ReadLines {...{ text, paste, onShowLines }} /> : null}
         <details>
-          <summary>
-            {text('assumed.title')} <small>{text('assumed.note', { count: assumed.length })}</small>
-          </summary>
+          <summary>{text('report.assume')}</summary>
           <AssumptionFields lang={lang} cluster={pasted} onChange={onAssume} />
-          {assumedList}
+          <Verdict {...{ text, assessment }} />
         </details>
-      </div>
-      <FailureReport lang={lang} cluster={cluster} />
-      <div class="mc-paper">
-        <h3>{text('assumed.title')}</h3>
-        {assumedList}
       </div>
       <Actions lang={lang} cluster={pasted} />
     </section>

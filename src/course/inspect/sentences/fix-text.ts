@@ -1,0 +1,89 @@
+/** What a fix changes in the failure table and in the list of risks. */
+import type { Inventory } from '../inventory.ts';
+import type { Outcome, Row } from '../report/types.ts';
+import { type ClusterTexts, nameList } from './names.ts';
+import type { Finding } from './report-text.ts';
+import { groupText, mergeKey, type RowText } from './row-text.ts';
+
+export interface FailureTable {
+  readonly inventory: Inventory;
+  readonly rows: readonly Row[];
+}
+
+/** A fix can add or remove a part that fails, so one side may be absent. */
+export interface Change {
+  readonly id: string;
+  readonly before?: RowText;
+  readonly after?: RowText;
+}
+
+function outcomeKey(outcome: Outcome): unknown[] {
+  if (outcome.kind === 'paused') return [outcome.kind];
+  if (outcome.kind === 'unknown') return [outcome.kind, outcome.doubt];
+  if (outcome.kind === 'down') return [outcome.kind, outcome.reason, !outcome.isOnlyCopy];
+  return [outcome.kind, outcome.lossS, !outcome.isStale, outcome.badTargets?.length ?? 0];
+}
+
+/** Times and target nodes vary from run to run, so they do not count as a change. */
+function resultKey({ impact, guests }: Row): string {
+  const { quorum, withoutQuorum, fenced, pools, storages } = impact;
+  return JSON.stringify([
+    [quorum, withoutQuorum, fenced, pools, storages.map(({ id, state }) => [id, state])],
+    guests.map(({ id, outcome }) => [id, outcomeKey(outcome)]),
+  ]);
+}
+
+function isHarmless({ impact: { quorum, fenced, pools }, guests }: Row): boolean {
+  const keepsPools = pools.every(({ state }) => state === 'ONLINE' || state === 'DEGRADED');
+  return quorum === 'holds' && fenced.length === 0 && guests.length === 0 && keepsPools;
+}
+
+/** The rows that differ, with equal changes on several nodes merged. New parts whose failure is harmless come last. */
+export function changesOf(text: ClusterTexts, before: FailureTable, after: FailureTable): Change[] {
+  const byId = ({ rows }: FailureTable) => new Map(rows.map((row) => [row.failure.id, row]));
+  const [oldRows, newRows] = [byId(before), byId(after)];
+  const added = after.rows.filter(({ failure }) => !oldRows.has(failure.id));
+  const ordered = [...before.rows, ...added.filter((row) => !isHarmless(row)), ...added.filter(isHarmless)];
+  const groups = new Map<string, { id: string; before: Row[]; after: Row[] }>();
+  for (const { id } of ordered.map(({ failure }) => failure)) {
+    const [old, now] = [oldRows.get(id), newRows.get(id)];
+    if (old && now && resultKey(old) === resultKey(now)) continue;
+    const key = `${old && mergeKey(text, before.inventory, old)} ${now && mergeKey(text, after.inventory, now)}`;
+    const group = groups.get(key) ?? { id, before: [], after: [] };
+    if (old) group.before.push(old);
+    if (now) group.after.push(now);
+    groups.set(key, group);
+  }
+  const textOf = ({ inventory }: FailureTable, [first, ...rest]: readonly Row[]) =>
+    first && groupText(text, inventory, [first, ...rest]);
+  return [...groups.values()].map((group) => ({
+    id: group.id,
+    before: textOf(before, group.before),
+    after: textOf(after, group.after),
+  }));
+}
+
+/** Whether the fix removes its risk, and which others it removes or adds. */
+export function riskChangeText(
+  text: ClusterTexts,
+  fixed: Finding,
+  before: readonly Finding[],
+  after: readonly Finding[],
+): string {
+  const isIn = (all: readonly Finding[], { risk }: Finding) => all.some((each) => each.risk.id === risk.id);
+  const about = (key: 'trial.alsoRemoves' | 'trial.adds', findings: readonly Finding[]) => {
+    const titles = [...new Set(findings.map(({ title }) => text('trial.quoted', { title })))];
+    return titles.length > 0 ? [text(key, { titles: nameList(text, titles) })] : [];
+  };
+  return [
+    text(isIn(after, fixed) ? 'trial.remains' : 'trial.removes'),
+    ...about(
+      'trial.alsoRemoves',
+      before.filter((each) => each !== fixed && !isIn(after, each)),
+    ),
+    ...about(
+      'trial.adds',
+      after.filter((each) => !isIn(before, each)),
+    ),
+  ].join(' ');
+}

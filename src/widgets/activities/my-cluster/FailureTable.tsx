@@ -1,0 +1,92 @@
+/** What each failure does, with equal rows merged. */
+import { useMemo, useState } from 'preact/hooks';
+import type { Cluster } from '../../../course/inspect/inventory.ts';
+import type { Row } from '../../../course/inspect/report/types.ts';
+import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import { type Finding, type TableRow, tableOf } from '../../../course/inspect/sentences/report-text.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { Table } from '../../ui/readouts/Table.tsx';
+import { riskElementId } from './Risks.tsx';
+import { Statements } from './Statements.tsx';
+import { myClusterTexts } from './texts.ts';
+
+const COLUMNS = ['failure', 'quorum', 'effect', 'downtime', 'loss', 'open'] as const;
+
+interface Props {
+  readonly lang: Lang;
+  readonly cluster: Cluster;
+  readonly rows: readonly Row[];
+  readonly findings: readonly Finding[];
+}
+
+interface RowProps {
+  readonly text: ClusterTexts;
+  readonly row: TableRow;
+  readonly onOpen: () => void;
+}
+
+/** A link to the anchor would replace a shared cluster in the address. */
+function showRisk(finding: Finding): void {
+  document.getElementById(riskElementId(finding))?.focus();
+}
+
+function FailureRow({ text, row, onOpen }: RowProps) {
+  const { title, detail, quorum, effects, downtime, loss, canOpen, findings } = row;
+  return (
+    <tr>
+      <th scope="row">
+        {title} <small>{detail}</small>
+      </th>
+      <td data-label={text('column.quorum')}>
+        {quorum ? <span data-tone={quorum.tone}>{quorum.text}</span> : '–'}
+      </td>
+      <td>
+        <Statements statements={effects} />
+        {findings.map((finding) => (
+          <button key={finding.risk.id} type="button" class="mc-link" onClick={() => showRisk(finding)}>
+            {text(`severity.${finding.risk.severity}`)}: {finding.title}
+          </button>
+        ))}
+      </td>
+      <td data-label={text('column.downtime')}>{downtime}</td>
+      <td data-label={text('column.loss')}>{loss}</td>
+      <td class="mc-screen">
+        {canOpen ? (
+          <button
+            type="button"
+            class="button"
+            aria-label={`${text('open')}: ${title} ${detail}`.trim()}
+            onClick={onOpen}
+          >
+            {text('open')}
+          </button>
+        ) : null}
+      </td>
+    </tr>
+  );
+}
+
+export function FailureTable({ lang, cluster, rows, findings }: Props) {
+  const text = myClusterTexts(lang);
+  const table = useMemo(() => tableOf(text, cluster, rows, findings), [rows, findings]);
+  const [opened, setOpened] = useState<Row>();
+  const bench = useModule(() => import('./RowWorkbench.tsx'), opened !== undefined);
+  return (
+    <div class="mc-failures">
+      <Table
+        class="mc-table"
+        label={text('report.title')}
+        headings={COLUMNS.map((column) => text(`column.${column}`))}
+      >
+        {table.map((row) => (
+          <FailureRow key={row.rows[0].failure.id} {...{ text, row }} onOpen={() => setOpened(row.rows[0])} />
+        ))}
+      </Table>
+      <p class="mc-muted">{text('report.footnote')}</p>
+      {opened && bench ? (
+        <bench.RowWorkbench {...{ lang, cluster }} row={opened} onClose={() => setOpened(undefined)} />
+      ) : null}
+    </div>
+  );
+}

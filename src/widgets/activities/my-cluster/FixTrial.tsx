@@ -1,0 +1,100 @@
+/** Simulates the cluster with one fix applied, and compares the two reports. */
+import { useMemo } from 'preact/hooks';
+import type { Cluster } from '../../../course/inspect/inventory.ts';
+import type { Row } from '../../../course/inspect/report/types.ts';
+import { type Change, changesOf, riskChangeText } from '../../../course/inspect/sentences/fix-text.ts';
+import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import { type Assessment, assess, type Finding } from '../../../course/inspect/sentences/report-text.ts';
+import type { RowText } from '../../../course/inspect/sentences/row-text.ts';
+import { Table } from '../../ui/readouts/Table.tsx';
+import { Progress } from './Progress.tsx';
+import { Verdict } from './Severity.tsx';
+import { Statements } from './Statements.tsx';
+import { useSimulation } from './useSimulation.ts';
+
+interface Props {
+  readonly text: ClusterTexts;
+  readonly cluster: Cluster;
+  readonly rows: readonly Row[];
+  readonly assessment: Assessment;
+  readonly finding: Finding;
+  readonly fixed: Cluster;
+}
+
+const SIDES = ['before', 'after'] as const;
+
+function Result({ text, row }: { readonly text: ClusterTexts; readonly row?: RowText }) {
+  if (!row) return <small>{text('trial.absent')}</small>;
+  const { quorum, effects, downtime, loss } = row;
+  const quorumStatement = quorum ? [{ ...quorum, text: `${text('column.quorum')}: ${quorum.text}` }] : [];
+  return (
+    <div>
+      <Statements statements={[...quorumStatement, ...effects]} />
+      <small>
+        {text('column.downtime')}: {downtime} · {text('column.loss')}: {loss}
+      </small>
+    </div>
+  );
+}
+
+function ChangedRow({ text, change }: { readonly text: ClusterTexts; readonly change: Change }) {
+  const { title, detail } = change.before ?? change.after ?? {};
+  return (
+    <tr>
+      <th scope="row">
+        {title} <small>{detail}</small>
+      </th>
+      {SIDES.map((side) => (
+        <td key={side} data-label={text(`trial.${side}`)}>
+          <Result text={text} row={change[side]} />
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Props) {
+  const simulation = useSimulation(fixed);
+  const newRows = simulation.phase === 'done' ? simulation.rows : undefined;
+  const result = useMemo(() => {
+    if (!newRows) return undefined;
+    const after = assess(text, fixed, newRows);
+    return {
+      verdicts: { before: assessment, after },
+      summary: riskChangeText(text, finding, assessment.findings, after.findings),
+      changes: changesOf(
+        text,
+        { inventory: cluster.inventory, rows },
+        { inventory: fixed.inventory, rows: newRows },
+      ),
+    };
+  }, [newRows]);
+  return (
+    <div class="mc-trial">
+      <Progress {...{ text, simulation }} />
+      <p role="status">
+        {result ? <b>{result.summary}</b> : null}{' '}
+        {result?.changes.length === 0 ? text('trial.unchanged') : null}
+      </p>
+      {result ? (
+        <Table
+          class="mc-table"
+          label={text('trial.title', { title: finding.title })}
+          headings={[text('column.failure'), ...SIDES.map((side) => text(`trial.${side}`))]}
+        >
+          {result.changes.map((change) => (
+            <ChangedRow key={change.id} {...{ text, change }} />
+          ))}
+          <tr>
+            <th scope="row">{text('report.verdict')}</th>
+            {SIDES.map((side) => (
+              <td key={side} data-label={text(`trial.${side}`)}>
+                <Verdict text={text} assessment={result.verdicts[side]} />
+              </td>
+            ))}
+          </tr>
+        </Table>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+/** How far a simulation is, or why it has stopped. */
+import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import { JobBar } from '../../ui/job/JobBar.tsx';
+import type { Simulation } from './useSimulation.ts';
+
+interface Props {
+  readonly text: ClusterTexts;
+  readonly simulation: Simulation;
+}
+
+function problemOf({ text, simulation: { phase, error } }: Props): string {
+  if (error !== undefined) return text('report.error', { message: error });
+  return phase === 'cancelled' || phase === 'broken' ? text(`report.${phase}`) : '';
+}
+
+export function Progress({ text, simulation }: Props) {
+  const { phase, done, total, run, cancel } = simulation;
+  return (
+    <div class="mc-progress">
+      <p class="mc-problem" role="alert">
+        {problemOf({ text, simulation })}
+      </p>
+      <JobBar
+        {...{ phase, run, cancel }}
+        progress={total ? done / total : 0}
+        label={total === undefined ? text('report.building') : text('report.progress', { done, total })}
+        words={{ cancel: text('report.cancel'), again: text('report.again') }}
+      />
+    </div>
+  );
+}

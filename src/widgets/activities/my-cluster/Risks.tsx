@@ -1,0 +1,129 @@
+/** The risks by severity, each with its fix. */
+import { useMemo, useState } from 'preact/hooks';
+import type { Cluster } from '../../../course/inspect/inventory.ts';
+import type { Row } from '../../../course/inspect/report/types.ts';
+import { withFix } from '../../../course/inspect/risks/fixed.ts';
+import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import {
+  type Assessment,
+  commandBlocks,
+  type Finding,
+} from '../../../course/inspect/sentences/report-text.ts';
+import { CopyButton } from '../../ui/frame/CopyButton.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { FixTrial } from './FixTrial.tsx';
+import { Badge, SEVERITY_TONES } from './Severity.tsx';
+import { myClusterTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly cluster: Cluster;
+  readonly assessment: Assessment;
+  /** The whole table; absent until it is finished. */
+  readonly rows?: readonly Row[];
+}
+
+interface ItemProps extends Props {
+  readonly finding: Finding;
+  readonly isTried: boolean;
+  readonly onTry: () => void;
+}
+
+export function riskElementId({ risk }: Finding): string {
+  return `mc-risk-${encodeURIComponent(risk.id)}`;
+}
+
+function Commands({ text, finding }: { readonly text: ClusterTexts; readonly finding: Finding }) {
+  return commandBlocks(finding).map(({ node, lines }, at) => (
+    <figure key={at} class="mc-commands">
+      <figcaption>{text('report.runOn', { node })}</figcaption>
+      <pre>
+        {lines.map((line, place) => (
+          <code key={place}>{`${line}\n`}</code>
+        ))}
+      </pre>
+      <div class="mc-actions mc-screen">
+        <CopyButton
+          label={text('advice.copy', { node })}
+          copied={text('copied')}
+          refused={text('copyRefused')}
+          content={async () => lines.join('\n')}
+        />
+      </div>
+    </figure>
+  ));
+}
+
+function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: ItemProps) {
+  const text = myClusterTexts(lang);
+  const { risk, title, why, fix, page } = finding;
+  const [isOpen, setOpen] = useState(false);
+  const fixed = useMemo(() => rows && withFix(cluster, risk), [cluster, risk, rows]);
+  const id = riskElementId(finding);
+  const tone = SEVERITY_TONES[risk.severity];
+  return (
+    <li id={id} class="mc-risk" data-tone={tone} tabIndex={-1}>
+      <h4>
+        <Badge tone={tone} word={text(`severity.${risk.severity}`)} /> {title}
+      </h4>
+      <p>{why}</p>
+      <div class="mc-risk-actions mc-screen">
+        <button
+          type="button"
+          class="mc-link"
+          aria-expanded={isOpen}
+          aria-controls={`${id}-fix`}
+          aria-label={`${text('advice.fix')}: ${title}`}
+          onClick={() => setOpen(!isOpen)}
+        >
+          {text('advice.fix')}
+        </button>
+        {fixed ? (
+          <button
+            type="button"
+            class="mc-link"
+            aria-expanded={isTried}
+            aria-label={`${text('trial.start')}: ${title}`}
+            onClick={() => {
+              if (!isTried) setOpen(true);
+              onTry();
+            }}
+          >
+            {text('trial.start')}
+          </button>
+        ) : null}
+      </div>
+      <div id={`${id}-fix`} class="mc-fix" data-open={isOpen}>
+        <p>
+          <b>{text('report.fix')}:</b> {fix}{' '}
+          <a href={pagePath(lang, page)} target="_blank" rel="noopener">
+            {text(page.startsWith('how-to/') ? 'advice.guide' : 'advice.lesson')}
+          </a>
+        </p>
+        <Commands {...{ text, finding }} />
+      </div>
+      {isTried && fixed && rows ? (
+        <FixTrial {...{ text, cluster, rows, assessment, finding, fixed }} />
+      ) : null}
+    </li>
+  );
+}
+
+export function Risks(props: Props) {
+  // Each trial needs a worker, so only one is open.
+  const [tried, setTried] = useState<Finding>();
+  return (
+    <ul class="mc-risks">
+      {props.assessment.findings.map((finding) => (
+        <RiskItem
+          key={finding.risk.id}
+          {...props}
+          finding={finding}
+          isTried={tried === finding}
+          onTry={() => setTried(tried === finding ? undefined : finding)}
+        />
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,35 @@
+/** The verdict and the severity of a risk, each as colour, sign and word. */
+import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import type { Assessment } from '../../../course/inspect/sentences/report-text.ts';
+import type { Tone } from '../../../course/tone.ts';
+import { Sign } from '../../ui/drawings/Sign.tsx';
+
+export const SEVERITY_TONES = { critical: 'failed', warning: 'degraded', note: 'unknown' } as const;
+
+function verdictTone({ verdict, findings: [worst] }: Assessment): Tone {
+  if (verdict === 'ok') return 'healthy';
+  return verdict === 'risks' && worst ? SEVERITY_TONES[worst.risk.severity] : 'unknown';
+}
+
+export function Badge({ tone, word }: { readonly tone: Tone; readonly word: string }) {
+  return (
+    <span class="mc-badge" data-tone={tone}>
+      <Sign /> {word}
+    </span>
+  );
+}
+
+export function Verdict({
+  text,
+  assessment,
+}: {
+  readonly text: ClusterTexts;
+  readonly assessment: Assessment;
+}) {
+  const tone = verdictTone(assessment);
+  return (
+    <p class="mc-verdict" data-tone={tone} data-verdict={assessment.verdict}>
+      <Badge tone={tone} word={text(`state.${assessment.verdict}`)} /> <span>{assessment.summary}</span>
+    </p>
+  );
+}
