@@ -13,6 +13,8 @@ export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson
 }
 
 export const FIRST_HOUR_ID = 'first-hour';
+/** Its tasks are also those of `/nested-lab/`. */
+export const DUAL_NODE_ID = 'build-dual-node';
 
 /** The address of a lab's page below the language root. */
 export const labSlug = (id: string): string => (id === FIRST_HOUR_ID ? id : `labs/${labName(id)}`);
@@ -20,9 +22,9 @@ export const labSlug = (id: string): string => (id === FIRST_HOUR_ID ? id : `lab
 /** The slug of the how-to guide that this exercise backs. */
 export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-to\/(.+)$/.exec(folder)?.[1];
 
-/** A lab that its lesson shows. The first hour and the guides' exercises only name a lesson as their topic. */
+/** A lab that its lesson shows. The first hour, the dual node and the guides' exercises only name a lesson as their topic. */
 export const isLessonLab = (entry: CatalogEntry): boolean =>
-  entry.kind === 'lab' && entry.id !== FIRST_HOUR_ID && guideOf(entry) === undefined;
+  entry.kind === 'lab' && ![FIRST_HOUR_ID, DUAL_NODE_ID].includes(entry.id) && guideOf(entry) === undefined;
 
 /** @throws Error that names the file and line of a problem, or the folders that share an id. */
 export function readCatalog(): readonly CatalogEntry[] {

@@ -1,5 +1,6 @@
 /** The entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there is only one. */
 import type { Cluster } from '../course/inspect/inventory.ts';
+import { judgeLab, type LabRequest } from '../course/inspect/lab-check/judge.ts';
 import { simulateFailures } from '../course/inspect/report/simulate.ts';
 import { playYears } from './explorables/availability/thousand-years/job.ts';
 import type { YearsRequest } from './explorables/availability/thousand-years/settings.ts';
@@ -9,11 +10,13 @@ import type { JobMessage, JobRequest } from './ui/job/messages.ts';
 
 type AnyRequest =
   | JobRequest<'arena', ArenaRequest>
+  | JobRequest<'lab-check', LabRequest>
   | JobRequest<'years', YearsRequest>
   | JobRequest<'my-cluster', Cluster>;
 
 function partsOf(job: AnyRequest): Iterable<unknown> {
   if (job.name === 'my-cluster') return simulateFailures(job.request);
+  if (job.name === 'lab-check') return [judgeLab(job.request)];
   return job.name === 'arena' ? playArena(job.request) : playYears(job.request);
 }
 

@@ -4,6 +4,7 @@ import sentences from '../../content/i18n/checks.en.json' with { type: 'json' };
 import { CHECKS } from '../../src/course/exercise/checks/index.ts';
 import { exerciseSchema } from '../../src/course/exercise/schema.ts';
 import { textsSchema } from '../../src/course/exercise/texts-schema.ts';
+import { SHOWN_CHECKS } from '../../src/course/inspect/lab-check/shown.ts';
 
 /** For editors. `#/$defs/texts` describes a language file. */
 function jsonSchema(): string {
@@ -17,17 +18,18 @@ function checkList(): string {
     const args = Object.entries(parameters).map(
       ([parameter, kind]) => `${parameter}${kind.endsWith('?') ? '?' : ''}`,
     );
-    return `| \`${name}: { ${args.join(', ')} }\` | ${templates[name]} | ${evidence.map((command) => `\`${command}\``).join(', ')} |`;
+    return `| \`${name}: { ${args.join(', ')} }\` | ${templates[name]} | ${evidence.map((command) => `\`${command}\``).join(', ')} | ${name in SHOWN_CHECKS ? 'yes' : ''} |`;
   });
   return `# Checks
 
 The checks that an [exercise](exercises.md#checks) can name. \`npm run exercise -- schema\` writes this page.
 
 An argument with \`?\` is optional. Write a guest as \`100\`, \`vm:100\` or \`ct:101\`, a size as \`50 GiB\` and a time as \`90s\`.
-The last column names the output that decides the check on a real cluster; where it is empty, only the simulator can.
+"Real output" names the output that decides the check on a real cluster; where it is empty, only the simulator can.
+"Pasted" marks the checks that are [judged from pasted output](exercises.md#checks-on-pasted-output).
 
-| Check | True when | Real output |
-| --- | --- | --- |
+| Check | True when | Real output | Pasted |
+| --- | --- | --- | --- |
 ${rows.join('\n')}
 `;
 }

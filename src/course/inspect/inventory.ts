@@ -103,6 +103,8 @@ const storage = z.object({
   isDisabled: flag,
   /** The nodes on which `pvesm status` shows it as inactive. */
   inactiveOn: z.optional(list(name, LIMITS.nodes)),
+  /** Those on which it shows it as active. */
+  activeOn: z.optional(list(name, LIMITS.nodes)),
 });
 
 const replica = z.object({

@@ -52,6 +52,15 @@ export interface Measurement {
   readonly lostS: number;
 }
 
+/** Goals of an exercise, as `step/goal`, judged from the output of the learner's own machines. */
+export interface PastedResult {
+  readonly checkedAt: number;
+  readonly met: readonly string[];
+  readonly unmet: readonly string[];
+  /** The output does not show them. */
+  readonly unseen: readonly string[];
+}
+
 /** A value may have more fields than are named here. They are kept, and the code that reads them checks them. */
 export interface Values {
   /** By lesson id: it was read. */
@@ -88,6 +97,8 @@ export interface Values {
   readonly grades: ExamResult;
   /** `lab`, `exam`: the latest failover that the learner measured there. */
   readonly measurements: Measurement;
+  /** By exercise id: the latest check of pasted output. It never counts as a finished lab. */
+  readonly pasted: PastedResult;
 }
 
 export type Section = keyof Values;
@@ -145,6 +156,7 @@ const CHECKS: Readonly<Record<Section, Check>> = {
   exams: isObject,
   grades: shape({ finishedAt: isCount, percent: isPercent, isPassed: isFlag }),
   measurements: shape({ downtimeS: isAmount, lostS: isAmount }),
+  pasted: shape({ checkedAt: isCount, met: isTextList, unmet: isTextList, unseen: isTextList }),
 };
 
 const isSection = (name: string): name is Section => Object.hasOwn(CHECKS, name);

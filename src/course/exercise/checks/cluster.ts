@@ -70,6 +70,12 @@ export const CLUSTER_CHECKS = {
     evidence: ['cat /etc/pve/corosync.conf'],
     part: 'link',
   }),
+  'links-configured': defineCheck({
+    parameters: { node: 'host', count: 'number' },
+    holds: (world, { node, count }) => linkAddresses(world, node).length >= count,
+    evidence: ['cat /etc/pve/corosync.conf'],
+    part: 'link',
+  }),
   'links-connected': defineCheck({
     parameters: { node: 'host', count: 'number' },
     holds: (world, { node, count }) => connectedLinks(world, node) === count,

@@ -4,7 +4,14 @@ import { managerStatusOrEmpty } from '../../../simulator/ha/live/files.ts';
 import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
 import { dueReset } from '../../../simulator/ha/live/watchdog.ts';
 import type { World } from '../exercise.ts';
-import { isLrmActive, isQuorate, isStartedByHa, prefersNode, staysAway } from '../facts/cluster.ts';
+import {
+  answersOn,
+  isLrmActive,
+  isQuorate,
+  isStartedByHa,
+  prefersNode,
+  staysAway,
+} from '../facts/cluster.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
 /** The nodes whose view of HA is current. */
@@ -16,6 +23,13 @@ const managerStatuses = (world: World) =>
 
 const serviceId = (world: World, guest: string): string =>
   `${locateGuest(world, guest)?.type === 'lxc' ? 'ct' : 'vm'}:${guest}`;
+
+function wasRecovered(world: World, guest: string): boolean {
+  const sid = serviceId(world, guest);
+  return world.events.some(
+    ({ data }) => 'report' in data && data.report.type === 'recovered' && data.report.facts.sid === sid,
+  );
+}
 
 export const HA_CHECKS = {
   'ha-started': defineCheck({
@@ -52,6 +66,13 @@ export const HA_CHECKS = {
         (status) => status.service_status[serviceId(world, guest)]?.state === 'error',
       ),
     evidence: ['ha-manager status'],
+  }),
+  'failed-over': defineCheck({
+    parameters: { guest: 'guest' },
+    holds: (world, { guest }) =>
+      hostsOf(world).some((host) => answersOn(world, host, guest)) && wasRecovered(world, guest),
+    evidence: ['journalctl -u pve-ha-crm'],
+    part: 'guest',
   }),
   'in-maintenance': defineCheck({
     parameters: { node: 'host' },

@@ -13,12 +13,15 @@ interface Props {
   readonly text: ClusterTexts;
   readonly box: RefObject<HTMLTextAreaElement>;
   readonly problem: string | undefined;
+  readonly submitLabel?: string;
+  readonly hasExample?: boolean;
   readonly onProblem: (problem: string) => void;
   readonly onAnalyse: () => void;
   readonly onClear: () => void;
 }
 
-export function PasteForm({ text, box, problem, onProblem, onAnalyse, onClear }: Props) {
+export function PasteForm(props: Props) {
+  const { text, box, problem, submitLabel, hasExample = true, onProblem, onAnalyse, onClear } = props;
   const picker = useRef<HTMLInputElement>(null);
   const fill = (content: string) => {
     if (box.current) box.current.value = content;
@@ -67,14 +70,16 @@ export function PasteForm({ text, box, problem, onProblem, onAnalyse, onClear }:
         />
         <div class="mc-actions">
           <button type="button" class="button button-primary" onClick={onAnalyse}>
-            {text('input.analyse')}
+            {submitLabel ?? text('input.analyse')}
           </button>
           <button type="button" class="button" onClick={() => picker.current?.click()}>
             {text('input.files')}
           </button>
-          <button type="button" class="button" onClick={() => fill(EXAMPLE)}>
-            {text('input.example')}
-          </button>
+          {hasExample ? (
+            <button type="button" class="button" onClick={() => fill(EXAMPLE)}>
+              {text('input.example')}
+            </button>
+          ) : null}
           <button type="button" class="button" onClick={onClear}>
             {text('input.clear')}
           </button>

@@ -47,6 +47,16 @@ function drillTile({ lang, course, record }: Props) {
   return { value: tally.solved, notes: [text('of', { total: ids.length }), ...notes] };
 }
 
+/** Appears once the learner has had their own machines checked. */
+function hardwareTiles({ lang, record }: Props) {
+  const text = progressTexts(lang);
+  return [...readSection(record, 'pasted').values()].slice(0, 1).map(({ met, unmet, unseen }) => {
+    const notes = [text('hardware.goals', { total: met.length + unmet.length + unseen.length })];
+    if (unseen.length > 0) notes.push(text('hardware.unseen', { count: unseen.length }));
+    return { slug: 'nested-lab', name: 'hardware', value: met.length, notes } as const;
+  });
+}
+
 export function Totals(props: Props) {
   const { lang, course, record } = props;
   const text = progressTexts(lang);
@@ -66,6 +76,7 @@ export function Totals(props: Props) {
       notes: [text('learned', { learned: readSection(record, 'cards').size })],
     },
     { slug: 'exam/final', name: 'exam', ...examTile(props) },
+    ...hardwareTiles(props),
   ] as const;
   return (
     <ul class="progress-totals">

@@ -1,0 +1,134 @@
+/** The checks that pasted output can show, and when it does. Any other check cannot be seen in output. */
+import type { Guest, Inventory, Node, Pool, Replica, Storage } from '../inventory.ts';
+import { isDisturbed, systemStorage } from './copy.ts';
+import { type Blind, missing, NEVER, type Sight, unread, unreadOn, withNode } from './sight.ts';
+
+/** As written, but a guest is its number. An optional argument may be absent. */
+export type Arguments = Readonly<Record<string, string | undefined>>;
+type Rule = (inventory: Inventory, args: Arguments) => Sight;
+
+/** `pvecm status` is collected on one node, and shows only its side of a split. */
+const ofVotes: Rule = (inventory, { node = '' }) =>
+  unread(inventory, 'corosync', 'quorum') ??
+  withNode(inventory, node, ({ isOffline, addresses }) => {
+    if (isOffline) return missing('quorum', node);
+    // The copy of a standalone node is a cluster of one.
+    return addresses.length > 0 && 'copy';
+  });
+
+const ofPool =
+  (look: (pool: Pool) => Sight): Rule =>
+  (inventory, args) =>
+    withNode(inventory, args.node ?? '', (node) => {
+      const pool = inventory.pools.find((each) => each.node === node.name && each.name === args.pool);
+      if (pool?.isNodeAssumed) return missing('pools', node.name);
+      return unreadOn(node, 'pools') ?? (pool && !pool.assumed ? look(pool) : false);
+    });
+
+const ofStorage =
+  (look: (storage: Storage, node: Node, inventory: Inventory, args: Arguments) => Sight): Rule =>
+  (inventory, args) =>
+    unread(inventory, 'storages') ??
+    withNode(inventory, args.node ?? '', (node) => {
+      const storage = inventory.storages.find(({ id }) => id === args.storage);
+      return storage ? look(storage, node, inventory, args) : false;
+    });
+
+function isActive(storage: Storage, { name }: Node, { pools }: Inventory): Sight {
+  if (storage.isDisabled || storage.nodes?.includes(name) === false || storage.inactiveOn?.includes(name))
+    return false;
+  if (!storage.activeOn?.includes(name)) return { kind: 'output', command: 'pvesm status', node: name };
+  const isCopied =
+    storage.kind === 'zfs' && pools.some((pool) => pool.node === name && pool.name === storage.pool);
+  return isCopied ? 'copy' : true;
+}
+
+/** A guest counts as absent only when every node has listed its guests. */
+const ofGuest =
+  (look: (guest: Guest, inventory: Inventory, args: Arguments) => Sight): Rule =>
+  (inventory, args) => {
+    if (isDisturbed(inventory)) return { kind: 'failure' };
+    const guest = inventory.guests.find(({ id }) => String(id) === (args.guest ?? args.guests));
+    if (guest) return guest.isNodeAssumed ? missing('guests') : look(guest, inventory, args);
+    if (args.guests?.includes(',')) return NEVER;
+    const unlisted = inventory.nodes.map((node) => unreadOn(node, 'guests')).find(Boolean);
+    return unread(inventory, 'corosync') ?? unlisted ?? 'copy';
+  };
+
+const configOf = ({ type, id, node }: Guest): Blind => ({
+  kind: 'output',
+  command: `${type === 'vm' ? 'qm' : 'pct'} config ${id}`,
+  node,
+});
+
+const ofReplicas = (look: (replicas: readonly Replica[]) => Sight): Rule =>
+  ofGuest((guest, inventory) => {
+    const { replicas, node } = guest;
+    if (replicas.some(({ state }) => state === undefined)) return missing('replicationStatus', node);
+    const sight = unread(inventory, 'replication') ?? look(replicas);
+    if (sight !== 'copy' || replicas.length === 0) return sight;
+    if (replicas.some(({ isScheduleAssumed }) => isScheduleAssumed)) return missing('replication');
+    if (systemStorage(inventory, guest)) return 'copy';
+    return guest.isConfigRead ? NEVER : configOf(guest);
+  });
+
+/** The jobs of the copy have all just run, whatever the real ones did. */
+function ofLastRuns(replicas: readonly Replica[]): Sight {
+  const working = replicas.filter(({ state }) => state === 'ok');
+  if (working.length === replicas.length) return 'copy';
+  return working.length === 0 ? false : NEVER;
+}
+
+const ofHa = (look: (state: NonNullable<Guest['haState']>, args: Arguments) => Sight): Rule =>
+  ofGuest(({ haState }, inventory, args) => {
+    if (haState === undefined) return unread(inventory, 'haResources') ?? 'copy';
+    if (haState === 'unknown' || inventory.haFault === 'unknown') return missing('haStatus');
+    return unread(inventory, 'haStatus') ?? (inventory.haFault ? { kind: 'failure' } : look(haState, args));
+  });
+
+const REQUESTED_STATES: readonly string[] = ['started', 'stopped', 'disabled', 'ignored'];
+
+export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
+  members: ofVotes,
+  'qdevice-votes': ofVotes,
+  'qdevice-silent': ofVotes,
+  'links-configured': (inventory, { node = '', count }) =>
+    unread(inventory, 'corosync') ??
+    // The copy of a single node has one link.
+    withNode(inventory, node, ({ addresses }) =>
+      inventory.nodes.length > 1 ? 'copy' : addresses.length >= Number(count),
+    ),
+
+  'pool-exists': ofPool(() => 'copy'),
+  'pool-redundant': ofPool(() => 'copy'),
+  'pool-healthy': ofPool(({ state }) => state === undefined && 'copy'),
+  'storage-within': ofStorage(({ kind, pool }, _node, { pools }, args) => {
+    if (kind !== 'zfs') return false;
+    return pools.some(({ name }) => name === pool) ? 'copy' : pool === args.pool;
+  }),
+  'storage-active': ofStorage(isActive),
+
+  'guest-on-storage': ofGuest((guest, inventory, { storage }) => {
+    if (!guest.isConfigRead || guest.isStorageAssumed) return configOf(guest);
+    const [own] = guest.storages;
+    if (own === undefined) return unread(inventory, 'storages') ?? false;
+    return systemStorage(inventory, guest) ? 'copy' : own === (storage ?? own);
+  }),
+  'guest-process': ofGuest((guest, inventory) =>
+    withNode(inventory, guest.node, (node) => unreadOn(node, 'guests') ?? (!guest.isStopped && 'copy')),
+  ),
+
+  'replication-job': ofReplicas(() => 'copy'),
+  'replicates-every': ofReplicas(ofLastRuns),
+  'replication-fails': ofReplicas((replicas) => replicas.some(({ state }) => state === 'failing')),
+  'replication-disabled': ofReplicas(
+    (replicas) => replicas.length > 0 && replicas.every(({ state }) => state === 'disabled'),
+  ),
+
+  'ha-started': ofHa((state) => state === 'started' && 'copy'),
+  'ha-error': ofHa((state) => state === 'error'),
+  'ha-resource': ofHa((state, { state: wanted }) => {
+    if (wanted === undefined) return true;
+    return REQUESTED_STATES.includes(state) ? state === wanted : NEVER;
+  }),
+};

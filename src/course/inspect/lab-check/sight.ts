@@ -1,0 +1,56 @@
+/** What pasted output shows of a check. */
+import type { Inventory, Node } from '../inventory.ts';
+import { type ClusterTopic, isRead, type NodeTopic } from '../topics.ts';
+
+/** Why a check cannot be judged. */
+export type Blind =
+  /** The output of this command is missing, or was not understood. */
+  | { readonly kind: 'output'; readonly command: string; readonly node?: string }
+  /** The node is not in the cluster, so the collecting command does not reach it. */
+  | { readonly kind: 'stranger'; readonly node: string }
+  /** A node is offline or HA is out of order, so the copy does not stay as the output shows it. */
+  | { readonly kind: 'failure' }
+  /** The collecting command does not show it at all. */
+  | { readonly kind: 'never' };
+
+/**
+ * `copy`: all that the check looks at was read and is in the copy, which decides. A boolean: the output shows a state
+ * that the copy does not reproduce, such as a failed replication run, and decides by itself.
+ */
+export type Sight = 'copy' | boolean | Blind;
+
+const COMMANDS = {
+  corosync: 'cat /etc/pve/corosync.conf',
+  quorum: 'pvecm status',
+  haResources: 'cat /etc/pve/ha/resources.cfg',
+  haStatus: 'ha-manager status',
+  storages: 'cat /etc/pve/storage.cfg',
+  replication: 'cat /etc/pve/replication.cfg',
+  guests: 'qm list; pct list',
+  pools: 'zpool status',
+  replicationStatus: 'pvesr status',
+} as const satisfies Partial<Record<ClusterTopic | NodeTopic, string>>;
+
+type Needed = keyof typeof COMMANDS;
+
+export const NEVER: Blind = { kind: 'never' };
+
+export const missing = (topic: Needed, node?: string): Blind => ({
+  kind: 'output',
+  command: COMMANDS[topic],
+  ...(node === undefined ? {} : { node }),
+});
+
+export function unread(inventory: Inventory, ...topics: (Needed & ClusterTopic)[]): Blind | undefined {
+  const topic = topics.find((each) => !isRead(inventory, each));
+  return topic && missing(topic);
+}
+
+export function unreadOn(node: Node, topic: Needed & NodeTopic): Blind | undefined {
+  return isRead(node, topic) ? undefined : missing(topic, node.name);
+}
+
+export function withNode(inventory: Inventory, name: string, look: (node: Node) => Sight): Sight {
+  const node = inventory.nodes.find((each) => each.name === name && !each.isAssumed);
+  return node ? look(node) : (unread(inventory, 'corosync') ?? { kind: 'stranger', node: name });
+}

@@ -1,0 +1,113 @@
+/** The tasks of `/nested-lab/` and their check. The pasted text stays in its box; the record gets only the verdicts. */
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { CompiledExercise } from '../../../course/exercise/compile.ts';
+import type { LabPart, LabRequest } from '../../../course/inspect/lab-check/judge.ts';
+import { storedResult, type Task, withStoredVerdicts } from '../../../course/inspect/lab-check/result.ts';
+import { refusalText } from '../../../course/inspect/sentences/input-text.ts';
+import { readEntry } from '../../../course/record/record.ts';
+import type { PastedResult } from '../../../course/record/sections.ts';
+import { download } from '../../ui/frame/download.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useJob } from '../../ui/job/useJob.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import '../../ui/drawings/tones.css';
+import '../my-cluster/my-cluster.css';
+import { PasteForm } from '../my-cluster/PasteForm.tsx';
+import { myClusterTexts } from '../my-cluster/texts.ts';
+import './lab-check.css';
+import { TaskList } from './TaskList.tsx';
+import { labCheckTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly exercise: CompiledExercise;
+  /** In the course's names. */
+  readonly tasks: readonly Task[];
+}
+
+const countsOf = ({ met, unmet, unseen }: PastedResult) => ({
+  met: met.length,
+  unmet: unmet.length,
+  unseen: unseen.length,
+});
+
+/** Output that shows nothing does not replace an earlier result. */
+const showsAnything = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
+
+function LabCheck({ lang, exercise, tasks }: Props) {
+  const text = labCheckTexts(lang);
+  const formText = myClusterTexts(lang);
+  const box = useRef<HTMLTextAreaElement>(null);
+  const summary = useRef<HTMLParagraphElement>(null);
+  const [refusal, setRefusal] = useState<string>();
+  const job = useJob<LabRequest, LabPart>('lab-check');
+  const stored = readEntry(useRecord().record, 'pasted', exercise.id);
+  const [part] = job.parts;
+  const judged = part?.kind === 'judged' ? part.tasks : undefined;
+
+  useEffect(() => {
+    if (!judged) return;
+    const result = storedResult(judged, Date.now());
+    if (showsAnything(result)) recordStore.set('pasted', exercise.id, result);
+    summary.current?.focus();
+    summary.current?.scrollIntoView({ block: 'start' });
+  }, [judged]);
+
+  const refuse = (message: string | undefined) => {
+    job.clear();
+    setRefusal(message);
+  };
+  const check = async () => {
+    const { importCluster } = await download(() => import('../../../course/inspect/resolve/resolve.ts'));
+    const result = importCluster(box.current?.value ?? '');
+    if (!result.ok) return refuse(refusalText(formText, result.refusal));
+    setRefusal(undefined);
+    job.run({ exercise, inventory: result.inventory });
+  };
+  const clear = () => {
+    if (box.current) box.current.value = '';
+    box.current?.focus();
+    refuse(undefined);
+  };
+
+  const problem = () => {
+    if (part?.kind === 'error') return text('error', { message: part.message });
+    return job.phase === 'broken' ? text('broken') : refusal;
+  };
+  const summaryText = () => {
+    if (judged) {
+      const result = storedResult(judged, 0);
+      return showsAnything(result) ? text('summary.fresh', countsOf(result)) : text('summary.nothing');
+    }
+    const date = stored && new Date(stored.checkedAt).toLocaleDateString(lang, { dateStyle: 'long' });
+    return stored && date ? text('summary.stored', { ...countsOf(stored), date }) : '';
+  };
+
+  return (
+    <div class="mc lc not-content" id="lab-check">
+      <p ref={summary} class="lc-summary" tabIndex={-1} hidden={!judged && !stored}>
+        {summaryText()}
+      </p>
+      <TaskList text={text} tasks={judged ?? (stored ? withStoredVerdicts(tasks, stored) : tasks)} />
+      <div data-pagefind-ignore>
+        <PasteForm
+          text={formText}
+          box={box}
+          problem={problem()}
+          submitLabel={text(job.phase === 'running' && !part ? 'checking' : 'check')}
+          hasExample={false}
+          onProblem={refuse}
+          onAnalyse={check}
+          onClear={clear}
+        />
+        <p class="sr-only" role="status">
+          {job.phase === 'running' && !part ? text('checking') : ''}
+        </p>
+      </div>
+    </div>
+  );
+}
+
+export default guarded(LabCheck);

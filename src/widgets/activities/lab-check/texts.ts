@@ -1,0 +1,10 @@
+/** The texts of the check on the learner's own machines. */
+import de from '../../../../content/i18n/lab-check.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/lab-check.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+
+export type LabCheckTexts = Texts<keyof typeof en>;
+
+export function labCheckTexts(lang: Lang): LabCheckTexts {
+  return textsFor(lang, { de, en });
+}
