@@ -1,28 +1,72 @@
 /**
- * The read-only command that prints everything the import needs. People post its output, and plugins name their secrets
- * freely, so it prints only listed settings of each file.
+ * The read-only command that prints everything the import needs, from every node. People post its output, and plugins name
+ * their secrets freely, so it prints only listed settings of each file. It also drops error messages, which quote lines
+ * that could not be parsed, and prints the exit status instead.
+ *
+ * It is pasted into an interactive shell: a subshell holds its state, it has no tab, and `!` is always followed by a space.
  */
 
-const COMMANDS = `'pvecm status' 'ha-manager status' 'pvesr status' 'qm list' 'pct list' 'zpool status' 'zpool list -v'`;
+const COROSYNC_KEYS = [
+  String.raw`name|nodeid|\w*votes|ring._addr|cluster_name|token|token_coefficient|provider|two_node|wait_for_all`,
+  String.raw`last_man_standing|allow_downscale|\w*tie_breaker\w*|model|algorithm|host|mode`,
+].join('|');
 
-const COROSYNC = '/etc/pve/corosync.conf';
-const COROSYNC_KEYS = String.raw`^\s*(\w+ *\{|\}|(name|nodeid|\w*votes|ring._addr|cluster_name|two_node|auto_tie_breaker|model|algorithm|host|token|token_coefficient):\s*\S+)`;
+const SECTION_KEYS = [
+  'content|pool|nodes|shared|disable|monhost|server|portal|base|path|vgname|is_mountpoint',
+  'target|source|schedule|remove_job|enabled|all|vmid|exclude|node|storage',
+  'state|group|(no)?failback|restricted|resources|strict|affinity',
+].join('|');
 
-const SECTION_FILES = '/etc/pve/{storage.cfg,replication.cfg,ha/{resources,groups,rules}.cfg}';
-const SECTION_KEYS = String.raw`^[a-z][a-z0-9_-]*: *\S+|^\s+(content|pool|nodes|shared|disable|monhost|target|source|schedule|state|group|(no)?failback|restricted|resources|strict|affinity)(\s.*|$)`;
-/** A mistyped `password: …` would pass for the first line of a section. */
-const SECRET_HEAD = '^[^ :]*(key|secret|token|pass)[^ :]*:';
+const GUEST_KEYS = [
+  'name|hostname|memory|balloon|onboot|template|lock|hookscript|cicustom|vmstate|rootfs',
+  '(scsi|virtio|sata|ide|efidisk|tpmstate|mp|hostpci|usb|dev|serial|parallel|virtiofs|net)[0-9]+',
+].join('|');
 
-const GUEST_FILES = '/etc/pve/nodes/*/{qemu-server,lxc}/*.conf';
-const GUEST_KEYS = String.raw`^(\[|name:|hostname|memory|onboot|template|rootfs|(scsi|virtio|sata|ide|mp|hostpci|usb|dev)[0-9])`;
-/** A disk that is given as a URL or an RBD path can carry its own credentials. */
-const MASK_CREDENTIALS = String.raw`s#//[^,]*@#//#; s/(key|secret|token|pass[a-z]*)=[^,]*/\1=removed/gI`;
+const INTERFACE_KEYS = [
+  'auto|allow-[a-z0-9]+|iface|address|netmask|gateway|bridge[-_]ports|bond[-_](slaves|mode|master)|slaves',
+  'vlan[-_](raw[-_]device|id)|ovs_(type|bridge|ports|bonds)',
+].join('|');
 
-const PARTS = [
-  `for c in ${COMMANDS}; do echo "root@$(hostname):~# $c"; $c; done`,
-  `echo "# cat ${COROSYNC}"; grep -oE '${COROSYNC_KEYS}' ${COROSYNC}`,
-  `for f in ${SECTION_FILES}; do echo "# cat $f"; grep -oE '${SECTION_KEYS}' $f | grep -vE '${SECRET_HEAD}'; done`,
-  `grep -HE '${GUEST_KEYS}' ${GUEST_FILES} | sed -E '${MASK_CREDENTIALS}'`,
-];
-
-export const COLLECT_COMMAND = `{ ${PARTS.join('; ')}; } 2>/dev/null`;
+export const COLLECT_COMMAND = String.raw`( echo '==== Quorate: start ===='
+export LC_ALL=C; here=$(hostname -s); node=$here
+on_node() {
+  if [ "$node" = "$here" ]; then timeout 60 bash -c "$1"; else
+    timeout 60 ssh -e none -o BatchMode=yes -o ConnectTimeout=10 -o CheckHostIP=no -o "HostKeyAlias=$node" \
+      -o "UserKnownHostsFile=$keys" -o GlobalKnownHostsFile=none "root@$ip" "export LC_ALL=C; $1"
+  fi 2>/dev/null </dev/null
+}
+show_as() { echo "root@$node:~# $1"; on_node "$2" || printf '\n==== Quorate: failed with status %s ====\n' $?; }
+show_cmd() { show_as "$1" "$1"; }
+show_file() { show_as "cat /etc/pve/$1" "cd /etc/pve/nodes && if [ -e ../$1 ]; then cat ../$1; fi"; }
+keep_only() { grep -oE "^root@\S+:~# .*|^==== Quorate: .*|$1"; }
+mask_logins() { sed -E 's#//\S*@#//#; s# [^ /]*@# #; s/(key|secret|token|pass[a-z]*)=[^,]*/\1=removed/gI'; }
+show_as 'pvecm status' 'pvecm status 2>&1'
+show_cmd 'ha-manager status'
+show_file corosync.conf | keep_only '^\s*(\w+ *\{|\}|(${COROSYNC_KEYS}):\s*\S+)'
+for file in storage.cfg replication.cfg jobs.cfg ha/resources.cfg ha/groups.cfg ha/rules.cfg; do
+  show_file "$file" | keep_only '^[a-z][a-z0-9_-]*: *\S+|^\s+(${SECTION_KEYS})(\s.*|$)' |
+    grep -vE '^[a-z0-9_-]*(key|secret|token|pass)[a-z0-9_-]*:' | mask_logins
+done
+show_file vzdump.cron | keep_only '^[^#]* vzdump .*' | sed -E "s/ --(mailto|notes-template) ('[^']*'|\S+)//g"
+show_file datacenter.cfg | keep_only '^(crs|ha): .*'
+guests='/etc/pve/nodes/*/{qemu-server,lxc}/*.conf'
+show_as "grep -H . $guests" "cd /etc/pve/nodes && for f in $guests; do [ ! -s \$f ] || grep -H . \$f || exit; done" |
+  keep_only '^[^:]+:(\[\S+\]|args:|lxc\.mount\.entry ?[:=] *\S+ \S+|(${GUEST_KEYS}):.*)' | mask_logins
+show_cmd 'pvesh get /cluster/resources --output-format json'
+if [ -e /etc/pve/ceph.conf ]; then
+  for words in status 'osd tree' 'osd pool ls detail' 'osd crush rule dump'; do show_cmd "ceph $words"; done
+  show_file ceph.conf | keep_only '^\[\S+\]|^\s*((public|cluster)[_ ](network|addr)|mon[_ ]host)\s*=[^#;]*'
+fi
+nodes=$(sed -nE 's/^ *"([A-Za-z0-9.-]+)": \{ *"id".*/\1/p' /etc/pve/.members)
+[ -n "$nodes" ] || nodes=$here
+for node in $nodes; do
+  ip=$(sed -nE "s/^ *\"$node\": .*\"ip\": \"([0-9a-f.:]+)\".*/\1/p" /etc/pve/.members); [ -n "$ip" ] || ip=$node
+  keys="/etc/pve/nodes/$node/ssh_known_hosts"; [ -f "$keys" ] || keys=/etc/pve/priv/known_hosts
+  on_node true || { echo "==== Quorate: $node is unreachable ===="; continue; }
+  for words in pveversion date 'free -m' 'qm list' 'pct list' 'pvesr status' 'pvesm status'; do show_cmd "$words"; done
+  for words in 'zpool status' 'zpool list -v'; do show_as "$words" "$words 2>&1"; done
+  show_as 'cat /etc/network/interfaces' 'cd /etc/network && cat interfaces &&
+    for f in $(sed -nE "s#^\s*source\s+##p; s#^\s*source-directory\s+(\S+)#\1/*#p" interfaces); do echo; [ ! -f $f ] || cat $f || exit; done' |
+    keep_only '^\s*((${INTERFACE_KEYS})\s[^#]*|ovs_options( (tag|bond_mode|lacp)=\S+)+)'
+done
+echo '==== Quorate: end ====' )`;

@@ -23,7 +23,7 @@ export interface KnownCommand {
 const NO_FILE = /: No such file or directory$|: Datei oder Verzeichnis nicht gefunden$/;
 const NO_CLUSTER = /corosync\.conf' does not exist - is this node part of a cluster/;
 const NO_ZFS =
-  /^no pools available$|zpool.?: (?:command not found|not found|No such file or directory|Kommando nicht gefunden)|^The ZFS modules (?:are not|cannot be auto-)loaded|^Try running '.*modprobe zfs'/;
+  /^no pools available$|zpool.?: (?:command not found|not found|No such file or directory|Kommando nicht gefunden)|^The ZFS modules (?:are not |cannot be auto-)loaded|^Try running '.*modprobe zfs'/;
 
 function file(path: string, topic: Topic, shows: KnownCommand['shows'], id: string = topic): KnownCommand {
   const name = path.split('/').at(-1) ?? path;

@@ -59,6 +59,16 @@ function commandOf(text: string): Pick<Line, 'command' | 'host' | 'isBare'> | un
   return command === undefined ? undefined : { command, isBare: command === text || undefined };
 }
 
+/** A terminal shows the collecting command above its output. */
+function withoutEcho(lines: Line[]): Line[] {
+  let isEcho = false;
+  return lines.filter(({ text }) => {
+    const wasEcho = isEcho && !REPORT_HEADING.test(text);
+    isEcho = (wasEcho || text.endsWith("echo '==== Quorate: start ===='")) && !text.includes("end ====' )");
+    return !wasEcho && !isEcho;
+  });
+}
+
 /** The lines that have content. */
 export function splitLines(pasted: string): Line[] {
   const lines: Line[] = [];
@@ -83,5 +93,5 @@ export function splitLines(pasted: string): Line[] {
     }
     isAfterFence ||= /\[\/code\]|<\/pre>/i.test(raw);
   }
-  return lines;
+  return withoutEcho(lines);
 }

@@ -92,12 +92,12 @@ function addCut(context: Context, line: Line, kind: 'cutOff' | 'failed'): void {
 export function followMarker(context: Context, line: Line, at: number): void {
   const [, marker = ''] = /^==== Quorate: (.+) ====$/.exec(line.text) ?? [];
   const { section, lines } = context;
+  // `pvecm status` also fails when it has something to say.
+  const lacksQuorum = section?.known.id === 'quorum' && context.paste.settings.quorate === false;
   const node = /^(\S+) is unreachable$/.exec(marker)?.[1];
   if (node !== undefined) {
-    // The connection may have broken in the middle of an output.
-    if (section && context.host === node) addCut(context, line, 'cutOff');
     addFlaw(context, { kind: 'unreachable', host: node, line: line.number });
-  } else if (marker.startsWith('failed') && !section?.saysNone && !section?.hasFlaw)
+  } else if (marker.startsWith('failed') && !section?.saysNone && !section?.hasFlaw && !lacksQuorum)
     addCut(context, line, 'failed');
   else if (marker === 'start' && context.isCollecting) addCut(context, lines[at - 1] ?? line, 'cutOff');
   else if (marker === 'end' && !context.isCollecting) {

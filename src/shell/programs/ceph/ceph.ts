@@ -22,6 +22,18 @@ const EINVAL = 22;
 
 type Show = (world: World, cluster: CephCluster) => string;
 
+/** The rule that Ceph creates, which is the only one here. */
+const CRUSH_RULE = {
+  rule_id: 0,
+  rule_name: 'replicated_rule',
+  type: 1,
+  steps: [
+    { op: 'take', item: -1, item_name: 'default' },
+    { op: 'chooseleaf_firstn', num: 0, type: 'host' },
+    { op: 'emit' },
+  ],
+};
+
 const VIEWS: Readonly<Record<string, Show>> = {
   '-s': statusText,
   '--status': statusText,
@@ -35,6 +47,7 @@ const VIEWS: Readonly<Record<string, Show>> = {
       : fileSystems
           .map((name) => `name: ${name}, metadata pool: ${name}_metadata, data pools: [${name}_data ]\n`)
           .join(''),
+  'osd crush rule dump': () => `${JSON.stringify([CRUSH_RULE], null, 4)}\n`,
   'osd df': ({ kernel }, cluster) => fillText(cluster, kernel.nowMs, false),
   'osd df tree': ({ kernel }, cluster) => fillText(cluster, kernel.nowMs, true),
   'osd ls': (_, { osds }) => osds.map(({ id }) => `${id}\n`).join(''),
