@@ -126,6 +126,7 @@ export function anonymise(inventory: Inventory): Inventory {
   return {
     ...inventory,
     name: 'cluster',
+    renamed: undefined,
     nodes: inventory.nodes.map((node) => anonymousNode(names, node)),
     qdeviceAddress: undefined,
     master: inventory.master && names.node(inventory.master),

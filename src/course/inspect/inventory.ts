@@ -244,6 +244,8 @@ export const inventorySchema = z.object({
   /** What the text shows completely for the whole cluster. */
   read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
   flaws: z.optional(list(flaw, 200)),
+  /** Names that were changed to make them safe. The real cluster does not know them. */
+  renamed: z.optional(list(name, LIMITS.guests)),
   /** The day of the newest timestamp in the text. */
   date: z.optional(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/))),
   /** Absent while HA works, or where `ha-manager status` was not read. `noMaster`: there are resources, but no live master. */

@@ -44,6 +44,11 @@ export function renamer(kind: keyof typeof RULES, notes: Notes): (text: string, 
   };
 }
 
+export function renamedIn({ notes }: Notes): string[] | undefined {
+  const names = notes.filter(({ code }) => code === 'renamed').map(({ values }) => String(values?.after));
+  return names.length > 0 ? names : undefined;
+}
+
 export function clamp(value: number, minimum: number, maximum: number): number {
   return Math.min(maximum, Math.max(minimum, value));
 }

@@ -5,7 +5,7 @@ import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
 import { conforming } from './conform.ts';
 import { withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
-import { clamp, renamer, safeName } from './names.ts';
+import { clamp, renamedIn, renamer, safeName } from './names.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
 import { resolvePools, withNeededPools } from './pools.ts';
 import { storageResolver } from './storages.ts';
@@ -34,6 +34,7 @@ function inventoryOf(paste: Paste): Inventory {
   const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);
   const inventory: Inventory = {
     date: settings.date,
+    renamed: renamedIn(paste),
     name: safeName('host', (settings.clusterName ?? 'cluster').slice(0, 15)),
     nodes: nodes.list,
     links: settings.links,

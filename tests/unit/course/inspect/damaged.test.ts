@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { missingInputs, risksOf } from '../../../../src/course/inspect/report/risks.ts';
+import { missingInputs, risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { risksOf } from '../../../../src/course/inspect/report/risks.ts';
+import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { clusterOf, facts, imported, rowsOf } from './support.ts';
 
 const layout = (text: string) =>

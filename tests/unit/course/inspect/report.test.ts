@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../../src/course/inspect/inventory.ts';
-import { RISK_LESSONS, risksOf } from '../../../../src/course/inspect/report/risks.ts';
+import { RISK_LESSONS, risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { longestGap } from '../../../../src/course/inspect/report/schedule-gap.ts';
 import type { Row } from '../../../../src/course/inspect/report/simulate.ts';
 import { standIns } from '../../../../src/course/inspect/twin/guests.ts';

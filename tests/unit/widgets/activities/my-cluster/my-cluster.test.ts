@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FORMATS } from '../../../../../src/course/inspect/parse/paste.ts';
-import { risksOf } from '../../../../../src/course/inspect/report/risks.ts';
+import { risksOf } from '../../../../../src/course/inspect/risks/risks.ts';
 import { assumedSentences } from '../../../../../src/course/inspect/sentences/assumed-text.ts';
 import { refusalText } from '../../../../../src/course/inspect/sentences/input-text.ts';
 import { rowText } from '../../../../../src/course/inspect/sentences/row-text.ts';

@@ -1,0 +1,53 @@
+/** Findings about ZFS pools. */
+import type { Pool, Vdev } from '../inventory.ts';
+import type { RiskCode } from './codes.ts';
+import type { Finding } from './finding.ts';
+
+const FULL_PERCENT = 80;
+const CRITICAL_PERCENT = 95;
+
+/** The pool is lost with any of these. */
+function isVital(vdev: Vdev): boolean {
+  return /data|special|dedup/.test(vdev.class);
+}
+
+export function isLoneDisk(vdev: Vdev): boolean {
+  return isVital(vdev) && vdev.type === 'disk';
+}
+
+export function failedDisks({ vdevs }: Pool): string[] {
+  return vdevs.flatMap(({ disks }) => disks.filter(({ isFailed }) => isFailed).map(({ name }) => name));
+}
+
+function healthCode(pool: Pool): RiskCode | undefined {
+  const hasFailedDisk = failedDisks(pool).length > 0;
+  if (hasFailedDisk && pool.state !== undefined && pool.state !== 'DEGRADED') return 'poolDown';
+  if (pool.isResilvering) return 'resilvering';
+  if (hasFailedDisk) return 'failedDisk';
+  return pool.state && 'unhealthyPool';
+}
+
+export function poolFindings(pool: Pool): Finding[] {
+  const { node, name, usedPercent = 0 } = pool;
+  const code = healthCode(pool);
+  const findings: Finding[] = code ? [{ code, node, name }] : [];
+  if (pool.hasErrors && code !== 'poolDown') findings.push({ code: 'diskErrors', node, name });
+  if (usedPercent >= FULL_PERCENT) {
+    const severity = usedPercent >= CRITICAL_PERCENT ? 'critical' : 'warning';
+    findings.push({ code: 'fullPool', node, name, severity });
+  }
+  return findings;
+}
+
+/** Why the pool does not survive the loss of one of these disks. */
+export function poolLossCause(pool: Pool, lost: readonly string[]): Finding {
+  const place = { node: pool.node, name: pool.name, isAssumed: pool.assumed !== undefined };
+  const health = healthCode(pool);
+  const lone = pool.vdevs.filter(isLoneDisk);
+  const isLone = lone.some(({ disks }) =>
+    disks.some(({ name }) => lost.some((each) => name.startsWith(each))),
+  );
+  if (health === 'poolDown' || (health && !isLone)) return { code: health, severity: 'critical', ...place };
+  const isMixed = lone.length > 0 && lone.length < pool.vdevs.filter(isVital).length;
+  return { code: isMixed ? 'loneDisk' : 'noRedundancy', ...place };
+}

@@ -1,0 +1,84 @@
+/** What is wrong now, before anything else fails. */
+import type { Guest, Replica } from '../inventory.ts';
+import { cephFindings } from './ceph.ts';
+import type { RiskCode } from './codes.ts';
+import type { Finding, Lookup } from './finding.ts';
+import { poolFindings } from './pools.ts';
+import { voteFindings } from './votes.ts';
+
+const REPLICA_CODES = {
+  ok: undefined,
+  disabled: 'replicaDisabled',
+  failing: 'replicaFailing',
+  neverRun: 'replicaNeverRun',
+  overdue: 'replicaOverdue',
+} as const satisfies Record<NonNullable<Replica['state']>, RiskCode | undefined>;
+
+export function replicaFindings({ id, replicas }: Guest): Finding[] {
+  return replicas.flatMap(({ node, state = 'ok' }) => {
+    const code = REPLICA_CODES[state];
+    return code ? [{ code, guest: id, node }] : [];
+  });
+}
+
+export function haFaultFindings({ inventory: { haFault } }: Lookup): Finding[] {
+  if (haFault === 'disarmed') return [{ code: 'haDisarmed' }];
+  return haFault === 'noMaster' ? [{ code: 'haNoMaster' }] : [];
+}
+
+/** A guest that is frozen or queued because an HA service is off belongs to that service's risk. */
+export function haStateFindings(lookup: Lookup, { id: guest, node, haState }: Guest): Finding[] {
+  if (haState === 'error') return [{ code: 'haError', guest }];
+  if (haState !== 'freeze' && haState !== 'queued') return [];
+  const faults = haFaultFindings(lookup);
+  if (faults.length > 0) return faults;
+  if (haState === 'queued') return [{ code: 'haQueued', guest }];
+  const home = lookup.inventory.nodes.find(({ name }) => name === node);
+  return [
+    home?.lrm === 'stopped' && !home.isOffline
+      ? { code: 'lrmStopped', guest, node }
+      : { code: 'haFrozen', guest },
+  ];
+}
+
+function lrmFindings({ inventory: { nodes, guests } }: Lookup): Finding[] {
+  const severity = guests.some(({ isHa }) => isHa) ? undefined : 'note';
+  return nodes.flatMap(({ name, lrm, isOffline }): Finding[] => {
+    if (lrm === 'maintenance') return [{ code: 'maintenance', node: name }];
+    return lrm === 'stopped' && !isOffline ? [{ code: 'lrmStopped', node: name, severity }] : [];
+  });
+}
+
+function inactiveStorageFindings({ inventory: { storages, guests } }: Lookup): Finding[] {
+  const used = new Set(guests.flatMap((guest) => guest.storages.map((id) => `${id} ${guest.node}`)));
+  return storages.flatMap(({ id, inactiveOn = [], isDisabled }) =>
+    (isDisabled ? [] : inactiveOn).map((node): Finding => {
+      const severity = used.has(`${id} ${node}`) ? 'critical' : 'warning';
+      return { code: 'inactiveStorage', name: id, node, severity };
+    }),
+  );
+}
+
+export function backupFindings({ storages }: Lookup, { id: guest, backups }: Guest): Finding[] {
+  if (!backups) return [];
+  if (backups.length === 0) return [{ code: 'noBackup', guest }];
+  const isLocal = backups.every((id) => /local|zfs/.test(storages.get(id)?.kind ?? ''));
+  return isLocal ? backups.map((name) => ({ code: 'localBackup', guest, name })) : [];
+}
+
+export function presentFindings(lookup: Lookup): Finding[] {
+  const { guests, pools } = lookup.inventory;
+  return [
+    ...haFaultFindings(lookup),
+    ...lrmFindings(lookup),
+    ...voteFindings(lookup),
+    ...pools.flatMap(poolFindings),
+    ...cephFindings(lookup),
+    ...inactiveStorageFindings(lookup),
+    ...guests.flatMap((guest) => [
+      ...haStateFindings(lookup, guest),
+      ...replicaFindings(guest),
+      ...backupFindings(lookup, guest),
+    ]),
+  ];
+}

@@ -1,0 +1,87 @@
+/** Fixes for votes and links. */
+import { uniqueName } from '../../resolve/names.ts';
+import { change, changeNodes, namesOf, nodesOf, onlineNodes, type Plan, realName, run, sh } from './plan.ts';
+
+const CONFIG = '/etc/pve/corosync.conf';
+const COPY = `${CONFIG}.new`;
+const LINKS_MAX = 8;
+const COPY_WITH_NEXT_VERSION = `awk '/config_version:/ { sub(/[0-9]+/, $2 + 1) } { print }' ${CONFIG} > ${COPY}`;
+
+/** Edits a copy, which becomes active only if corosync accepts it. */
+function editConfig(plan: Plan, scripts: readonly string[], guard = ''): void {
+  run(
+    plan,
+    undefined,
+    `cp ${CONFIG} /root/corosync.conf.bak`,
+    guard + COPY_WITH_NEXT_VERSION,
+    ...scripts.map((script) => `${sh`sed -i ${script}`} ${COPY}`),
+    `diff ${CONFIG} ${COPY}`,
+    `corosync -t -c ${COPY} && mv ${COPY} ${CONFIG}`,
+  );
+}
+
+export function addQdevice(plan: Plan): void {
+  const { twoNode, autoTieBreaker } = plan.fixed.inventory;
+  run(plan, 'QDevice', 'apt install corosync-qnetd');
+  for (const node of onlineNodes(plan)) run(plan, node, 'apt install corosync-qdevice');
+  // Corosync refuses to combine these options with a QDevice.
+  if (twoNode || autoTieBreaker) editConfig(plan, ['/two_node:/d; /auto_tie_breaker/d']);
+  run(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`);
+  change(plan, { hasQdevice: true, twoNode: undefined, autoTieBreaker: undefined }, { hasQdevice: true });
+}
+
+export function removeQdevice(plan: Plan): void {
+  const { missingVotes, isQdeviceSilent, nodes } = plan.fixed.inventory;
+  run(plan, undefined, 'pvecm qdevice remove');
+  const isComplete = isQdeviceSilent && !nodes.some(({ isOffline }) => isOffline);
+  const device = {
+    hasQdevice: false,
+    qdeviceAddress: undefined,
+    isLms: undefined,
+    isQdeviceSilent: undefined,
+  };
+  change(plan, { ...device, missingVotes: isComplete ? undefined : missingVotes }, { hasQdevice: false });
+}
+
+export function addLink(plan: Plan): void {
+  const { inventory, assumptions } = plan.fixed;
+  const link = assumptions.links;
+  if (link === LINKS_MAX) return;
+  const names = inventory.nodes.map(({ name }) => name);
+  editConfig(
+    plan,
+    [
+      ...names.map(
+        (name) => `/ name: ${realName(plan, name)}$/a\\    ring${link}_addr: <NEW-ADDRESS-OF-${name}>`,
+      ),
+      `/^totem {/a\\  interface {\\n    linknumber: ${link}\\n  }`,
+    ],
+    // The inventory counts the links but does not keep their numbers.
+    `! grep ring${link}_addr ${CONFIG} && `,
+  );
+  changeNodes(plan, names, ({ id, addresses, uplinks }) => {
+    const name = uniqueName('new-port', new Set(uplinks?.map((uplink) => uplink.name)));
+    return {
+      addresses: addresses.length === link ? [...addresses, `link${link}-node${id}`] : addresses,
+      uplinks: uplinks && [
+        ...uplinks.slice(0, 63),
+        { name, ports: [name], links: [link], bridges: [], storages: [] },
+      ],
+    };
+  });
+  change(plan, { links: inventory.links && link + 1 }, { links: link + 1, hasSharedSwitch: false });
+}
+
+export function restoreVotes(plan: Plan): void {
+  for (const node of nodesOf(plan)) run(plan, node, 'systemctl start corosync');
+  if (namesOf(plan).length > 0) {
+    run(plan, 'QDevice', 'systemctl start corosync-qnetd');
+    for (const node of onlineNodes(plan)) run(plan, node, 'systemctl start corosync-qdevice');
+  }
+  run(plan, undefined, 'pvecm status');
+  changeNodes(plan, nodesOf(plan), ({ lrm }) => ({
+    isOffline: undefined,
+    lrm: lrm === 'stopped' ? 'idle' : lrm,
+  }));
+  change(plan, { lacksQuorum: undefined, missingVotes: undefined, isQdeviceSilent: undefined });
+}

@@ -1,0 +1,106 @@
+/** Fixes for a guest's own settings, replication jobs and backups. */
+import type { Guest, Tie } from '../../inventory.ts';
+import { uniqueName } from '../../resolve/names.ts';
+import { distinct } from '../finding.ts';
+import {
+  change,
+  changeGuests,
+  changeNodes,
+  guestsOf,
+  namesOf,
+  nodesOf,
+  type Plan,
+  type Remedy,
+  realName,
+  run,
+  runForGuests,
+  sh,
+} from './plan.ts';
+
+export function untie(kind: Tie['kind']): Remedy {
+  return (plan) =>
+    changeGuests(plan, guestsOf(plan), ({ ties }) => ({ ties: ties?.filter((tie) => tie.kind !== kind) }));
+}
+
+export function ejectIso(plan: Plan): void {
+  runForGuests(plan, guestsOf(plan), ({ ties = [] }, id) =>
+    ties
+      .filter(({ kind }) => kind === 'iso')
+      .map(({ key }) => sh`qm set ${id} ${`--${key}`} none,media=cdrom`),
+  );
+  untie('iso')(plan);
+}
+
+export function unlock(plan: Plan): void {
+  runForGuests(plan, guestsOf(plan), ({ type }, id) => [
+    type === 'vm' ? sh`qm unlock ${id}` : sh`pct unlock ${id}`,
+  ]);
+  changeGuests(plan, guestsOf(plan), () => ({ lock: undefined }));
+}
+
+export function addBridges(plan: Plan): void {
+  changeNodes(plan, nodesOf(plan), ({ bridges }) => ({
+    bridges: bridges && distinct([...bridges, ...namesOf(plan)]).slice(0, 256),
+  }));
+}
+
+/** `stepOf` gives what comes before the job is run again. */
+function rerunJobs(plan: Plan, stepOf: (job: { syntax: string }) => string[]): void {
+  const affected = new Set(plan.findings.map(({ guest, node }) => `${guest} ${node}`));
+  const jobsOf = ({ id, replicas }: Guest) => replicas.filter(({ node }) => affected.has(`${id} ${node}`));
+  runForGuests(plan, guestsOf(plan), (guest, id) =>
+    jobsOf(guest).flatMap((replica) => {
+      const job = {
+        syntax: replica.job ? sh`${id}-${Number(replica.job.split('-')[1])}` : sh`${'<JOB-ID>'}`,
+      };
+      return [...stepOf(job), sh`pvesr schedule-now ${job}`];
+    }),
+  );
+  changeGuests(plan, guestsOf(plan), (guest) => ({
+    replicas: guest.replicas.map((each) =>
+      jobsOf(guest).includes(each) ? { ...each, state: 'ok', ageS: 0 } : each,
+    ),
+  }));
+}
+
+export function enableJobs(plan: Plan): void {
+  rerunJobs(plan, (job) => [sh`pvesr enable ${job}`]);
+}
+
+export function retryJobs(plan: Plan): void {
+  rerunJobs(plan, (job) => [sh`tail /var/log/pve/replicate/${job}`]);
+}
+
+export function startScheduler(plan: Plan): void {
+  for (const node of distinct(guestsOf(plan).map((guest) => guest.node)))
+    run(plan, node, 'systemctl enable --now pvescheduler');
+  rerunJobs(plan, () => []);
+}
+
+export function addBackupJob(plan: Plan): void {
+  const { storages, guests } = plan.fixed.inventory;
+  const targets = new Set(guests.flatMap(({ backups = [] }) => backups));
+  const known = storages.find(
+    ({ id, kind, type, nodes, isDisabled }) =>
+      kind === 'external' && !nodes && !isDisabled && (type === 'pbs' || targets.has(id)),
+  );
+  const ids = guestsOf(plan).map(({ id }) => id);
+  const storage = known ? realName(plan, known.id) : '<BACKUP-STORAGE>';
+  run(
+    plan,
+    undefined,
+    sh`pvesh create /cluster/backup --schedule 21:00 --storage ${storage} --vmid ${ids.join()}`,
+  );
+  const id = known?.id ?? uniqueName('new-backup', new Set(storages.map((each) => each.id)));
+  if (!known) change(plan, { storages: [...storages, { id, kind: 'external', type: 'pbs' }] });
+  changeGuests(plan, guestsOf(plan), ({ backups = [] }) => ({ backups: [id, ...backups].slice(0, 16) }));
+}
+
+export function activateStorages(plan: Plan): void {
+  for (const node of nodesOf(plan)) run(plan, node, 'pvesm status');
+  const names = namesOf(plan);
+  const storages = plan.fixed.inventory.storages.map((each) =>
+    names.includes(each.id) ? { ...each, inactiveOn: undefined } : each,
+  );
+  change(plan, { storages });
+}

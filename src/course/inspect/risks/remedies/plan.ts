@@ -1,0 +1,121 @@
+/** A fix is written once, as commands and the changes they cause, so that the two cannot drift apart. */
+import type { Assumptions, Cluster, Guest, Inventory, Node } from '../../inventory.ts';
+import { distinct, type Finding } from '../finding.ts';
+
+export interface Command {
+  /** Where to type it. */
+  readonly node: string;
+  readonly line: string;
+}
+
+export interface Plan {
+  readonly findings: readonly Finding[];
+  readonly commands: Command[];
+  /** The guests for which there is no safe command. */
+  readonly leftOut: Set<number>;
+  /** Replaced with each change; the original is never modified. */
+  fixed: Cluster;
+}
+
+export type Remedy = (plan: Plan) => void;
+
+/** Shell syntax that this code wrote itself. */
+interface Syntax {
+  readonly syntax: string;
+}
+
+/** From this many guests on, equal commands become a loop. */
+const LOOP_GUESTS_MIN = 6;
+
+/** Marks what the user has to supply, such as `<NEW-DISK>`. */
+export const PLACEHOLDER = /<[A-Z][\w.:-]*>/g;
+
+/** Builds a command line. Every string is quoted. */
+export function sh(parts: TemplateStringsArray, ...values: readonly (string | number | Syntax)[]): string {
+  const words = values.map((value) => {
+    if (typeof value === 'string') return `'${value.replaceAll("'", "'\\''")}'`;
+    return typeof value === 'number' ? String(value) : value.syntax;
+  });
+  return parts.map((part, at) => part + (words[at] ?? '')).join('');
+}
+
+/** A name that was invented or made safe may mean something else on the real cluster, so the user has to supply it. */
+export function realName({ fixed: { inventory } }: Plan, name: string): string {
+  const isInvented = inventory.nodes.some((node) => node.name === name && node.isAssumed);
+  return isInvented || inventory.renamed?.includes(name) ? `<REAL-NAME-OF-${name}>` : name;
+}
+
+export function nameListOf(plan: Plan, names: readonly string[]): string {
+  return names.map((name) => realName(plan, name)).join(',');
+}
+
+export function onlineNodes({ fixed }: Plan): string[] {
+  return fixed.inventory.nodes.filter(({ isOffline }) => !isOffline).map(({ name }) => name);
+}
+
+/** Without a node, the commands work on any. */
+export function run(plan: Plan, node: string | undefined, ...lines: readonly string[]): void {
+  for (const line of lines) plan.commands.push({ node: node ?? onlineNodes(plan)[0] ?? '', line });
+}
+
+/** `linesOf` gets the VMID, or the variable of a loop. The lines run on the guest's node. */
+export function runForGuests(
+  plan: Plan,
+  guests: readonly Guest[],
+  linesOf: (guest: Guest, id: number | Syntax) => readonly string[],
+): void {
+  const loops = new Map<string, { node: string; body: string; members: Guest[] }>();
+  for (const guest of guests) {
+    const body = linesOf(guest, { syntax: '$id' }).join('; ');
+    const loop = loops.get(`${guest.node} ${body}`) ?? { node: guest.node, body, members: [] };
+    loops.set(`${guest.node} ${body}`, loop);
+    if (body !== '') loop.members.push(guest);
+  }
+  for (const { node, body, members } of loops.values()) {
+    if (members.length < LOOP_GUESTS_MIN)
+      run(plan, node, ...members.flatMap((guest) => linesOf(guest, guest.id)));
+    else run(plan, node, `for id in ${members.map(({ id }) => id).join(' ')}; do ${body}; done`);
+  }
+}
+
+/** `vm:100` */
+export function resourceId({ type }: Guest, id: number | Syntax): Syntax {
+  return { syntax: `${type}:${sh`${id}`}` };
+}
+
+export function guestsOf({ findings, fixed }: Plan): Guest[] {
+  const ids = new Set(findings.map(({ guest }) => guest));
+  return fixed.inventory.guests.filter(({ id }) => ids.has(id));
+}
+
+export function nodesOf({ findings }: Plan): string[] {
+  return distinct(findings.map(({ node }) => node));
+}
+
+export function namesOf({ findings }: Plan): string[] {
+  return distinct(findings.map(({ name }) => name));
+}
+
+export function change(plan: Plan, facts: Partial<Inventory>, assumed: Partial<Assumptions> = {}): void {
+  const { inventory, assumptions } = plan.fixed;
+  plan.fixed = { inventory: { ...inventory, ...facts }, assumptions: { ...assumptions, ...assumed } };
+}
+
+export function changeGuests(
+  plan: Plan,
+  chosen: readonly Guest[],
+  edit: (guest: Guest) => Partial<Guest>,
+): void {
+  const ids = new Set(chosen.map(({ id }) => id));
+  const guests = plan.fixed.inventory.guests.map((guest) =>
+    ids.has(guest.id) ? { ...guest, ...edit(guest) } : guest,
+  );
+  change(plan, { guests });
+}
+
+export function changeNodes(plan: Plan, names: readonly string[], edit: (node: Node) => Partial<Node>): void {
+  const nodes = plan.fixed.inventory.nodes.map((node) =>
+    names.includes(node.name) ? { ...node, ...edit(node) } : node,
+  );
+  change(plan, { nodes });
+}

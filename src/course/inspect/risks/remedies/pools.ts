@@ -1,0 +1,78 @@
+/** Fixes for ZFS pools. */
+import type { Pool, Vdev } from '../../inventory.ts';
+import { failedDisks, isLoneDisk } from '../pools.ts';
+import { change, type Plan, type Remedy, realName, run, sh } from './plan.ts';
+
+/** `mend` gives a pool's commands, and what they change. */
+function forPools(mend: (pool: Pool, name: string) => { lines: string[]; changed?: Partial<Pool> }): Remedy {
+  return (plan: Plan) => {
+    const pools = plan.fixed.inventory.pools.map((pool) => {
+      if (!plan.findings.some(({ node, name }) => node === pool.node && name === pool.name)) return pool;
+      const { lines, changed } = mend(pool, realName(plan, pool.name));
+      // The disks of an assumed layout have invented names.
+      if (pool.assumed !== 'copy') run(plan, pool.node, ...lines);
+      return { ...pool, ...changed };
+    });
+    change(plan, { pools });
+  };
+}
+
+function newDevice({ isRoot }: Pool, disk: string): string {
+  return `/dev/disk/by-id/<NEW-${isRoot ? 'PARTITION' : 'DISK'}-FOR-${disk}>`;
+}
+
+function healed({ vdevs }: Pool): Partial<Pool> {
+  const healthy = vdevs.map((vdev) => ({
+    ...vdev,
+    disks: vdev.disks.map((disk) => ({ ...disk, isFailed: undefined })),
+  }));
+  return { vdevs: healthy, state: undefined, isResilvering: undefined };
+}
+
+function mirrored(vdev: Vdev): Vdev {
+  const added = vdev.disks.map(({ name, sizeBytes }) => ({
+    name: `new-${name}-mirror`.slice(0, 120),
+    sizeBytes,
+  }));
+  return { ...vdev, type: 'mirror', disks: [...vdev.disks, ...added] };
+}
+
+export const attachMirrors = forPools((pool, name) => ({
+  lines: pool.vdevs
+    .filter(isLoneDisk)
+    .flatMap(({ disks }) =>
+      disks.map((disk) => sh`zpool attach ${name} ${disk.name} ${newDevice(pool, disk.name)}`),
+    ),
+  changed: { vdevs: pool.vdevs.map((vdev) => (isLoneDisk(vdev) ? mirrored(vdev) : vdev)) },
+}));
+
+export const replaceDisks = forPools((pool, name) => ({
+  lines: pool.vdevs.flatMap((vdev) =>
+    failedDisks({ ...pool, vdevs: [vdev] }).flatMap((disk) => {
+      const device = newDevice(pool, disk);
+      if (vdev.class !== 'cache' && vdev.class !== 'spare')
+        return [sh`zpool replace ${name} ${disk} ${device}`];
+      return [sh`zpool remove ${name} ${disk}`, sh`zpool add ${name} ${{ syntax: vdev.class }} ${device}`];
+    }),
+  ),
+  changed: healed(pool),
+}));
+
+export const resumePool = forPools((pool, name) => ({
+  lines: [sh`zpool status -v ${name}`, sh`zpool clear ${name}`],
+  changed: healed(pool),
+}));
+
+export const awaitResilver = forPools((pool, name) => ({
+  lines: [sh`zpool wait -t resilver ${name}`],
+  changed: failedDisks(pool).length > 0 ? { isResilvering: undefined } : healed(pool),
+}));
+
+export const scrubPool = forPools((_, name) => ({
+  lines: [sh`zpool status -v ${name}`, sh`zpool clear ${name}`, sh`zpool scrub ${name}`],
+  changed: { hasErrors: undefined },
+}));
+
+export const showPool = forPools((_, name) => ({ lines: [sh`zpool status -v ${name}`] }));
+
+export const showSpace = forPools((_, name) => ({ lines: [sh`zfs list -r -o space ${name}`] }));

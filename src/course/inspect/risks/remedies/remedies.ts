@@ -1,0 +1,89 @@
+/** The fix of each risk. Those without an entry need hardware or a decision, and have only their text. */
+import type { Cluster } from '../../inventory.ts';
+import type { RiskCode } from '../codes.ts';
+import type { Risk } from '../risks.ts';
+import { addMonitors, raiseCopies, spreadOverHosts, startMonitors, startOsds } from './ceph.ts';
+import { addLink, addQdevice, removeQdevice, restoreVotes } from './corosync.ts';
+import { addToHa, extendStorage, moveDisks, protect } from './failover.ts';
+import {
+  activateStorages,
+  addBackupJob,
+  addBridges,
+  ejectIso,
+  enableJobs,
+  retryJobs,
+  startScheduler,
+  unlock,
+  untie,
+} from './guests.ts';
+import { armHa, clearError, endMaintenance, relaxRules, startLrm, startManagers } from './ha.ts';
+import { change, guestsOf, type Plan, type Remedy, run } from './plan.ts';
+import {
+  attachMirrors,
+  awaitResilver,
+  replaceDisks,
+  resumePool,
+  scrubPool,
+  showPool,
+  showSpace,
+} from './pools.ts';
+
+const replicate: Remedy = (plan) => protect(plan, guestsOf(plan));
+
+const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
+  noQuorum: restoreVotes,
+  missingVotes: restoreVotes,
+  twoVotes: addQdevice,
+  evenVotes: addQdevice,
+  twoNode: addQdevice,
+  oddQdevice: removeQdevice,
+  oneLink: addLink,
+  sharedPort: addLink,
+  sharedSwitch: (plan) => change(plan, {}, { hasSharedSwitch: false }),
+  haDisarmed: armHa,
+  haNoMaster: startManagers,
+  haQueued: startManagers,
+  haError: clearError,
+  haFrozen: startLrm,
+  lrmStopped: startLrm,
+  maintenance: endMaintenance,
+  rule: relaxRules,
+  notHa: addToHa,
+  noReplica: replicate,
+  partialReplica: replicate,
+  localStorage: moveDisks,
+  missingStorage: extendStorage,
+  missingBridge: addBridges,
+  inactiveStorage: activateStorages,
+  localIso: ejectIso,
+  localSnippet: untie('snippet'),
+  unreplicatedDisk: untie('unreplicated'),
+  locked: unlock,
+  replicaDisabled: enableJobs,
+  replicaFailing: retryJobs,
+  replicaOverdue: startScheduler,
+  replicaNeverRun: startScheduler,
+  noBackup: addBackupJob,
+  localBackup: addBackupJob,
+  loneDisk: attachMirrors,
+  noRedundancy: attachMirrors,
+  failedDisk: replaceDisks,
+  poolDown: resumePool,
+  resilvering: awaitResilver,
+  diskErrors: scrubPool,
+  unhealthyPool: showPool,
+  fullPool: showSpace,
+  cephHealth: (plan) => run(plan, undefined, 'ceph health detail'),
+  osdDown: startOsds,
+  monitorDown: startMonitors,
+  cephMonitors: addMonitors,
+  cephSize: raiseCopies,
+  cephMinSize: raiseCopies,
+  cephDomain: spreadOverHosts,
+};
+
+export function remedyOf(cluster: Cluster, { code, findings }: Risk): Plan {
+  const plan: Plan = { findings, commands: [], leftOut: new Set(), fixed: cluster };
+  REMEDIES[code]?.(plan);
+  return plan;
+}

@@ -1,0 +1,69 @@
+/** The risks of a cluster follow from its present state and from its failure table. */
+import type { Cluster } from '../inventory.ts';
+import type { Row } from '../report/types.ts';
+import { RISK_KINDS, type RiskCode, SEVERITIES, type Severity } from './codes.ts';
+import { type Finding, lookupOf } from './finding.ts';
+import { presentFindings } from './present.ts';
+import { rowFindings } from './table.ts';
+
+export interface Risk {
+  /** Unique in a report, and the same for the same cause in the next one. */
+  readonly id: string;
+  readonly code: RiskCode;
+  readonly severity: Severity;
+  /** The ids of the failures that show it. */
+  readonly rows: readonly string[];
+  /** Every guest, node and other name that it concerns. */
+  readonly findings: readonly Finding[];
+  /** Nothing that was read shows it; it holds only if the assumptions do. */
+  readonly isAssumed: boolean;
+}
+
+interface Group {
+  readonly findings: Map<string, Finding>;
+  readonly rows: Set<string>;
+  rank: number;
+  isAssumed: boolean;
+}
+
+const ORDER = Object.keys(RISK_KINDS);
+
+/** An assumption is never enough for a critical risk. */
+function rankOf({ code, severity = RISK_KINDS[code].severity, isAssumed }: Finding): number {
+  return SEVERITIES.indexOf(isAssumed && severity === 'critical' ? 'warning' : severity);
+}
+
+/** Sorted by severity. Without rows, these are the risks of the present state. */
+export function risksOf(cluster: Cluster, rows: readonly Row[] = []): Risk[] {
+  const lookup = lookupOf(cluster);
+  const groups = new Map<RiskCode, Group>();
+  const add = (finding: Finding, row?: string) => {
+    const { code, guest, node, name } = finding;
+    const group = groups.get(code) ?? {
+      findings: new Map(),
+      rows: new Set(),
+      rank: rankOf(finding),
+      isAssumed: true,
+    };
+    groups.set(code, group);
+    group.findings.set(`${guest} ${node} ${name}`, { code, guest, node, name });
+    group.rank = Math.min(group.rank, rankOf(finding));
+    group.isAssumed &&= finding.isAssumed === true;
+    if (row !== undefined) group.rows.add(row);
+  };
+  for (const finding of presentFindings(lookup)) add(finding);
+  for (const row of rows) for (const finding of rowFindings(lookup, row)) add(finding, row.failure.id);
+  return [...groups]
+    .sort(
+      ([oneCode, one], [otherCode, other]) =>
+        one.rank - other.rank || ORDER.indexOf(oneCode) - ORDER.indexOf(otherCode),
+    )
+    .map(([code, { findings, rows, rank, isAssumed }]) => ({
+      id: code,
+      code,
+      severity: SEVERITIES[rank] ?? 'note',
+      rows: [...rows],
+      findings: [...findings.values()],
+      isAssumed,
+    }));
+}

@@ -1,0 +1,46 @@
+/** What a guest needs on another node. */
+import type { Guest, Node } from '../inventory.ts';
+import { isRead } from '../topics.ts';
+import { diskStorages, type Finding, type Lookup } from './finding.ts';
+
+/** The other nodes among which HA chooses when the guest's own node fails. */
+export function failoverNodes({ inventory }: Lookup, { node, rule }: Guest): Node[] {
+  const others = inventory.nodes.filter(({ name }) => name !== node);
+  const ranked = (rule?.nodes ?? []).filter(({ name }) => name !== node);
+  if (ranked.length === 0) return rule?.isStrict ? [] : others;
+  const top = Math.max(...ranked.map(({ priority }) => priority));
+  return others.filter((other) =>
+    ranked.some(({ name, priority }) => name === other.name && priority === top),
+  );
+}
+
+/** The storages and bridges of the guest that the text shows to be missing on the node. */
+export function missingOn(lookup: Lookup, guest: Guest, target: Node): Finding[] {
+  const place = { guest: guest.id, node: target.name };
+  const lacksPool = (pool?: string) =>
+    isRead(target, 'pools') &&
+    !lookup.inventory.pools.some(
+      ({ name, node, assumed }) => name === pool && node === target.name && assumed !== 'copy',
+    );
+  const storages = [...guest.storages, ...(guest.fileStorages ?? [])]
+    .flatMap((id) => lookup.storages.get(id) ?? [])
+    .filter(
+      ({ kind, pool, nodes, inactiveOn }) =>
+        nodes?.includes(target.name) === false ||
+        inactiveOn?.includes(target.name) ||
+        (kind === 'zfs' && lacksPool(pool)),
+    );
+  const bridges = (guest.bridges ?? []).filter((bridge) => target.bridges?.includes(bridge) === false);
+  return [
+    ...storages.map(({ id }): Finding => ({ code: 'missingStorage', name: id, ...place })),
+    ...bridges.map((name): Finding => ({ code: 'missingBridge', name, ...place })),
+  ];
+}
+
+export function needsReplica(lookup: Lookup, guest: Guest): boolean {
+  return diskStorages(lookup, guest).some(({ kind }) => kind === 'zfs');
+}
+
+export function hasReplicaOn({ replicas }: Guest, node: string): boolean {
+  return replicas.some((replica) => replica.node === node);
+}

@@ -1,0 +1,65 @@
+/** Findings about votes and corosync links. */
+import type { Cluster } from '../inventory.ts';
+import type { Row } from '../report/types.ts';
+import type { Finding } from './finding.ts';
+
+function nodeVotes({ inventory }: Cluster): number {
+  return inventory.nodes.reduce((sum, { votes }) => sum + votes, 0);
+}
+
+function absentVotes({ inventory }: Cluster): Finding[] {
+  const { nodes, lacksQuorum, missingVotes, isQdeviceSilent } = inventory;
+  const code = lacksQuorum ? 'noQuorum' : 'missingVotes';
+  const absent = nodes
+    .filter(({ isOffline }) => isOffline)
+    .map(({ name }): Finding => ({ code, node: name }));
+  if (isQdeviceSilent) absent.push({ code, name: 'QDevice' });
+  return absent.length === 0 && (lacksQuorum || missingVotes) ? [{ code }] : absent;
+}
+
+export function voteFindings(cluster: Cluster): Finding[] {
+  const { inventory, assumptions } = cluster;
+  const findings = absentVotes(cluster);
+  if (inventory.nodes.length === 1) return findings;
+  const votes = nodeVotes(cluster);
+  if (assumptions.hasQdevice) {
+    if (votes % 2 === 1) findings.push({ code: 'oddQdevice', isAssumed: !inventory.hasQdevice });
+  } else if (inventory.twoNode) {
+    findings.push({ code: 'twoNode' });
+  } else if (inventory.hasQdevice !== undefined && !inventory.autoTieBreaker && votes % 2 === 0) {
+    findings.push({ code: votes === 2 ? 'twoVotes' : 'evenVotes', isAssumed: inventory.hasQdevice });
+  }
+  return findings;
+}
+
+/** Why the failure separates nodes, if it takes all their corosync links. */
+function linkCauses({ inventory, assumptions }: Cluster, { failure, impact }: Row): Finding[] {
+  const { kind, node, port, links = [] } = failure;
+  const takesAll =
+    kind === 'sharedSwitch' || (/cable|switch/.test(kind) && links.length >= assumptions.links);
+  if (!takesAll) return [];
+  const severity = impact.quorum === 'lost' ? 'critical' : 'warning';
+  if (assumptions.links === 1) return [{ code: 'oneLink', severity, isAssumed: inventory.links !== 1 }];
+  if (kind === 'cable') return [{ code: 'sharedPort', severity, node, name: port }];
+  const shared = inventory.nodes.flatMap(({ name, uplinks = [] }) =>
+    uplinks
+      .filter((uplink) => uplink.ports.length < 2 && uplink.links.length >= assumptions.links)
+      .map((uplink): Finding => ({ code: 'sharedPort', severity, node: name, name: uplink.name })),
+  );
+  return kind === 'switch' && shared.length > 0 ? shared : [{ code: 'sharedSwitch', severity }];
+}
+
+/** Why nodes lose quorum in this row. Never empty. */
+export function quorumCauses(cluster: Cluster, row: Row): Finding[] {
+  const { inventory, assumptions } = cluster;
+  const links = linkCauses(cluster, row);
+  if (links.length > 0) return links;
+  const absent = absentVotes(cluster);
+  if (absent.length > 0) return absent;
+  if (inventory.nodes.length === 1) return [{ code: 'singleNode', node: inventory.nodes[0]?.name }];
+  if (row.impact.quorum !== 'lost') return [{ code: 'outage', node: row.failure.node }];
+  if (nodeVotes(cluster) === 2 && !assumptions.hasQdevice)
+    return [{ code: 'twoVotes', isAssumed: inventory.hasQdevice !== false }];
+  if (row.failure.kind === 'qdevice') return [{ code: 'decisiveVotes', name: 'QDevice' }];
+  return [{ code: row.failure.kind === 'node' ? 'decisiveVotes' : 'outage', node: row.failure.node }];
+}

@@ -1,0 +1,109 @@
+/** A risk in words: what is wrong, why it matters, and how to fix it. */
+import type { Cluster, Guest, Pool } from '../inventory.ts';
+import { RISK_KINDS } from '../risks/codes.ts';
+import { distinct } from '../risks/finding.ts';
+import { failedDisks, isLoneDisk } from '../risks/pools.ts';
+import { type Command, PLACEHOLDER } from '../risks/remedies/plan.ts';
+import { remedyOf } from '../risks/remedies/remedies.ts';
+import type { Risk } from '../risks/risks.ts';
+import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+
+export interface RiskText {
+  readonly title: string;
+  readonly why: string;
+  readonly fix: string;
+  readonly commands: readonly Command[];
+  /** The guide or lesson, as a site path without the language. */
+  readonly page: string;
+}
+
+/** As many as a cluster can have nodes, so that no node goes unnamed. */
+const PLACES_MAX = 32;
+
+function ageText(text: ClusterTexts, seconds: number): string {
+  if (seconds >= 2 * 86_400) return text('why.days', { count: Math.floor(seconds / 86_400) });
+  return seconds >= 2 * 3600 ? `${Math.floor(seconds / 3600)}\u00A0h` : `${Math.ceil(seconds / 60)}\u00A0min`;
+}
+
+function poolLabel(text: ClusterTexts, { code }: Risk, pool: Pool): string {
+  const lone = pool.vdevs.filter(isLoneDisk).flatMap(({ disks }) => disks.map(({ name }) => name));
+  let details = [...(pool.state ? [pool.state] : []), ...failedDisks(pool)];
+  if (code === 'fullPool') details = [text('used', { percent: pool.usedPercent ?? 0 })];
+  if (code === 'loneDisk' || code === 'noRedundancy') details = pool.assumed ? [] : lone;
+  const label = text('why.on', { name: pool.name, nodes: pool.node });
+  return details.length > 0 ? `${label} (${nameList(text, details)})` : label;
+}
+
+/** `eno1 on pve1, pve2; eno2 on pve3` */
+function placesText(text: ClusterTexts, { findings }: Risk): string {
+  const places = distinct(findings.map(({ name = '' }) => name)).map((name) => {
+    const own = findings.filter((finding) => (finding.name ?? '') === name);
+    const nodes = distinct(own.map(({ node }) => node)).join(', ');
+    return name && nodes ? text('why.on', { name, nodes }) : name || nodes;
+  });
+  return nameList(text, places.filter(Boolean), PLACES_MAX);
+}
+
+function valuesOf(
+  text: ClusterTexts,
+  { inventory }: Cluster,
+  risk: Risk,
+  guests: readonly Guest[],
+  pools: readonly Pool[],
+) {
+  const { findings } = risk;
+  const jobs = new Set(findings.map(({ guest, node }) => `${guest} ${node}`));
+  const ages = guests.flatMap(({ id, replicas }) =>
+    replicas.flatMap(({ node, ageS }) => (jobs.has(`${id} ${node}`) ? (ageS ?? []) : [])),
+  );
+  const names = distinct(findings.map(({ name }) => name));
+  const places = placesText(text, risk);
+  const { health, messages = [] } = inventory.ceph ?? {};
+  const detail = (list: string) => (list ? ` (${list})` : '');
+  return {
+    guests: nameList(text, guests.map(guestLabel)),
+    nodes: distinct(findings.map(({ node }) => node)).join(', '),
+    names: nameList(text, names),
+    places,
+    pools: nameList(
+      text,
+      pools.map((pool) => poolLabel(text, risk, pool)),
+      PLACES_MAX,
+    ),
+    // These are empty where the text does not show them, and bring their own punctuation.
+    namesDetail: detail(nameList(text, names)),
+    placesDetail: detail(places),
+    cephDetail: detail(nameList(text, [...(health ? [`HEALTH_${health}`] : []), ...messages])),
+    age: ages.length > 0 ? ` ${text('why.age', { age: ageText(text, Math.max(...ages)) })}` : '',
+    affected:
+      guests.length > 0 ? ` ${text('why.affected', { guests: nameList(text, guests.map(guestLabel)) })}` : '',
+  };
+}
+
+export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): RiskText {
+  const { inventory } = cluster;
+  const { code, findings, isAssumed } = risk;
+  const ids = new Set(findings.map(({ guest }) => guest));
+  const guests = inventory.guests.filter(({ id }) => ids.has(id));
+  const pools = inventory.pools.filter((pool) =>
+    findings.some(({ node, name }) => node === pool.node && name === pool.name),
+  );
+  const values = valuesOf(text, cluster, risk, guests, pools);
+  const { commands, leftOut } = remedyOf(cluster, risk);
+  const hasPlaceholder = commands.some(({ line }) => line.search(PLACEHOLDER) >= 0);
+  const needsBootDisk = hasPlaceholder && pools.some(({ isRoot }) => isRoot);
+  const skipped = guests.filter(({ id }) => leftOut.has(id)).map(guestLabel);
+  const [title, why] = [text(`risk.${code}`), text(`why.${code}`, values)];
+  return {
+    title: isAssumed ? text('risk.assumed', { title }) : title,
+    why: isAssumed ? text('why.assumed', { why }) : why,
+    fix: [
+      text(`fix.${code}`, values),
+      ...(needsBootDisk ? [text('fix.bootDisk')] : []),
+      ...(skipped.length > 0 ? [text('fix.leftOut', { guests: nameList(text, skipped) })] : []),
+      ...(hasPlaceholder ? [text('fix.placeholder')] : []),
+    ].join(' '),
+    commands,
+    page: needsBootDisk ? 'how-to/replace-boot-disk' : RISK_KINDS[code].page,
+  };
+}
