@@ -1,145 +1,143 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { poolStateOf } from '../../../../src/course/exercise/facts/pools.ts';
-import { COLLECT_COMMAND } from '../../../../src/course/inspect/collect-command.ts';
-import type { Failure } from '../../../../src/course/inspect/report/failures.ts';
+import { defaultAssumptions } from '../../../../src/course/inspect/inventory.ts';
+import { gapsOf } from '../../../../src/course/inspect/report/gaps.ts';
+import { runningGuests } from '../../../../src/course/inspect/report/running.ts';
+import type { Row } from '../../../../src/course/inspect/report/types.ts';
+import { verdictOf } from '../../../../src/course/inspect/report/verdict.ts';
+import { importCluster } from '../../../../src/course/inspect/resolve/resolve.ts';
+import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
+import { assumedSentences } from '../../../../src/course/inspect/sentences/assumed-text.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import type { Start } from '../../../../src/course/start/start.ts';
-import { enliven, typeLine } from '../../../../src/course/worlds/start.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { clientView, downtimeMs, missingRecords } from '../../../../src/simulator/experiments/client-view.ts';
-import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
-import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
-import { clusterOf, facts, imported, rowsOf } from './support.ts';
+import {
+  brokenDesign,
+  collect,
+  type Design,
+  FAULTS,
+  faultOf,
+  play,
+  SHAPES,
+  startOf,
+} from './broken-clusters.ts';
+import { rowsOf } from './support.ts';
 
-const LAYOUTS = {
-  'sda sdb': ['data disk 1', 'data disk 1'],
-  'mirror sda sdb mirror sdc sdd': ['data mirror 2', 'data mirror 2'],
-  'raidz2 sda sdb sdc sdd log sde': ['data raidz2 4', 'log disk 1'],
-  'raidz1 sda sdb sdc cache sdd': ['data raidz1 3', 'cache disk 1'],
-} as const;
+const SEED = Number(process.env.INSPECT_SEED ?? 7);
+const RUNS = Number(process.env.INSPECT_RUNS ?? 10);
+const CUTS = 4;
+/** The HA daemons work in rounds of ten seconds, whose phases differ between the two runs. */
+const TOLERANCE_S = 30;
+/** A replication takes a few seconds, and the failure comes a little after the output. */
+const LOSS_TOLERANCE_S = 20;
 
-const guest = fc.record({
-  type: fc.constantFrom('vm', 'ct'),
-  place: fc.nat(3),
-  ha: fc.nat(3),
-  minutes: fc.constantFrom(0, 2, 5, 15),
-});
-const design = fc.record({
-  cluster: fc.constantFrom('pair', 'pair-qdevice', '3-nodes', '4-nodes-qdevice'),
-  vdevs: fc.constantFrom(
-    'sda sdb',
-    'mirror sda sdb mirror sdc sdd',
-    'raidz2 sda sdb sdc sdd log sde',
-    'raidz1 sda sdb sdc cache sdd',
-  ),
-  guests: fc.array(guest, { minLength: 2, maxLength: 4 }),
-  seed: fc.integer({ min: 1, max: 1000 }),
-});
-const DESIGNS = fc.sample(design, { seed: 7, numRuns: 6 });
+const SOUND = (['dualNode', 'trio', 'ceph'] as const).map(
+  (shape): Design => ({ shape, vdevs: 'mirror sda sdb', extras: [], faults: [], seed: SEED }),
+);
 
-function startOf({ cluster, vdevs, guests, seed }: (typeof DESIGNS)[number]) {
-  const nodes = Array.from({ length: Number.parseInt(cluster, 10) || 2 }, (_, at) => `PMX${at + 1}`);
-  const specs = guests.map(({ type, place, ha, minutes }, at) => ({
-    ...{ id: 100 + at, type, name: `guest${at}`, memoryMib: 512, storage: 'vmdata', diskGib: 8, ha: ha > 0 },
-    host: nodes[place % nodes.length] ?? '',
-    ...(minutes ? { replication: { schedule: `*/${minutes}` } } : {}),
-  }));
-  const start: Start = {
-    cluster,
-    seed,
-    workload: { pools: [{ name: 'tank', vdevs, storage: 'vmdata' }], guests: specs },
-  };
-  return { start, nodes, specs };
+function reportOf(text: string) {
+  const read = importCluster(text);
+  if (!read.ok) return undefined;
+  const cluster = { inventory: read.inventory, assumptions: defaultAssumptions(read.inventory) };
+  const rows = rowsOf(cluster);
+  const [risks, gaps] = [risksOf(cluster, rows), gapsOf(cluster, rows)];
+  const assumed = assumedSentences((key) => key.replace('assumed.', ''), cluster);
+  return { ...cluster, rows, risks, gaps, assumed, verdict: verdictOf(risks, gaps) };
 }
 
-function collect(base: ShellWorld, nodes: readonly string[]): string {
-  const engine = enliven(cloneWorld(base, ['events', 'output']));
-  for (const node of nodes) {
-    typeLine(engine, node, COLLECT_COMMAND);
-    engine.runUntil(engine.world.kernel.nowMs + 30_000);
-  }
-  return engine.world.output
-    .slice(base.output.length)
-    .filter(({ stream }) => stream === 'stdout')
-    .map(({ text }) => text)
-    .join('');
+type Report = NonNullable<ReturnType<typeof reportOf>>;
+
+/** Where the report says something other than what the original does. "Cannot tell" is never wrong. */
+function errorsOf(
+  { rows, inventory }: Report,
+  base: ShellWorld,
+  played: Map<string, ReturnType<typeof play>>,
+) {
+  const running = new Set(runningGuests(inventory).map(({ id }) => id));
+  return rows.flatMap(({ failure, impact, guests }) => {
+    const fault = faultOf(base, failure);
+    if (!fault) return failure.isAssumed ? [] : [`${failure.id} does not exist`];
+    const truth = played.get(JSON.stringify(fault)) ?? play(base, fault);
+    played.set(JSON.stringify(fault), truth);
+    const errors = [
+      impact.quorum !== 'unknown' && impact.quorum !== truth.quorum && `quorum ${impact.quorum}`,
+      ...impact.pools.map(({ state }) => state !== 'UNKNOWN' && state !== truth.pool && `pool ${state}`),
+      ...truth.guests.map((real) => {
+        const outcome = guests.find(({ id }) => id === real.id)?.outcome;
+        if (outcome ? outcome.kind === 'unknown' : !running.has(real.id)) return false;
+        const fate = !outcome || outcome.kind === 'paused' ? 'runs' : outcome.kind;
+        const isRight =
+          fate === real.fate &&
+          Math.abs(
+            (outcome && 'downtimeS' in outcome ? (outcome.downtimeS ?? 0) : 0) -
+              (fate === 'down' ? 0 : real.downtimeS),
+          ) <= TOLERANCE_S &&
+          (outcome?.kind !== 'back' || real.lossS <= (outcome.lossS ?? real.lossS) + LOSS_TOLERANCE_S) &&
+          (outcome?.kind !== 'back' || outcome.node === real.node || !inventory.read?.includes('haStatus'));
+        return !isRight && `${JSON.stringify(outcome)} but ${JSON.stringify(real)}`;
+      }),
+    ];
+    return errors.flatMap((error) => (error ? [`${failure.id}: ${error}`] : []));
+  });
 }
 
-/** The same failure on the original cluster, whose networks have other names. */
-function play(base: ShellWorld, { kind, faults, network }: Failure): ShellWorld {
-  const engine = enliven(cloneWorld(base, ['events', 'output']));
-  const name = { LAN: 'lan', 'Link 0': 'corosync0', 'Link 1': 'corosync1' }[network ?? ''] ?? '';
-  for (const fault of faults) {
-    const own = kind === 'qdevice' ? { ...fault, host: 'zeuge' } : fault;
-    engine.apply({
-      kind: 'hardware.fault',
-      fault: own.kind === 'switch-off' ? { ...own, switch: name } : own,
-    });
-  }
-  engine.runUntil(base.kernel.nowMs + (kind === 'disk' ? 60_000 : 300_000));
-  return engine.world;
+function needsRisk({ impact, guests }: Row): boolean {
+  return (
+    impact.quorum === 'lost' ||
+    guests.some(({ outcome }) => outcome.kind === 'down' || (outcome.kind === 'back' && outcome.isStale))
+  );
 }
 
-it.each(DESIGNS)(
-  'imports its own output: $cluster, $vdevs, seed $seed',
-  (each) => {
-    const { start, nodes, specs } = startOf(each);
-    const { world: base } = simulationOf(start);
-    const text = collect(base, nodes);
-    const hasQdevice = each.cluster.endsWith('qdevice');
-    const read = facts(text);
-    expect(imported(text).paste.notes).toEqual([]);
-    expect(read).toMatchObject({
-      quorate: true,
-      qdevice: hasQdevice,
-      expectedVotes: nodes.length + Number(hasQdevice),
-    });
-    expect(read.nodes).toEqual(
-      nodes.map((name, at) => ({
-        name,
-        id: at + 1,
-        votes: 1,
-        addresses: [`10.10.10.${11 + at}`, `10.10.20.${11 + at}`],
-      })),
-    );
+/** The listed assumptions that do not hold for the original. */
+function falseAssumptions({ assumed, assumptions, inventory }: Report, { shape, faults }: Design): string[] {
+  const { nodes, bond } = SHAPES[shape];
+  const untrue = [
+    ...faults.flatMap((name) => FAULTS[name].breaks),
+    ...(assumptions.links === 2 ? [] : ['links']),
+    ...(inventory.nodes.some(({ isAssumed }) => isAssumed) || inventory.nodes.length !== nodes
+      ? ['nodes']
+      : []),
+    bond === 'qdevice' ? 'noQdevice' : 'qdevice',
+    'sharedLan',
+    'poolMirror',
+  ];
+  return assumed.filter((key) => untrue.includes(key));
+}
+
+function withoutSections(text: string, seed: number): string {
+  const sections = text.split(/^(?=root@\S+:~# )/m);
+  const [keeps = []] = fc.sample(
+    fc.array(fc.nat(99), { minLength: sections.length, maxLength: sections.length }),
+    { seed, unbiased: true, numRuns: 1 },
+  );
+  const percent = [8, 20, 40, 65][seed % CUTS] ?? 0;
+  return sections.filter((_, at) => (keeps[at] ?? 0) >= percent).join('');
+}
+
+it.each([...SOUND, ...fc.sample(brokenDesign, { seed: SEED, numRuns: RUNS, unbiased: true })])(
+  'reports what the original does: $shape, $faults, seed $seed',
+  (design) => {
+    const { world: base } = simulationOf(startOf(design));
+    const text = collect(base);
+    const whole = reportOf(text);
+    if (!whole) throw new Error(`The output was refused:\n${text}`);
+    const played = new Map<string, ReturnType<typeof play>>();
+    expect(errorsOf(whole, base, played)).toEqual([]);
+    const explained = new Set(whole.risks.flatMap(({ rows }) => rows));
+    expect(whole.rows.filter((row) => needsRisk(row) && !explained.has(row.failure.id))).toEqual([]);
     expect(
-      read.pools.map(({ vdevs }: { vdevs: object[] }) => vdevs.map((vdev) => Object.values(vdev).join(' '))),
-    ).toEqual([LAYOUTS[each.vdevs]]);
-    expect(read.storages).toContainEqual({ id: 'vmdata', type: 'zfspool' });
-    expect(new Set(read.guests)).toEqual(
-      new Set(specs.map(({ id, ha, host }) => (ha ? { id, ha, node: host } : { id }))),
-    );
-    const jobs = specs.flatMap(({ id, host, replication }) =>
-      nodes
-        .filter((node) => replication && node !== host)
-        .map((target, at) => ({ id: `${id}-${at}`, target, ...replication })),
-    );
-    expect(new Set(read.replication)).toEqual(new Set(jobs));
+      whole.rows.flatMap(({ guests }) => guests).filter(({ outcome }) => outcome.kind === 'unknown'),
+    ).toEqual([]);
+    if (!design.faults.includes('nodeOff')) expect(whole.gaps).toEqual([]);
+    if (design.faults.length === 0) expect(whole.verdict, JSON.stringify(whole.risks)).toBe('ok');
 
-    const rows = rowsOf(clusterOf(text));
-    expect(rows.filter(({ failure }) => failure.kind === 'node')).toHaveLength(nodes.length);
-    for (const { failure, result } of rows) {
-      const world = play(base, failure);
-      const label = JSON.stringify(failure.faults);
-      expect(result?.hasQuorum, label).toBe(nodes.some((node) => isQuorate(world, node)));
-      for (const { name, state } of result?.pools ?? [])
-        expect(state, label).toBe(poolStateOf(world, failure.node ?? '', name));
-      expect(result?.guests).toHaveLength(specs.length);
-      for (const { id, outcome } of result?.guests ?? []) {
-        const view = clientView(world, String(id), {
-          sinceMs: base.kernel.nowMs,
-          untilMs: world.kernel.nowMs,
-        });
-        const kind = view.outages.length === 0 ? 'unaffected' : view.isAnswered ? 'back' : 'down';
-        expect(outcome.kind, `${label} ${id}`).toBe(kind);
-        if (outcome.kind !== 'back') continue;
-        expect(world.guests.running[outcome.node]?.[id]?.phase, label).toBe('up');
-        // The HA daemons work in rounds of ten seconds, whose phases differ between the two runs.
-        expect(Math.abs(outcome.downtimeS - downtimeMs(view) / 1000), label).toBeLessThanOrEqual(30);
-        expect(missingRecords(view), label).toBeLessThanOrEqual(outcome.lossS ?? 0);
-      }
+    for (let cut = 0; cut < CUTS; cut++) {
+      const shorter = withoutSections(text, design.seed + cut);
+      const part = reportOf(shorter);
+      if (!part) continue;
+      const kept = shorter.match(/^root@.*/gm)?.join('\n');
+      if (whole.verdict !== 'ok') expect(part.verdict, kept).not.toBe('ok');
+      if (falseAssumptions(part, design).length === 0) expect(errorsOf(part, base, played), kept).toEqual([]);
     }
   },
-  60_000,
+  120_000,
 );
