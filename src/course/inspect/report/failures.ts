@@ -128,7 +128,11 @@ function serverFailures(inventory: Inventory): Failure[] {
 }
 
 function localFailures(inventory: Inventory, node: string): Failure[] {
-  const storages = usedStorages(inventory, 'local', node).map(({ id }) => id);
+  // The directory `local` is on the system disk, whose failure has a row of its own if that is a ZFS pool.
+  const hasRootPool = inventory.pools.some((pool) => pool.node === node && pool.isRoot);
+  const storages = usedStorages(inventory, 'local', node)
+    .map(({ id }) => id)
+    .filter((id) => id !== 'local' || !hasRootPool);
   return storages.length === 0 ? [] : [{ id: `local:${node}`, kind: 'storage', node, storages }];
 }
 

@@ -1,13 +1,13 @@
 /** What each failure does to quorum, nodes, networks and storage. Failures that are alike are simulated once. */
 import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Cluster, Inventory } from '../inventory.ts';
-import { isRead } from '../topics.ts';
+import type { Cluster } from '../inventory.ts';
 import { type Cable, cablesOf } from '../twin/cabling.ts';
 import { networkFaults } from '../twin/faults.ts';
 import { type Aftermath, type LeanCopy, leanCopy, play } from '../twin/lean.ts';
 import { networksOf } from '../twin/networks.ts';
 import { cablesDown } from './failures.ts';
 import { poolImpact } from './pool-impact.ts';
+import { quorumImpact } from './quorum-impact.ts';
 import { storageImpact } from './storage-impact.ts';
 import type { Failure, Impact } from './types.ts';
 
@@ -46,30 +46,6 @@ function playerOf(cluster: Cluster, copy: LeanCopy) {
   };
 }
 
-function showsAllNodes(inventory: Inventory): boolean {
-  const { links, hasQdevice } = inventory;
-  return (
-    isRead(inventory, 'corosync') ||
-    isRead(inventory, 'quorum') ||
-    links !== undefined ||
-    hasQdevice !== undefined
-  );
-}
-
-function quorumOf(
-  { inventory, assumptions }: Cluster,
-  { partitions }: Aftermath,
-  isHit: boolean,
-): Impact['quorum'] {
-  if (inventory.lacksQuorum) return 'lost';
-  if (isHit && !showsAllNodes(inventory)) return 'unknown';
-  if (partitions.some(({ isQuorate }) => isQuorate)) return 'holds';
-  const votesOf = (names?: readonly string[]) =>
-    inventory.nodes.reduce((sum, { name, votes }) => sum + (!names || names.includes(name) ? votes : 0), 0);
-  const isTie = partitions.some(({ nodes }) => 2 * votesOf(nodes) === votesOf());
-  return isTie && inventory.hasQdevice === undefined && !assumptions.hasQdevice ? 'unknown' : 'lost';
-}
-
 /** Bridges are named only where the node has others that keep working. */
 function cutOffOf(cables: readonly Cable[], down: readonly Cable[]): Impact['cutOff'] {
   const servesGuests = ({ isLan, bridges }: Cable) => isLan || bridges.length > 0;
@@ -88,6 +64,7 @@ export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Gene
   const { inventory } = cluster;
   const copy = leanCopy(cluster);
   const aftermathOf = playerOf(cluster, copy);
+  const present = aftermathOf([]);
   const cables = cablesOf(cluster);
   const voting = networksOf(cluster).filter(({ link, hasQdevice }) => link !== undefined || hasQdevice);
   const online = inventory.nodes.filter(({ isOffline }) => !isOffline).map(({ name }) => name);
@@ -99,17 +76,14 @@ export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Gene
         ? [{ kind: 'power-off', host: node }]
         : networkFaults(voting, down);
     const aftermath = aftermathOf(faults, node);
-    const quorum = quorumOf(cluster, aftermath, faults.length > 0);
-    const unquorate = aftermath.partitions.flatMap(({ nodes, isQuorate }) =>
-      isQuorate && quorum !== 'lost' ? [] : nodes,
-    );
+    const { quorum, withoutQuorum } = quorumImpact(cluster, present, aftermath);
     const fenced = online.filter((name) => aftermath.fenced.includes(name));
     const onlineDown = down.filter((cable) => online.includes(cable.node));
     // Without quorum, no guest starts on a node that was reset, and its Ceph services are back after the boot.
     const gone = [...(kind === 'node' ? [node] : []), ...(quorum === 'holds' ? fenced : [])];
     yield {
       quorum,
-      withoutQuorum: online.filter((name) => unquorate.includes(name)),
+      withoutQuorum,
       fenced,
       wasMaster: kind === 'node' && node === copy.master && node === inventory.master,
       pools: poolImpact(inventory, failure),

@@ -53,8 +53,7 @@ export function storageImpact(
       (storage): StorageImpact => ({
         id: storage.id,
         nodes: cutOffFrom(storage, down),
-        state:
-          MULTIPATH_TYPES.includes(storage.type) && failure.kind !== 'sharedSwitch' ? 'unknown' : 'stalled',
+        state: MULTIPATH_TYPES.includes(storage.type) ? 'unknown' : 'stalled',
       }),
     );
   return [

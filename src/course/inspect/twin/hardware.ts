@@ -4,13 +4,14 @@ import type { Disk } from '../../../simulator/hardware/types.ts';
 import type { CorosyncConfig } from '../../../simulator/quorum/types.ts';
 import type { ClusterSpec, HostSpec } from '../../../simulator/scenario.ts';
 import { LAB, QDEVICE_VERSION } from '../../../simulator/scenarios/lab-world.ts';
-import type { Cluster, Pool, Vdev } from '../inventory.ts';
+import type { Cluster, Inventory, Pool, Vdev } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';
 import { physicalName, uniqueName } from '../resolve/names.ts';
 import { SIMULATED_GUESTS_MAX } from './guests.ts';
 import { networksOf } from './networks.ts';
 
 const GIB = 2 ** 30;
+const SYSTEM_MEMORY_BYTES = 2 * GIB;
 const SPARE_MEMORY_BYTES = 16 * GIB;
 /** A simulated guest writes half of this, however small the real one is. */
 const GUEST_BYTES = 4 * GIB;
@@ -115,6 +116,14 @@ function corosyncOf(
   };
 }
 
+/** The real RAM, but enough to start the node's own VMs. Where it was not read, enough for all guests. */
+function memoryOf({ guests }: Inventory, node: string, memoryMib: number | undefined): number {
+  const bytesOf = (some: typeof guests) => some.reduce((sum, guest) => sum + guest.memoryMib * 2 ** 20, 0);
+  if (memoryMib === undefined) return SPARE_MEMORY_BYTES + bytesOf(guests);
+  const own = guests.filter((guest) => guest.node === node && guest.type === 'vm' && !guest.isStopped);
+  return Math.max(memoryMib * 2 ** 20, SYSTEM_MEMORY_BYTES + bytesOf(own));
+}
+
 export function hardwareOf(cluster: Cluster): ClusterSpec {
   const {
     inventory,
@@ -125,16 +134,12 @@ export function hardwareOf(cluster: Cluster): ClusterSpec {
     ...network,
     addresses: addressesOf(cluster, network.link, subnets),
   }));
-  const memoryBytes = inventory.guests.reduce(
-    (sum, { memoryMib }) => sum + memoryMib * 2 ** 20,
-    SPARE_MEMORY_BYTES,
-  );
   const hosts = inventory.nodes.map(
-    ({ name }, at): HostSpec => ({
+    ({ name, memoryMib }, at): HostSpec => ({
       name,
       role: 'pve',
       addresses: Object.fromEntries(networks.map((network) => [network.name, network.addresses[at] ?? ''])),
-      memoryBytes,
+      memoryBytes: memoryOf(inventory, name, memoryMib),
       disks: disksOf(cluster, name).map(({ disk }) => disk),
       ...(hasQdevice
         ? { packages: { 'corosync-qdevice': QDEVICE_VERSION }, enabledUnits: ['corosync-qdevice'] }

@@ -31,6 +31,8 @@ export interface Aftermath {
 
 const CRM = 'pve-ha-crm';
 const FIRST_PROBE = 100;
+/** From power-on until the probes run. */
+const BOOT_MS = 150_000;
 const STEP_MS = 5000;
 /** Two rounds of the HA services, in which an armed node with quorum resets its watchdog. */
 const ROUNDS_MS = 20_000;
@@ -101,7 +103,7 @@ function isCalm(world: World, node: string): boolean {
   return !isResetDue && Object.values(watchdogs ?? {}).every(isFed);
 }
 
-function aftermathOf({ world, armed }: LeanCopy, firstEvent: number, sinceMs: number): Aftermath {
+function aftermathOf(world: World, firstEvent: number, sinceMs: number): Aftermath {
   const events = world.events.slice(firstEvent);
   const running = runningNodes(world);
   const rings = new Map<string, string[]>();
@@ -109,12 +111,7 @@ function aftermathOf({ world, armed }: LeanCopy, firstEvent: number, sinceMs: nu
     const ring = shownRing(world, node)?.memberIds.join() ?? `alone ${node}`;
     rings.set(ring, [...(rings.get(ring) ?? []), node]);
   }
-  const recovery = events.find(
-    (event) =>
-      event.type === 'guests.started' &&
-      'vmid' in event.data &&
-      event.host !== armed[Number(event.data.vmid) - FIRST_PROBE],
-  );
+  const recovery = events.find(({ type }) => type === 'guests.started');
   return {
     partitions: [...rings.values()].map((nodes) => ({
       nodes,
@@ -128,22 +125,21 @@ function aftermathOf({ world, armed }: LeanCopy, firstEvent: number, sinceMs: nu
 }
 
 /** Applies the faults to the copy itself, and runs until membership, fencing and the first recovery are over. */
-function settle(copy: LeanCopy, faults: readonly Fault[]): Aftermath {
-  const { world, armed, regroupMs } = copy;
+function settle({ world, armed, regroupMs }: LeanCopy, faults: readonly Fault[]): Aftermath {
   const engine = engineOf(world);
   const [firstEvent, sinceMs] = [world.events.length, world.kernel.nowMs];
   for (const fault of faults) engine.apply({ kind: 'hardware.fault', fault });
   engine.runUntil(sinceMs + regroupMs);
   while (world.kernel.nowMs < sinceMs + 3 * regroupMs + PATIENCE_MS) {
     if (runningNodes(world).every((node) => isCalm(world, node))) {
-      const { partitions, failoverS } = aftermathOf(copy, firstEvent, sinceMs);
+      const { partitions, fenced, failoverS } = aftermathOf(world, firstEvent, sinceMs);
       const quorate = partitions.flatMap(({ nodes, isQuorate }) => (isQuorate ? nodes : []));
-      if (failoverS !== undefined || quorate.length === 0 || armed.every((node) => quorate.includes(node)))
-        break;
+      const hasLostProbe = armed.some((node) => fenced.includes(node) || !quorate.includes(node));
+      if (failoverS !== undefined || quorate.length === 0 || !hasLostProbe) break;
     }
     engine.runUntil(world.kernel.nowMs + STEP_MS);
   }
-  return aftermathOf(copy, firstEvent, sinceMs);
+  return aftermathOf(world, firstEvent, sinceMs);
 }
 
 function presentFaults({ inventory, assumptions }: Cluster): Fault[] {
@@ -167,11 +163,11 @@ export function leanCopy(cluster: Cluster): LeanCopy {
     })),
     pveFiles: master === undefined ? undefined : probeFiles(armed, master),
   };
-  const world = createWorld(spec, DEFAULT_SEED);
-  engineOf(world, startManagers).runUntil(ROUNDS_MS);
   const { cluster: corosync } = hardware;
   const membershipMs = corosync ? tokenMs(corosync) + consensusMs(corosync) : 0;
   const regroupMs = membershipMs + ROUNDS_MS + (corosync?.device ? DEVICE_SYNC_TIMEOUT_MS : 0);
+  const world = createWorld({ ...spec, runningForMs: BOOT_MS + membershipMs }, DEFAULT_SEED);
+  engineOf(world, startManagers).runUntil(ROUNDS_MS);
   const copy = { world, armed, master, regroupMs };
   const faults = presentFaults(cluster);
   if (faults.length > 0) settle(copy, faults);
@@ -180,6 +176,6 @@ export function leanCopy(cluster: Cluster): LeanCopy {
 
 /** What the faults do to the copy, which stays as it is. Without faults, its present state. */
 export function play(copy: LeanCopy, faults: readonly Fault[]): Aftermath {
-  if (faults.length === 0) return aftermathOf(copy, copy.world.events.length, 0);
+  if (faults.length === 0) return aftermathOf(copy.world, copy.world.events.length, 0);
   return settle({ ...copy, world: cloneWorld(copy.world, ['events']) }, faults);
 }

@@ -6,13 +6,19 @@ import { type Cable, cablesOf } from './cabling.ts';
 export interface TwinNetwork extends NetworkSpec {
   readonly link?: number;
   readonly hasQdevice: boolean;
+  /** The Ceph and external storages that are reached through it. */
+  readonly storages: readonly string[];
   /** One for each node. Networks that share a cable have a card each in the copy, and fail together. */
   readonly cables: readonly Cable[];
 }
 
+type Draft = Pick<TwinNetwork, 'name' | 'label' | 'link' | 'cables'>;
+
+/** Further storage networks are merged into the LAN. */
+const NETWORKS_MAX = 12;
+
 /** The network of the clients comes first, because host names resolve to it. */
-export function networksOf(cluster: Cluster): TwinNetwork[] {
-  const cables = cablesOf(cluster);
+function lanAndLinks(cables: readonly Cable[]): [Draft, ...Draft[]] {
   const rings = [...new Set(cables.flatMap(({ links }) => links))].sort().map((link) => ({
     name: `link${link}`,
     label: `Link ${link}`,
@@ -23,18 +29,36 @@ export function networksOf(cluster: Cluster): TwinNetwork[] {
   const lan = shared
     ? { ...shared, label: `LAN + ${shared.label}` }
     : { name: 'lan', label: 'LAN', cables: cables.filter(({ isLan }) => isLan) };
-  const networks = [lan, ...rings.filter((ring) => ring !== shared)];
-  const toQdevice = cables.filter(({ reachesQdevice }) => reachesQdevice);
-  const qdevice = networks.find((network) =>
-    network.cables.every(({ reachesQdevice }) => reachesQdevice),
-  ) ?? {
-    name: 'qdevice',
-    label: 'QDevice',
-    cables: toQdevice,
+  return [lan, ...rings.filter((ring) => ring !== shared)];
+}
+
+export function networksOf(cluster: Cluster): TwinNetwork[] {
+  const cables = cablesOf(cluster);
+  const networks = lanAndLinks(cables);
+  /** The network that runs over the cables which carry something. It is added if there is none yet. */
+  const networkFor = (name: string, label: string, carries: (cable: Cable) => boolean): Draft => {
+    const known = networks.find((network) => network.cables.every(carries));
+    if (known || networks.length === NETWORKS_MAX) return known ?? networks[0];
+    const own = cluster.inventory.nodes.flatMap(
+      (node) => cables.find((cable) => cable.node === node.name && carries(cable)) ?? [],
+    );
+    const added = { name, label, cables: own };
+    networks.push(added);
+    return added;
   };
-  return [...new Set(toQdevice.length > 0 ? [...networks, qdevice] : networks)].map((network, at) => ({
+  const toQdevice = cluster.assumptions.hasQdevice
+    ? networkFor('qdevice', 'QDevice', ({ reachesQdevice }) => reachesQdevice)
+    : undefined;
+  const toStorages = cluster.inventory.storages
+    .filter(({ kind }) => kind === 'ceph' || kind === 'external')
+    .map(({ id }, at) => ({
+      id,
+      network: networkFor(`storage${at}`, id, ({ storages }) => storages.includes(id)),
+    }));
+  return networks.map((network, at) => ({
     ...network,
-    hasQdevice: network === qdevice,
+    hasQdevice: network === toQdevice,
+    storages: toStorages.filter((each) => each.network === network).map(({ id }) => id),
     prefixLength: 24,
     nic: `eno${at + 1}`,
   }));

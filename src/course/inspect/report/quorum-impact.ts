@@ -1,0 +1,63 @@
+/** What the simulated partitions say about the real cluster's quorum, given what the text shows of its votes. */
+import type { Cluster, Inventory } from '../inventory.ts';
+import { isRead } from '../topics.ts';
+import type { Aftermath } from '../twin/lean.ts';
+import type { Impact } from './types.ts';
+
+function votesOf({ nodes }: Inventory, names?: readonly string[]): number {
+  return nodes.reduce((sum, { name, votes }) => sum + (!names || names.includes(name) ? votes : 0), 0);
+}
+
+/** Only corosync's configuration and status show the links and whether there is a QDevice. */
+function showsAllNodes(inventory: Inventory): boolean {
+  const { links, hasQdevice } = inventory;
+  return (
+    isRead(inventory, 'corosync') ||
+    isRead(inventory, 'quorum') ||
+    links !== undefined ||
+    hasQdevice !== undefined
+  );
+}
+
+/** Votes are missing that belong to no offline node and no silent QDevice. */
+function hasUnplacedVotes(inventory: Inventory): boolean {
+  const { nodes, missingVotes = 0, isQdeviceSilent, isLms } = inventory;
+  const offline = nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);
+  const qdeviceVotes = isLms ? nodes.length - 1 : 1;
+  return missingVotes > votesOf(inventory, offline) + (isQdeviceSilent ? qdeviceVotes : 0);
+}
+
+function hasQuorum({ partitions }: Aftermath): boolean {
+  return partitions.some(({ isQuorate }) => isQuorate);
+}
+
+function quorumOf(
+  { inventory, assumptions }: Cluster,
+  before: Aftermath,
+  after: Aftermath,
+): Impact['quorum'] {
+  if (inventory.lacksQuorum) return 'lost';
+  const sizes = ({ partitions }: Aftermath) => partitions.map(({ nodes }) => nodes.length).join();
+  const isUnchanged = sizes(before) === sizes(after);
+  // The real cluster has quorum with fewer votes than its configuration needs, as after `pvecm expected`.
+  if (!hasQuorum(before) && isRead(inventory, 'quorum') && after.partitions.length > 0)
+    return isUnchanged ? 'holds' : 'unknown';
+  if (!isUnchanged && !showsAllNodes(inventory)) return 'unknown';
+  if (hasQuorum(after)) return !isUnchanged && hasUnplacedVotes(inventory) ? 'unknown' : 'holds';
+  const isTie = after.partitions.some(({ nodes }) => 2 * votesOf(inventory, nodes) === votesOf(inventory));
+  return isTie && inventory.hasQdevice === undefined && !assumptions.hasQdevice ? 'unknown' : 'lost';
+}
+
+export function quorumImpact(
+  cluster: Cluster,
+  before: Aftermath,
+  after: Aftermath,
+): Pick<Impact, 'quorum' | 'withoutQuorum'> {
+  const quorum = quorumOf(cluster, before, after);
+  if (quorum === 'holds' && !hasQuorum(after)) return { quorum, withoutQuorum: [] };
+  const without = after.partitions.flatMap(({ nodes, isQuorate }) =>
+    isQuorate && quorum !== 'lost' ? [] : nodes,
+  );
+  const names = cluster.inventory.nodes.map(({ name }) => name);
+  return { quorum, withoutQuorum: names.filter((name) => without.includes(name)) };
+}
