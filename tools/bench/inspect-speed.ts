@@ -3,11 +3,22 @@ import { spawnSync } from 'node:child_process';
 import manifest from '../../package.json' with { type: 'json' };
 import { parsePaste } from '../../src/course/inspect/parse/parse.ts';
 import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
+import { largePaste } from './large-paste.ts';
 import { computed, quantile } from './measure.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];
 const GUESTS = 30;
-const PRINT_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
+/** Preloaded into the process. The verdict on the present state is the first line after an empty one. */
+const PRINT_USAGE = `data:text/javascript,${encodeURIComponent(`
+  const { log } = console;
+  let previous, atVerdict;
+  console.log = (line) => {
+    if (previous === '') atVerdict ??= process.resourceUsage();
+    previous = line;
+    log(line);
+  };
+  process.on('exit', () => console.error(JSON.stringify([atVerdict, process.resourceUsage()])));
+`)}`;
 
 const FILLERS = {
   output: EXAMPLE,
@@ -41,14 +52,26 @@ function threeNodes(): string {
   return [...nodes, ...guests.flat()].join('\n');
 }
 
-export function measureInspect() {
+/** CPU time and peak resident memory, including Node itself and the loading of the sources. */
+function measureReport(input: string) {
   const { status, stderr } = spawnSync(
     process.execPath,
     ['--import', PRINT_USAGE, ...manifest.scripts.inspect.split(' ').slice(1), '-'],
-    { input: threeNodes(), encoding: 'utf8' },
+    { input, encoding: 'utf8', stdio: ['pipe', 'ignore', 'pipe'] },
   );
   if (status !== 0) throw new Error(stderr);
-  const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trim().split('\n').at(-1) ?? '');
+  const [atVerdict, atExit]: [NodeJS.ResourceUsage, NodeJS.ResourceUsage] = JSON.parse(
+    stderr.trim().split('\n').at(-1) ?? '',
+  );
+  const seconds = (usage: NodeJS.ResourceUsage) => (usage.userCPUTime + usage.systemCPUTime) / 1e6;
+  return {
+    presentVerdictSeconds: seconds(atVerdict),
+    reportSeconds: seconds(atExit),
+    reportMegabytes: Math.round((atExit.maxRSS * 1024) / 1e6),
+  };
+}
+
+export function measureInspect() {
   return {
     parseMs: Object.fromEntries(
       Object.entries(FILLERS).map(([name, filler]) => [
@@ -56,8 +79,7 @@ export function measureInspect() {
         { oneMegabyte: parseMs(filler, 1), fiveMegabytes: parseMs(filler, 5) },
       ]),
     ),
-    /** CPU time and peak resident memory, including Node itself and the loading of the sources. */
-    reportSeconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
-    reportMegabytes: Math.round((usage.maxRSS * 1024) / 1e6),
+    ...measureReport(threeNodes()),
+    large: measureReport(largePaste()),
   };
 }

@@ -240,7 +240,7 @@ describe('storage', () => {
     for (const { failure, pools: [pool] = [] } of rows) {
       const run = simulationOf(twinStart(own));
       for (const fault of faultsOf(own, failure)) run.apply({ kind: 'hardware.fault', fault });
-      run.advanceBy(15_000);
+      run.advanceTo(run.nowMs + 15_000);
       expect(pool?.state, failure.id).toBe(poolStateOf(run.world, 'n1', pool?.name ?? ''));
     }
   });
