@@ -79,8 +79,6 @@ export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Gene
     const { quorum, withoutQuorum } = quorumImpact(cluster, present, aftermath);
     const fenced = online.filter((name) => aftermath.fenced.includes(name));
     const onlineDown = down.filter((cable) => online.includes(cable.node));
-    // Without quorum, no guest starts on a node that was reset, and its Ceph services are back after the boot.
-    const gone = [...(kind === 'node' ? [node] : []), ...(quorum === 'holds' ? fenced : [])];
     yield {
       quorum,
       withoutQuorum,
@@ -88,7 +86,7 @@ export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Gene
       wasMaster: kind === 'node' && node === copy.master && node === inventory.master,
       pools: poolImpact(inventory, failure),
       cutOff: cutOffOf(cables, onlineDown),
-      storages: storageImpact(cluster, failure, onlineDown, gone),
+      storages: storageImpact(cluster, failure, onlineDown, quorum === 'holds' ? fenced : []),
       failoverS: aftermath.failoverS,
     };
   }

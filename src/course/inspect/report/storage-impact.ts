@@ -1,10 +1,14 @@
 /** What a failure does to Ceph, external storage and local storage other than ZFS. */
 import type { Cluster, Storage } from '../inventory.ts';
 import type { Cable } from '../twin/cabling.ts';
+import { osdsOf } from '../twin/ceph-layout.ts';
+import { cephImpact } from './ceph.ts';
 import type { Failure, StorageImpact } from './types.ts';
 
 /** Block storage that may have a second path, which the text does not show. */
 const MULTIPATH_TYPES = ['iscsi', 'iscsidirect', 'lvm', 'zfs'];
+/** External storage on several servers, whose redundancy the text does not show. */
+const CLUSTERED_TYPES = ['rbd', 'cephfs', 'glusterfs'];
 
 function cutOffFrom({ id }: Storage, down: readonly Cable[]): string[] {
   return [...new Set(down.filter(({ storages }) => storages.includes(id)).map(({ node }) => node))];
@@ -14,22 +18,31 @@ function cephImpacts(
   cluster: Cluster,
   failure: Failure,
   down: readonly Cable[],
-  gone: readonly string[],
+  fenced: readonly string[],
 ): StorageImpact[] {
-  const storages = cluster.inventory.storages.filter(({ kind }) => kind === 'ceph');
+  const { kind, node = '', disks } = failure;
+  const storages = cluster.inventory.storages.filter((storage) => storage.kind === 'ceph');
   const cutOff = [...new Set(storages.flatMap((storage) => cutOffFrom(storage, down)))];
-  const isOsd = failure.kind === 'osd';
-  const nodes = [...new Set([...gone, ...cutOff])];
-  if (storages.length === 0 || (nodes.length === 0 && !isOsd)) return [];
+  const gone = kind === 'node' ? [node] : cutOff;
+  const osds = osdsOf(cluster.inventory)
+    .filter(
+      (osd) =>
+        kind === 'osd' &&
+        (disks ? disks[0] === `osd.${osd.id}` : osd.node === node && !osd.isDown && !osd.isOut),
+    )
+    .slice(0, 1)
+    .map(({ id }) => id);
+  const without = (nodes: readonly string[], areNodesIntact: boolean) =>
+    nodes.length + osds.length > 0 ? cephImpact(cluster, { nodes, osds, areNodesIntact }) : [];
+  const lasting = without(gone, kind !== 'node');
+  // A node that is only reset brings its OSDs back, but nothing shows how long its boot takes.
+  const passing = (fenced.length > 0 ? without([...new Set([...gone, ...fenced])], true) : [])
+    .filter(({ id }) => !lasting.some((impact) => impact.id === id))
+    .map((impact): StorageImpact => (impact.state === 'paused' ? impact : { ...impact, state: 'unknown' }));
   return [
     ...storages.map(({ id }): StorageImpact => ({ id, nodes: cutOff, state: 'stalled' })),
-    ...storages.map(
-      ({ id }): StorageImpact => ({
-        id,
-        nodes: cluster.inventory.nodes.map(({ name }) => name).filter((name) => !nodes.includes(name)),
-        state: 'unknown',
-      }),
-    ),
+    ...lasting,
+    ...passing,
   ];
 }
 
@@ -37,15 +50,17 @@ function failedStorages({ inventory }: Cluster, { kind, node, storages = [] }: F
   if (kind !== 'storage') return [];
   if (node !== undefined) return storages.map((id) => ({ id, nodes: [node], state: 'unknown' }));
   const nodes = inventory.nodes.filter(({ isOffline }) => !isOffline).map(({ name }) => name);
-  return storages.map((id) => ({ id, nodes, state: 'stalled' }));
+  const isCluster = (id: string) =>
+    inventory.storages.some((each) => each.id === id && CLUSTERED_TYPES.includes(each.type));
+  return storages.map((id) => ({ id, nodes, state: isCluster(id) ? 'unknown' : 'stalled' }));
 }
 
-/** `down`: the cables that stop working. `gone`: the nodes that fail or are reset. */
+/** `down`: the cables that stop working. `fenced`: the nodes that are reset while others keep quorum. */
 export function storageImpact(
   cluster: Cluster,
   failure: Failure,
   down: readonly Cable[],
-  gone: readonly string[],
+  fenced: readonly string[],
 ): StorageImpact[] {
   const external = cluster.inventory.storages
     .filter(({ kind }) => kind === 'external')
@@ -59,6 +74,6 @@ export function storageImpact(
   return [
     ...failedStorages(cluster, failure),
     ...external,
-    ...cephImpacts(cluster, failure, down, gone),
+    ...cephImpacts(cluster, failure, down, fenced),
   ].filter(({ nodes }) => nodes.length > 0);
 }

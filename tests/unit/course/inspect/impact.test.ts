@@ -220,6 +220,16 @@ describe('storage', () => {
     ).toEqual([['fast n1,n2,n3 stalled', 'slow n1,n2,n3 stalled'], ['thin n2 unknown']]);
   });
 
+  it('on Ceph pauses without a node, and hangs on a node that is cut off', () => {
+    const rows = table(cluster({ storages: [{ id: 'vms', kind: 'ceph', type: 'rbd' }] }));
+    expect(rows['osd:n1']).toMatchObject({ storages: [], failure: { isAssumed: true } });
+    expect(rows['node:n1']?.storages).toMatchObject([{ nodes: ['n2', 'n3'], state: 'paused' }]);
+    expect(rows['cable:n1:lan']?.storages).toMatchObject([
+      { nodes: ['n1'], state: 'stalled' },
+      { nodes: ['n2', 'n3'], state: 'paused' },
+    ]);
+  });
+
   it('leaves each pool in the state that the full copy reaches', () => {
     let count = 0;
     const vdev = (type: Vdev['type'], width: number, failed = 0, kind: Vdev['class'] = 'data'): Vdev => ({
@@ -240,7 +250,7 @@ describe('storage', () => {
     for (const { failure, pools: [pool] = [] } of rows) {
       const run = simulationOf(twinStart(own));
       for (const fault of faultsOf(own, failure)) run.apply({ kind: 'hardware.fault', fault });
-      run.advanceTo(run.nowMs + 15_000);
+      run.apply({ kind: 'advance', ms: 15_000 });
       expect(pool?.state, failure.id).toBe(poolStateOf(run.world, 'n1', pool?.name ?? ''));
     }
   });
