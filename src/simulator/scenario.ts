@@ -233,7 +233,7 @@ function assembleWorld(spec: ClusterSpec, seed: number): World {
     }
     return [host.name, installed] as const;
   });
-  for (const [id, { host }] of (spec.ceph?.disks ?? []).entries()) {
+  for (const [at, { host, id = at }] of (spec.ceph?.disks ?? []).entries()) {
     addOsdUnit(os.find(([name]) => name === host)?.[1], id);
   }
   const networks = spec.networks.map(({ name, label }) => [name, { name, label, switch: name }] as const);

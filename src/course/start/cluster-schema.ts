@@ -107,7 +107,16 @@ const ceph = () =>
     fsid: name,
     network: word,
     monitors: list(z.strictObject({ host: name, address }), HOSTS_MAX),
-    disks: list(z.strictObject({ host: name, device: name, sizeBytes: count }), 500),
+    disks: list(
+      z.strictObject({
+        host: name,
+        device: name,
+        sizeBytes: count,
+        id: z.optional(count),
+        deviceClass: z.optional(name),
+      }),
+      500,
+    ),
     pools: list(cephPool(), 32),
     metadataServers: z.optional(hostNames),
     fileSystems: z.optional(list(name, 32)),

@@ -1,7 +1,7 @@
 /** A Ceph cluster from a short description, as it is before its hosts are switched on. */
 import { formatCephConfig } from './config.ts';
 import { imageKey, newImage } from './images.ts';
-import type { CephCluster, Monitor, Pool, RbdImage } from './types.ts';
+import type { CephCluster, Monitor, Osd, Pool, RbdImage } from './types.ts';
 
 export interface CephSpec {
   readonly fsid: string;
@@ -9,7 +9,9 @@ export interface CephSpec {
   readonly network: string;
   /** Every one of them has a monitor and a manager. */
   readonly monitors: readonly Monitor[];
-  readonly disks: readonly { readonly host: string; readonly device: string; readonly sizeBytes: number }[];
+  /** An OSD's number is its place in the list unless it has an `id`. */
+  readonly disks: readonly (Pick<Osd, 'host' | 'device' | 'sizeBytes'> &
+    Partial<Pick<Osd, 'id' | 'deviceClass'>>)[];
   readonly pools: readonly Omit<Pool, 'epoch' | 'id'>[];
   readonly metadataServers?: readonly string[];
   readonly fileSystems?: readonly string[];
@@ -52,7 +54,7 @@ export function buildCephCluster({
   fileSystems = [],
   images = [],
 }: CephSpec): CephCluster {
-  const osds = disks.map((disk, id) => ({ ...disk, id, deviceClass: 'ssd', isUp: false, isIn: true }));
+  const osds = disks.map((disk, id) => ({ id, deviceClass: 'ssd', ...disk, isUp: false, isIn: true }));
   // Each OSD that was made and each pool has brought a map of its own.
   const made = pools.map((pool, at) => ({ ...pool, id: at + 1, epoch: osds.length + at + 2 }));
   return {

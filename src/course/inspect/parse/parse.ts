@@ -1,7 +1,11 @@
 /** Reads any mix of the supported outputs. Formats are recognised by their content, so prompts are optional. */
+import { readCephJson } from './ceph-json.ts';
+import { readCephHealth, readCephStatus } from './ceph-status.ts';
+import { readCephConf, readOsdStatus, readOsdTree, readPoolDetail, readPoolTable } from './ceph-tables.ts';
 import type { Context, Reader } from './context.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { readGuestConfig } from './guest-config.ts';
+import { readHosts, readInterfaces } from './interfaces.ts';
 import { type Line, splitLines } from './lines.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
 import { pairNodes } from './pair-nodes.ts';
@@ -24,6 +28,16 @@ export type ParseResult =
   | { readonly ok: false; readonly refusal: Refusal };
 
 const READERS: readonly Reader[] = [
+  readInterfaces,
+  readHosts,
+  readCephJson,
+  readCephStatus,
+  readCephHealth,
+  readCephConf,
+  readOsdTree,
+  readOsdStatus,
+  readPoolDetail,
+  readPoolTable,
   readNodeStatus,
   readGuestConfig,
   readCorosyncConf,
@@ -81,16 +95,15 @@ function readAt(context: Context, line: Line, at: number): number {
     record(context, at, count, format);
     return count;
   }
-  if (/^(?:bond[-_](?:slaves|mode) |ovs_bonds |Bonding Mode:)/.test(line.text))
-    context.paste.settings.hasBonds = true;
   followIgnored(context, line);
   record(context, at, 1, undefined);
   return 1;
 }
 
-function hasFacts({ nodes, pools, storages, guests, jobs, settings }: Paste): boolean {
+function hasFacts({ nodes, pools, storages, guests, jobs, settings, ceph }: Paste): boolean {
   const { expectedVotes, totalVotes, quorate, qdevice } = settings;
-  const entries = nodes.length + pools.size + storages.size + guests.size + jobs.size;
+  const entries =
+    nodes.length + pools.size + storages.size + guests.size + jobs.size + (ceph?.osds.size ?? 0);
   return entries > 0 || (expectedVotes ?? totalVotes ?? quorate ?? qdevice) !== undefined;
 }
 

@@ -1,6 +1,8 @@
 /** What pasted output says, before anything is assumed. All strings are untrusted. */
 
 import type { Topic } from '../topics.ts';
+import type { PastedCeph } from './ceph-facts.ts';
+import type { PastedNetwork } from './interfaces.ts';
 
 export const LIMITS = { bytes: 5 * 2 ** 20, nodes: 32, guests: 1000 } as const;
 
@@ -20,12 +22,22 @@ export const FORMATS = [
   'pct list',
   'qm config',
   'pct config',
+  '/etc/network/interfaces',
+  'ceph status',
+  'ceph osd tree',
+  'ceph osd pool ls detail',
 ] as const;
 /** `pvecm nodes` and `corosync-quorumtool` print the same tables as `pvecm status`. */
 export type Format =
   | (typeof FORMATS)[number]
   | 'pvecm nodes'
   | 'corosync-quorumtool'
+  | '/etc/hosts'
+  | 'ceph.conf'
+  | 'ceph health'
+  | 'ceph osd status'
+  | 'ceph osd crush rule dump'
+  | 'pveceph pool ls'
   | 'pveversion'
   | 'free'
   | 'date'
@@ -168,7 +180,6 @@ export interface PastedSettings {
   /** The text lists the HA resources, even if there are none. */
   showsHa?: boolean;
   showsReplication?: boolean;
-  hasBonds?: boolean;
   hasResourceAffinity?: boolean;
 }
 
@@ -232,6 +243,10 @@ export interface Paste {
   readonly groups: Map<string, PastedRule>;
   /** By guest. */
   readonly rules: Map<number, PastedRule>;
+  networks?: PastedNetwork[];
+  /** By host name, in lower case. */
+  hostAddresses?: Map<string, string>;
+  ceph?: PastedCeph;
   readonly read: (LineRange & { format: Format })[];
   readonly ignored: (LineRange & { readonly text: string })[];
   readonly notes: Note[];

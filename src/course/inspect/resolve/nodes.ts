@@ -1,5 +1,6 @@
 /** The node list: the pasted nodes, plus those that other lines or the vote count imply. */
 import type { Node } from '../inventory.ts';
+import { cephHosts } from '../parse/ceph-facts.ts';
 import { addNote } from '../parse/context.ts';
 import { LIMITS, LimitError, type Paste, type PastedHost, type PastedNode } from '../parse/paste.ts';
 import { clamp, renamer, uniqueName } from './names.ts';
@@ -13,7 +14,7 @@ export interface Nodes {
 const shortName = (name: string) => name.split('.')[0] ?? name;
 
 /** Names in guest, job and storage lines, which must be nodes, and in prompts, which may be. */
-function mentions({ guests, jobs, storages, pools, settings, topics }: Paste) {
+function mentions({ guests, jobs, storages, pools, settings, topics, ceph }: Paste) {
   const all = (line: number, ...names: (string | undefined)[]) =>
     names.flatMap((name) => (name === undefined ? [] : [{ name: shortName(name), line }]));
   return [
@@ -22,6 +23,7 @@ function mentions({ guests, jobs, storages, pools, settings, topics }: Paste) {
     ...[...pools.values()].flatMap(({ line, host }) => all(line, host)),
     ...[...storages.values()].flatMap(({ line, nodes = [] }) => all(line, ...nodes)),
     ...all(1, settings.master),
+    ...all(ceph?.line ?? 1, ...cephHosts(ceph)),
     ...topics.flatMap(({ topic, host }) => (topic === 'guests' && host !== '*' ? all(1, host) : [])),
   ];
 }

@@ -2,10 +2,12 @@
 import type { Inventory } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
+import { resolveCeph } from './ceph.ts';
 import { conforming } from './conform.ts';
 import { withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { clamp, renamedIn, renamer, safeName } from './names.ts';
+import { addNetworks, hasBonds } from './network.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
 import { resolvePools, withNeededPools } from './pools.ts';
 import { storageResolver } from './storages.ts';
@@ -48,13 +50,15 @@ function inventoryOf(paste: Paste): Inventory {
     twoNode: settings.twoNode,
     autoTieBreaker: settings.autoTieBreaker,
     master: nodes.find(settings.master),
-    hasBonds: settings.hasBonds,
+    hasBonds: hasBonds(paste),
+    ceph: resolveCeph(paste, nodes),
     missingVotes: missingVotes > 0 ? clamp(missingVotes, 1, 100_000) : undefined,
     lacksQuorum: settings.quorate === false || undefined,
     pools: withNeededPools(pools, storages, guests),
     storages,
     guests,
   };
+  addNetworks(paste, nodes, inventory);
   return conforming(withCoverage(inventory, paste, nodes));
 }
 

@@ -1,5 +1,6 @@
 /** The cluster's Ceph with its gaps filled by Proxmox VE's defaults. The page uses it too, so this imports no simulator code. */
 import type { Ceph, Inventory, Storage } from '../inventory.ts';
+import type { Failure } from '../report/types.ts';
 
 const DEFAULT_MONITORS = 3;
 
@@ -15,7 +16,9 @@ export function monitorsOf({ ceph, nodes }: Inventory): Ceph['monitors'] {
 /** The pasted OSDs, or one on each node. Those whose node is unknown are spread evenly. */
 export function osdsOf({ ceph, nodes }: Inventory): PlacedOsd[] {
   if (!ceph || ceph.osds.length === 0) return nodes.map(({ name }, id) => ({ id, node: name }));
-  const counts = new Map(nodes.map(({ name }) => [name, ceph.osds.filter(({ node }) => node === name).length]));
+  const counts = new Map(
+    nodes.map(({ name }) => [name, ceph.osds.filter(({ node }) => node === name).length]),
+  );
   return ceph.osds.map((osd) => {
     if (osd.node !== undefined) return { ...osd, node: osd.node };
     const [node, count] = [...counts].reduce((least, each) => (each[1] < least[1] ? each : least));
@@ -28,11 +31,19 @@ export function osdsOf({ ceph, nodes }: Inventory): PlacedOsd[] {
 export function pastedPoolsOf({ ceph }: Inventory, { type, pool = 'rbd' }: Storage): CephPool[] {
   // `pveceph` keeps the data of an erasure-coded storage in a second pool.
   const names = [pool, pool.replace(/-metadata$/, '-data')];
-  const isNeeded = (name: string) => (type === 'cephfs' ? /_(?:meta)?data$/.test(name) : names.includes(name));
+  const isNeeded = (name: string) =>
+    type === 'cephfs' ? /_(?:meta)?data$/.test(name) : names.includes(name);
   return ceph?.pools.filter(({ name }) => isNeeded(name)) ?? [];
 }
 
 export function poolsOf(inventory: Inventory, storage: Storage): CephPool[] {
   const pasted = pastedPoolsOf(inventory, storage);
   return pasted.length > 0 ? pasted : [{ name: storage.pool ?? 'rbd', size: 3, minSize: 2 }];
+}
+
+/** The OSD of a failure of kind `osd`. An assumed one is the first that works on its node. */
+export function failedOsd(inventory: Inventory, { node, disks }: Failure): number | undefined {
+  const isFailed = (osd: PlacedOsd) =>
+    disks ? disks[0] === `osd.${osd.id}` : osd.node === node && !osd.isDown && !osd.isOut;
+  return osdsOf(inventory).find(isFailed)?.id;
 }

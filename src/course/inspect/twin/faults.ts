@@ -4,6 +4,7 @@ import type { Cluster } from '../inventory.ts';
 import { cablesDown } from '../report/failures.ts';
 import type { Failure } from '../report/types.ts';
 import { type Cable, cablesOf } from './cabling.ts';
+import { osdFaults } from './ceph.ts';
 import { disksOf } from './hardware.ts';
 import { networksOf, type TwinNetwork } from './networks.ts';
 
@@ -22,6 +23,7 @@ export function networkFaults(networks: readonly TwinNetwork[], down: readonly C
 export function faultsOf(cluster: Cluster, failure: Failure): Fault[] {
   const { kind, node: host = '', disks = [] } = failure;
   if (kind === 'node' || kind === 'qdevice') return [{ kind: 'power-off', host }];
+  if (kind === 'osd') return osdFaults(cluster, failure);
   if (kind === 'disk')
     return disksOf(cluster, host)
       .filter(({ physical, isFailed }) => physical === disks[0] && !isFailed)

@@ -1,7 +1,7 @@
 /** The `Start` of the simulated copy. Every name in its commands has passed the inventory's patterns. */
 import type { GuestSpec, Start } from '../../start/start.ts';
 import type { Cluster, Guest, Pool, Storage, Vdev } from '../inventory.ts';
-import { CEPH_POOL, withCeph } from './ceph.ts';
+import { cephLines, cephPoolOf, withCeph } from './ceph.ts';
 import { simulatedStorage, standIns } from './guests.ts';
 import { disksOf, hardwareOf, type TwinDisk } from './hardware.ts';
 
@@ -37,12 +37,13 @@ function poolSpec(pool: Pool, disks: readonly TwinDisk[]) {
   return { name: pool.name, hosts: [pool.node], vdevs };
 }
 
-function storageSection({ inventory }: Cluster, { id, kind, pool }: Storage): string[] {
+function storageSection(cluster: Cluster, storage: Storage): string[] {
+  const [{ inventory }, { id, kind, pool }] = [cluster, storage];
   const content = '\tcontent images,rootdir\n';
   const nodes = inventory.pools.filter(({ name }) => name === pool).map(({ node }) => node);
   if (kind === 'zfs' && nodes.length > 0)
     return [`zfspool: ${id}\n\tpool ${pool}\n${content}\tnodes ${nodes.join()}\n\tsparse 1\n`];
-  if (kind === 'ceph') return [`rbd: ${id}\n${content}\tkrbd 0\n\tpool ${CEPH_POOL}\n`];
+  if (kind === 'ceph') return [`rbd: ${id}\n${content}\tkrbd 0\n\tpool ${cephPoolOf(cluster, storage)}\n`];
   return kind === 'local' && id !== 'local' ? [`dir: ${id}\n\tpath /var/lib/vz\n${content}`] : [];
 }
 
@@ -137,9 +138,10 @@ export function twinStart(cluster: Cluster): Start {
     assumptions.hasQdevice && inventory.isQdeviceSilent
       ? [`@ fault power-off ${hardware.hosts.at(-1)?.name}`]
       : [];
+  const hasCeph = storages.some(({ kind }) => kind === 'ceph');
   return {
     cluster: {
-      ...(storages.some(({ kind }) => kind === 'ceph') ? withCeph(hardware) : hardware),
+      ...(hasCeph ? withCeph(hardware, cluster) : hardware),
       pveFiles: { 'storage.cfg': sections.join('\n') },
       vmBootMs: assumptions.bootSeconds * 1000,
     },
@@ -151,6 +153,7 @@ export function twinStart(cluster: Cluster): Start {
       ...guests.flatMap(({ guest, storage }) => guestLines(guest, storage)),
       ...(guests.some(({ guest }) => guest.isHa) ? masterLines(cluster) : []),
       ...failed,
+      ...(hasCeph ? cephLines(cluster) : []),
       ...silent,
       ...offlineLines(cluster),
       `@ advance ${assumptions.bootSeconds + 30}s`,

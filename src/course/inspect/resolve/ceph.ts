@@ -1,0 +1,126 @@
+/** The cluster's own Ceph, as far as the text shows it. */
+import { type Ceph, POOLS_MAX } from '../inventory.ts';
+import {
+  cephHosts,
+  OSDS_MAX,
+  type PastedCeph,
+  type PastedCephPool,
+  type PastedOsd,
+} from '../parse/ceph-facts.ts';
+import { LIMITS, type Paste } from '../parse/paste.ts';
+import { clamp, safeName } from './names.ts';
+import type { Nodes } from './nodes.ts';
+
+const MESSAGES_MAX = 32;
+const COPIES_MAX = 32;
+/** States of placement groups that lack a copy. */
+const DEGRADED = ['degraded', 'undersized'];
+
+/** Whether Ceph's output names one of the cluster's nodes as the host of an OSD or a monitor. */
+export function runsOwnCeph({ ceph, nodes }: Paste): boolean {
+  const hosts = new Set([...(ceph?.monitors.keys() ?? []), ...cephHosts(ceph)]);
+  return nodes.some(({ name, promptHost }) => hosts.has((name ?? promptHost)?.split('.')[0] ?? ''));
+}
+
+/** Empty unless every monitor has a name. One on a host outside the cluster keeps that host's name. */
+function monitorsOf(
+  { monitors, configuredMonitors, monitorCount }: PastedCeph,
+  nodes: Nodes,
+): Ceph['monitors'] {
+  // Older releases do not name the monitors that are out of quorum.
+  const names = monitors.size === monitorCount ? [...monitors.keys()] : [...configuredMonitors.keys()];
+  const isComplete = names.length === (monitorCount ?? names.length) && names.length <= LIMITS.nodes;
+  const hosts = names.map((name) => configuredMonitors.get(name)?.host ?? name);
+  const outside = hosts.filter((host) => nodes.find(host) === undefined);
+  // A single monitor elsewhere is a tiebreaker. More than that are names which do not say where they run.
+  const isPlaced = outside.length === 0 || (outside.length === 1 && hosts.length > 2);
+  if (!isComplete || !isPlaced || [...monitors.keys()].some((name) => !names.includes(name))) return [];
+  return names.map((name, at) => ({
+    node: nodes.find(hosts[at]) ?? safeName('host', hosts[at] ?? ''),
+    isDown: (monitors.get(name) ?? monitorCount !== undefined) || undefined,
+  }));
+}
+
+/** Adds the OSDs of which only the number is known, and gives them the states that the counts ask for. */
+function countedOsds({ osds, counts }: PastedCeph): [number, PastedOsd][] {
+  const all = new Map([...osds].map(([id, osd]) => [id, { ...osd }]));
+  if (!counts) return [...all];
+  for (let id = 0; all.size < Math.min(counts.osds, OSDS_MAX); id++) if (!all.has(id)) all.set(id, {});
+  const list = [...all.values()];
+  const fill = (key: 'isDown' | 'isOut', wanted: number, candidates: readonly PastedOsd[]) => {
+    const missing = wanted - list.filter((osd) => osd[key]).length;
+    const open = candidates.filter((osd) => osd[key] === undefined);
+    for (const osd of open.slice(0, Math.max(0, missing))) osd[key] = true;
+  };
+  const unnamedFirst = list.toReversed();
+  fill('isDown', counts.osds - counts.up, unnamedFirst);
+  fill('isOut', counts.osds - counts.in, [
+    ...unnamedFirst.filter(({ isDown }) => isDown),
+    ...unnamedFirst.filter(({ isDown }) => !isDown),
+  ]);
+  return [...all];
+}
+
+function osdsOf(ceph: PastedCeph, nodes: Nodes): Ceph['osds'] {
+  return countedOsds(ceph)
+    .sort(([one], [other]) => one - other)
+    .slice(0, OSDS_MAX)
+    .map(([id, osd]) => ({
+      id,
+      node: nodes.find(osd.host),
+      class: osd.class && safeName('host', osd.class),
+      isDown: osd.isDown || undefined,
+      isOut: osd.isOut || undefined,
+    }));
+}
+
+function poolOf(ceph: PastedCeph, name: string, pool: PastedCephPool): Ceph['pools'][number] {
+  const rule = ceph.rules.findLast(({ id, name: ruleName }) => pool.rule === id || pool.rule === ruleName);
+  const isDefault = !pool.isErasure && (pool.rule === 0 || pool.rule === 'replicated_rule');
+  const domain = rule?.domain ?? (isDefault ? 'host' : undefined);
+  return {
+    name: safeName('storage', name),
+    size: clamp(pool.size, 1, COPIES_MAX),
+    minSize: clamp(pool.minSize, 1, COPIES_MAX),
+    // With several roots, a rule uses only some of the OSDs.
+    domain: domain === 'host' && ceph.roots.size > 1 ? 'other' : domain,
+    class: rule?.class && safeName('host', rule.class),
+    isErasure: pool.isErasure,
+  };
+}
+
+function isComplete(pasted: PastedCeph, { health, monitors, osds, pools }: Ceph): boolean {
+  const { counts, monitorCount, poolCount = 0, roots } = pasted;
+  const down = osds.filter(({ isDown }) => isDown).length;
+  const hasOsds =
+    counts !== undefined &&
+    osds.length === counts.osds &&
+    down === counts.osds - counts.up &&
+    (roots.size > 0 || counts.in === counts.osds) &&
+    osds.every(({ node }) => node !== undefined);
+  const hasPools = pools.length >= Math.max(1, poolCount) && pools.every(({ domain }) => domain);
+  return health !== undefined && monitors.length === monitorCount && hasOsds && hasPools;
+}
+
+/** Also notes whether the topic is read. */
+export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
+  const pasted = paste.ceph;
+  if (pasted === undefined) return undefined;
+  const { line, health, messages, flags, groupStates } = pasted;
+  const ceph: Ceph = {
+    health,
+    messages: [...messages].slice(0, MESSAGES_MAX).map((message) => message.slice(0, 120)),
+    flags:
+      flags.size > 0 ? [...flags].slice(0, MESSAGES_MAX).map((flag) => safeName('pool', flag)) : undefined,
+    monitors: monitorsOf(pasted, nodes),
+    osds: osdsOf(pasted, nodes),
+    pools: [...pasted.pools].slice(0, POOLS_MAX).map(([name, pool]) => poolOf(pasted, name, pool)),
+    isDegraded: DEGRADED.some((state) => groupStates.has(state)) || undefined,
+    isInactive: groupStates.has('inactive') || undefined,
+  };
+  const stranger = cephHosts(pasted).find((host) => nodes.find(host) === undefined);
+  if (stranger !== undefined)
+    paste.flaws.push({ kind: 'unclear', topic: 'ceph', line, text: `host ${stranger}`.slice(0, 120) });
+  else if (isComplete(pasted, ceph)) paste.topics.push({ topic: 'ceph' });
+  return ceph;
+}

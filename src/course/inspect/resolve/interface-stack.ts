@@ -1,0 +1,109 @@
+/** Follows an interface down through bridges, VLANs and bonds to the cables that it uses. */
+import type { PastedInterface, PastedNetwork } from '../parse/interfaces.ts';
+
+/** A physical port or a bond. */
+export interface Carrier {
+  readonly name: string;
+  readonly ports: readonly string[];
+  /** A broadcast bond, whose cables usually lead to one other node each. */
+  readonly isMesh: boolean;
+}
+
+/** Names that are never a physical port. */
+const VIRTUAL = /^(?:lo$|(?:vmbr|br|bond|vlan|wg|tun|tap|veth)\d|dummy|vxlan|vrf|tailscale|zt)/;
+const PORT_NAME = /^[a-z\d][\w-]{0,39}$/i;
+/** Of Open vSwitch: an interface of the host on a bridge. */
+const INTERNAL_PORT = 'OVSIntPort';
+const PORTS_MAX = 16;
+
+export function wordsOf(stanza: PastedInterface | undefined, ...keys: string[]): string[] {
+  return keys.flatMap((key) => stanza?.options.get(key) ?? []);
+}
+
+export function isBridge(stanza: PastedInterface): boolean {
+  return stanza.options.has('bridge-ports') || wordsOf(stanza, 'ovs-type').includes('OVSBridge');
+}
+
+/** For each interface, those that it sends its packets to. */
+function lowerInterfaces({ interfaces }: PastedNetwork): Map<string, Set<string>> {
+  const lower = new Map<string, Set<string>>();
+  const add = (upper: string, name: string) => lower.set(upper, (lower.get(upper) ?? new Set()).add(name));
+  for (const stanza of interfaces.values()) {
+    const { name } = stanza;
+    const isInternal = wordsOf(stanza, 'ovs-type').includes(INTERNAL_PORT);
+    for (const port of wordsOf(stanza, 'bridge-ports', 'ovs-ports', 'vlan-raw-device')) {
+      if (port === 'none') continue;
+      add(name, port);
+      // SDN joins two bridges with a veth pair.
+      for (const peer of wordsOf(interfaces.get(port), 'veth-peer-name')) add(peer, name);
+    }
+    for (const port of wordsOf(stanza, 'bond-slaves', 'slaves', 'ovs-bonds'))
+      if (port !== 'none') add(name, port);
+    for (const bond of wordsOf(stanza, 'bond-master')) add(bond, name);
+    for (const bridge of wordsOf(stanza, 'ovs-bridge')) {
+      if (isInternal) add(name, bridge);
+      else add(bridge, name);
+    }
+  }
+  return lower;
+}
+
+function isBond(stanza: PastedInterface | undefined): boolean {
+  return ['bond-slaves', 'slaves', 'ovs-bonds', 'bond-mode'].some((key) => stanza?.options.has(key));
+}
+
+/** Without link monitoring, a bond keeps sending on a dead cable. */
+function isMonitored(stanza: PastedInterface | undefined): boolean {
+  return wordsOf(stanza, 'bond-miimon')[0] !== '0' || Number(wordsOf(stanza, 'bond-arp-interval')[0]) > 0;
+}
+
+/**
+ * Returns the function that finds the carriers of an interface: none for a bridge without ports, several for a bridge with
+ * several, and undefined if the configuration does not show them. `tunnelEnds` names the interfaces that a VXLAN leaves through.
+ */
+export function carrierFinder(
+  network: PastedNetwork,
+  tunnelEnds: (stanza: PastedInterface) => readonly string[],
+): (name: string) => Carrier[] | undefined {
+  const lower = lowerInterfaces(network);
+
+  function below(name: string, stanza: PastedInterface | undefined): readonly string[] {
+    if (stanza?.options.has('vxlan-id')) return tunnelEnds(stanza);
+    const parent = /^(.+)(?:\.\d+|:\w+)$/.exec(name)?.[1];
+    return [...(lower.get(name) ?? (parent === undefined ? [] : [parent]))];
+  }
+
+  /** The interfaces at which the way down from these ends: ports, and bonds unless `entersBonds`. */
+  function ends(start: Iterable<string>, entersBonds: boolean): string[] | undefined {
+    const found: string[] = [];
+    const seen = new Set(start);
+    for (const name of seen) {
+      const stanza = network.interfaces.get(name);
+      const next = below(name, stanza);
+      const isVirtual = VIRTUAL.test(name) || isBond(stanza) || stanza?.options.has('link-type');
+      if (next.length > 0 && isBond(stanza) && !entersBonds) found.push(name);
+      else if (next.length > 0) for (const each of next) seen.add(each);
+      else if (stanza && isBridge(stanza)) continue;
+      else if (isVirtual || !PORT_NAME.test(name) || /^(?:all|glob|regex)$/.test(name)) return undefined;
+      else found.push(name);
+    }
+    return found;
+  }
+
+  function carrierOf(name: string): Carrier | undefined {
+    const stanza = network.interfaces.get(name);
+    const ports = ends([name], true) ?? [];
+    if (ports.length === 0 || ports.length > PORTS_MAX || !isMonitored(stanza)) return undefined;
+    const isBroadcast = /^(?:broadcast|3)$/.test(wordsOf(stanza, 'bond-mode')[0] ?? '');
+    return { name, ports, isMesh: isBroadcast && ports.length > 1 };
+  }
+
+  const known = new Map<string, Carrier[] | undefined>();
+  return (name) => {
+    if (!known.has(name)) {
+      const carriers = ends([name], false)?.map(carrierOf);
+      known.set(name, carriers?.every((carrier) => carrier !== undefined) ? carriers : undefined);
+    }
+    return known.get(name);
+  };
+}

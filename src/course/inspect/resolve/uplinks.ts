@@ -1,0 +1,156 @@
+/** What runs over each port or bond of one node. Whatever could take more than one way is left open. */
+import type { Inventory, Node, Storage, Uplink } from '../inventory.ts';
+import type { PastedInterface, PastedNetwork } from '../parse/interfaces.ts';
+import type { Paste } from '../parse/paste.ts';
+import { type Carrier, carrierFinder, isBridge, wordsOf } from './interface-stack.ts';
+import { routingOf } from './routes.ts';
+import { contains, isSameAddress, parseSubnet, type Subnet } from './subnets.ts';
+
+export type NetworkFacts = Pick<
+  Inventory,
+  'nodes' | 'links' | 'hasQdevice' | 'qdeviceAddress' | 'storages' | 'guests'
+>;
+
+export interface Cabling extends Pick<Node, 'uplinks' | 'unplacedStorages'> {
+  /** The first thing whose way is not clear. */
+  readonly unclear?: { readonly number?: number; readonly text: string };
+}
+
+const UPLINKS_MAX = 64;
+
+/** An address, or a host name that the text resolves. */
+export function addressOf({ hostAddresses }: Paste, text: string): Subnet | undefined {
+  return parseSubnet(text) ?? parseSubnet(hostAddresses?.get(text.toLowerCase()) ?? '');
+}
+
+/** The questions that can be put to one node's configuration. Each answer is undefined unless it is certain. */
+function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
+  const { addresses, addressed, routeTo, unclear } = routingOf(network);
+  const ownersIn = (subnet: Subnet) =>
+    addresses.filter((own) => contains(subnet, own.subnet)).map(({ through }) => through);
+  const tunnelEnds = (stanza: PastedInterface) => {
+    const ends = (key: string) => wordsOf(stanza, key).flatMap((each) => parseSubnet(each) ?? []);
+    return [...ends('vxlan-remoteip').flatMap(routeTo), ...ends('vxlan-local-tunnelip').flatMap(ownersIn)];
+  };
+  const carriersOf = carrierFinder(network, tunnelEnds);
+
+  const only = (names: readonly string[]): Carrier | undefined => {
+    const found = names.map(carriersOf);
+    const [first, ...others] = found.flatMap((each) => each ?? []);
+    if (found.includes(undefined) || others.some(({ name }) => name !== first?.name)) return undefined;
+    // Between two nodes, every cable of a mesh leads to the same peer.
+    return first?.isMesh && nodeCount > 2 ? undefined : first;
+  };
+  // If all addresses are on one uplink, even an unknown destination is reached through it.
+  const sole = only(addressed);
+
+  return {
+    unclear,
+    carriersOf,
+    server(text = ''): Carrier | undefined {
+      const address = addressOf(paste, text);
+      return address ? only(routeTo(address)) : sole;
+    },
+    subnet(text: string): Carrier | undefined {
+      const subnet = parseSubnet(text);
+      if (!subnet) return undefined;
+      const owners = ownersIn(subnet);
+      return only(owners.length > 0 ? owners : routeTo(subnet));
+    },
+    hasAddressIn(text: string): boolean {
+      const subnet = parseSubnet(text);
+      return subnet !== undefined && ownersIn(subnet).length > 0;
+    },
+    link(own: string, peers: readonly string[]): Carrier | undefined {
+      const address = addressOf(paste, own);
+      if (!address) return sole;
+      const isOwn = addresses.some(({ subnet }) => isSameAddress(subnet, address));
+      const isDynamic = [...network.interfaces.values()].some((stanza) => stanza.isDynamic);
+      if (!isOwn) return isDynamic ? sole : undefined;
+      const ways = peers.flatMap((peer) => addressOf(paste, peer) ?? []).map(routeTo);
+      return ways.some((way) => way.length === 0) ? undefined : only([...ownersIn(address), ...ways.flat()]);
+    },
+  };
+}
+
+type Paths = ReturnType<typeof pathsOf>;
+
+/** Ceph needs its public network, and its cluster network on the nodes that have an address there. */
+function storageCarriers({ ceph }: Paste, paths: Paths, { kind, server }: Storage): (Carrier | undefined)[] {
+  if (kind === 'external') return server === undefined ? [] : [paths.server(server)];
+  if (kind !== 'ceph') return [];
+  const { publicNetworks = [], clusterNetworks = [], monitorAddresses = [] } = ceph ?? {};
+  const own = publicNetworks.filter(paths.hasAddressIn);
+  const front =
+    own.length > 0
+      ? own.map(paths.subnet)
+      : [...monitorAddresses.map(paths.server), ...publicNetworks.map(paths.subnet)];
+  const isSplit = front.some((carrier) => carrier?.name !== front[0]?.name);
+  const back = clusterNetworks.filter(paths.hasAddressIn).map(paths.subnet);
+  return [isSplit ? undefined : front.length > 0 ? front[0] : paths.server(), ...back];
+}
+
+/** A bridge without ports that masquerades its guests depends on the default route. */
+function bridgeCarriers(paths: Paths, bridge: PastedInterface): Carrier[] | undefined {
+  const carriers = paths.carriersOf(bridge.name);
+  if (carriers?.length !== 0 || !bridge.hooks.some(({ text }) => /MASQUERADE|SNAT/i.test(text)))
+    return carriers;
+  const gateway = paths.server('0.0.0.0');
+  return gateway && [gateway];
+}
+
+export function cablingOf(paste: Paste, facts: NetworkFacts, node: Node, network: PastedNetwork): Cabling {
+  const paths = pathsOf(paste, network, facts.nodes.length);
+  const fatal = network.unclear ?? paths.unclear;
+  if (fatal) return { unclear: fatal };
+  const uplinks = new Map<string, Uplink>();
+  const uplinkOf = ({ name, ports }: Carrier): Uplink => {
+    const uplink = uplinks.get(name) ?? { name, ports: [...ports], links: [], bridges: [], storages: [] };
+    uplinks.set(name, uplink);
+    return uplink;
+  };
+
+  const linkCount = facts.nodes.length > 1 ? (facts.links ?? Math.max(1, node.addresses.length)) : 0;
+  for (let link = 0; link < linkCount; link++) {
+    const own = node.addresses[link] ?? '';
+    const peers = facts.nodes.flatMap((other) => (other === node ? [] : (other.addresses[link] ?? [])));
+    const carrier = paths.link(own, peers);
+    if (!carrier) return { unclear: { text: `ring${link}_addr: ${own}`.trim() } };
+    uplinkOf(carrier).links.push(link);
+  }
+  if (facts.hasQdevice) {
+    const carrier = paths.server(facts.qdeviceAddress);
+    if (!carrier) return { unclear: { text: `QDevice ${facts.qdeviceAddress ?? ''}`.trim() } };
+    uplinkOf(carrier).reachesQdevice = true;
+  }
+
+  let unclear: Cabling['unclear'];
+  const usedBridges = new Set(facts.guests.flatMap(({ bridges = [] }) => bridges));
+  for (const bridge of [...network.interfaces.values()].filter(isBridge)) {
+    const carriers = bridgeCarriers(paths, bridge);
+    // With several ports, each may be the only way to some clients.
+    for (const carrier of carriers ?? []) uplinkOf(carrier).bridges.push(bridge.name);
+    if (usedBridges.has(bridge.name) && (carriers === undefined || carriers.length > 1))
+      unclear ??= { number: bridge.line, text: `iface ${bridge.name}` };
+  }
+
+  const usedStorages = new Set(facts.guests.flatMap(({ storages }) => storages));
+  const unplaced: string[] = [];
+  for (const storage of facts.storages) {
+    if (storage.isDisabled || storage.nodes?.includes(node.name) === false) continue;
+    const carriers = storageCarriers(paste, paths, storage);
+    for (const { storages } of new Set(carriers.flatMap((carrier) => (carrier ? uplinkOf(carrier) : []))))
+      storages.push(storage.id);
+    if (carriers.includes(undefined) && usedStorages.has(storage.id)) unplaced.push(storage.id);
+  }
+
+  const ports = [...uplinks.values()].flatMap((uplink) => uplink.ports);
+  const shared = ports.find((port, at) => ports.indexOf(port) < at) ?? [...uplinks.keys()][UPLINKS_MAX];
+  if (shared !== undefined)
+    return { unclear: { number: network.interfaces.get(shared)?.line, text: `iface ${shared}` } };
+  return {
+    uplinks: [...uplinks.values()].sort((one, other) => one.name.localeCompare(other.name, 'en')),
+    unplacedStorages: unplaced.length > 0 ? unplaced : undefined,
+    unclear,
+  };
+}
