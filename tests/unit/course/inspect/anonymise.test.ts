@@ -7,13 +7,14 @@ import { clusterOf, corosyncConf } from './support.ts';
 const KEPT = { schedule: '*/15', job: '100-0', key: 'hostpci0', date: '2026-03-02' };
 
 /** A value with every field of the schema, and a planted name in every text. New fields are covered by themselves. */
-function planted({ def, _zod }, path: string[]): unknown {
+function planted(schema, path: string[]): unknown {
+  const { def } = schema;
   const key = path.at(-1);
   if (def.type === 'optional') return planted(def.innerType, path);
   if (def.type === 'array') return [planted(def.element, path)];
   if (def.type === 'enum') return Object.values(def.entries)[0];
   if (def.type === 'boolean') return true;
-  if (def.type === 'number') return _zod.bag.minimum;
+  if (def.type === 'number') return [1, 200].find((number) => schema.safeParse(number).success);
   if (def.type === 'string') return KEPT[key] ?? `planted-${path.join('-')}`;
   if (def.type !== 'object') throw new Error(`No sample for the ${def.type} at ${path.join('.')}.`);
   return Object.fromEntries(
