@@ -68,6 +68,7 @@ const COMMANDS: readonly KnownCommand[] = [
   program('pvecm status', 'quorum', 'never', { formats: 'pvecm|corosync-quorumtool', none: NO_CLUSTER }),
   program('ha-manager status', 'haStatus', 'never'),
   program('ha-manager config', 'haResources', 'always', { formats: 'resources.cfg' }),
+  program('ha-manager groupconfig', 'haRules', 'never', { formats: 'groups.cfg', id: 'groups.cfg' }),
   program('pvesr list', 'replication', 'always', { formats: 'pvesr' }),
   program('pvesr status', 'replicationStatus', 'always'),
   program('qm list', 'guests', 'never', { options: '--full(?: 1)?', id: 'qm list' }),

@@ -169,9 +169,8 @@ export function addGuest(context: Context, guest: PastedGuest): void {
 }
 
 export function addJob(context: Context, job: PastedJob): void {
-  const { jobs, settings } = context.paste;
+  const { jobs } = context.paste;
   const known = jobs.get(job.id) ?? job;
   jobs.set(job.id, known);
-  settings.showsReplication = true;
   merge(context, { subject: `${job.id}:`, line: job.line }, known, job, ['target', 'schedule']);
 }

@@ -1,22 +1,32 @@
 /** Guest configurations: `qm config`, `pct config`, the files themselves, or `grep` over them. */
-import { addGuest, addNote, type Context, parseSize, type Reader, wholeNumber } from './context.ts';
-import type { Line } from './lines.ts';
-import type { PastedGuest } from './paste.ts';
+
+import {
+  addFlaw,
+  addGuest,
+  addNote,
+  type Context,
+  markRead,
+  parseSize,
+  type Reader,
+  wholeNumber,
+} from './context.ts';
+import { isDeviceLike, needsOf } from './guest-devices.ts';
+import { ELLIPSIS, type Line } from './lines.ts';
+import type { GuestNeeds, PastedGuest } from './paste.ts';
 import { STORAGE_TYPE } from './section-config.ts';
+import { printsAllGuests, printsWholeConfigs } from './whole-configs.ts';
 
 const PATH = /(?:nodes\/([\w.-]+)\/)?(qemu-server|lxc)\/(\d{3,9})\.conf/;
 const GREP_PREFIX = /^\S{0,120}\/\d{3,9}\.conf:/;
-const SETTING = /^(?!(?:pool|local|vm|ct|group|(?:node|resource)-affinity):)([a-z][\w.-]*):(?: (.*))?$/;
+const SETTING =
+  /^(?!(?:pool|local|vm|ct|group|vzdump|(?:node|resource)-affinity):)([a-z][\w.-]*)(?::|(?<=^lxc\.\S+) ?=)(?: (.*)|(?<=\d:|rootfs:)(\S.*))?$/;
 /** Keys that can begin a configuration, which is sorted, or an excerpt of one. */
 const FIRST_KEY =
   /^(?:acpi|affinity|agent|arch|args|audio0|balloon|bios|boot|bootdisk|cores|hostname|name): /;
-/** Comments, and lines that the author has left out. */
-const SKIPPED = /^(?:#|[[(]?(?:\.{3}|…))/;
-const DISK_KEY = /^(?:rootfs|(?:scsi|virtio|sata|ide|mp|efidisk|tpmstate)\d+)$/;
-/** A raw LXC mount of a path on the host, except the devices that every host has. */
-const HOST_MOUNT = /^\/(?!dev\/(?:net|fuse|kmsg)\b)/;
+const SETTINGS_MAX = 1000;
 
 type Identity = Pick<PastedGuest, 'id' | 'type' | 'seenOn'>;
+type Setting = readonly [key: string, value: string];
 
 function identityIn(text: string, host: string | undefined): Identity | undefined {
   const [, node, folder, id] = (text.includes('.conf') && PATH.exec(text)) || [];
@@ -25,63 +35,106 @@ function identityIn(text: string, host: string | undefined): Identity | undefine
   return number ? { id: Number(number), type: tool === 'pct' ? 'ct' : 'vm', seenOn: host } : undefined;
 }
 
-function describe(values: ReadonlyMap<string, string>): Partial<PastedGuest> {
-  const disks = [...values]
-    .filter(([key, value]) => DISK_KEY.test(key) && !/media=cdrom|^none\b/.test(value))
-    // The system disk comes first, firmware disks last.
-    .sort(([one], [other]) => rank(one) - rank(other))
-    .map(([, value]) => value);
-  const storages = disks.flatMap((disk) => /^(?:file=|volume=)?([\w.-]+):/.exec(disk)?.[1] ?? []);
-  const bytes = parseSize(/\bsize=(\w+)/.exec(disks[0] ?? '')?.[1]);
-  // An excerpt says nothing about the keys that it leaves out.
-  const absent = values.has('memory') && disks.length > 0 ? false : undefined;
+/** Whether a disk is missing that the other settings imply, as in a text that was cut off. */
+function lacksDisk(values: ReadonlyMap<string, string>, type: Identity['type']): boolean {
+  if (type === 'ct') return !values.has('rootfs');
+  const order = /order=([^,]*)/.exec(values.get('boot') ?? '')?.[1]?.split(';') ?? [];
+  return order.some((key) => /^(?:scsi|virtio|sata)\d/.test(key) && !values.has(key));
+}
+
+/** An excerpt adds to what is known and takes nothing away. */
+function joined(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
+  const join = <T extends { key: string }>(before: T[], after: T[]) =>
+    [...before.filter(({ key }) => !after.some((each) => each.key === key)), ...after].slice(0, SETTINGS_MAX);
   return {
-    name: values.get('name') ?? values.get('hostname'),
-    memoryMib: wholeNumber(values.get('memory')?.replace('current=', '')),
-    diskGib: bytes && Math.ceil(bytes / 2 ** 30),
-    storages: storages.length > 0 ? [...new Set(storages)] : undefined,
-    startsOnBoot: values.has('onboot') ? values.get('onboot') === '1' : absent,
-    isTemplate: values.get('template') === '1' || absent,
-    usesHostDevice: storages.length < disks.length || [...values].some(isHostDevice) || absent,
-    skipsReplication: disks.some((disk) => /,replicate=(?:0|no|off|false)\b/.test(disk)) || absent,
+    disks: join(known.disks, added.disks),
+    files: join(known.files, added.files),
+    ties: join(known.ties, added.ties),
+    bridges: [...new Set([...known.bridges, ...added.bridges])].slice(0, SETTINGS_MAX),
   };
 }
 
-function isHostDevice([key, value]: readonly [string, string]): boolean {
-  return /^(?:(?:hostpci|usb|dev)\d|lxc\.mount\.entry)/.test(key) && !/^(?:host=)?spice\b/.test(value);
+/** `isWhole`: nothing was filtered or left out. */
+export function addGuestConfig(
+  context: Context,
+  identity: Identity & { readonly line: number },
+  settings: readonly Setting[],
+  isWhole: boolean,
+): void {
+  const values = new Map(settings);
+  const { needs, unclear } = needsOf(settings);
+  // Only the key, because `args` can hold a password.
+  for (const text of unclear)
+    addFlaw(context, { kind: 'unclear', guest: identity.id, line: identity.line, text });
+  const isConfigWhole = isWhole && !lacksDisk(values, identity.type);
+  const known = context.paste.guests.get(identity.id)?.needs;
+  const bytes = parseSize(needs.disks[0]?.size);
+  // An excerpt says nothing about the keys that it leaves out.
+  const absent = isConfigWhole ? false : undefined;
+  addGuest(context, {
+    ...identity,
+    name: values.get('name') ?? values.get('hostname'),
+    memoryMib: wholeNumber(values.get('memory')?.replace('current=', '')),
+    diskGib: bytes && Math.ceil(bytes / 2 ** 30),
+    startsOnBoot: values.has('onboot') ? values.get('onboot') === '1' : absent,
+    isTemplate: values.get('template') === '1' || absent,
+    lock: values.get('lock'),
+    needs: known && !isConfigWhole ? joined(known, needs) : needs,
+    isConfigWhole: isConfigWhole || undefined,
+  });
 }
 
-function rank(key: string): number {
-  if (/^(?:efidisk|tpmstate|mp)/.test(key)) return 2;
-  return /^(?:rootfs|[a-z]+0)$/.test(key) ? 0 : 1;
+/** A guest that starts on another node gets its pending changes. */
+function withPending(current: readonly Setting[], pending: readonly Setting[]): Setting[] {
+  const changes = new Map(pending);
+  const deleted = new Set(changes.get('delete')?.replaceAll('!', '').split(/[,; ]/));
+  return [...current.filter(([key]) => !changes.has(key) && !deleted.has(key)), ...pending];
 }
 
-/** The settings before the first snapshot section. */
-function readSettings({ lines }: Context, at: number, prefix: string) {
-  const values = new Map<string, string>();
-  let isInSnapshot = false;
-  let count = 0;
+/** Whether a line that is no setting lies within the configuration. */
+function isInside(text: string, next: Line | undefined): boolean {
+  if (isDeviceLike(text)) return true;
+  const key =
+    next && next.command === undefined && !FIRST_KEY.test(next.text)
+      ? SETTING.exec(next.text)?.[1]
+      : undefined;
+  return key !== undefined && !STORAGE_TYPE.test(key);
+}
+
+/** The settings without those of snapshots. */
+function readSettings({ lines }: Context, at: number, prefix: string, isNamed: boolean) {
+  const [current, pending]: [Setting[], Setting[]] = [[], []];
+  let section: Setting[] | undefined = current;
+  let unclear: Line | undefined;
+  let [count, isCut, hasCores] = [0, false, false];
   for (let line = lines[at]; line?.text.startsWith(prefix); line = lines[at + ++count]) {
     if (prefix === '' && line.command !== undefined) break;
-    const text = line.text.slice(prefix.length);
-    const [, key, value = ''] = SETTING.exec(text) ?? [];
+    const text = line.text.slice(prefix.length).trim();
+    const [, key, spaced, attached] = SETTING.exec(text) ?? [];
     if (STORAGE_TYPE.test(key ?? '')) break;
-    if (/^\[[\w:-]+\]$/.test(text)) isInSnapshot = true;
-    else if (key === undefined ? !SKIPPED.test(text) : !isInSnapshot && key === 'cores' && values.has(key))
-      break;
-    else if (key !== undefined && !isInSnapshot && (key !== 'lxc.mount.entry' || HOST_MOUNT.test(value)))
-      values.set(key, value);
+    if (/^\[[\w:-]+\]$/.test(text))
+      section = /^\[(?:PENDING|pve:pending)\]$/i.test(text) ? pending : undefined;
+    else if (ELLIPSIS.test(text)) isCut ||= section !== undefined;
+    else if (key !== undefined) {
+      if (key === 'cores' && section === current && hasCores) break;
+      hasCores ||= key === 'cores';
+      if (section && section.length < SETTINGS_MAX) section.push([key, spaced ?? attached ?? '']);
+      else isCut ||= section !== undefined;
+    } else if (text !== '' && !text.startsWith('#')) {
+      if (prefix === '' && !(isNamed && isInside(text, lines[at + count + 1]))) break;
+      if (section) unclear ??= line;
+    }
   }
-  return { values, count };
+  isCut ||= ELLIPSIS.test(lines[at + count]?.text ?? '');
+  return { settings: withPending(current, pending), count, isCut, unclear };
 }
 
 /** Without a command or a path, the names of the volumes tell whose configuration it is. */
-function identityOfVolumes(
-  values: ReadonlyMap<string, string>,
-  seenOn: string | undefined,
-): Identity | undefined {
-  const id = /\b(?:vm|subvol)-(\d{3,9})-disk/.exec([...values.values()].join(' '))?.[1];
-  return id ? { id: Number(id), type: values.has('rootfs') ? 'ct' : 'vm', seenOn } : undefined;
+function identityOfVolumes(settings: readonly Setting[], seenOn: string | undefined): Identity | undefined {
+  const id = /\b(?:vm|subvol)-(\d{3,9})-disk/.exec(settings.join(' '))?.[1];
+  return id
+    ? { id: Number(id), type: settings.some(([key]) => key === 'rootfs') ? 'ct' : 'vm', seenOn }
+    : undefined;
 }
 
 function namedIdentity({ lines, command, host }: Context, prefix: string, at: number): Identity | undefined {
@@ -93,13 +146,22 @@ export const readGuestConfig: Reader = (context, { text, number: line }: Line, a
   const prefix = GREP_PREFIX.exec(text)?.[0] ?? '';
   const named = namedIdentity(context, prefix, at);
   if (!named && !FIRST_KEY.test(text)) return undefined;
-  const { values, count } = readSettings(context, at, prefix);
+  const { settings, count, isCut, unclear } = readSettings(context, at, prefix, named !== undefined);
   if (count === 0) return undefined;
-  const identity = named ?? identityOfVolumes(values, context.host);
-  if (!identity || values.size === 0) {
-    if (values.has('memory')) addNote(context.paste, { code: 'noGuestId', line });
+  const identity = named ?? identityOfVolumes(settings, context.host);
+  if (!identity || settings.length === 0) {
+    if (settings.some(([key]) => key === 'memory')) addNote(context.paste, { code: 'noGuestId', line });
     return { count };
   }
-  addGuest(context, { line, ...identity, ...describe(values) });
+  if (unclear) {
+    const [word] = unclear.text.slice(prefix.length).split(' ');
+    addFlaw(context, { kind: 'unclear', guest: identity.id, line: unclear.number, text: word });
+  }
+  const isWhole = named !== undefined && !isCut && printsWholeConfigs(context.command);
+  if (prefix !== '' && printsAllGuests(context.command)) {
+    markRead(context, 'guests', '*');
+    if (isCut) addFlaw(context, { kind: 'cutOff', topic: 'guests', host: '*', line });
+  }
+  addGuestConfig(context, { line, ...identity }, settings, isWhole);
   return { format: identity.type === 'ct' ? 'pct config' : 'qm config', count };
 };

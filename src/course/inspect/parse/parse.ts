@@ -1,12 +1,17 @@
 /** Reads any mix of the supported outputs. Formats are recognised by their content, so prompts are optional. */
+
+import { readBackupCron } from './backup-jobs.ts';
 import { readCephJson } from './ceph-json.ts';
 import { readCephHealth, readCephStatus } from './ceph-status.ts';
 import { readCephConf, readOsdStatus, readOsdTree, readPoolDetail, readPoolTable } from './ceph-tables.ts';
 import type { Context, Reader } from './context.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { readGuestConfig } from './guest-config.ts';
+import { readDatacenterConfig } from './ha-config.ts';
+import { readHaStatus } from './ha-status.ts';
 import { readHosts, readInterfaces } from './interfaces.ts';
 import { type Line, splitLines } from './lines.ts';
+import { noteClock } from './local-time.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
 import { pairNodes } from './pair-nodes.ts';
 import { type Format, LIMITS, LimitError, type Paste, type Refusal } from './paste.ts';
@@ -20,7 +25,7 @@ import {
   followOutput,
   openSection,
 } from './sections.ts';
-import { readGuestList, readHaStatus, readReplicationStatus } from './status-rows.ts';
+import { readGuestList, readReplicationStatus, readStorageStatus } from './status-rows.ts';
 import { readZpoolList, readZpoolStatus } from './zpool.ts';
 
 export type ParseResult =
@@ -48,6 +53,9 @@ const READERS: readonly Reader[] = [
   readGuestList,
   readQuorumStatus,
   readSectionConfig,
+  readStorageStatus,
+  readBackupCron,
+  readDatacenterConfig,
 ];
 const EXCERPT_LENGTH = 60;
 
@@ -57,9 +65,6 @@ function followCommand(context: Context, { command = '', host }: Line, next: Lin
   const reported = command === 'hostname' ? /^([\w-]+)[\w.-]*$/.exec(next?.text ?? '')?.[1] : undefined;
   context.host =
     /^ssh (?:-[tTqn] )*(?:root@)?([a-z][\w-]*)/i.exec(command)?.[1] ?? reported ?? host ?? context.host;
-  // Empty output says that there are no jobs.
-  if (/^(?:cat \S*replication\.cfg|pvesr list)$/.test(command))
-    context.paste.settings.showsReplication = true;
 }
 
 /** Adds lines to the list of what was read or ignored. Neighbours of one kind become one range. */
@@ -92,6 +97,7 @@ function readAt(context: Context, line: Line, at: number): number {
     if (format) followOutput(context, format);
     else for (const each of lines) followIgnored(context, each);
     if (format === 'ha-manager status') for (const { text } of lines) noteDate(context, text);
+    noteClock(context, format, lines);
     record(context, at, count, format);
     return count;
   }
@@ -120,6 +126,11 @@ function parseLines(lines: readonly Line[]): ParseResult {
     jobs: new Map(),
     groups: new Map(),
     rules: new Map(),
+    affinities: new Map(),
+    backupJobs: [],
+    storageStates: new Map(),
+    clocks: [],
+    shownCommands: new Set(),
     read: [],
     ignored: [],
     notes: [],

@@ -1,5 +1,6 @@
 /** What pasted output says, before anything is assumed. All strings are untrusted. */
 
+import type { Node, Tie } from '../inventory.ts';
 import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
 import type { PastedNetwork } from './interfaces.ts';
@@ -18,6 +19,10 @@ export const FORMATS = [
   'resources.cfg',
   'groups.cfg',
   'rules.cfg',
+  'datacenter.cfg',
+  'jobs.cfg',
+  'vzdump.cron',
+  'pvesm status',
   'qm list',
   'pct list',
   'qm config',
@@ -67,6 +72,7 @@ export interface PastedNode {
   isMember?: boolean;
   /** `ha-manager status` shows an old timestamp for it, or `pvecm nodes` of Proxmox VE 3 an `X`. */
   isDead?: boolean;
+  lrm?: Node['lrm'];
 }
 
 /** What a machine says about itself. It need not be a node. */
@@ -108,9 +114,23 @@ export interface PastedStorage {
   pool?: string;
   nodes?: string[];
   isShared: boolean;
-  /** An RBD storage names its monitors only if Ceph runs outside the cluster. */
-  hasMonitors: boolean;
+  isDisabled?: boolean;
+  monitors?: string[];
+  /** Its server or portal. */
+  server?: string;
+  /** The iSCSI storage below a shared LVM. */
+  base?: string;
   holdsGuests: boolean;
+}
+
+/** From a guest's configuration. */
+export interface GuestNeeds {
+  /** The system disk comes first. */
+  disks: { key: string; value: string; storage: string; skipsReplication: boolean; size?: string }[];
+  /** ISO images and snippets, which are ties unless their storage is shared. */
+  files: (Tie & { storage: string })[];
+  ties: Tie[];
+  bridges: string[];
 }
 
 export interface PastedGuest {
@@ -124,17 +144,31 @@ export interface PastedGuest {
   seenOn?: string;
   /** Present for an HA resource. */
   haState?: string;
+  /** The state that `resources.cfg` asks for. */
+  haRequest?: string;
   haGroup?: string;
+  /** Empty if it is in none. */
+  resourcePool?: string;
   isRunning?: boolean;
   isTemplate?: boolean;
   startsOnBoot?: boolean;
   memoryMib?: number;
   diskGib?: number;
-  storages?: string[];
-  /** Has a passed-through device or a bind mount. */
-  usesHostDevice?: boolean;
-  /** Has a disk with `replicate=0`. */
-  skipsReplication?: boolean;
+  lock?: string;
+  needs?: GuestNeeds;
+  /** Nothing of its configuration was filtered or left out. */
+  isConfigWhole?: boolean;
+}
+
+/** A row of `pvesr status`. Times are seconds on the node's wall clock. */
+export interface PastedSync {
+  readonly line: number;
+  readonly host?: string;
+  /** Absent if the job has never succeeded. */
+  readonly lastS?: number;
+  readonly nextS?: number;
+  readonly durationS?: number;
+  readonly isFailing: boolean;
 }
 
 export interface PastedJob {
@@ -146,11 +180,27 @@ export interface PastedJob {
   /** Seen in `replication.cfg`, where a missing schedule means the default. */
   isConfigured?: boolean;
   isDisabled?: boolean;
-  isFailing?: boolean;
+  /** Marked for removal. */
+  isRemoved?: boolean;
+  sync?: PastedSync;
+}
+
+/** An enabled backup job. */
+export interface PastedBackupJob {
+  readonly line: number;
+  readonly storage: string;
+  readonly node?: string;
+  readonly pool?: string;
+  readonly ids?: readonly number[];
+  readonly isAll: boolean;
+  readonly excluded: readonly number[];
 }
 
 /** An HA group or a node affinity rule. */
 export interface PastedRule {
+  id: string;
+  /** Its nodes are the ones to avoid. */
+  isNegative?: boolean;
   /** `node` or `node:priority`. */
   nodes: string[];
   isStrict: boolean;
@@ -177,10 +227,12 @@ export interface PastedSettings {
   twoNode?: boolean;
   autoTieBreaker?: boolean;
   master?: string;
-  /** The text lists the HA resources, even if there are none. */
-  showsHa?: boolean;
-  showsReplication?: boolean;
-  hasResourceAffinity?: boolean;
+  /** `gone`: there is no master line, or it is idle or old. */
+  masterState?: 'active' | 'gone' | 'unknown';
+  fencing?: 'armed' | 'disarmed' | 'unknown';
+  scheduler?: string;
+  /** Also disabled ones. */
+  hasRules?: boolean;
 }
 
 export type NoteCode =
@@ -247,6 +299,18 @@ export interface Paste {
   /** By host name, in lower case. */
   hostAddresses?: Map<string, string>;
   ceph?: PastedCeph;
+  /** Resource affinity rules, by name. */
+  readonly affinities: Map<string, { readonly isApart: boolean; readonly guests: readonly number[] }>;
+  readonly backupJobs: PastedBackupJob[];
+  /** From `pvesm status`. */
+  readonly storageStates: Map<
+    string,
+    { readonly type: string; readonly inactiveOn: Set<string | undefined> }
+  >;
+  /** What time it was, in seconds on a node's wall clock. */
+  readonly clocks: { readonly line: number; readonly host?: string; readonly seconds: number }[];
+  /** The ids of the known commands whose output is complete. */
+  readonly shownCommands: Set<string>;
   readonly read: (LineRange & { format: Format })[];
   readonly ignored: (LineRange & { readonly text: string })[];
   readonly notes: Note[];

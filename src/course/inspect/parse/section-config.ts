@@ -1,7 +1,10 @@
-/** Files of `type: id` sections: storages, replication jobs, and HA resources, groups and rules. */
-import { addGuest, addJob, type Context, type Reader } from './context.ts';
+/** Files of `type: id` sections: storages, replication jobs, backup jobs, and HA resources, groups and rules. */
+import { addBackupJob } from './backup-jobs.ts';
+import { addJob, type Context, type Reader } from './context.ts';
+import { addGroup, addResource, addRule } from './ha-config.ts';
 import type { Line } from './lines.ts';
 import type { Format } from './paste.ts';
+import { isSet, listOf, type Section } from './section.ts';
 
 export const STORAGE_TYPE =
   /^(?:dir|lvm|lvmthin|zfspool|zfs|btrfs|nfs|cifs|pbs|rbd|cephfs|glusterfs|iscsi|iscsidirect|drbd|sheepdog|esxi)$/;
@@ -9,23 +12,7 @@ const HEAD = /^([a-z][a-z\d_-]*): ?([\w.-]+)(?: #.*)?$/;
 const PROPERTY = /^([a-z][\w-]*)(?: #.*| (.*?)(?: #.*)?)?$/;
 /** Recognised even when the indentation is lost. */
 const KNOWN_KEY =
-  /^(?:path|content|pool|nodes|shared|disable|sparse|mountpoint|blocksize|thinpool|vgname|base|server|export|share|options|portal|target|datastore|fingerprint|username|domain|namespace|encryption-key|maxfiles|prune-backups|is_mountpoint|mkdir|krbd|monhost|fs-name|preallocation|saferemove|comment|rate|schedule|source|remove_job|state|group|max_restart|max_relocate|failback|nofailback|restricted|resources|strict|affinity)$/;
-
-interface Section {
-  readonly line: number;
-  readonly type: string;
-  readonly id: string;
-  readonly values: ReadonlyMap<string, string>;
-}
-
-function listOf(text: string | undefined): string[] | undefined {
-  return text?.split(/[,; ]+/).filter(Boolean);
-}
-
-/** A key without a value is true. */
-function isSet({ values }: Section, key: string): boolean {
-  return /^(?:|1|yes|on|true)$/.test(values.get(key) ?? '0');
-}
+  /^(?:path|content|pool|nodes|shared|disable|sparse|mountpoint|blocksize|thinpool|vgname|base|server|export|share|options|portal|target|datastore|fingerprint|username|domain|namespace|encryption-key|maxfiles|prune-backups|is_mountpoint|mkdir|krbd|monhost|fs-name|preallocation|saferemove|comment|rate|schedule|source|remove_job|state|group|max_restart|max_relocate|failback|nofailback|restricted|resources|strict|affinity|enabled|all|exclude|vmid|node|storage|mode|compress|mailto|mailnotification|notes-template|notification-mode|repeat-missed|fleecing|bwlimit)$/;
 
 function addStorage({ paste }: Context, section: Section): Format {
   const { line, id, type, values } = section;
@@ -33,10 +20,13 @@ function addStorage({ paste }: Context, section: Section): Format {
     line,
     id,
     type,
-    pool: values.get('pool')?.split('/')[0],
+    pool: values.has('fs-name') ? `${values.get('fs-name')}_data` : values.get('pool')?.split('/')[0],
     nodes: listOf(values.get('nodes')),
     isShared: isSet(section, 'shared'),
-    hasMonitors: values.has('monhost'),
+    isDisabled: isSet(section, 'disable'),
+    monitors: listOf(values.get('monhost')),
+    server: values.get('server') ?? values.get('portal'),
+    base: values.get('base')?.split(':')[0],
     holdsGuests:
       !isSet(section, 'disable') &&
       /images|rootdir/.test(values.get('content') ?? (type === 'zfspool' ? 'images' : '')),
@@ -44,17 +34,7 @@ function addStorage({ paste }: Context, section: Section): Format {
   return 'storage.cfg';
 }
 
-function addRule({ paste }: Context, section: Section): Format {
-  if (isSet(section, 'disable')) return 'rules.cfg';
-  const nodes = listOf(section.values.get('nodes'));
-  if (nodes === undefined) paste.settings.hasResourceAffinity = true;
-  else
-    for (const resource of listOf(section.values.get('resources')) ?? [])
-      paste.rules.set(Number(resource.split(':').at(-1)), { nodes, isStrict: isSet(section, 'strict') });
-  return 'rules.cfg';
-}
-
-function addSection(context: Context, section: Section): Format | undefined {
+export function addSection(context: Context, section: Section): Format | undefined {
   const { line, type, id, values } = section;
   const [target, nodes] = [values.get('target'), listOf(values.get('nodes'))];
   if (type === 'local' && /^\d+-\d+$/.test(id) && target) {
@@ -67,24 +47,14 @@ function addSection(context: Context, section: Section): Format | undefined {
       schedule,
       isConfigured: true,
       isDisabled: isSet(section, 'disable'),
+      isRemoved: values.has('remove_job'),
     });
     return 'replication.cfg';
   }
-  if ((type === 'vm' || type === 'ct') && /^\d{3,9}$/.test(id)) {
-    addGuest(context, {
-      line,
-      id: Number(id),
-      type,
-      haState: values.get('state') ?? 'started',
-      haGroup: values.get('group'),
-    });
-    context.paste.settings.showsHa = true;
-    return 'resources.cfg';
-  }
-  if (type === 'group' && nodes) {
-    context.paste.groups.set(id, { nodes, isStrict: isSet(section, 'restricted') });
-    return 'groups.cfg';
-  }
+  if ((type === 'vm' || type === 'ct') && /^\d{3,9}$/.test(id)) return addResource(context, section, type);
+  if (type === 'group' && nodes) return addGroup(context, section, nodes);
+  if (type === 'vzdump' && values.size > 0) return addBackupJob(context, section);
+  if (type === 'realm-sync') return 'jobs.cfg';
   if (type === 'node-affinity' || type === 'resource-affinity') return addRule(context, section);
   const isStorage = STORAGE_TYPE.test(type) ? /^[a-z]/i.test(id) : values.has('content');
   return isStorage ? addStorage(context, section) : undefined;

@@ -20,6 +20,7 @@ function sourceOf(id: string, topic: Topic | undefined, host: string | undefined
 /** Notes that a command's output is complete and was understood. */
 function markShown(context: Context, id: string, topic: Topic, line: number): void {
   context.shown.set(sourceOf(id, topic, context.host), line);
+  context.paste.shownCommands.add(id);
   // Neither list shows all guests of a node.
   if (topic === 'guests' && ['qm', 'pct'].every((tool) => isShown(context, `${tool} list`, topic)))
     markRead(context, topic);
@@ -108,19 +109,12 @@ export function followMarker(context: Context, line: Line, at: number): void {
   if (marker === 'start' || marker === 'end') context.isCollecting = marker === 'start';
 }
 
-/** Rules replaced groups in Proxmox VE 9, so the version says which of the two files has to be shown. */
-function showsHaRules(context: Context): boolean {
-  const isOld = [...context.paste.hosts.values()].some(({ version = 9 }) => version < 9);
-  return isShown(context, isOld ? 'groups.cfg' : 'rules.cfg', 'haRules');
-}
-
 /** Ends the last section, and drops the flaws that a later output has mended. */
 export function finishSections(context: Context): void {
   const { paste, lines, shown } = context;
   const last = lines.at(-1);
   if (last && context.isCollecting) addCut(context, last, 'cutOff');
   closeSection(context);
-  if (showsHaRules(context)) markRead(context, 'haRules');
   paste.flaws = paste.flaws.filter(({ kind, source, topic, host, line, guest }) => {
     const id = kind === 'unreachable' ? 'pools' : (source ?? topic);
     return id === undefined || guest !== undefined || (shown.get(sourceOf(id, topic, host)) ?? 0) <= line;

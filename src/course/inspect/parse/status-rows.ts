@@ -1,46 +1,64 @@
-/** Outputs whose rows stand for themselves: `ha-manager status`, `pvesr status`, `qm list` and `pct list`. */
-import { addGuest, addJob, addNode, addNote, addSettings, type Reader } from './context.ts';
+/** Outputs whose rows stand for themselves: `pvesr status`, `pvesm status`, `qm list` and `pct list`. */
+import { addFlaw, addGuest, addJob, type Reader } from './context.ts';
+import { localSeconds } from './local-time.ts';
+import { LIMITS } from './paste.ts';
 
-export const readHaStatus: Reader = (context, { text, number: line }) => {
-  const { settings } = context.paste;
-  const [, role, name] = /^(master|lrm) (\S+) \(/.exec(text) ?? [];
-  const [, type, id, node, haState] = /^service (vm|ct):(\d{1,9}) \(([^\s,]+), ?([\w ]+)/.exec(text) ?? [];
-  if (role === 'lrm') {
-    addNode(context, { line, name, isDead: text.includes('dead?') || undefined });
-    if (text.includes('(maintenance'))
-      addNote(context.paste, { code: 'maintenance', line, values: { node: name ?? '' } });
-  } else if (role === 'master') settings.master = name;
-  else if (type === 'vm' || type === 'ct')
-    addGuest(context, { line, id: Number(id), type, node: node === '---' ? undefined : node, haState });
-  else if (/^quorum (?:OK|No quorum)/.test(text))
-    addSettings(context, line, { quorate: text.startsWith('quorum OK') });
-  else if (!/^fencing \w+ \(/.test(text)) return undefined;
-  settings.showsHa = true;
-  return { format: 'ha-manager status', count: 1 };
-};
+const JOB_ROW = /^(\d{3,9}-\d{1,9}) (?:(Yes|No) )?local\/(\S+)(?: (.*))?$/;
+/** LastSync, NextSync, Duration, FailCount and State. */
+const SYNC_COLUMNS = /^(-|\d{4}-\d\d-\d\d_[\d:]{8}) (\S+) (-|[\d.,]+) (\d+)(?: (.*))?$/;
+/** Schedule, Rate and Enabled of `pvesr list`. */
+const LIST_COLUMNS = /^(.+) \S+ (yes|no)$/i;
 
 export const readReplicationStatus: Reader = (context, { text, number: line }) => {
   const read = { format: 'pvesr status', count: 1 } as const;
   if (/^JobID (?:Enabled|Target) /.test(text)) return read;
-  const [, id, enabled, target, rest = ''] =
-    /^(\d{3,9}-\d{1,9}) (?:(Yes|No) )?local\/(\S+)(?: (.*))?$/.exec(text) ?? [];
+  const [, id, enabled, target, rest = ''] = JOB_ROW.exec(text) ?? [];
   if (id === undefined || target === undefined) return undefined;
-  if (enabled) {
-    const [lastSync, , , failCount] = rest.split(' ');
-    const isFailing = Number(failCount) > 0 || lastSync === '-';
-    addJob(context, { line, id, target, source: context.host, isDisabled: enabled === 'No', isFailing });
-  } else {
-    // `pvesr list`: schedule, rate, enabled.
-    const [, schedule, listed] = /^(.+) \S+ (yes|no)$/i.exec(rest) ?? [];
+  const { host } = context;
+  const [, last, next = '', duration = '', failCount, state = 'OK'] = SYNC_COLUMNS.exec(rest) ?? [];
+  if (enabled === undefined && last === undefined) {
+    const [, schedule, listed] = LIST_COLUMNS.exec(rest) ?? [];
     addJob(context, { line, id, target, schedule, isDisabled: listed?.toLowerCase() === 'no' });
+    return read;
   }
+  const sync = {
+    line,
+    host,
+    lastS: localSeconds(last ?? ''),
+    nextS: localSeconds(next),
+    durationS: Number.parseFloat(duration) || 0,
+    isFailing: Number(failCount) > 0 || !/^(?:OK|SYNCING)\b/.test(state),
+  };
+  const isDisabled = enabled === undefined ? undefined : enabled === 'No';
+  addJob(context, {
+    line,
+    id,
+    target,
+    source: host,
+    isDisabled,
+    sync: last === undefined ? undefined : sync,
+  });
+  if (last === undefined) addFlaw(context, { kind: 'unclear', topic: 'replicationStatus', line, text });
+  return read;
+};
+
+export const readStorageStatus: Reader = ({ paste: { storageStates }, host }, { text }) => {
+  const read = { format: 'pvesm status', count: 1 } as const;
+  if (text.startsWith('Name Type Status Total')) return read;
+  const [, id, type = '', status] =
+    /^([a-z][\w.-]*) ([a-z][\w-]*) (active|inactive|disabled) \d+ \d+ \d+ /i.exec(text) ?? [];
+  if (id === undefined || storageStates.size > LIMITS.guests) return undefined;
+  const state = storageStates.get(id) ?? { type, inactiveOn: new Set() };
+  storageStates.set(id, state);
+  if (status === 'inactive') state.inactiveOn.add(host);
+  else state.inactiveOn.delete(host);
   return read;
 };
 
 const VM_ROW =
-  /^(\d{3,9}) (\S+(?: \S+){0,3}?) (running|stopped|paused|suspended|prelaunch|unknown) (\d+)(?: (\d+)[.,]\d+)?/;
+  /^(\d{3,9}) (\S+(?: \S+){0,3}?) (running|stopped|paused|suspended|prelaunch|io-error|internal-error|unknown) (\d+)(?: (\d+)[.,]\d+)?/;
 const CONTAINER_ROW =
-  /^(\d{3,9}) (running|stopped|unknown)(?: (?:backup|create|destroyed|disk|fstrim|migrate|mounted|rollback|snapshot|snapshot-delete)(?= ))?(?: (\S+))?/;
+  /^(\d{3,9}) (running|stopped|unknown)(?: (backup|create|destroyed|disk|fstrim|migrate|mounted|rollback|snapshot|snapshot-delete)(?= ))?(?: (\S+))?/;
 
 export const readGuestList: Reader = (context, { text, number: line }) => {
   if (text.startsWith('VMID NAME STATUS')) return { format: 'qm list', count: 1 };
@@ -60,12 +78,13 @@ export const readGuestList: Reader = (context, { text, number: line }) => {
     });
     return { format: 'qm list', count: 1 };
   }
-  const [, id, status, name] = CONTAINER_ROW.exec(text) ?? [];
+  const [, id, status, lock, name] = CONTAINER_ROW.exec(text) ?? [];
   if (id === undefined) return undefined;
   addGuest(context, {
     line,
     id: Number(id),
     type: 'ct',
+    lock,
     name,
     isRunning: status !== 'stopped',
     seenOn: context.host,

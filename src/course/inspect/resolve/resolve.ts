@@ -6,6 +6,7 @@ import { resolveCeph } from './ceph.ts';
 import { conforming } from './conform.ts';
 import { withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
+import { resolveHa } from './ha.ts';
 import { clamp, renamedIn, renamer, safeName } from './names.ts';
 import { addNetworks, hasBonds } from './network.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
@@ -28,9 +29,10 @@ function inventoryOf(paste: Paste): Inventory {
   const nodes = resolveNodes(paste);
   const renamePool = renamer('pool', paste);
   const pools = resolvePools(paste, nodes, renamePool);
-  const { used, storagesOf } = storageResolver(paste, nodes.list.length, pools, renamePool);
-  const guests = resolveGuests(paste, nodes, storagesOf);
-  const storages = [...used.values()];
+  const resolver = storageResolver(paste, nodes, pools, renamePool);
+  const guests = resolveGuests(paste, nodes, resolver);
+  const storages = resolver.list();
+  const ha = resolveHa(paste, nodes, guests);
   const qdevice = hasQdevice(paste);
   const isQdeviceSilent = qdevice ? settings.isQdeviceSilent : undefined;
   const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);
@@ -49,9 +51,9 @@ function inventoryOf(paste: Paste): Inventory {
     tokenCoefficientMs: tokenCoefficientMs && clamp(tokenCoefficientMs, 0, 5000),
     twoNode: settings.twoNode,
     autoTieBreaker: settings.autoTieBreaker,
-    master: nodes.find(settings.master),
     hasBonds: hasBonds(paste),
     ceph: resolveCeph(paste, nodes),
+    ...ha,
     missingVotes: missingVotes > 0 ? clamp(missingVotes, 1, 100_000) : undefined,
     lacksQuorum: settings.quorate === false || undefined,
     pools: withNeededPools(pools, storages, guests),

@@ -1,63 +1,131 @@
-/** Which storages a guest is on, and which of them the simulator can model. */
+/** The storages that matter to guests, and how each of them can fail. */
 import type { Pool, Storage } from '../inventory.ts';
-import { LIMITS, type Paste, type PastedGuest, type PastedStorage } from '../parse/paste.ts';
+import { LIMITS, type Paste, type PastedStorage } from '../parse/paste.ts';
 import { renamer, safeName } from './names.ts';
+import type { Nodes } from './nodes.ts';
+
+type Known = Partial<PastedStorage>;
 
 /** What the installer creates, for pastes without `storage.cfg`. */
-const INSTALLED: ReadonlyMap<string, Partial<PastedStorage>> = new Map([
+const INSTALLED: ReadonlyMap<string, Known> = new Map([
   ['local', { type: 'dir' }],
   ['local-lvm', { type: 'lvmthin' }],
   ['local-btrfs', { type: 'btrfs' }],
   ['local-zfs', { type: 'zfspool', pool: 'rpool' }],
 ]);
+/** Types that say by themselves whether a storage is shared, so that `pvesm status` is enough. */
+const PLAIN_TYPE = /^(?:zfspool|lvmthin|nfs|cifs|iscsi|iscsidirect|zfs|pbs)$/;
+const SERVER_TYPE = /^(?:nfs|cifs|glusterfs|iscsi|iscsidirect|zfs|pbs)$/;
+/** These keep their copies on the nodes, by rules that the text does not show. */
+const DISTRIBUTED_TYPE = /^(?:drbd|linstor|sheepdog|moosefs|vitastor|storpool)$/;
+const LOCAL_TYPE = /^(?:dir|lvm|lvmthin|btrfs)$/;
+const CEPH_TYPE = /^(?:rbd|cephfs)$/;
 
-function kindOf(
-  { type = '', isShared, hasMonitors }: Partial<PastedStorage>,
-  nodeCount: number,
-): Storage['kind'] {
+/** A Ceph storage names its monitors if they are outside the cluster. Old versions always did. */
+function isOwnCeph({ type = '', monitors = [] }: Known, nodes: Nodes): boolean {
+  const isNode = (monitor: string) => {
+    const host = monitor.replace(/^\[(.*)\].*$|^([^:]*):\d+$/, '$1$2');
+    return nodes.list.some(({ name, addresses }) => name === host || addresses.includes(host));
+  };
+  return CEPH_TYPE.test(type) && monitors.every(isNode);
+}
+
+function kindOf(storage: Known, nodes: Nodes): Storage['kind'] {
+  const { type = '', isShared } = storage;
   if (type === 'zfspool') return 'zfs';
-  // Fewer than three nodes can only be clients of an external Ceph cluster.
-  if (type === 'rbd' && nodeCount >= 3 && !hasMonitors) return 'ceph';
-  return /^(?:dir|lvm|lvmthin|btrfs)$/.test(type) && !isShared ? 'local' : 'external';
+  // The simulator's Ceph needs three nodes.
+  if (isOwnCeph(storage, nodes) && nodes.list.length >= 3) return 'ceph';
+  return LOCAL_TYPE.test(type) && !isShared ? 'local' : 'external';
+}
+
+/** Whether its kind really describes how it fails. */
+function isUnderstood(storage: Known, nodes: Nodes): boolean {
+  const { type = '', isShared = false } = storage;
+  if (kindOf(storage, nodes) !== 'external') return true;
+  if (CEPH_TYPE.test(type)) return !isOwnCeph(storage, nodes);
+  return SERVER_TYPE.test(type) || (isShared && !DISTRIBUTED_TYPE.test(type));
+}
+
+function serverOf({ storages }: Paste, { server, base, monitors }: Known): string | undefined {
+  const text = server ?? storages.get(base ?? '')?.server ?? monitors?.toSorted()[0];
+  const host = text?.replace(/^\[(.*)\].*$|^([^:]*):\d+$/, '$1$2');
+  return host !== undefined && /^[\w.:%-]{1,100}$/.test(host) ? host : undefined;
+}
+
+export interface Storages {
+  readonly list: () => Storage[];
+  /** Lists a storage, unless the text does not show what it is. `isZfs`: only ZFS can be replicated. */
+  use(pastedId: string, line: number, isZfs?: boolean): Storage | undefined;
+  /** The name in the inventory, also of a storage that is not listed. */
+  nameOf(pastedId: string, line: number): string;
+  /** For a guest whose disks the text does not show. */
+  implied(isReplicated: boolean): string[];
+  isUnderstood(pastedId: string): boolean;
 }
 
 export function storageResolver(
   paste: Paste,
-  nodeCount: number,
+  nodes: Nodes,
   pools: readonly Pool[],
   renamePool: (name: string, line: number) => string,
-) {
+): Storages {
   const used = new Map<string, Storage>();
   const rename = renamer('storage', paste);
   const candidates = [...paste.storages.values()].filter(({ holdsGuests }) => holdsGuests);
   const zfs = candidates.filter(({ type }) => type === 'zfspool');
   const dataPool = (pools.find(({ isRoot }) => !isRoot) ?? pools[0])?.name ?? 'tank';
   const replicated = (zfs.find(({ pool }) => pool !== 'rpool') ?? zfs[0])?.id ?? dataPool;
+  const nodeNames = (names: Iterable<string | undefined>) => [
+    ...new Set([...names].flatMap((name) => nodes.find(name) ?? [])),
+  ];
 
-  const use = (pastedId: string, line: number, isReplicated: boolean): string[] => {
-    const guess =
-      isReplicated || pools.some(({ name }) => name === pastedId)
-        ? { type: 'zfspool', pool: pastedId }
-        : undefined;
-    const pasted = paste.storages.get(pastedId) ?? INSTALLED.get(pastedId) ?? guess;
-    if (!pasted || used.size >= LIMITS.guests) return [];
-    const [id, kind] = [rename(pastedId, line), kindOf(pasted, nodeCount)];
-    const pool = kind === 'zfs' ? renamePool(pasted.pool ?? pastedId, line) : undefined;
-    used.set(id, { id, kind, type: safeName('storage', pasted.type ?? ''), pool });
-    return [id];
+  const guess = (id: string, isZfs: boolean): Known | undefined => {
+    const type = paste.storageStates.get(id)?.type;
+    if (type !== undefined && type !== 'zfspool') return PLAIN_TYPE.test(type) ? { type } : INSTALLED.get(id);
+    const onOwnPool = { type: 'zfspool', pool: id };
+    if (pools.some(({ name }) => name === id)) return onOwnPool;
+    return INSTALLED.get(id) ?? (isZfs || type ? onOwnPool : undefined);
+  };
+
+  const poolOf = ({ type, pool }: Known, kind: Storage['kind'], id: string, line: number) => {
+    if (kind === 'zfs') return renamePool(pool ?? id, line);
+    if (kind !== 'ceph') return undefined;
+    return safeName('storage', pool ?? (type === 'rbd' ? 'rbd' : 'cephfs_data'));
+  };
+
+  const use: Storages['use'] = (pastedId, line, isZfs = false) => {
+    if (used.has(pastedId)) return used.get(pastedId);
+    const pasted = paste.storages.get(pastedId) ?? guess(pastedId, isZfs);
+    if (!pasted || used.size >= LIMITS.guests) return undefined;
+    const kind = kindOf(pasted, nodes);
+    const inactiveOn = nodeNames(paste.storageStates.get(pastedId)?.inactiveOn ?? []);
+    const storage = {
+      id: rename(pastedId, line),
+      kind,
+      type: safeName('storage', pasted.type ?? ''),
+      pool: poolOf(pasted, kind, pastedId, line),
+      nodes: pasted.nodes && nodeNames(pasted.nodes),
+      server: kind === 'external' ? serverOf(paste, pasted) : undefined,
+      isDisabled: pasted.isDisabled || undefined,
+      inactiveOn: inactiveOn.length > 0 ? inactiveOn : undefined,
+    };
+    used.set(pastedId, storage);
+    return storage;
   };
 
   return {
-    used,
-    storagesOf({ storages, line }: PastedGuest, isReplicated: boolean): string[] {
-      // Only ZFS can be replicated.
-      const implied = isReplicated
-        ? [replicated]
-        : candidates.length === 1
-          ? candidates.map(({ id }) => id)
-          : [];
-      const found = (storages ?? implied).slice(0, 16).map((id) => use(id, line, isReplicated));
-      return found.some((ids) => ids.length === 0) ? [] : found.flat();
+    use,
+    nameOf: rename,
+    list() {
+      for (const { id, line } of candidates) use(id, line);
+      for (const { storage, line } of paste.backupJobs) use(storage, line);
+      return [...used.values()];
+    },
+    implied: (isReplicated) =>
+      isReplicated ? [replicated] : candidates.length === 1 ? candidates.map(({ id }) => id) : [],
+    isUnderstood(pastedId) {
+      const pasted = paste.storages.get(pastedId);
+      return !pasted || isUnderstood(pasted, nodes);
     },
   };
 }

@@ -1,8 +1,8 @@
 /** Which guests are simulated, and on which storage. */
 import type { Cluster, Guest, Storage } from '../inventory.ts';
-import { DEFAULT_SCHEDULE } from '../resolve/guests.ts';
 import { uniqueName } from '../resolve/names.ts';
 import { withNeededPools } from '../resolve/pools.ts';
+import { DEFAULT_SCHEDULE } from '../resolve/replicas.ts';
 
 /** Beyond this, a guest stands in for others that are set up like it. */
 export const SIMULATED_GUESTS_MAX = 60;

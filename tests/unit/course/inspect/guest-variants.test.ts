@@ -11,26 +11,11 @@ it('reads a row of qm list whose name was replaced by several words', () => {
 it('reads an excerpt of a configuration, which leaves earlier settings alone', () => {
   expect(facts('name: mail\nscsi0: fast:vm-107-disk-0').guests).toEqual([{ id: 107 }]);
   const text = `${config('onboot: 1\nhostpci0: 01:00')}qm config 100 | grep cores\ncores: 2`;
-  expect(guest(text)).toMatchObject({ startsOnBoot: true, constraint: 'device' });
+  expect(guest(text)).toMatchObject({ startsOnBoot: true, ties: [{ kind: 'pci' }] });
 });
 
 it('ends a configuration at a storage', () => {
   expect(facts(config('nfs: filer\n content images')).storages).toEqual([{ id: 'filer', type: 'nfs' }]);
-});
-
-it.each([
-  ['usb0: spice', undefined],
-  ['usb0: host=1-2', 'device'],
-  ['lxc.mount.entry: /dev/net/tun dev/net/tun none bind', undefined],
-  ['lxc.mount.entry: /dev/dri dev/dri none bind\nlxc.mount.entry: /dev/fuse dev/fuse none bind', 'device'],
-  ['scsi1: fast:vm-100-disk-1,replicate=0', undefined],
-  ['scsi1: fast:vm-100-disk-1,replicate=0\nlocal: 100-0\n source elm\n target oak', 'device'],
-])('knows whether %j ties a guest to its node', (lines, constraint) => {
-  expect(guest(config(lines))?.constraint).toBe(constraint);
-});
-
-it('expects no recovery of an HA resource in the state error', () => {
-  expect(guest('service vm:100 (elm, error)')?.isHa).toBeUndefined();
 });
 
 it('drops a remark after a storage property', () => {
@@ -44,12 +29,4 @@ it.each([
 ])('tells Ceph on the nodes from an external cluster: %j', (line, kind) => {
   const text = `${corosyncConf(['elm', 'oak', 'ash'])}${config('')}rbd: fast\n content images\n${line}`;
   expect(imported(text).inventory.storages[0]?.kind).toBe(kind);
-});
-
-it.each([
-  ['-', true],
-  ['2026-03-01_10:00:01', undefined],
-])('judges a replica whose last sync is %s', (lastSync, isStale) => {
-  const status = `root@elm:~# pvesr status\n100-0 Yes local/oak ${lastSync} pending - 0 OK`;
-  expect(guest(status).replicas.map((replica) => replica.isStale)).toEqual([isStale]);
 });

@@ -1,0 +1,107 @@
+/** What the settings of a guest need from its node: disks, files, devices and bridges. */
+import type { Tie } from '../inventory.ts';
+import type { GuestNeeds } from './paste.ts';
+
+const DISK_KEY = /^(?:rootfs|(?:scsi|virtio|sata|ide|mp|efidisk|tpmstate)\d+)$/;
+const VOLUME = /^([a-z][\w.-]*):(?!\/\/)\S/i;
+/** Keys that look like a disk or a device, or that can add one. */
+const DEVICE_LIKE =
+  /^(?:args$|rootfs|(?:scsi|virtio|sata|ide|mp|dev|usb|serial|parallel)\d|efidisk|tpmstate|host(?:pci|usb)|virtiofs|nvme|lxc\.(?:hook|include|mount\.fstab|rootfs|net))/;
+/** Settings that no version has had so far, and that name a volume or a host path. */
+const UNKNOWN_RESOURCE = /^(?:\w+=)?(?:\/(?:dev|mnt)\/|[\w.-]+:(?:\d+\/)?(?:vm|base|subvol)-\d+-)/;
+const UNUSED_AT_START = /^(?:unused\d+|vmstate|description|lxc\..*)$/;
+/** Devices that every host has. */
+const COMMON_PATH = /^\/(?:dev\/(?:net|fuse|kmsg|u?random|null|zero)|proc|sys|lib\/modules)\b/;
+const COMMON_NUMBERS = /^(?:a\b|c (?:10:2(?:00|29)|1:\d+) )/;
+
+/** The value of the option that may be given without its name. */
+function mainOption(value: string, names: string): string {
+  const named = new RegExp(`(?:^|,)(?:${names})=([^,]*)`).exec(value)?.[1];
+  return named ?? value.split(',').find((option) => !option.includes('=')) ?? '';
+}
+
+export function isDeviceLike(text: string): boolean {
+  return DEVICE_LIKE.test(text);
+}
+
+/** The system disk comes first, firmware disks last. */
+function rank([key, value]: readonly [string, string]): number {
+  if (/^(?:efidisk|tpmstate|mp)/.test(key) || value.includes('cloudinit')) return 2;
+  return /^(?:rootfs|[a-z]+0)$/.test(key) ? 0 : 1;
+}
+
+/** Returns whether it was understood. */
+function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
+  const source = mainOption(value, 'file|volume');
+  const storage = VOLUME.exec(source)?.[1];
+  const isCloudInit = /[:-]cloudinit\b/.test(source);
+  const isCdrom = /\bmedia=cdrom\b/.test(value) && !isCloudInit;
+  if (storage && isCdrom) needs.files.push({ kind: 'iso', key, value: source, storage });
+  else if (storage) {
+    const skipsReplication = /\breplicate=(?:0|no|off|false)\b/.test(value) && !isCloudInit;
+    needs.disks.push({
+      key,
+      value: source,
+      storage,
+      skipsReplication,
+      size: /\bsize=([\w.]+)/.exec(value)?.[1],
+    });
+  } else if (source === 'cdrom') needs.ties.push({ kind: 'device', key, value: source });
+  else if (!source.startsWith('/')) return source === 'none';
+  else if (!/\bshared=(?:1|yes|on|true)\b/.test(value))
+    needs.ties.push({ kind: isCdrom && source.startsWith('/dev/') ? 'device' : 'path', key, value: source });
+  return true;
+}
+
+function addSnippets(needs: GuestNeeds, key: string, value: string): boolean {
+  return value.split(',').every((option) => {
+    const volume = option.replace(/^\w+=/, '');
+    const storage = VOLUME.exec(volume)?.[1];
+    if (storage) needs.files.push({ kind: 'snippet', key, value: volume, storage });
+    return storage !== undefined;
+  });
+}
+
+/** `none`: it is understood and needs nothing. */
+function deviceKind(key: string, value: string): Tie['kind'] | 'none' | undefined {
+  const isMapped = /(?:^|,)mapping=/.test(value);
+  if (/^hostpci\d+$/.test(key)) return isMapped ? 'mapping' : 'pci';
+  if (/^usb\d+$/.test(key))
+    return isMapped ? 'mapping' : /^spice$/i.test(mainOption(value, 'host')) ? 'none' : 'usb';
+  if (/^virtiofs\d+$/.test(key)) return 'mapping';
+  if (/^(?:serial|parallel)\d+$/.test(key)) return value === 'socket' ? 'none' : 'device';
+  if (/^dev\d+$/.test(key)) return COMMON_PATH.test(mainOption(value, 'path')) ? 'none' : 'device';
+  if (key === 'rng0') return value.includes('/dev/hwrng') ? 'device' : 'none';
+  if (/^lxc\.cgroup2?\.devices\.allow$/.test(key)) return COMMON_NUMBERS.test(value) ? 'none' : 'device';
+  if (key !== 'lxc.mount.entry') return undefined;
+  if (!value.startsWith('/') || COMMON_PATH.test(value)) return 'none';
+  return value.startsWith('/dev/') ? 'device' : 'path';
+}
+
+function addSetting(needs: GuestNeeds, key: string, value: string): boolean {
+  if (DISK_KEY.test(key)) return addDrive(needs, key, value);
+  if (key === 'hookscript' || key === 'cicustom') return addSnippets(needs, key, value);
+  const bridge = /^net\d+$/.test(key) ? /\bbridge=([^,]+)/.exec(value)?.[1] : undefined;
+  if (bridge) needs.bridges.push(bridge);
+  const kind = deviceKind(key, value);
+  if (kind === undefined)
+    return !isDeviceLike(key) && (UNUSED_AT_START.test(key) || !UNKNOWN_RESOURCE.test(value));
+  if (kind !== 'none')
+    needs.ties.push({ kind, key, value: key === 'lxc.mount.entry' ? (value.split(' ')[0] ?? '') : value });
+  return true;
+}
+
+/** `unclear` lists the keys that could matter and were not understood. */
+export function needsOf(settings: readonly (readonly [string, string])[]): {
+  needs: GuestNeeds;
+  unclear: string[];
+} {
+  const needs: GuestNeeds = { disks: [], files: [], ties: [], bridges: [] };
+  const unclear = settings
+    .toSorted((one, other) => rank(one) - rank(other))
+    .flatMap(([key, value]) => (addSetting(needs, key, value) ? [] : [key]));
+  // A permission only repeats the line that mounts the device.
+  const mounts = needs.ties.filter(({ key }) => !key.startsWith('lxc.cgroup'));
+  if (mounts.some(({ kind }) => kind === 'device')) needs.ties = mounts;
+  return { needs, unclear };
+}

@@ -1,0 +1,143 @@
+/** `ha-manager status`. Its lines are judged together, because a missing line means something only in a complete output. */
+import {
+  addFlaw,
+  addGuest,
+  addNode,
+  addNote,
+  addSettings,
+  type Context,
+  markRead,
+  type Reader,
+} from './context.ts';
+import { haStateOf } from './ha-states.ts';
+import { ELLIPSIS, type Line } from './lines.ts';
+import { localSeconds } from './local-time.ts';
+import type { PastedNode } from './paste.ts';
+
+const QUORUM = /^quorum (?:OK|No quorum)/;
+const DAEMON = /^(master|lrm) (\S+) \(([^,)]*)/;
+const FENCING = /^fencing (\w+)(?:,| \()/;
+const SERVICE = /^service (vm|ct):(\d{1,9}) \(([^\s,]+), ?([\w -]*\w)/;
+/** Proxmox VE calls a status old after 30 seconds. */
+const OLD_S = 60;
+
+const LRM_STATES: ReadonlyMap<string, PastedNode['lrm']> = new Map([
+  ['active', 'active'],
+  ['idle', 'idle'],
+  ['maintenance', 'maintenance'],
+  ['maintenance mode', 'maintenance'],
+  ['disarm mode', 'idle'],
+  ['restart mode', 'stopped'],
+  ['shutdown mode', 'stopped'],
+  ['lost_agent_lock', 'stopped'],
+  ['old timestamp - dead?', 'stopped'],
+]);
+
+type StatusLine = Pick<Line, 'number' | 'text'>;
+
+function isStatusLine(text: string): boolean {
+  return [QUORUM, DAEMON, FENCING, SERVICE].some((pattern) => pattern.test(text));
+}
+
+function addUnclear(context: Context, { number: line, text }: StatusLine, guest?: number): void {
+  addFlaw(context, { kind: 'unclear', topic: 'haStatus', line, text, guest });
+}
+
+function readServices(context: Context, lines: readonly StatusLine[]) {
+  return lines.flatMap((line) => {
+    const [, type, id, shownNode, haState = ''] = SERVICE.exec(line.text) ?? [];
+    if (type !== 'vm' && type !== 'ct') return [];
+    const node = shownNode === '---' ? undefined : shownNode;
+    addGuest(context, { line: line.number, id: Number(id), type, node, haState });
+    const state = haStateOf(haState);
+    if (state === 'unknown') addUnclear(context, line, Number(id));
+    return [{ node, state }];
+  });
+}
+
+function daemonsOf(lines: readonly StatusLine[], wanted: 'master' | 'lrm') {
+  return lines.flatMap((line) => {
+    const [, role, name = '', state = ''] = DAEMON.exec(line.text) ?? [];
+    return role === wanted ? [{ line, name, state: state.trim(), seconds: localSeconds(line.text) }] : [];
+  });
+}
+
+function fencingOf(context: Context, lines: readonly StatusLine[]): 'armed' | 'disarmed' | 'unknown' {
+  const line = lines.find(({ text }) => FENCING.test(text));
+  const word = FENCING.exec(line?.text ?? '')?.[1];
+  // An LRM keeps its disarm mode until it runs again, so the fencing line has the last word.
+  if (word === 'armed' || word === 'standby') return 'armed';
+  if (lines.some(({ text }) => /\bdisarm(?:ed|ing| mode)\b|, ?ignore\)/.test(text))) return 'disarmed';
+  if (!line) return 'armed';
+  addUnclear(context, line);
+  return 'unknown';
+}
+
+/** The lines of one output, also when they come from the API. `isWhole`: a command shows that nothing was filtered. */
+export function addHaStatus(
+  context: Context,
+  lines: readonly StatusLine[],
+  isWhole: boolean | undefined,
+): void {
+  const { settings } = context.paste;
+  const quorum = lines.find(({ text }) => QUORUM.test(text));
+  const quorate = quorum?.text.startsWith('quorum OK');
+  if (quorum) addSettings(context, quorum.number, { quorate });
+  const [[master], lrms] = [daemonsOf(lines, 'master'), daemonsOf(lines, 'lrm')];
+  const fencing = fencingOf(context, lines);
+  const services = readServices(context, lines);
+  const frozenOn = new Set(services.flatMap(({ node, state }) => (state === 'freeze' ? [node] : [])));
+  const nowS = master?.state === 'active' ? (master.seconds ?? 0) : 0;
+
+  for (const { line, name, state, seconds = nowS } of lrms) {
+    const isLeftDisarmed = state === 'disarm mode' && fencing === 'armed';
+    const lrm = isLeftDisarmed ? 'stopped' : (LRM_STATES.get(state) ?? 'unknown');
+    // The maintenance and disarm modes are shown however old they are.
+    const isOld = state.includes('dead?') || nowS - seconds > OLD_S;
+    const isUp = name === context.host || (nowS > 0 && name === master?.name) || frozenOn.has(name);
+    addNode(context, { line: line.number, name, lrm, isDead: (isOld && !isUp) || undefined });
+    if (lrm === 'unknown') addUnclear(context, line);
+    if (lrm === 'maintenance')
+      addNote(context.paste, { code: 'maintenance', line: line.number, values: { node: name } });
+  }
+
+  const managed = services.filter(({ state }) => state !== 'ignored');
+  // Before the first master has run, there are no LRM lines and every resource is queued.
+  const hasNeverRun =
+    lrms.length === 0 && managed.every(({ state }) => state === 'queued') && (isWhole || lines.length > 1);
+  const isComplete =
+    quorum && isWhole !== false && (master ? lrms.length + services.length > 0 : hasNeverRun);
+  if (isComplete) markRead(context, 'haResources');
+  if (isComplete && (!master || managed.every(({ node }) => lrms.some(({ name }) => name === node))))
+    markRead(context, 'haStatus');
+
+  if (master) {
+    settings.master = master.name;
+    // A node without quorum does not see what the master writes.
+    const isGone = master.state === 'idle' || (master.state.includes('dead?') && quorate !== false);
+    settings.masterState = master.state === 'active' ? 'active' : isGone ? 'gone' : 'unknown';
+    if (settings.masterState === 'unknown') addUnclear(context, master.line);
+    settings.scheduler = / - (\w+) load CRS/.exec(master.line.text)?.[1] ?? settings.scheduler;
+  } else if (isComplete) settings.masterState = 'gone';
+  if (master || fencing !== 'armed' || isComplete) settings.fencing = fencing;
+}
+
+/** A line of the status in a form that is not known, such as another type of resource. */
+function isStrange(text: string): boolean {
+  return /^(?:(?:master|lrm|fencing) \S+|service [\w-]+:\S+) ?\(/.test(text) && !isStatusLine(text);
+}
+
+export const readHaStatus: Reader = (context, first, at) => {
+  if (!isStatusLine(first.text)) return undefined;
+  const { lines, section } = context;
+  const block = [first];
+  for (let line = lines[at + 1]; line && line.command === undefined; line = lines[at + block.length]) {
+    const { text } = line;
+    if (isStrange(text)) addUnclear(context, line);
+    else if (QUORUM.test(text) || !(isStatusLine(text) || ELLIPSIS.test(text))) break;
+    block.push(line);
+  }
+  const isWhole = section?.known.topic === 'haStatus' ? section.isWhole : undefined;
+  addHaStatus(context, block, block.some(({ text }) => ELLIPSIS.test(text)) ? false : isWhole);
+  return { format: 'ha-manager status', count: block.length };
+};

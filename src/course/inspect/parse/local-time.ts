@@ -1,0 +1,44 @@
+/** Timestamps as seconds on the node's wall clock. Time zones are left out, because most outputs do not name one. */
+import type { Context } from './context.ts';
+import type { Line } from './lines.ts';
+import type { Format } from './paste.ts';
+
+const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
+const ISO = /\b(\d{4})-(\d\d)-(\d\d)[_T ](\d\d):(\d\d):(\d\d)/;
+const MONTH_FIRST =
+  /\b(?<month>[A-Z][a-z]{2}) (?<day>\d\d?) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?(?: \S+)? (?<year>\d{4})\b/;
+const DAY_FIRST =
+  /\b(?<day>\d\d?) (?<month>[A-Z][a-z]{2}) (?<year>\d{4}) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?/;
+
+export function localSeconds(text: string): number | undefined {
+  const iso = ISO.exec(text)?.slice(1).map(Number);
+  if (iso) {
+    const [year = 0, month = 1, ...rest] = iso;
+    return Date.UTC(year, month - 1, ...rest) / 1000;
+  }
+  const {
+    year,
+    month = '',
+    day,
+    time = '',
+    half,
+  } = (MONTH_FIRST.exec(text) ?? DAY_FIRST.exec(text))?.groups ?? {};
+  const monthIndex = MONTHS.indexOf(month.toLowerCase());
+  if (monthIndex < 0) return undefined;
+  const [shownHour = 0, minute, second] = time.split(':').map(Number);
+  const hour = half ? (shownHour % 12) + (half === 'PM' ? 12 : 0) : shownHour;
+  return Date.UTC(Number(year), monthIndex, Number(day), hour, minute, second) / 1000;
+}
+
+/** Takes the present time from an output that shows it. Of HA's timestamps, the newest counts. */
+export function noteClock(
+  { paste, host }: Context,
+  format: Format | undefined,
+  lines: readonly Line[],
+): void {
+  const clocks = lines.filter(
+    ({ text }) => format === 'date' || /^(?:Date: |(?:master|lrm) (?!.*drift))/.test(text),
+  );
+  const seconds = clocks.reduce((newest, { text }) => Math.max(newest, localSeconds(text) ?? 0), 0);
+  if (format && seconds > 0) paste.clocks.push({ line: lines[0]?.number ?? 0, host, seconds });
+}

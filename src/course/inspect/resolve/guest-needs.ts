@@ -1,0 +1,72 @@
+/** What a guest needs to start: its storages, its bridges, and whatever ties it to its node. */
+import type { Guest, Storage, Tie } from '../inventory.ts';
+import type { Paste, PastedGuest } from '../parse/paste.ts';
+import { safeName } from './names.ts';
+import type { Storages } from './storages.ts';
+
+type Needs = Pick<
+  Guest,
+  'storages' | 'isStorageAssumed' | 'isConfigRead' | 'ties' | 'fileStorages' | 'bridges'
+>;
+
+const STORAGES_MAX = 16;
+const TIES_MAX = 32;
+const BRIDGES_MAX = 32;
+
+const isShared = (storage: Storage | undefined) => storage?.kind === 'ceph' || storage?.kind === 'external';
+const distinct = (names: readonly string[]) => [...new Set(names)];
+
+function nonEmpty<T>(list: T[]): T[] | undefined {
+  return list.length > 0 ? list : undefined;
+}
+
+export function guestNeeds(
+  paste: Paste,
+  storages: Storages,
+  guest: PastedGuest,
+  isReplicated: boolean,
+): Needs {
+  const { id, line, isConfigWhole, needs } = guest;
+  const { disks = [], files = [], ties = [], bridges = [] } = needs ?? {};
+  const shown = distinct(disks.map(({ storage }) => storage));
+  const isImplied = shown.length === 0 && !isConfigWhole;
+  const diskIds = isImplied ? storages.implied(isReplicated) : shown;
+  const onDisks = diskIds.map((storage) => storages.use(storage, line, isReplicated));
+  const onFiles = files.map(({ storage }) => storages.use(storage, line));
+
+  const isListed = paste.topics.some(({ topic }) => topic === 'storages');
+  const isUnclear = (storage: string) =>
+    !storages.isUnderstood(storage) ||
+    (isListed && !paste.storages.has(storage) && !storages.use(storage, line));
+  const unclear = [...diskIds, ...files.map(({ storage }) => storage)].find(isUnclear);
+  if (unclear !== undefined)
+    paste.flaws.push({ kind: 'unclear', guest: id, line, text: unclear.slice(0, 120) });
+
+  const skipped = disks.filter(
+    ({ storage, skipsReplication }) =>
+      isReplicated && skipsReplication && !isShared(storages.use(storage, line)),
+  );
+  const allTies: Tie[] = [
+    ...ties,
+    ...files.filter((_, at) => onFiles[at] && !isShared(onFiles[at])),
+    ...skipped.map((disk) => ({ ...disk, kind: 'unreplicated' as const })),
+  ];
+  const areDisksKnown = !onDisks.includes(undefined) && onDisks.length <= STORAGES_MAX;
+  const names = areDisksKnown ? onDisks.flatMap((storage) => storage?.id ?? []) : [];
+  const fileStorages = onFiles.flatMap((storage) =>
+    storage && isShared(storage) && !names.includes(storage.id) ? [storage.id] : [],
+  );
+  const isFlawed = paste.flaws.some((flaw) => flaw.guest === id && flaw.topic === undefined);
+  return {
+    storages: names,
+    isStorageAssumed: (isImplied && names.length > 0) || undefined,
+    isConfigRead: (isConfigWhole && areDisksKnown && !onFiles.includes(undefined) && !isFlawed) || undefined,
+    ties: nonEmpty(
+      allTies
+        .slice(0, TIES_MAX)
+        .map(({ kind, key, value }) => ({ kind, key: key.slice(0, 40), value: value.slice(0, 120) })),
+    ),
+    fileStorages: nonEmpty(distinct(fileStorages).slice(0, STORAGES_MAX)),
+    bridges: nonEmpty(distinct(bridges.map((bridge) => safeName('storage', bridge))).slice(0, BRIDGES_MAX)),
+  };
+}

@@ -1,0 +1,104 @@
+/** The state of HA, and its groups and rules. */
+import type { Guest, Inventory, Node } from '../inventory.ts';
+import { haStateOf } from '../parse/ha-states.ts';
+import { LIMITS, type Paste, type PastedGuest, type PastedRule } from '../parse/paste.ts';
+import { clamp, safeName } from './names.ts';
+import type { Nodes } from './nodes.ts';
+
+function ruleNodes(nodes: Nodes, { nodes: entries, isNegative }: PastedRule) {
+  const named = entries.slice(0, LIMITS.nodes).flatMap((entry) => {
+    const [pasted, priority] = entry.split(':');
+    const name = nodes.find(pasted);
+    return name ? [{ name, priority: clamp(Math.floor(Number(priority)) || 0, 0, 1000) }] : [];
+  });
+  if (!isNegative) return named;
+  return nodes.list.flatMap(({ name }) =>
+    named.some((each) => each.name === name) ? [] : [{ name, priority: 0 }],
+  );
+}
+
+function ruleOf(
+  paste: Paste,
+  nodes: Nodes,
+  { id, haGroup }: PastedGuest,
+): Pick<Guest, 'rule' | 'isGroupUnknown'> {
+  const rule = paste.rules.get(id) ?? paste.groups.get(haGroup ?? '');
+  if (!rule) return { isGroupUnknown: haGroup !== undefined || undefined };
+  const entries = ruleNodes(nodes, rule);
+  if (entries.length === 0) return { isGroupUnknown: true };
+  const isGroup = !paste.rules.has(id) || undefined;
+  return {
+    rule: { id: safeName('disk', rule.id.slice(0, 60)), isGroup, nodes: entries, isStrict: rule.isStrict },
+  };
+}
+
+/** A guest's HA settings, and whether it is meant to be off. */
+export function guestHa(paste: Paste, nodes: Nodes, guest: PastedGuest) {
+  const { haState: shown, haRequest, isRunning } = guest;
+  const word = shown === 'ignore' ? (haRequest ?? shown) : shown;
+  const haState = word === undefined ? undefined : haStateOf(word);
+  // These states hide what HA was asked to do.
+  const wanted = haRequest && (haState === 'freeze' || haState === 'queued') ? haStateOf(haRequest) : haState;
+  const isHa = haState !== undefined && haState !== 'ignored';
+  const isOff = wanted === 'stopped' || wanted === 'disabled';
+  return {
+    haState,
+    isHa: isHa || undefined,
+    isStopped: isOff || (isRunning === false && word !== 'starting' && haState !== 'busy') || undefined,
+    ...ruleOf(paste, nodes, guest),
+  };
+}
+
+/** Rules took the place of groups in Proxmox VE 9. Only `resources.cfg` shows which guests are in a group. */
+function showsRules({ shownCommands, groups, guests, settings }: Paste, nodes: readonly Node[]): boolean {
+  const versions = nodes.flatMap(({ version }) => version ?? []);
+  const [hasOld, hasNew] = [
+    versions.some((version) => version < 9),
+    versions.some((version) => version >= 9),
+  ];
+  const hasResources = shownCommands.has('haResources');
+  const usesGroups = [...guests.values()].some(({ haGroup }) => haGroup !== undefined);
+  const knowsGroups = shownCommands.has('groups.cfg')
+    ? hasResources || groups.size === 0
+    : hasResources && !usesGroups;
+  if (!shownCommands.has('rules.cfg')) return knowsGroups && !hasNew && (hasOld || usesGroups);
+  return (
+    knowsGroups || (!hasOld && !usesGroups && groups.size === 0 && (hasNew || settings.hasRules === true))
+  );
+}
+
+function faultOf(
+  { settings: { fencing, masterState } }: Paste,
+  guests: readonly Guest[],
+): Inventory['haFault'] {
+  if (fencing === 'disarmed' || fencing === 'unknown') return fencing;
+  if (!guests.some(({ isHa }) => isHa) || masterState === undefined || masterState === 'active')
+    return undefined;
+  return masterState === 'gone' ? 'noMaster' : 'unknown';
+}
+
+/** Also sets each node's `lrm` and marks the rules as read, so it runs before the topics are resolved. */
+export function resolveHa(
+  paste: Paste,
+  nodes: Nodes,
+  guests: readonly Guest[],
+): Pick<Inventory, 'master' | 'haFault' | 'scheduler' | 'affinities'> {
+  const { master, masterState, scheduler } = paste.settings;
+  for (const { name, lrm } of paste.nodes) {
+    const node = nodes.list.find((each) => each.name === nodes.find(name));
+    if (node && lrm) node.lrm = lrm;
+  }
+  if (showsRules(paste, nodes.list)) paste.topics.push({ topic: 'haRules' });
+  const ids = new Set(guests.map(({ id }) => id));
+  const affinities = [...paste.affinities].map(([id, rule]) => ({
+    id: safeName('disk', id.slice(0, 60)),
+    isApart: rule.isApart,
+    guests: [...new Set(rule.guests)].filter((guest) => ids.has(guest)),
+  }));
+  return {
+    master: masterState === 'gone' ? undefined : nodes.find(master),
+    haFault: faultOf(paste, guests),
+    scheduler: scheduler === 'static' || scheduler === 'dynamic' ? scheduler : undefined,
+    affinities: affinities.length > 0 ? affinities : undefined,
+  };
+}
