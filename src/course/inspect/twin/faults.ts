@@ -7,6 +7,7 @@ import { type Cable, cablesOf } from './cabling.ts';
 import { osdFaults } from './ceph.ts';
 import { disksOf } from './hardware.ts';
 import { networksOf, type TwinNetwork } from './networks.ts';
+import { serverOf } from './servers.ts';
 
 /** The faults of a cable or switch on these networks. */
 export function networkFaults(networks: readonly TwinNetwork[], down: readonly Cable[]): Fault[] {
@@ -28,5 +29,7 @@ export function faultsOf(cluster: Cluster, failure: Failure): Fault[] {
     return disksOf(cluster, host)
       .filter(({ physical, isFailed }) => physical === disks[0] && !isFailed)
       .map(({ disk }) => ({ kind: 'pull-disk', host, disk: disk.device }));
+  const server = kind === 'storage' ? serverOf(cluster.inventory, failure.storages?.[0]) : undefined;
+  if (server) return [{ kind: 'power-off', host: server.name }];
   return networkFaults(networksOf(cluster), cablesDown(cablesOf(cluster), failure));
 }

@@ -1,10 +1,11 @@
 /** Which guests are simulated, and on which storage. */
-import type { Cluster, Guest, Storage } from '../inventory.ts';
+import type { Cluster, Guest, Inventory, Storage } from '../inventory.ts';
 import { uniqueName } from '../resolve/names.ts';
 import { withNeededPools } from '../resolve/pools.ts';
 import { DEFAULT_SCHEDULE } from '../resolve/replicas.ts';
+import { serverOf } from './servers.ts';
 
-/** Beyond this, a guest stands in for others that are set up like it. */
+/** More would take too long to set up. */
 export const SIMULATED_GUESTS_MAX = 60;
 
 /** The storage that limits a failover most comes first. */
@@ -27,7 +28,8 @@ export function simulatedStorage(cluster: Cluster, guest: Guest): Storage | unde
   const hasPool = (node: string) =>
     cluster.inventory.pools.some((pool) => pool.node === node && pool.name === storage?.pool);
   const isMissing = storage?.kind === 'zfs' && ![guest, ...guest.replicas].every(({ node }) => hasPool(node));
-  return storage?.kind === 'external' || isMissing ? undefined : storage;
+  const lacksServer = storage?.kind === 'external' && !serverOf(cluster.inventory, storage.id);
+  return isMissing || lacksServer ? undefined : storage;
 }
 
 /** Puts the guests whose storage is unknown on the storage that the user assumes. */
@@ -54,18 +56,14 @@ export function withAssumedStorage(cluster: Cluster): Cluster {
   };
 }
 
-/** For each running guest, the simulated guest that gives its outcome. Too many different guests leave some without. */
-export function standIns(guests: readonly Guest[]): Map<Guest, Guest | undefined> {
+/** The guests of the copy: first one of each kind, then the other running guests, then the stopped ones. */
+export function simulatedGuests({ guests }: Inventory): Guest[] {
   const running = guests.filter(({ isStopped }) => !isStopped);
-  const keyOf = ({ node, type, storages, isHa, replicas, rule, startsOnBoot }: Guest) =>
-    JSON.stringify([node, type, storages, isHa, replicas.map((replica) => replica.node), rule, startsOnBoot]);
-  const firsts = new Map<string, Guest>();
-  for (const guest of running) if (!firsts.has(keyOf(guest))) firsts.set(keyOf(guest), guest);
-  const simulated = new Set([...new Set([...firsts.values(), ...running])].slice(0, SIMULATED_GUESTS_MAX));
-  return new Map(
-    running.map((guest) => [
-      guest,
-      [guest, firsts.get(keyOf(guest))].find((each) => each && simulated.has(each)),
-    ]),
+  const keyOf = ({ node, type, storages, haState, isHa, replicas, rule }: Guest) =>
+    JSON.stringify([node, type, storages, haState, isHa, replicas.map((replica) => replica.node), rule]);
+  const kinds = new Map(running.toReversed().map((guest) => [keyOf(guest), guest]));
+  const chosen = new Set(
+    [...new Set([...kinds.values(), ...running, ...guests])].slice(0, SIMULATED_GUESTS_MAX),
   );
+  return guests.filter((guest) => chosen.has(guest));
 }

@@ -4,14 +4,14 @@ import type { Disk } from '../../../simulator/hardware/types.ts';
 import type { CorosyncConfig } from '../../../simulator/quorum/types.ts';
 import type { ClusterSpec, HostSpec } from '../../../simulator/scenario.ts';
 import { LAB, QDEVICE_VERSION } from '../../../simulator/scenarios/lab-world.ts';
-import type { Cluster, Inventory, Pool, Vdev } from '../inventory.ts';
+import type { Cluster, Guest, Inventory, Node, Pool, Vdev } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';
 import { physicalName, uniqueName } from '../resolve/names.ts';
 import { SIMULATED_GUESTS_MAX } from './guests.ts';
 import { networksOf } from './networks.ts';
 
+const MIB = 2 ** 20;
 const GIB = 2 ** 30;
-const SYSTEM_MEMORY_BYTES = 2 * GIB;
 const SPARE_MEMORY_BYTES = 16 * GIB;
 /** A simulated guest writes half of this, however small the real one is. */
 const GUEST_BYTES = 4 * GIB;
@@ -116,12 +116,16 @@ function corosyncOf(
   };
 }
 
-/** The real RAM, but enough to start the node's own VMs. Where it was not read, enough for all guests. */
-function memoryOf({ guests }: Inventory, node: string, memoryMib: number | undefined): number {
-  const bytesOf = (some: typeof guests) => some.reduce((sum, guest) => sum + guest.memoryMib * 2 ** 20, 0);
-  if (memoryMib === undefined) return SPARE_MEMORY_BYTES + bytesOf(guests);
-  const own = guests.filter((guest) => guest.node === node && guest.type === 'vm' && !guest.isStopped);
-  return Math.max(memoryMib * 2 ** 20, SYSTEM_MEMORY_BYTES + bytesOf(own));
+/** The node's real RAM, unless the copy needs more to start all of the node's guests at once. */
+function memoryOf({ guests }: Inventory, { name, memoryMib }: Node): number {
+  const total = (own: readonly Guest[]) => own.reduce((sum, guest) => sum + guest.memoryMib * MIB, 0);
+  if (memoryMib === undefined) return total(guests) + SPARE_MEMORY_BYTES;
+  const vms = guests.filter(
+    ({ node, type, storages }) => node === name && (type === 'vm' || storages.length === 0),
+  );
+  // A simulated VM uses less than half of its memory.
+  const needed = total(vms) / 2 + vms.length * 128 * MIB + 2 * GIB;
+  return Math.max(memoryMib * MIB, needed, ...vms.map((vm) => vm.memoryMib * MIB));
 }
 
 export function hardwareOf(cluster: Cluster): ClusterSpec {
@@ -135,12 +139,12 @@ export function hardwareOf(cluster: Cluster): ClusterSpec {
     addresses: addressesOf(cluster, network.link, subnets),
   }));
   const hosts = inventory.nodes.map(
-    ({ name, memoryMib }, at): HostSpec => ({
-      name,
+    (node, at): HostSpec => ({
+      name: node.name,
       role: 'pve',
       addresses: Object.fromEntries(networks.map((network) => [network.name, network.addresses[at] ?? ''])),
-      memoryBytes: memoryOf(inventory, name, memoryMib),
-      disks: disksOf(cluster, name).map(({ disk }) => disk),
+      memoryBytes: memoryOf(inventory, node),
+      disks: disksOf(cluster, node.name).map(({ disk }) => disk),
       ...(hasQdevice
         ? { packages: { 'corosync-qdevice': QDEVICE_VERSION }, enabledUnits: ['corosync-qdevice'] }
         : {}),

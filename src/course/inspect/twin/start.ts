@@ -1,9 +1,14 @@
 /** The `Start` of the simulated copy. Every name in its commands has passed the inventory's patterns. */
+import type { ClusterSpec } from '../../../simulator/scenario.ts';
 import type { GuestSpec, Start } from '../../start/start.ts';
-import type { Cluster, Guest, Pool, Storage, Vdev } from '../inventory.ts';
+import type { Cluster, Guest, Inventory, Pool, Storage, Vdev } from '../inventory.ts';
+import { qdeviceName } from '../report/failures.ts';
+import { runningGuests } from '../report/running.ts';
 import { cephLines, cephPoolOf, withCeph } from './ceph.ts';
-import { simulatedStorage, standIns } from './guests.ts';
+import { simulatedGuests, simulatedStorage } from './guests.ts';
+import { type CopiedGuest, haLines, isStartedByHa, toolOf } from './ha-lines.ts';
 import { disksOf, hardwareOf, type TwinDisk } from './hardware.ts';
+import { exportOf, withServers } from './servers.ts';
 
 /** Directory storages share the 32 GiB system disk of a simulated node. */
 const DIRECTORY_DISK_GIB = 4;
@@ -37,21 +42,41 @@ function poolSpec(pool: Pool, disks: readonly TwinDisk[]) {
   return { name: pool.name, hosts: [pool.node], vdevs };
 }
 
-function storageSection(cluster: Cluster, storage: Storage): string[] {
-  const [{ inventory }, { id, kind, pool }] = [cluster, storage];
+function storageSection(cluster: Cluster, { hosts }: ClusterSpec, storage: Storage): string[] {
+  const { id, kind, pool } = storage;
   const content = '\tcontent images,rootdir\n';
-  const nodes = inventory.pools.filter(({ name }) => name === pool).map(({ node }) => node);
+  const nodes = cluster.inventory.pools.filter(({ name }) => name === pool).map(({ node }) => node);
   if (kind === 'zfs' && nodes.length > 0)
     return [`zfspool: ${id}\n\tpool ${pool}\n${content}\tnodes ${nodes.join()}\n\tsparse 1\n`];
   if (kind === 'ceph') return [`rbd: ${id}\n${content}\tkrbd 0\n\tpool ${cephPoolOf(cluster, storage)}\n`];
+  const server = hosts.find(({ exports }) => exports?.includes(exportOf(storage)));
+  const [address] = Object.values(server?.addresses ?? {});
+  if (address)
+    return [
+      `nfs: ${id}\n\texport ${exportOf(storage)}\n\tpath /mnt/pve/${id}\n\tserver ${address}\n${content}`,
+    ];
   return kind === 'local' && id !== 'local' ? [`dir: ${id}\n\tpath /var/lib/vz\n${content}`] : [];
 }
 
-function guestSpec(
-  { id, type, name, node, memoryMib, diskGib, replicas, isHa }: Guest,
-  storage: Storage,
-): GuestSpec {
-  const [first] = storage.kind === 'zfs' ? replicas : [];
+/** Comes after the guests are created. A storage that is inactive on a node is not available there. */
+function restrictionLines({ nodes, pools }: Inventory, storage: Storage): string[] {
+  const { id, kind, isDisabled, inactiveOn = [] } = storage;
+  const hasIt = (node: string) =>
+    kind !== 'zfs' || pools.some((pool) => pool.node === node && pool.name === storage.pool);
+  const all = nodes.map(({ name }) => name).filter(hasIt);
+  const usable = all.filter(
+    (node) => !isDisabled && !inactiveOn.includes(node) && (storage.nodes?.includes(node) ?? true),
+  );
+  if (usable.length === all.length || id === 'local') return [];
+  return [`${all[0]}# pvesm set ${id} ${usable.length > 0 ? `--nodes ${usable.join()}` : '--disable 1'}`];
+}
+
+const syncedReplicas = ({ replicas }: Guest) => replicas.filter(({ state }) => state !== 'neverRun');
+
+function guestSpec(inventory: Inventory, guest: CopiedGuest, storage: Storage): GuestSpec {
+  const { id, type, name, node, memoryMib, diskGib } = guest;
+  const replicas = storage.kind === 'zfs' ? syncedReplicas(guest) : [];
+  const [first] = replicas;
   return {
     id,
     type,
@@ -63,52 +88,55 @@ function guestSpec(
     ...(first
       ? { replication: { schedule: first.schedule, to: replicas.map((replica) => replica.node) } }
       : {}),
-    ha: isHa ?? false,
+    ha: isStartedByHa(inventory, guest),
   };
 }
 
-/** A guest on storage that is not modelled is a VM without a disk, which any node can start. */
-function disklessCommands({ id, name, memoryMib, isHa }: Guest): string[] {
-  const create = [
+/** A guest whose storage is unknown is a VM without a disk, which any node can start. */
+function disklessCommands(inventory: Inventory, guest: CopiedGuest): string[] {
+  const { id, name, memoryMib } = guest;
+  return [
     `qm create ${id} --name ${name} --memory ${memoryMib} --net0 virtio,bridge=vmbr0`,
     `qm start ${id}`,
-  ];
-  return isHa ? [...create, `ha-manager add vm:${id} --state started`] : create;
-}
-
-function ruleCommands({ id, node, rule, isHa }: Guest, type: Guest['type']): string[] {
-  if (!rule || !isHa) return [];
-  // The guest stays where the paste shows it.
-  const top = Math.max(...rule.nodes.map(({ priority }) => priority));
-  const priorities = new Map([
-    ...rule.nodes.map(({ name, priority }) => [name, priority] as const),
-    [node, top],
-  ]);
-  const nodes = [...priorities].map(([name, priority]) => `${name}:${priority}`).join();
-  return [
-    `ha-manager rules add node-affinity rule-${id} --resources ${type}:${id} --nodes ${nodes} --strict ${rule.isStrict ? 1 : 0}`,
+    ...(isStartedByHa(inventory, guest) ? [`ha-manager add vm:${id} --state started`] : []),
   ];
 }
 
-function guestLines(guest: Guest, storage: Storage | undefined): string[] {
-  const { id, node, replicas, startsOnBoot } = guest;
-  const type = storage ? guest.type : 'vm';
-  const schedules = (storage?.kind === 'zfs' ? replicas : []).flatMap(({ schedule }, at) =>
-    schedule === replicas[0]?.schedule ? [] : [`pvesr update ${id}-${at} --schedule '${schedule}'`],
-  );
+/** A job that does not keep its replica up to date is disabled. */
+function replicationCommands(guest: Guest): string[] {
+  const synced = syncedReplicas(guest);
+  const unsynced = guest.replicas.filter((replica) => !synced.includes(replica));
+  return [...synced, ...unsynced].flatMap(({ node, schedule, state = 'ok' }, at) => {
+    const job = `${guest.id}-${at}`;
+    if (state === 'neverRun')
+      return `pvesr create-local-job ${job} ${node} --schedule '${schedule}' --disable 1`;
+    return [
+      ...(schedule === synced[0]?.schedule ? [] : [`pvesr update ${job} --schedule '${schedule}'`]),
+      ...(state === 'ok' ? [] : [`pvesr disable ${job}`]),
+    ];
+  });
+}
+
+function guestLines(inventory: Inventory, guest: CopiedGuest, storage: Storage | undefined): string[] {
+  const { id, node, startsOnBoot, isRunning } = guest;
   const commands = [
-    ...(storage ? schedules : disklessCommands(guest)),
-    ...(startsOnBoot ? [`${type === 'vm' ? 'qm' : 'pct'} set ${id} --onboot 1`] : []),
-    ...ruleCommands(guest, type),
+    ...(storage ? [] : disklessCommands(inventory, guest)),
+    ...(storage?.kind === 'zfs' ? replicationCommands(guest) : []),
+    ...(startsOnBoot ? [`${toolOf(guest)} set ${id} --onboot 1`] : []),
+    ...(isRunning ? [] : [`${toolOf(guest)} stop ${id}`]),
   ];
   return commands.map((command) => `${node}# ${command}`);
 }
 
-/** The failure of the HA master takes longer, so the master sits where the paste shows it. */
-function masterLines({ inventory: { nodes, master = nodes[0]?.name } }: Cluster): string[] {
-  const others = nodes.filter(({ name }) => name !== master);
-  const each = (verb: string) => others.map(({ name }) => `${name}# systemctl ${verb} pve-ha-crm`);
-  return [...each('stop'), '@ advance 30s', ...each('start')];
+/** The guests of offline nodes run until their node is switched off. */
+function copiedGuests(cluster: Cluster): { guest: CopiedGuest; storage: Storage | undefined }[] {
+  const { inventory } = cluster;
+  const nodes = inventory.nodes.map((node) => ({ ...node, isOffline: false }));
+  const running = new Set(runningGuests({ ...inventory, nodes }));
+  return simulatedGuests(inventory).map((guest) => {
+    const storage = simulatedStorage(cluster, guest);
+    return { guest: { ...guest, type: storage ? guest.type : 'vm', isRunning: running.has(guest) }, storage };
+  });
 }
 
 /** Waits until HA has dealt with the nodes that are already missing. */
@@ -121,24 +149,22 @@ function offlineLines({ inventory }: Cluster): string[] {
 
 export function twinStart(cluster: Cluster): Start {
   const { inventory, assumptions } = cluster;
-  const guests = [...standIns(inventory.guests)]
-    .filter(([guest, standIn]) => guest === standIn)
-    .map(([guest]) => ({ guest, storage: simulatedStorage(cluster, guest) }));
+  const guests = copiedGuests(cluster);
   const disks = new Map(inventory.nodes.map(({ name }) => [name, disksOf(cluster, name)]));
-  const hardware = hardwareOf(cluster);
+  const hardware = withServers(cluster, hardwareOf(cluster));
   const storages = inventory.storages.filter((storage) => guests.some((each) => each.storage === storage));
   const sections = [
     'dir: local\n\tpath /var/lib/vz\n\tcontent iso,vztmpl,backup,images,rootdir\n',
-    ...storages.flatMap((storage) => storageSection(cluster, storage)),
+    ...storages.flatMap((storage) => storageSection(cluster, hardware, storage)),
   ];
   const failed = [...disks].flatMap(([node, own]) =>
     own.filter(({ isFailed }) => isFailed).map(({ disk }) => `@ fault pull-disk ${node} ${disk.device}`),
   );
   const silent =
     assumptions.hasQdevice && inventory.isQdeviceSilent
-      ? [`@ fault power-off ${hardware.hosts.at(-1)?.name}`]
+      ? [`@ fault power-off ${qdeviceName(inventory)}`]
       : [];
-  const hasCeph = storages.some(({ kind }) => kind === 'ceph');
+  const hasCeph = inventory.storages.some(({ kind }) => kind === 'ceph');
   return {
     cluster: {
       ...(hasCeph ? withCeph(hardware, cluster) : hardware),
@@ -147,11 +173,15 @@ export function twinStart(cluster: Cluster): Start {
     },
     workload: {
       pools: inventory.pools.map((pool) => poolSpec(pool, disks.get(pool.node) ?? [])),
-      guests: guests.flatMap(({ guest, storage }) => (storage ? [guestSpec(guest, storage)] : [])),
+      guests: guests.flatMap(({ guest, storage }) => (storage ? [guestSpec(inventory, guest, storage)] : [])),
     },
     setup: [
-      ...guests.flatMap(({ guest, storage }) => guestLines(guest, storage)),
-      ...(guests.some(({ guest }) => guest.isHa) ? masterLines(cluster) : []),
+      ...guests.flatMap(({ guest, storage }) => guestLines(inventory, guest, storage)),
+      ...haLines(
+        inventory,
+        guests.map(({ guest }) => guest),
+      ),
+      ...storages.flatMap((storage) => restrictionLines(inventory, storage)),
       ...failed,
       ...(hasCeph ? cephLines(cluster) : []),
       ...silent,

@@ -2,8 +2,11 @@
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Cluster } from '../../../course/inspect/inventory.ts';
 import type { Row } from '../../../course/inspect/report/types.ts';
+import { guestLabel, nameList } from '../../../course/inspect/sentences/names.ts';
 import { rowText } from '../../../course/inspect/sentences/row-text.ts';
+import { differencesOf } from '../../../course/inspect/twin/differences.ts';
 import { failureRun } from '../../../course/inspect/twin/failure-run.ts';
+import { SIMULATED_GUESTS_MAX } from '../../../course/inspect/twin/guests.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
@@ -33,6 +36,7 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   useCloseOnBack(() => dialog.current?.close());
   const run = useMemo(() => failureRun(cluster, row.failure), [row]);
+  const differences = useMemo(() => differencesOf(cluster, row), [row]);
   const scene = openScene(NAME, { scenario: run.scenario, lang, pace: '10' });
   const hosts = cluster.inventory.nodes.map(({ name }) => name);
   const adaptPicture = useCallback(
@@ -83,6 +87,14 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
             </p>
             <p>{text('bench.expect')}</p>
             <Statements statements={[...quorumStatement, ...effects]} />
+            {differences.map(({ code, guests }) => (
+              <p key={code}>
+                {text(`bench.differs.${code}`, {
+                  guests: nameList(text, guests.map(guestLabel), 6),
+                  max: SIMULATED_GUESTS_MAX,
+                })}
+              </p>
+            ))}
             <p>{text('bench.hint')}</p>
           </div>
         }

@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../../src/course/inspect/inventory.ts';
-import { RISK_LESSONS, risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { longestGap } from '../../../../src/course/inspect/report/schedule-gap.ts';
 import type { Row } from '../../../../src/course/inspect/report/simulate.ts';
-import { standIns } from '../../../../src/course/inspect/twin/guests.ts';
+import { RISK_LESSONS, risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { twinStart } from '../../../../src/course/inspect/twin/start.ts';
 import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
@@ -123,16 +122,6 @@ it('keeps pasted names out of shell syntax', () => {
   expect(cluster.inventory.nodes.map(({ name }) => name)).toEqual(['a-reboot', 'proto', 'x-constructor']);
   expect(JSON.stringify(twinStart(cluster))).not.toMatch(/[;$<>]/);
   expect(outcomes(rowsOf(cluster), 'node', 'proto')).toEqual([UNAFFECTED]);
-});
-
-it('lets one guest stand in for others with the same setup', () => {
-  const services = Array.from(
-    { length: 500 },
-    (_, at) => `service vm:${100 + at} (${at < 499 ? 'a' : 'b'}, started)`,
-  );
-  const pairs = [...standIns(clusterOf(services.join('\n')).inventory.guests)];
-  expect(new Set(pairs.map(([, standIn]) => standIn)).size).toBe(60);
-  expect(pairs.every(([guest, standIn]) => guest.node === standIn?.node)).toBe(true);
 });
 
 it('makes room for its guests on very small disks', () => {
