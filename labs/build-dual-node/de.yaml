@@ -4,7 +4,7 @@ onHardware: Lösen Sie dieselben Aufgaben auf Ihren eigenen Rechnern und lassen 
 steps:
   cluster:
     title: Den Cluster bilden
-    task: Legen Sie auf {first} einen Cluster mit zwei Corosync-Links an und nehmen Sie {second} auf. Im Kurs liegen die Links in 10.10.10.x und 10.10.20.x und die Verwaltung in 192.0.2.x, mit 11 für den ersten und 12 für den zweiten Node.
+    task: Legen Sie auf {first} einen Cluster mit zwei Corosync-Links an und nehmen Sie {second} auf. Im Kurs hat der erste Node die Adresse 192.0.2.11 und die Links 10.10.10.11 und 10.10.20.11. Beim zweiten enden sie auf 12.
     warnings:
       one-link: Der Cluster hat nur einen Corosync-Link. Für einen zweiten geben Sie in `/etc/pve/corosync.conf` jedem Node eine `ring1_addr` und erhöhen `config_version`.
     hints:
@@ -54,9 +54,9 @@ steps:
     warnings:
       fails: Der letzte Lauf ist fehlgeschlagen. Den Grund zeigt `pvesr status` auf {home}. Beheben Sie ihn und führen Sie dann `pvesr schedule-now {job}` aus.
       disabled: Der Job ist deaktiviert. Führen Sie `pvesr enable {job}` aus.
-      waiting: Der Job ist angelegt. Warten Sie, bis er gelaufen ist. Hat sein Zeitplan Pausen von mehr als 15 Minuten, führen Sie `pvesr update {job} --schedule '*/5'` aus.
+      rare: Der Job funktioniert, aber sein Zeitplan hat Pausen von mehr als 15 Minuten. Führen Sie `pvesr update {job} --schedule '*/5'` aus.
     hints:
-      - "Auf {home}: `pvesr create-local-job {job} {target} --schedule '*/5'`"
+      - "Auf {home}: `pvesr create-local-job {job} {target} --schedule '*/5'`. Gibt es den Job schon, warten Sie seinen nächsten Lauf ab."
     done: Bei einem Failover geht jetzt nur verloren, was seit dem letzten Lauf geschrieben wurde.
   ha:
     title: Den Gast unter HA stellen

@@ -4,7 +4,7 @@ onHardware: Do the same tasks on your own machines, and have them checked from t
 steps:
   cluster:
     title: Form the cluster
-    task: Create a cluster with two Corosync links on {first}, and join {second} to it. In the course, the links are 10.10.10.x and 10.10.20.x and the management network is 192.0.2.x, where x is 11 on the first node and 12 on the second.
+    task: Create a cluster with two Corosync links on {first}, and join {second} to it. In the course, the first node has the address 192.0.2.11 and the links 10.10.10.11 and 10.10.20.11. Those of the second end in 12.
     warnings:
       one-link: The cluster has only one Corosync link. To add a second one, give every node a `ring1_addr` in `/etc/pve/corosync.conf` and raise `config_version`.
     hints:
@@ -54,9 +54,9 @@ steps:
     warnings:
       fails: The last run failed. `pvesr status` on {home} shows why. Remove the cause, then run `pvesr schedule-now {job}`.
       disabled: The job is disabled. Run `pvesr enable {job}`.
-      waiting: The job exists. Wait until it has run. If its schedule has pauses of more than 15 minutes, run `pvesr update {job} --schedule '*/5'`.
+      rare: The job works, but its schedule has pauses of more than 15 minutes. Run `pvesr update {job} --schedule '*/5'`.
     hints:
-      - "On {home}: `pvesr create-local-job {job} {target} --schedule '*/5'`"
+      - "On {home}: `pvesr create-local-job {job} {target} --schedule '*/5'`. If the job exists already, wait for its next run."
     done: A failover now loses only what was written since the last run.
   ha:
     title: Put the guest under HA

@@ -88,11 +88,10 @@ steps:
     advice:
       - { id: fails, goal: replicates, replication-fails: '{guest}' }
       - { id: disabled, goal: replicates, replication-disabled: '{guest}' }
-      - id: waiting
+      - id: rare
         goal: replicates
         all:
-          - replication-job: '{guest}'
-          - not: { replication-fails: '{guest}' }
+          - replicated: '{guest}'
           - not: { replication-disabled: '{guest}' }
     wait: 6m
     timeout: 10m

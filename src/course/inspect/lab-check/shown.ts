@@ -118,7 +118,10 @@ export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
     withNode(inventory, guest.node, (node) => unreadOn(node, 'guests') ?? (!guest.isStopped && 'copy')),
   ),
 
-  'replication-job': ofReplicas(() => 'copy'),
+  // The state of a disabled or overdue job does not tell how its last run ended.
+  replicated: ofReplicas((replicas) =>
+    replicas.some(({ state }) => state === 'disabled' || state === 'overdue') ? NEVER : ofLastRuns(replicas),
+  ),
   'replicates-every': ofReplicas(ofLastRuns),
   'replication-fails': ofReplicas((replicas) => replicas.some(({ state }) => state === 'failing')),
   'replication-disabled': ofReplicas(
