@@ -21,7 +21,7 @@ export interface Assessment {
 
 export interface TableRow extends RowText {
   readonly rows: RowGroup;
-  /** The risks that it belongs to, one for each title. */
+  /** The risks that it belongs to. */
   readonly findings: readonly Finding[];
 }
 
@@ -56,14 +56,12 @@ export function tableOf(
   findings: readonly Finding[],
 ): TableRow[] {
   const findingsOf = ({ failure }: Row) => findings.filter(({ risk }) => risk.rows.includes(failure.id));
-  const distinct = (all: readonly Finding[]) =>
-    all.filter(({ title }, at) => all.findIndex((other) => other.title === title) === at);
   const keyOf = (row: Row) =>
-    `${[...new Set(findingsOf(row).map(({ risk }) => risk.code))].sort()} ${mergeKey(text, inventory, row)}`;
+    `${findingsOf(row).map(({ risk }) => risk.id)} ${mergeKey(text, inventory, row)}`;
   return groupRows(rows, keyOf).map((group) => ({
     ...groupText(text, inventory, group),
     rows: group,
-    findings: distinct(group.flatMap(findingsOf)),
+    findings: findingsOf(group[0]),
   }));
 }
 

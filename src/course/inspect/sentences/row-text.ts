@@ -70,20 +70,35 @@ function poolStatement(text: ClusterTexts, { name: pool, state }: Impact['pools'
     : { tone: 'degraded', text: text('effect.degraded', { pool, state }) };
 }
 
-/** What happens to nodes and storage. What the guests' statements already say is left out. */
-function impactStatements(text: ClusterTexts, { impact, guests }: Row, naming: Naming): Statement[] {
-  const { fenced, pools, storages, cutOff } = impact;
-  const statements = pools.map((pool) => poolStatement(text, pool));
+function storageStatements(text: ClusterTexts, inventory: Inventory, row: Row, naming: Naming): Statement[] {
+  const { storages, fenced } = row.impact;
+  const online = inventory.nodes.filter(({ isOffline }) => !isOffline);
+  return (['lost', 'stalled', 'unknown', 'paused'] as const).flatMap((state) => {
+    const hit = storages.filter((each) => each.state === state);
+    const nodes = [...new Set(hit.flatMap((each) => each.nodes))];
+    const isSaid =
+      state === 'paused'
+        ? row.guests.length > 0
+        : state === 'stalled' && nodes.every((node) => fenced.includes(node));
+    if (hit.length === 0 || isSaid) return [];
+    const names = nameList(text, [...new Set(hit.map(({ id }) => id))]);
+    const isPartial = nodes.length > 0 && nodes.length < online.length;
+    const where = isPartial ? `${names} (${naming(nodes)})` : names;
+    return [{ tone: STORAGE_TONES[state], text: text(`effect.storage.${state}`, { storages: where }) }];
+  });
+}
+
+/** What happens to nodes and storage. What other statements already say is left out. */
+function impactStatements(text: ClusterTexts, inventory: Inventory, row: Row, naming: Naming): Statement[] {
+  const { fenced, pools, cutOff } = row.impact;
+  const statements = [
+    ...pools.map((pool) => poolStatement(text, pool)),
+    ...storageStatements(text, inventory, row, naming),
+  ];
   if (fenced.length > 0)
     statements.unshift({ tone: 'fenced', text: text('effect.fenced', { names: naming(fenced) }) });
-  for (const state of ['lost', 'stalled', 'unknown', 'paused'] as const) {
-    const ids = new Set(storages.filter((each) => each.state === state).map(({ id }) => id));
-    if (ids.size === 0 || (state === 'paused' && guests.length > 0)) continue;
-    const sentence = text(`effect.storage.${state}`, { storages: nameList(text, [...ids]) });
-    statements.push({ tone: STORAGE_TONES[state], text: sentence });
-  }
   const isolated = cutOff.filter(({ node, bridges }) => !bridges && !fenced.includes(node));
-  if (isolated.length > 0 && guests.length === 0) {
+  if (isolated.length > 0 && row.guests.length === 0) {
     const names = naming(isolated.map(({ node }) => node));
     statements.push({ tone: 'degraded', text: text('effect.cutOff', { names }) });
   }
@@ -170,7 +185,7 @@ export function groupText(text: ClusterTexts, inventory: Inventory, rows: RowGro
     detail: detailOf(text, rows),
     quorum: inventory.nodes.length > 1 ? quorumOf(text, row.impact, naming) : undefined,
     effects: [
-      ...impactStatements(text, row, naming),
+      ...impactStatements(text, inventory, row, naming),
       ...(isMerged ? mergedGuestStatements : guestStatements)(text, fates),
       ...coverageStatements(text, inventory, row, naming),
     ],
@@ -193,7 +208,7 @@ export function mergeKey(text: ClusterTexts, inventory: Inventory, row: Row): st
   return JSON.stringify([
     [kind, network, isBonded ?? false, isAssumed ?? false, pools, storages],
     quorumOf(text, row.impact, naming),
-    impactStatements(text, row, naming),
+    impactStatements(text, inventory, row, naming),
     naming(row.unseen),
     [...fates].sort(),
   ]);
