@@ -9,7 +9,7 @@ test.describe.configure({ timeout: 180_000 });
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 async function tabTo(page: Page, element: Locator): Promise<void> {
-  for (let presses = 0; presses < 80; presses++) {
+  for (let presses = 0; presses < 150; presses++) {
     if (await element.evaluate((node) => node === document.activeElement)) return;
     await page.keyboard.press('Tab');
   }
@@ -21,7 +21,7 @@ async function press(page: Page, element: Locator): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a pasted cluster fails over in the workbench and is shared without its names, by keyboard @main', async ({
+test('a pasted cluster gets a verdict and a fix, fails over in the workbench and is shared without its names, by keyboard @main', async ({
   page,
 }) => {
   const complaints = complaintsOf(page);
@@ -32,10 +32,21 @@ test('a pasted cluster fails over in the workbench and is shared without its nam
   await page.keyboard.insertText(`<img src=x> secret remark\n${EXAMPLE}`);
   await press(page, page.getByRole('button', { name: 'Analyse' }));
   await expect(page.getByRole('heading', { name: 'Report for “office”' })).toBeFocused();
-  await press(page, page.locator('summary', { hasText: 'Recognised input' }));
-  await expect(page.locator('.mc-lines').getByText('<img src=x> secret remark')).toBeVisible();
-  await press(page, page.locator('summary', { hasText: 'Assumptions' }));
   await expect(finished).toBeVisible(PATIENT);
+  await expect(page.locator('#mc-verdict')).toContainText(/Action needed.*critical risk/);
+  await expect(page.locator('#mc-verdict')).toBeInViewport();
+  await expect(page.getByText('The data is from 2 March 2026')).toBeInViewport();
+
+  const risk = page.locator('#mc-risk-noReplica');
+  await press(page, risk.getByRole('button', { name: 'Try this fix' }));
+  await press(page, risk.getByRole('button', { name: 'Copy for boreas' }));
+  await expect(risk.getByText('Copied.')).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^pvesr create-local-job 102-0/);
+  await expect(risk).toContainText('the fix removes this risk', PATIENT);
+  await expect(risk.getByRole('row', { name: /^Node boreas/ }).getByRole('cell')).toContainText([
+    'Not started',
+    /mail.*Back on atlas/,
+  ]);
   await expect(page.getByRole('row', { name: /^Node atlas/ })).toContainText('Back on boreas');
   await expectNoViolations(page);
 
@@ -51,6 +62,10 @@ test('a pasted cluster fails over in the workbench and is shared without its nam
   await page.keyboard.press('Escape');
   await expect(open).toBeFocused();
 
+  await press(page, page.locator('summary', { hasText: 'Recognised input' }));
+  await expect(page.locator('.mc-lines').getByText('<img src=x> secret remark')).toBeVisible();
+  await press(page, page.locator('summary', { hasText: 'Change assumptions' }));
+  await expectNoViolations(page, { within: '.mc-folds' });
   await press(page, page.getByRole('button', { name: 'Copy link' }));
   await expect(page.getByText('Names and addresses were replaced')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -82,4 +97,27 @@ test('the report survives Back in the workbench and a switch of language', async
   await expect(page.getByRole('heading', { name: /^Bericht.*office/ })).toBeVisible();
   expect(new URL(page.url()).hash).toBe('');
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('my-cluster-switch');
+});
+
+test('the verdict stays provisional after a cancel, and the fixes print unfolded', async ({ page }) => {
+  await page.goto('/en/my-cluster/');
+  await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
+  // A worker that gets no request keeps the simulation running.
+  await page.evaluate(() => {
+    Worker.prototype.postMessage = () => undefined;
+  });
+  await page.getByRole('button', { name: 'Load example' }).click();
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await expect(page.getByText('Cancelled. The report is incomplete.')).toBeVisible();
+  await expect(page.locator('#mc-verdict')).toContainText('Provisional');
+
+  await page.reload();
+  await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Load example' }).click();
+  const row = page.getByRole('row', { name: /^Node boreas/ });
+  await row.getByRole('button', { name: 'HA guest without a replica' }).click(PATIENT);
+  await expect(page.locator('#mc-risk-noReplica')).toBeFocused();
+  await expect(page.getByText('pvesr create-local-job')).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByText('pvesr create-local-job')).toBeVisible();
 });

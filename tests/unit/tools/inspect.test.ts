@@ -32,12 +32,36 @@ it('prints the report with changed assumptions', async () => {
   expect(output).toContain('This is a simulation');
   expect(output).toContain('Two votes without a QDevice');
   expect(output).toMatch(/Node atlas\n +Quorum: lost/);
+  expect(output).toMatch(
+    /not all failures have been simulated.*\nVerdict: .*\nRisks\n.*\nNot checked\n.*\nWhat happens.*\nNodes\n/s,
+  );
+}, 60_000);
+
+it('prints every row with every running guest with --json', async () => {
+  const { code, output } = await inspect(EXAMPLE, '--json');
+  const { verdict, dataDate, risks, notChecked, failures } = JSON.parse(output);
+  expect([code, verdict, dataDate, notChecked]).toEqual([0, 'risks', '2026-03-02', []]);
+  expect(risks.find(({ id }) => id === 'noReplica')).toMatchObject({
+    text: expect.stringContaining('mail (102)'),
+    commands: [{ node: 'boreas', line: expect.stringContaining('pvesr create-local-job 102-0') }],
+    link: '/en/dual-node/replication/',
+  });
+  expect(failures.filter(({ kind }) => kind === 'disk')).toHaveLength(5);
+  const boreas = failures.find(({ kind, node }) => kind === 'node' && node === 'boreas');
+  expect([boreas.quorum, ...boreas.guests.map(({ id, outcome }) => `${id} ${outcome}`)]).toEqual([
+    'holds',
+    '100 runs',
+    '101 runs',
+    '102 down',
+    '103 restarts',
+  ]);
 }, 60_000);
 
 it.each([
   ['Dear diary', [], 'These are supported: pvecm status'],
   ['x'.repeat(6_000_000), [], 'larger than 5'],
   [EXAMPLE, ['--assume', 'links=0'], "'links=0' is not a valid assumption"],
+  [EXAMPLE, ['--json', '--facts'], 'either --json or --facts'],
 ])('names the cause of refusal %#', async (content, options, message) => {
   expect(await inspect(content, ...options)).toEqual({ code: 1, output: expect.stringContaining(message) });
 });

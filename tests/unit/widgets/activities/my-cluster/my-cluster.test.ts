@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { FORMATS } from '../../../../../src/course/inspect/parse/paste.ts';
+import { gapsOf } from '../../../../../src/course/inspect/report/gaps.ts';
 import { risksOf } from '../../../../../src/course/inspect/risks/risks.ts';
 import { assumedSentences } from '../../../../../src/course/inspect/sentences/assumed-text.ts';
 import { refusalText } from '../../../../../src/course/inspect/sentences/input-text.ts';
+import { assess, dateText, tableOf } from '../../../../../src/course/inspect/sentences/report-text.ts';
 import { rowText } from '../../../../../src/course/inspect/sentences/row-text.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
@@ -26,15 +28,16 @@ describe('share links', () => {
     const shared = decodeCluster(encodeCluster(cluster, false));
     if (!shared) throw new Error('The link does not open.');
     expect(JSON.stringify(shared)).not.toMatch(
-      /atlas|boreas|office|tank|vmdata|nas|erp|wiki|mail|files|sd[abc]|192\.0/,
+      /atlas|boreas|office|tank|rpool|vmdata|nas|vault|erp|wiki|mail|files|sd[abc]|nvme|eno1|vmbr|192\.0/,
     );
-    const summary = (each: typeof cluster) => [
-      risksOf(each).map(({ code }) => code),
-      rowsOf(each).map(({ result }) => [
-        result?.hasQuorum,
-        result?.guests.map(({ outcome }) => outcome.kind),
-      ]),
-    ];
+    const summary = (each: typeof cluster) => {
+      const rows = rowsOf(each);
+      return [
+        risksOf(each, rows).map(({ code, severity }) => [code, severity]),
+        gapsOf(each, rows),
+        rows.map(({ impact, guests }) => [impact.quorum, guests.map(({ outcome }) => outcome.kind)]),
+      ];
+    };
     expect(summary(shared)).toEqual(summary(cluster));
   });
 
@@ -48,14 +51,14 @@ describe('share links', () => {
       { ...cluster, inventory: { ...cluster.inventory, master: 'a; reboot' } },
       true,
     );
-    for (const fields of [{ v: '1', data: data.slice(0, 200) }, { v: '2', data }, {}, unsafe])
+    for (const fields of [{ v: '2', data: data.slice(0, 200) }, { v: '3', data }, {}, unsafe])
       expect(decodeCluster(fields)).toBeUndefined();
   });
 
   it('are told from damaged ones when they are too large', () => {
     const huge = { ...cluster, inventory: { ...cluster.inventory, name: 'a'.repeat(4_000_000) } };
     expect(decodeCluster(encodeCluster(huge, true))).toBe('too-large');
-    expect(decodeCluster({ v: '1', data: 'a'.repeat(200_001) })).toBe('too-large');
+    expect(decodeCluster({ v: '2', data: 'a'.repeat(200_001) })).toBe('too-large');
   });
 });
 
@@ -87,25 +90,30 @@ it('plans a mirror for each single disk', () => {
   });
 });
 
-it('words a row with the worst case of its guests', () => {
-  const [atlas, boreas] = rowsOf(cluster).map((row) => rowText(text, cluster.inventory, row));
+it('shows a few risks in the example, and nothing unchecked', () => {
+  const rows = rowsOf(cluster);
+  const { verdict, findings, notChecked } = assess(text, cluster, rows);
+  expect([verdict, notChecked]).toEqual(['risks', []]);
+  const [atlas, boreas] = tableOf(text, cluster, rows, findings);
   expect(atlas).toMatchObject({ title: 'Node atlas', quorum: { text: 'holds' }, loss: 'up to 15\u00A0min' });
-  expect(boreas).toMatchObject({ detail: 'HA master', downtime: 'until repaired' });
-  expect(boreas?.effects[1]?.text).toMatch(/^Cannot tell: depends on nas \(nfs\)/);
+  expect(boreas).toMatchObject({
+    detail: 'HA master',
+    downtime: 'until repaired',
+    loss: 'since the last backup, unless repaired',
+    findings: [{ risk: { code: 'noReplica' } }],
+  });
 });
 
-it('marks the disks of a pool that was not pasted', () => {
-  const disks = rowsOf(cluster).filter(({ failure }) => failure.kind === 'disk');
-  const marks = disks.map((row) => [
-    row.failure.node,
-    rowText(text, cluster.inventory, row).detail.endsWith('(assumed)'),
-  ]);
-  expect(marks).toEqual([
-    ['atlas', false],
-    ['atlas', false],
-    ['boreas', true],
-    ['boreas', true],
-  ]);
+it('gives no verdict before the table is finished', () => {
+  expect(assess(text, cluster).verdict).toBe('provisional');
+});
+
+it('dates the report and its data', () => {
+  expect(dateText(text, 'en', '2026-04-01', cluster.inventory.date)).toBe(
+    'Report of 1 April 2026. The data is from 2 March 2026.',
+  );
+  expect(dateText(text, 'en', '2026-04-01')).toContain('does not show its date');
+  expect(dateText(text, 'en', '2026-04-01', '2026-99-99')).toContain('2026-99-99');
 });
 
 it('cannot tell what a disk failure does to a pool without a layout', () => {
@@ -135,9 +143,8 @@ it('shortens a long guest name in the label, but not in the accessible name', ()
 });
 
 it('says what it assumes', () => {
-  expect(assumedSentences(text, cluster)).toContain(
-    'For these pools, the layout is copied from another node: tank on boreas.',
-  );
+  const oneNode = clusterOf(EXAMPLE.slice(0, EXAMPLE.indexOf('root@boreas')));
+  expect(assumedSentences(text, oneNode).join()).toMatch(/copied from another node: .*tank on boreas/);
   expect(assumedSentences(text, cluster).join()).not.toMatch(/QDevice\.|corosync links/);
   expect(assumedSentences(text, clusterOf('lrm a (idle)\nlrm b (idle)'))).toContain('There is no QDevice.');
 });
