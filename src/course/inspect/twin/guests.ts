@@ -42,7 +42,7 @@ export function withAssumedStorage(cluster: Cluster): Cluster {
     guess === 'replicated' ? (inventory.pools.find(({ isRoot }) => !isRoot)?.name ?? 'tank') : undefined;
   const storages = [...inventory.storages, { id, pool, ...GUESSES[guess] }];
   const guests = inventory.guests.map((guest) => {
-    if (guest.storages.length > 0) return guest;
+    if (guest.storages.length > 0 || guest.isConfigRead) return guest;
     const targets = inventory.nodes.filter(({ name }) => pool !== undefined && name !== guest.node);
     return {
       ...guest,

@@ -25,8 +25,10 @@ function resourceLines(inventory: Inventory, guest: CopiedGuest): string[] {
   const add = `${node}# ha-manager add ${sidOf(guest)}`;
   if (haState === 'ignored') return [`${add} --state ignored`];
   if (!isHa || isStartedByHa(inventory, guest)) return [];
-  if (haState === 'error')
-    return [`${node}# ${toolOf(guest)} set ${id} --lock rollback`, `${add} --max_restart 0 --max_relocate 0`];
+  if (haState === 'error') {
+    const config = `/etc/pve/${guest.type === 'vm' ? 'qemu-server' : 'lxc'}/${id}.conf`;
+    return [`${node}# sed -i '1i lock: rollback' ${config}`, `${add} --max_restart 0 --max_relocate 0`];
+  }
   const stopped = haState === 'disabled' ? 'disabled' : 'stopped';
   return [`${add} --state ${isRunning ? 'started' : stopped}`];
 }

@@ -131,7 +131,7 @@ describe('the copy', () => {
   });
 
   it('shows the states of the resources and the RAM of the nodes', () => {
-    const states = ['error', 'stopped', 'disabled'] as const;
+    const states = ['error', 'stopped', 'disabled', 'error'] as const;
     const guests = states.map((haState, at) =>
       guest(100 + at, 'a', { haState, isStopped: true, type: at === 0 ? 'ct' : 'vm' }),
     );
@@ -140,7 +140,7 @@ describe('the copy', () => {
     );
     play(
       simulation,
-      'a# ha-manager status\n=> ct:100 (a, error)\n=> vm:101 (a, stopped)\n=> vm:102 (a, disabled)',
+      'a# ha-manager status\n=> ct:100 (a, error)\n=> vm:101 (a, stopped)\n=> vm:102 (a, disabled)\n=> vm:103 (a, error)',
     );
     expect(simulation.world.hardware.hosts.a?.memoryBytes).toBe(2 ** 33);
   });
@@ -171,7 +171,7 @@ describe('the differences between a row and the copy', () => {
       'node:a',
       { guests: [guest(100, 'a', { ties: [{ kind: 'iso', key: 'ide2', value: 'x.iso' }] })] },
     ],
-    [['unknown'], 'node:a', { guests: [guest(100, 'a', { storages: [] })] }],
+    [['unknown'], 'node:a', { guests: [guest(100, 'a', { storages: [], isConfigRead: false })] }],
     [['replica'], 'node:a', replicated('overdue')],
     [['omitted'], 'node:a', { guests: Array.from({ length: 61 }, (_, at) => guest(100 + at, 'a')) }],
     [['bond'], 'cable:a:bond0', { nodes: NODES.map((node) => ({ ...node, uplinks: bonded })) }],
