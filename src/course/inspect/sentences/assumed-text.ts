@@ -88,6 +88,7 @@ function guestSentences(
     about('assumed.noTies', managed, ({ isConfigRead }) => !isConfigRead),
     about('assumed.hasReplica', managed, ({ replicas }) => replicas.some(({ state }) => state === undefined)),
     managed.length > 0 && !isRead(inventory, 'haStatus') && !inventory.haFault && text('assumed.haWorks'),
+    managed.length > 0 && !inventory.master && !inventory.haFault && text('assumed.master'),
     managed.length > 0 && !isRead(inventory, 'haRules') && text('assumed.noRules'),
     managed.length > 0 && aboutNodes(text, 'assumed.memory', lackMemory),
     managed.length > 0 && text('assumed.boot', { seconds: assumptions.bootSeconds }),

@@ -10,6 +10,7 @@ import { clientView, downtimeMs, missingRecords } from '../../../../src/simulato
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
+import type { HostSpec } from '../../../../src/simulator/scenario.ts';
 import { ownCluster } from '../../../../src/simulator/scenarios/own-cluster.ts';
 
 export const SHAPES = {
@@ -18,11 +19,12 @@ export const SHAPES = {
   trio: { nodes: 3, bond: 'cluster', ceph: 'none' },
   fourWithQdevice: { nodes: 4, bond: 'qdevice', ceph: 'none' },
   ceph: { nodes: 3, bond: 'cluster', ceph: 'running' },
+  nas: { nodes: 3, bond: 'cluster', ceph: 'none' },
 } as const;
 
 const FIRST = 101;
 
-/** The setup lines of each fault, and the assumptions that it makes false. Guest 101 is an HA VM on PMX1, and 102 one on PMX2. */
+/** The setup lines of each fault, and the assumptions that it makes false. Guest 101 is an HA VM on PMX1; 102 and 103 are on PMX2. */
 export const FAULTS = {
   disarmed: { lines: ['PMX1# ha-manager crm-command disarm-ha freeze'], breaks: ['haWorks'] },
   lrmStopped: { lines: ['PMX1# systemctl stop pve-ha-lrm'], breaks: ['haWorks'] },
@@ -42,8 +44,16 @@ export const FAULTS = {
     ],
     breaks: ['noRules'],
   },
+  keptTogether: {
+    lines: [
+      'PMX1# ha-manager rules add resource-affinity together --resources vm:102,vm:103 --affinity positive',
+      '@ advance 3m',
+    ],
+    breaks: ['noRules'],
+  },
+  locked: { lines: ['PMX1# qm set 101 --lock create'], breaks: ['noTies'] },
   noReplica: { needs: 'zfs', lines: ['PMX1# pvesr delete 101-0', '@ advance 2m'], breaks: [] },
-  jobDisabled: { needs: 'zfs', lines: ['PMX1# pvesr disable 101-0', '@ advance 20m'], breaks: [] },
+  jobDisabled: { needs: 'zfs', lines: ['PMX1# pvesr disable 102-0', '@ advance 20m'], breaks: [] },
   diskFailed: { needs: 'zfs', lines: ['@ fault pull-disk PMX2 sda'], breaks: ['poolCopy', 'poolMirror'] },
   osdDown: { needs: 'ceph', lines: ['PMX3# systemctl stop ceph-osd@2'], breaks: ['ceph'] },
   minSizeThree: { needs: 'ceph', lines: ['PMX1# ceph osd pool set vm_nvme min_size 3'], breaks: ['ceph'] },
@@ -64,7 +74,12 @@ export interface Design {
 function fits(name: FaultName, shape: Design['shape']): boolean {
   const { nodes, bond, ceph } = SHAPES[shape];
   const fault = FAULTS[name];
-  const has = { zfs: ceph === 'none', ceph: ceph !== 'none', qdevice: bond === 'qdevice', third: nodes > 2 };
+  const has = {
+    zfs: ceph === 'none' && shape !== 'nas',
+    ceph: ceph !== 'none',
+    qdevice: bond === 'qdevice',
+    third: nodes > 2,
+  };
   return !('needs' in fault) || has[fault.needs];
 }
 
@@ -94,16 +109,21 @@ export const brokenDesign: fc.Arbitrary<Design> = fc.constantFrom(...names(SHAPE
   }),
 );
 
-const BACKUPS = {
-  storage: '\npbs: backup\n\tdatastore main\n\tserver 192.0.2.70\n\tcontent backup\n\tusername backup@pbs\n',
-  job: 'vzdump: nightly\n\tschedule 2:00\n\tall 1\n\tenabled 1\n\tstorage backup\n',
+const FILER: HostSpec = {
+  name: 'filer',
+  role: 'storage',
+  addresses: { lan: '192.0.2.30' },
+  exports: ['/pve'],
 };
+const NAS =
+  '\nnfs: nas\n\texport /pve\n\tpath /mnt/pve/nas\n\tserver 192.0.2.30\n\tcontent images,rootdir,backup\n';
+const BACKUP_JOB = 'vzdump: nightly\n\tschedule 2:00\n\tall 1\n\tenabled 1\n\tstorage nas\n';
 
 export function startOf({ shape, vdevs, extras, faults, seed }: Design): Start {
   const { nodes, ceph } = SHAPES[shape];
   const spec = ownCluster(SHAPES[shape]);
-  const isCeph = ceph !== 'none';
-  const fixed = [0, 1].map((place) => ({ type: 'vm', place, isHa: true, minutes: 5 }) as const);
+  const shared = ceph === 'none' ? shape === 'nas' && 'nas' : 'vm_nvme';
+  const fixed = [0, 1, 1].map((place) => ({ type: 'vm', place, isHa: true, minutes: 5 }) as const);
   const guests = [...fixed, ...extras].map(
     ({ type, place, isHa, minutes }, at): GuestSpec => ({
       id: FIRST + at,
@@ -111,19 +131,23 @@ export function startOf({ shape, vdevs, extras, faults, seed }: Design): Start {
       name: `guest${at}`,
       host: `PMX${(place % nodes) + 1}`,
       memoryMib: 512,
-      storage: isCeph ? 'vm_nvme' : 'vmdata',
+      storage: shared || 'vmdata',
       diskGib: 8,
       ha: isHa,
-      ...(minutes && !isCeph ? { replication: { schedule: `*/${minutes}` } } : {}),
+      ...(minutes && !shared ? { replication: { schedule: `*/${minutes}` } } : {}),
     }),
   );
   const storages = spec.pveFiles?.['storage.cfg'] ?? 'dir: local\n\tpath /var/lib/vz\n\tcontent iso,vztmpl\n';
   // Disarming comes last, because HA takes no orders after it.
   const ordered = [...faults].sort((one, other) => Number(one === 'disarmed') - Number(other === 'disarmed'));
   return {
-    cluster: { ...spec, pveFiles: { 'storage.cfg': storages + BACKUPS.storage, 'jobs.cfg': BACKUPS.job } },
+    cluster: {
+      ...spec,
+      hosts: [...spec.hosts, FILER],
+      pveFiles: { 'storage.cfg': storages + NAS, 'jobs.cfg': BACKUP_JOB },
+    },
     seed,
-    workload: { pools: isCeph ? [] : [{ name: 'tank', vdevs, storage: 'vmdata' }], guests },
+    workload: { pools: shared ? [] : [{ name: 'tank', vdevs, storage: 'vmdata' }], guests },
     setup: [...ordered.flatMap((name) => [...FAULTS[name].lines, '@ advance 40s']), '@ advance 90s'],
   };
 }
@@ -147,6 +171,7 @@ export function faultOf(
   const network = links.length > 0 ? `corosync${links[0]}` : 'lan';
   const host = base.hardware.hosts[node];
   if (kind === 'qdevice') return base.hardware.hosts.zeuge && { kind: 'power-off', host: 'zeuge' };
+  if (kind === 'storage' && !host) return { kind: 'power-off', host: FILER.name };
   if (kind === 'switch') return { kind: 'switch-off', switch: network };
   if (!host) return undefined;
   if (kind === 'node') return { kind: 'power-off', host: node };
@@ -163,7 +188,7 @@ export function play(base: ShellWorld, fault: Fault) {
   engine.apply({ kind: 'hardware.fault', fault });
   engine.runUntil(sinceMs + (fault.kind === 'pull-disk' ? 90_000 : 360_000));
   const { world } = engine;
-  const hosts = Object.keys(world.hardware.hosts).filter((name) => name !== 'zeuge');
+  const hosts = Object.keys(world.hardware.hosts).filter((name) => name.startsWith('PMX'));
   const answering = Object.entries(base.guests.answering).flatMap(([id, spans]) =>
     spans.at(-1)?.untilAtMs === undefined ? [id] : [],
   );

@@ -48,7 +48,7 @@ type Report = NonNullable<ReturnType<typeof reportOf>>;
 
 /** Where the report says something other than what the original does. "Cannot tell" is never wrong. */
 function errorsOf(
-  { rows, inventory }: Report,
+  { rows, inventory, assumed }: Report,
   base: ShellWorld,
   played: Map<string, ReturnType<typeof play>>,
 ) {
@@ -65,14 +65,16 @@ function errorsOf(
         const outcome = guests.find(({ id }) => id === real.id)?.outcome;
         if (outcome ? outcome.kind === 'unknown' : !running.has(real.id)) return false;
         const fate = !outcome || outcome.kind === 'paused' ? 'runs' : outcome.kind;
-        const isRight =
-          fate === real.fate &&
-          Math.abs(
-            (outcome && 'downtimeS' in outcome ? (outcome.downtimeS ?? 0) : 0) -
-              (fate === 'down' ? 0 : real.downtimeS),
-          ) <= TOLERANCE_S &&
-          (outcome?.kind !== 'back' || real.lossS <= (outcome.lossS ?? real.lossS) + LOSS_TOLERANCE_S) &&
-          (outcome?.kind !== 'back' || outcome.node === real.node || !inventory.read?.includes('haStatus'));
+        const downtimeS = outcome && outcome.kind !== 'down' ? (outcome.downtimeS ?? 0) : 0;
+        const isTimeRight =
+          fate === 'down' ||
+          assumed.includes('master') ||
+          Math.abs(downtimeS - real.downtimeS) <= TOLERANCE_S;
+        const isRestartRight =
+          outcome?.kind !== 'back' ||
+          (real.lossS <= (outcome.lossS ?? real.lossS) + LOSS_TOLERANCE_S &&
+            (outcome.node === real.node || assumed.includes('haWorks')));
+        const isRight = fate === real.fate && isTimeRight && isRestartRight;
         return !isRight && `${JSON.stringify(outcome)} but ${JSON.stringify(real)}`;
       }),
     ];
@@ -134,9 +136,10 @@ it.each([...SOUND, ...fc.sample(brokenDesign, { seed: SEED, numRuns: RUNS, unbia
       const shorter = withoutSections(text, design.seed + cut);
       const part = reportOf(shorter);
       if (!part) continue;
-      const kept = shorter.match(/^root@.*/gm)?.join('\n');
-      if (whole.verdict !== 'ok') expect(part.verdict, kept).not.toBe('ok');
-      if (falseAssumptions(part, design).length === 0) expect(errorsOf(part, base, played), kept).toEqual([]);
+      const label = `without ${text.match(/^root@.*/gm)?.filter((prompt) => !shorter.includes(`${prompt}\n`))}`;
+      if (whole.verdict !== 'ok') expect(part.verdict, label).not.toBe('ok');
+      if (falseAssumptions(part, design).length === 0)
+        expect(errorsOf(part, base, played), label).toEqual([]);
     }
   },
   120_000,
