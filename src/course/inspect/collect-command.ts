@@ -12,13 +12,13 @@ const COROSYNC_KEYS = [
 ].join('|');
 
 const SECTION_KEYS = [
-  'content|pool|nodes|shared|disable|monhost|server|portal|base|path|vgname|is_mountpoint',
+  'content|pool|nodes|shared|disable|monhost|server|portal|base|path|vgname|is_mountpoint|fs-name',
   'target|source|schedule|remove_job|enabled|all|vmid|exclude|node|storage',
   'state|group|(no)?failback|restricted|resources|strict|affinity',
 ].join('|');
 
 const GUEST_KEYS = [
-  'name|hostname|memory|balloon|onboot|template|lock|hookscript|cicustom|vmstate|rootfs',
+  'name|hostname|memory|balloon|onboot|template|lock|hookscript|cicustom|vmstate|rootfs|rng0|delete',
   '(scsi|virtio|sata|ide|efidisk|tpmstate|mp|hostpci|usb|dev|serial|parallel|virtiofs|net)[0-9]+',
 ].join('|');
 

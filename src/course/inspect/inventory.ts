@@ -158,7 +158,7 @@ const guest = z.object({
   haState: z.optional(
     z.enum(['started', 'stopped', 'disabled', 'ignored', 'error', 'freeze', 'queued', 'busy', 'unknown']),
   ),
-  /** It is in an HA group that the text does not show. */
+  /** It is in an HA group or rule that the text does not show. */
   isGroupUnknown: flag,
   /** Its HA group or node affinity rule. A rule that avoids nodes is stored as the other nodes. */
   rule: z.optional(

@@ -125,7 +125,7 @@ function readSettings({ lines }: Context, at: number, prefix: string, isNamed: b
       if (section) unclear ??= line;
     }
   }
-  isCut ||= ELLIPSIS.test(lines[at + count]?.text ?? '');
+  isCut ||= [lines[at - 1], lines[at + count]].some((line) => ELLIPSIS.test(line?.text ?? ''));
   return { settings: withPending(current, pending), count, isCut, unclear };
 }
 
@@ -157,7 +157,9 @@ export const readGuestConfig: Reader = (context, { text, number: line }: Line, a
     const [word] = unclear.text.slice(prefix.length).split(' ');
     addFlaw(context, { kind: 'unclear', guest: identity.id, line: unclear.number, text: word });
   }
-  const isWhole = named !== undefined && !isCut && printsWholeConfigs(context.command);
+  // `cat` does not show where one file ends and the next begins.
+  const isJoined = prefix === '' && context.command.split('.conf').length > 2;
+  const isWhole = named !== undefined && !isCut && !isJoined && printsWholeConfigs(context.command);
   if (prefix !== '' && printsAllGuests(context.command)) {
     markRead(context, 'guests', '*');
     if (isCut) addFlaw(context, { kind: 'cutOff', topic: 'guests', host: '*', line });

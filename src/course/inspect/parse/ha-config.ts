@@ -67,3 +67,13 @@ export const readDatacenterConfig: Reader = (context, { text, number: line }) =>
   }
   return { format: 'datacenter.cfg', count: 1 };
 };
+
+/** A row of `ha-manager rules config`, which names a rule's resources but not what it demands. */
+export const readRuleTable: Reader = (context, { text }) => {
+  if (!context.command.includes('ha-manager rules') || !/^[│|]/.test(text)) return undefined;
+  const isDisabled = /^. ?0 /.test(text);
+  if (!isDisabled)
+    for (const [, id] of text.matchAll(/\b(?:vm|ct):(\d{3,9})\b/g))
+      context.paste.guestsWithRules.add(Number(id));
+  return { format: 'rules.cfg', count: 1 };
+};

@@ -107,8 +107,9 @@ export function addHaStatus(
     lrms.length === 0 && managed.every(({ state }) => state === 'queued') && (isWhole || lines.length > 1);
   const isComplete =
     quorum && isWhole !== false && (master ? lrms.length + services.length > 0 : hasNeverRun);
+  const withLrm = new Set<string | undefined>(lrms.map(({ name }) => name));
   if (isComplete) markRead(context, 'haResources');
-  if (isComplete && (!master || managed.every(({ node }) => lrms.some(({ name }) => name === node))))
+  if (isComplete && (!master || managed.every(({ node }) => withLrm.has(node))))
     markRead(context, 'haStatus');
 
   if (master) {

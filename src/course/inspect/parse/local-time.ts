@@ -4,11 +4,12 @@ import type { Line } from './lines.ts';
 import type { Format } from './paste.ts';
 
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
-const ISO = /\b(\d{4})-(\d\d)-(\d\d)[_T ](\d\d):(\d\d):(\d\d)/;
+const CLOCKS_MAX = 200;
+const ISO = /\b(20\d\d)-([01]\d)-([0-3]\d)[_T ](\d\d):(\d\d):(\d\d)/;
 const MONTH_FIRST =
-  /\b(?<month>[A-Z][a-z]{2}) (?<day>\d\d?) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?(?: \S+)? (?<year>\d{4})\b/;
+  /\b(?<month>[A-Z][a-z]{2}) (?<day>\d\d?) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?(?: \S+)? (?<year>20\d\d)\b/;
 const DAY_FIRST =
-  /\b(?<day>\d\d?) (?<month>[A-Z][a-z]{2}) (?<year>\d{4}) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?/;
+  /\b(?<day>\d\d?) (?<month>[A-Z][a-z]{2}) (?<year>20\d\d) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?/;
 
 export function localSeconds(text: string): number | undefined {
   const iso = ISO.exec(text)?.slice(1).map(Number);
@@ -40,5 +41,6 @@ export function noteClock(
     ({ text }) => format === 'date' || /^(?:Date: |(?:master|lrm) (?!.*drift))/.test(text),
   );
   const seconds = clocks.reduce((newest, { text }) => Math.max(newest, localSeconds(text) ?? 0), 0);
-  if (format && seconds > 0) paste.clocks.push({ line: lines[0]?.number ?? 0, host, seconds });
+  if (format && seconds > 0 && paste.clocks.length < CLOCKS_MAX)
+    paste.clocks.push({ line: lines[0]?.number ?? 0, host, seconds });
 }

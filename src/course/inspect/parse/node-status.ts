@@ -1,27 +1,13 @@
 /** What a node says about itself: `pveversion`, `free` and `date`. */
 import { plainCommand } from './commands.ts';
 import { addHost, type Context, markRead, parseSize, type Reader } from './context.ts';
-
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-const MONTH = `(?<month>${MONTHS.join('|')})`;
-const TIME = String.raw`\d\d:\d\d:\d\d`;
-const TIMESTAMPS = [
-  String.raw`\b${MONTH} (?<day>\d\d?) ${TIME} (?:[AP]M )?(?:[A-Z+-][\w:]{1,5} )?(?<year>20\d\d)\b`,
-  String.raw`\b(?<day>\d\d?) ${MONTH} (?<year>20\d\d) ${TIME}`,
-  String.raw`\b(?<year>20\d\d)-(?<month>[01]\d)-(?<day>[0-3]\d)[T ]${TIME}`,
-].map((pattern) => new RegExp(pattern));
+import { localSeconds } from './local-time.ts';
 
 /** Takes the day from a line that shows the present time. The newest one counts. */
 export function noteDate({ paste: { settings } }: Context, text: string): boolean {
-  const {
-    year,
-    month = '',
-    day = '',
-  } = TIMESTAMPS.map((each) => each.exec(text)).find(Boolean)?.groups ?? {};
-  if (year === undefined) return false;
-  const number = String(MONTHS.indexOf(month) + 1 || month);
-  const date = `${year}-${number.padStart(2, '0')}-${day.padStart(2, '0')}`;
-  if (Number.isNaN(Date.parse(date))) return false;
+  const seconds = localSeconds(text);
+  if (seconds === undefined) return false;
+  const date = new Date(seconds * 1000).toISOString().slice(0, 10);
   if (date > (settings.date ?? '')) settings.date = date;
   return true;
 }

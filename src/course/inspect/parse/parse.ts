@@ -7,7 +7,7 @@ import { readCephConf, readOsdStatus, readOsdTree, readPoolDetail, readPoolTable
 import type { Context, Reader } from './context.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { readGuestConfig } from './guest-config.ts';
-import { readDatacenterConfig } from './ha-config.ts';
+import { readDatacenterConfig, readRuleTable } from './ha-config.ts';
 import { readHaStatus } from './ha-status.ts';
 import { readHosts, readInterfaces } from './interfaces.ts';
 import { type Line, splitLines } from './lines.ts';
@@ -56,6 +56,7 @@ const READERS: readonly Reader[] = [
   readStorageStatus,
   readBackupCron,
   readDatacenterConfig,
+  readRuleTable,
 ];
 const EXCERPT_LENGTH = 60;
 
@@ -127,6 +128,7 @@ function parseLines(lines: readonly Line[]): ParseResult {
     groups: new Map(),
     rules: new Map(),
     affinities: new Map(),
+    guestsWithRules: new Set(),
     backupJobs: [],
     storageStates: new Map(),
     clocks: [],

@@ -301,6 +301,8 @@ export interface Paste {
   ceph?: PastedCeph;
   /** Resource affinity rules, by name. */
   readonly affinities: Map<string, { readonly isApart: boolean; readonly guests: readonly number[] }>;
+  /** From `ha-manager rules config`. */
+  readonly guestsWithRules: Set<number>;
   readonly backupJobs: PastedBackupJob[];
   /** From `pvesm status`. */
   readonly storageStates: Map<

@@ -17,6 +17,12 @@ function covers(job: PastedBackupJob, guest: PastedGuest, home: Home, nodes: Nod
   return home.isNodeAssumed ? undefined : nodes.find(job.node) === home.node && isSelected;
 }
 
+/** A job fails if its storage is disabled or kept from the guest's node. */
+function canWrite({ storages }: Paste, job: PastedBackupJob, home: Home, nodes: Nodes): boolean {
+  const { isDisabled, nodes: allowed } = storages.get(job.storage) ?? {};
+  return !isDisabled && (allowed?.some((name) => nodes.find(name) === home.node) ?? true);
+}
+
 /** The jobs that cover a guest. Undefined if none is known to, but one could. */
 export function backupJobsOf(
   paste: Paste,
@@ -24,7 +30,9 @@ export function backupJobsOf(
   guest: PastedGuest,
   home: Home,
 ): PastedBackupJob[] | undefined {
-  const answers = paste.backupJobs.map((job) => covers(job, guest, home, nodes));
+  const answers = paste.backupJobs.map(
+    (job) => canWrite(paste, job, home, nodes) && covers(job, guest, home, nodes),
+  );
   const jobs = paste.backupJobs.filter((_, at) => answers[at]);
   const isListed =
     paste.topics.some(({ topic }) => topic === 'backups') &&

@@ -16,6 +16,16 @@ const BRIDGES_MAX = 32;
 const isShared = (storage: Storage | undefined) => storage?.kind === 'ceph' || storage?.kind === 'external';
 const distinct = (names: readonly string[]) => [...new Set(names)];
 
+function isOnEveryNode(storage: Storage | undefined): boolean {
+  return (
+    storage !== undefined &&
+    !isShared(storage) &&
+    !storage.nodes &&
+    !storage.isDisabled &&
+    !storage.inactiveOn
+  );
+}
+
 function nonEmpty<T>(list: T[]): T[] | undefined {
   return list.length > 0 ? list : undefined;
 }
@@ -28,16 +38,21 @@ export function guestNeeds(
 ): Needs {
   const { id, line, isConfigWhole, needs } = guest;
   const { disks = [], files = [], ties = [], bridges = [] } = needs ?? {};
-  const shown = distinct(disks.map(({ storage }) => storage));
+  // A missing cloud-init drive is created at the start, so a local storage that every node has is enough for it.
+  const lasting = disks.filter(
+    ({ value, storage }) => !/[:-]cloudinit\b/.test(value) || !isOnEveryNode(storages.use(storage, line)),
+  );
+  const shown = distinct(lasting.map(({ storage }) => storage));
   const isImplied = shown.length === 0 && !isConfigWhole;
   const diskIds = isImplied ? storages.implied(isReplicated) : shown;
   const onDisks = diskIds.map((storage) => storages.use(storage, line, isReplicated));
   const onFiles = files.map(({ storage }) => storages.use(storage, line));
 
   const isListed = paste.topics.some(({ topic }) => topic === 'storages');
-  const isUnclear = (storage: string) =>
-    !storages.isUnderstood(storage) ||
-    (isListed && !paste.storages.has(storage) && !storages.use(storage, line));
+  // `local` exists even if `storage.cfg` does not list it.
+  const isMissing = (storage: string) =>
+    isListed && !isImplied && storage !== 'local' && !paste.storages.has(storage);
+  const isUnclear = (storage: string) => isMissing(storage) || !storages.isUnderstood(storage);
   const unclear = [...diskIds, ...files.map(({ storage }) => storage)].find(isUnclear);
   if (unclear !== undefined)
     paste.flaws.push({ kind: 'unclear', guest: id, line, text: unclear.slice(0, 120) });

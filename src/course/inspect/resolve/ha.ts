@@ -23,7 +23,8 @@ function ruleOf(
   { id, haGroup }: PastedGuest,
 ): Pick<Guest, 'rule' | 'isGroupUnknown'> {
   const rule = paste.rules.get(id) ?? paste.groups.get(haGroup ?? '');
-  if (!rule) return { isGroupUnknown: haGroup !== undefined || undefined };
+  const hasUnseenRule = paste.guestsWithRules.has(id) && !paste.settings.hasRules;
+  if (!rule) return { isGroupUnknown: haGroup !== undefined || hasUnseenRule || undefined };
   const entries = ruleNodes(nodes, rule);
   if (entries.length === 0) return { isGroupUnknown: true };
   const isGroup = !paste.rules.has(id) || undefined;

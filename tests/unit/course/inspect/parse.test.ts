@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultAssumptions, inventorySchema } from '../../../../src/course/inspect/inventory.ts';
 import { failuresOf } from '../../../../src/course/inspect/report/failures.ts';
 import { importCluster } from '../../../../src/course/inspect/resolve/resolve.ts';
+import { faultsOf } from '../../../../src/course/inspect/twin/faults.ts';
 import { twinStart } from '../../../../src/course/inspect/twin/start.ts';
 import { parseStart } from '../../../../src/course/start/schema.ts';
 import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
@@ -205,7 +206,7 @@ it('makes a valid Start or a refusal of any mutated or truncated paste', () => {
       const cluster = { inventory, assumptions: defaultAssumptions(inventory) };
       expect(inventorySchema.safeParse(inventory).error).toBeUndefined();
       expect(parseStart(twinStart(cluster))).toMatchObject({ ok: true });
-      expect(failuresOf(cluster).every(({ faults }) => faults.length > 0)).toBe(true);
+      expect(failuresOf(cluster).every((failure) => faultsOf(cluster, failure).length > 0)).toBe(true);
     },
   );
   fc.assert(property, { seed: 25, numRuns: 600 });

@@ -58,6 +58,7 @@ describe('ties', () => {
       lock: 'backup',
     });
     expect(guest('ide0: filer:100/vm-100-cloudinit.qcow2,media=cdrom')?.storages).toEqual(['fast', 'filer']);
+    expect(guest('ide0: local:100/vm-100-cloudinit.qcow2,media=cdrom')?.storages).toEqual(['fast']);
   });
 });
 
@@ -70,6 +71,7 @@ describe('a whole configuration', () => {
     [grep('grep -H . /etc/pve/nodes/*/*/*.conf'), true],
     [grep("grep -r '' /etc/pve/nodes/oak/qemu-server/"), true],
     [grep("grep -E 'scsi|memory' /etc/pve/nodes/*/*/*.conf"), undefined],
+    [run('cat /etc/pve/qemu-server/100.conf /etc/pve/qemu-server/101.conf', BASE), undefined],
     [run('qm config 100 | head -3', BASE), undefined],
     [run('qm config 100', `${BASE}\n[...]`), undefined],
     [run('qm config 100', 'boot: order=scsi0\nmemory: 512'), undefined],

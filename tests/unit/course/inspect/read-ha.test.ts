@@ -154,6 +154,13 @@ describe('groups and rules', () => {
     expect(read(status() + text).read?.includes('haRules')).toBe(isRead);
   });
 
+  it('learns from the table of rules only that there is one', () => {
+    const table = (enabled: number) =>
+      run('ha-manager rules config', `│ ${enabled} │ in use │ near │ node-affinity │ vm:100 │ │`);
+    const unknown = [1, 0].map((enabled) => read(status() + table(enabled)).guests[0]?.isGroupUnknown);
+    expect(unknown).toEqual([true, undefined]);
+  });
+
   it('reads the scheduler', () => {
     const config = run('cat /etc/pve/datacenter.cfg', 'keyboard: de\ncrs: ha-rebalance-on-start=1,ha=static');
     expect(read(config).scheduler).toBe('static');

@@ -101,6 +101,8 @@ describe('backups', () => {
     ['all 1\n node oak', [[], ['vault']]],
     ['all 1\n enabled 0', [[], []]],
     ['vmid 101,102', [[], ['vault']]],
+    ['all 1\n\npbs: vault\n nodes oak', [[], ['vault']]],
+    ['all 1\n\npbs: vault\n disable', [[], []]],
     ['pool shop', [undefined, undefined]],
     ['vmid 100\n\nvzdump: backup-2\n pool shop', [['vault'], undefined]],
   ])('applies a job with %j', (lines, expected) => {
