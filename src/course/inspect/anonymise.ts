@@ -52,6 +52,7 @@ function anonymousNode(names: Names, node: Node): Node {
       bridges: uplink.bridges.map(names.bridge),
       storages: uplink.storages.map(names.storage),
     })),
+    unplacedStorages: node.unplacedStorages?.map(names.storage),
     bridges: node.bridges?.map(names.bridge),
   };
 }
@@ -116,6 +117,7 @@ function anonymousCeph(names: Names, ceph: Ceph): Ceph {
     pools: ceph.pools.map((pool) => ({
       ...pool,
       name: names.pool(pool.name),
+      needs: pool.needs && names.pool(pool.needs),
       class: pool.class && names.class(pool.class),
     })),
   };

@@ -206,9 +206,13 @@ const ceph = z.object({
       class: z.optional(name),
       /** `size` then counts chunks, not copies. */
       isErasure: flag,
+      /** Another pool that its storage needs: erasure-coded data, or the metadata of a CephFS. */
+      needs: z.optional(name),
     }),
     POOLS_MAX,
   ),
+  /** A monitor is down, even if the text does not say which. */
+  lacksMonitor: flag,
   /** Some placement groups have fewer copies than they should. */
   isDegraded: flag,
   /** Some placement groups serve no I/O. */

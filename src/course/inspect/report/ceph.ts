@@ -101,8 +101,7 @@ function monitorState({ inventory, goneNodes }: Situation): State {
   const monitors = monitorsOf(inventory);
   const running = monitors.filter(({ node, isDown }) => !isDown && !goneNodes.includes(node));
   if (inventory.ceph?.monitors.length) return 2 * running.length > monitors.length ? 'works' : 'stalled';
-  const isOneDown = inventory.ceph?.messages.some((message) => message.includes('mons down'));
-  if (isOneDown && goneNodes.length > 0) return 'unknown';
+  if (inventory.ceph?.lacksMonitor && goneNodes.length > 0) return 'unknown';
   if (2 * running.length > monitors.length) return 'works';
   return 2 * goneNodes.length >= inventory.nodes.length ? 'stalled' : 'unknown';
 }
@@ -145,7 +144,7 @@ function storageState(situation: Situation, storage: Storage): State {
   const mayNeedMore = ceph?.pools.some(
     (pool) =>
       pool.isErasure &&
-      !pool.name.endsWith('-data') &&
+      !ceph.pools.some(({ needs }) => needs === pool.name) &&
       !['works', 'paused'].includes(poolState(situation, pool)),
   );
   return worstOf([

@@ -1,7 +1,7 @@
 /** What a failure does to Ceph, external storage and local storage other than ZFS. */
 import type { Cluster, Storage } from '../inventory.ts';
 import type { Cable } from '../twin/cabling.ts';
-import { osdsOf } from '../twin/ceph-layout.ts';
+import { failedOsd } from '../twin/ceph-layout.ts';
 import { cephImpact } from './ceph.ts';
 import type { Failure, StorageImpact } from './types.ts';
 
@@ -14,24 +14,33 @@ function cutOffFrom({ id }: Storage, down: readonly Cable[]): string[] {
   return [...new Set(down.filter(({ storages }) => storages.includes(id)).map(({ node }) => node))];
 }
 
+/** Storages that may run over one of the cables, although the text does not show it. */
+function unplacedImpacts({ inventory }: Cluster, down: readonly Cable[]): StorageImpact[] {
+  const { nodes, storages } = inventory;
+  const shown = nodes.find(({ uplinks }) => uplinks?.length);
+  return storages.flatMap(({ id, kind }) => {
+    const hit = nodes.filter(
+      (node) =>
+        down.some((cable) => cable.node === node.name) &&
+        (node.uplinks?.length ? node : shown)?.unplacedStorages?.includes(id),
+    );
+    if (hit.length === 0) return [];
+    // A node that loses Ceph takes its OSDs from the others.
+    return { id, nodes: (kind === 'ceph' ? nodes : hit).map(({ name }) => name), state: 'unknown' };
+  });
+}
+
 function cephImpacts(
   cluster: Cluster,
   failure: Failure,
   down: readonly Cable[],
   fenced: readonly string[],
 ): StorageImpact[] {
-  const { kind, node = '', disks } = failure;
+  const { kind, node = '' } = failure;
   const storages = cluster.inventory.storages.filter((storage) => storage.kind === 'ceph');
   const cutOff = [...new Set(storages.flatMap((storage) => cutOffFrom(storage, down)))];
   const gone = kind === 'node' ? [node] : cutOff;
-  const osds = osdsOf(cluster.inventory)
-    .filter(
-      (osd) =>
-        kind === 'osd' &&
-        (disks ? disks[0] === `osd.${osd.id}` : osd.node === node && !osd.isDown && !osd.isOut),
-    )
-    .slice(0, 1)
-    .map(({ id }) => id);
+  const osds = kind === 'osd' ? [failedOsd(cluster.inventory, failure) ?? []].flat() : [];
   const without = (nodes: readonly string[], areNodesIntact: boolean) =>
     nodes.length + osds.length > 0 ? cephImpact(cluster, { nodes, osds, areNodesIntact }) : [];
   const lasting = without(gone, kind !== 'node');
@@ -74,6 +83,7 @@ export function storageImpact(
   return [
     ...failedStorages(cluster, failure),
     ...external,
+    ...unplacedImpacts(cluster, down),
     ...cephImpacts(cluster, failure, down, fenced),
   ].filter(({ nodes }) => nodes.length > 0);
 }

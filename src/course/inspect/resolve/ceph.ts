@@ -78,8 +78,11 @@ function poolOf(ceph: PastedCeph, name: string, pool: PastedCephPool): Ceph['poo
   const rule = ceph.rules.findLast(({ id, name: ruleName }) => pool.rule === id || pool.rule === ruleName);
   const isDefault = !pool.isErasure && (pool.rule === 0 || pool.rule === 'replicated_rule');
   const domain = rule?.domain ?? (isDefault ? 'host' : undefined);
+  // These are the names that `pveceph` gives to the second pool.
+  const other = name.replace(/-metadata$/, '-data').replace(/_data$/, '_metadata');
   return {
     name: safeName('storage', name),
+    needs: other !== name && ceph.pools.has(other) ? safeName('storage', other) : undefined,
     size: clamp(pool.size, 1, COPIES_MAX),
     minSize: clamp(pool.minSize, 1, COPIES_MAX),
     // With several roots, a rule uses only some of the OSDs.
@@ -107,6 +110,7 @@ export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
   const pasted = paste.ceph;
   if (pasted === undefined) return undefined;
   const { line, health, messages, flags, groupStates } = pasted;
+  const inQuorum = [...pasted.monitors.values()].filter((isDown) => !isDown).length;
   const ceph: Ceph = {
     health,
     messages: [...messages].slice(0, MESSAGES_MAX).map((message) => message.slice(0, 120)),
@@ -115,6 +119,7 @@ export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
     monitors: monitorsOf(pasted, nodes),
     osds: osdsOf(pasted, nodes),
     pools: [...pasted.pools].slice(0, POOLS_MAX).map(([name, pool]) => poolOf(pasted, name, pool)),
+    lacksMonitor: inQuorum < (pasted.monitorCount ?? 0) || undefined,
     isDegraded: DEGRADED.some((state) => groupStates.has(state)) || undefined,
     isInactive: groupStates.has('inactive') || undefined,
   };

@@ -28,12 +28,9 @@ export function osdsOf({ ceph, nodes }: Inventory): PlacedOsd[] {
 }
 
 /** The pasted pools that a storage needs; none if the text does not show them. */
-export function pastedPoolsOf({ ceph }: Inventory, { type, pool = 'rbd' }: Storage): CephPool[] {
-  // `pveceph` keeps the data of an erasure-coded storage in a second pool.
-  const names = [pool, pool.replace(/-metadata$/, '-data')];
-  const isNeeded = (name: string) =>
-    type === 'cephfs' ? /_(?:meta)?data$/.test(name) : names.includes(name);
-  return ceph?.pools.filter(({ name }) => isNeeded(name)) ?? [];
+export function pastedPoolsOf({ ceph }: Inventory, { pool = 'rbd' }: Storage): CephPool[] {
+  const own = ceph?.pools.find(({ name }) => name === pool);
+  return own ? [own, ...(ceph?.pools.filter(({ name }) => name === own.needs) ?? [])] : [];
 }
 
 export function poolsOf(inventory: Inventory, storage: Storage): CephPool[] {
