@@ -19,7 +19,7 @@ import { printsAllGuests, printsWholeConfigs } from './whole-configs.ts';
 const PATH = /(?:nodes\/([\w.-]+)\/)?(qemu-server|lxc)\/(\d{3,9})\.conf/;
 const GREP_PREFIX = /^\S{0,120}\/\d{3,9}\.conf:/;
 const SETTING =
-  /^(?!(?:pool|local|vm|ct|group|vzdump|(?:node|resource)-affinity):)([a-z][\w.-]*)(?::|(?<=^lxc\.\S+) ?=)(?: (.*)|(?<=\d:|rootfs:)(\S.*))?$/;
+  /^(?!(?:pool|local|vm|ct|group|vzdump|(?:node|resource)-affinity):)([a-z][\w.-]*)(?::|(?= ?=)(?<=^lxc\.\S+) ?=)(?: (.*)|(?<=\d:|rootfs:)(\S.*))?$/;
 /** Keys that can begin a configuration, which is sorted, or an excerpt of one. */
 const FIRST_KEY =
   /^(?:acpi|affinity|agent|arch|args|audio0|balloon|bios|boot|bootdisk|cores|hostname|name): /;

@@ -1,4 +1,6 @@
 /** `ha-manager status`. Its lines are judged together, because a missing line means something only in a complete output. */
+
+import type { Node } from '../inventory.ts';
 import {
   addFlaw,
   addGuest,
@@ -12,7 +14,6 @@ import {
 import { haStateOf } from './ha-states.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import { localSeconds } from './local-time.ts';
-import type { PastedNode } from './paste.ts';
 
 const QUORUM = /^quorum (?:OK|No quorum)/;
 const DAEMON = /^(master|lrm) (\S+) \(([^,)]*)/;
@@ -21,7 +22,7 @@ const SERVICE = /^service (vm|ct):(\d{1,9}) \(([^\s,]+), ?([\w -]*\w)/;
 /** Proxmox VE calls a status old after 30 seconds. */
 const OLD_S = 60;
 
-const LRM_STATES: ReadonlyMap<string, PastedNode['lrm']> = new Map([
+const LRM_STATES: ReadonlyMap<string, Node['lrm']> = new Map([
   ['active', 'active'],
   ['idle', 'idle'],
   ['maintenance', 'maintenance'],
@@ -95,7 +96,8 @@ export function addHaStatus(
     // The maintenance and disarm modes are shown however old they are.
     const isOld = state.includes('dead?') || nowS - seconds > OLD_S;
     const isUp = name === context.host || (nowS > 0 && name === master?.name) || frozenOn.has(name);
-    addNode(context, { line: line.number, name, lrm, isDead: (isOld && !isUp) || undefined });
+    addNode(context, { line: line.number, name, isDead: (isOld && !isUp) || undefined });
+    context.paste.lrms.set(name, lrm);
     if (lrm === 'unknown') addUnclear(context, line);
     if (lrm === 'maintenance')
       addNote(context.paste, { code: 'maintenance', line: line.number, values: { node: name } });

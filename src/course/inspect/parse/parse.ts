@@ -127,6 +127,7 @@ function parseLines(lines: readonly Line[]): ParseResult {
     jobs: new Map(),
     groups: new Map(),
     rules: new Map(),
+    lrms: new Map(),
     affinities: new Map(),
     guestsWithRules: new Set(),
     backupJobs: [],

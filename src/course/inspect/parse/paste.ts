@@ -72,7 +72,6 @@ export interface PastedNode {
   isMember?: boolean;
   /** `ha-manager status` shows an old timestamp for it, or `pvecm nodes` of Proxmox VE 3 an `X`. */
   isDead?: boolean;
-  lrm?: Node['lrm'];
 }
 
 /** What a machine says about itself. It need not be a node. */
@@ -299,6 +298,8 @@ export interface Paste {
   /** By host name, in lower case. */
   hostAddresses?: Map<string, string>;
   ceph?: PastedCeph;
+  /** By node. */
+  readonly lrms: Map<string, Node['lrm']>;
   /** Resource affinity rules, by name. */
   readonly affinities: Map<string, { readonly isApart: boolean; readonly guests: readonly number[] }>;
   /** From `ha-manager rules config`. */

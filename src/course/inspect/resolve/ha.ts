@@ -85,9 +85,9 @@ export function resolveHa(
   guests: readonly Guest[],
 ): Pick<Inventory, 'master' | 'haFault' | 'scheduler' | 'affinities'> {
   const { master, masterState, scheduler } = paste.settings;
-  for (const { name, lrm } of paste.nodes) {
+  for (const [name, lrm] of paste.lrms) {
     const node = nodes.list.find((each) => each.name === nodes.find(name));
-    if (node && lrm) node.lrm = lrm;
+    if (node) node.lrm = lrm;
   }
   if (showsRules(paste, nodes.list)) paste.topics.push({ topic: 'haRules' });
   const ids = new Set(guests.map(({ id }) => id));

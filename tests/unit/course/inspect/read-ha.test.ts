@@ -75,6 +75,15 @@ describe('ha-manager status', () => {
     expect(flaws !== undefined).toBe(haState === 'unknown');
   });
 
+  it('keeps the LRM of a node that pvecm status lists by its address', () => {
+    const members =
+      'Nodeid Votes Name\n0x00000001 1 10.0.0.1 (local)\n0x00000002 1 10.0.0.2\n0x00000003 1 10.0.0.3';
+    for (const rest of ['', corosyncConf(['elm', 'oak', 'ash'])]) {
+      const { nodes } = imported(run('pvecm status', members) + status() + rest).inventory;
+      expect(nodes.find(({ name }) => name === 'ash')?.lrm).toBe('idle');
+    }
+  });
+
   it('tells a stopped LRM from a node that is offline', () => {
     const oak = 'old timestamp - dead?, Tue Mar  3 08:00:00 2026';
     const isOffline = (text: string) => read(text).nodes[1]?.isOffline;
