@@ -2,8 +2,7 @@ import { killNode, reloadConfig } from '../../../simulator/quorum/operations.ts'
 import type { ConfiguredNode, LinkView } from '../../../simulator/quorum/types.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
 import { withIgnoredSettings } from '../../ignored-settings.ts';
-import { immediate } from '../../immediate.ts';
-import type { Process, Program } from '../../types.ts';
+import type { Process } from '../../types.ts';
 import { isGiven, lastValue, shortOptions } from './short-options.ts';
 
 const OPTIONS = [
@@ -108,29 +107,3 @@ export function runCfgtool(process: Process, args: readonly string[]): number {
   process.out(USAGE);
   return isGiven(uses, 'help') ? 0 : 1;
 }
-
-export const corosyncCfgtool: Program = {
-  name: 'corosync-cfgtool',
-  directory: '/usr/sbin',
-  availability: { packageName: 'corosync' },
-  summary: {
-    de: 'Links von corosync zeigen, Konfiguration neu laden',
-    en: 'Show corosync links, reload its configuration',
-  },
-  run: (process) => immediate(() => runCfgtool(process, process.args)),
-  manual: `NAME
-       corosync-cfgtool - links and configuration of the running corosync
-
-SYNOPSIS
-       corosync-cfgtool -s | -n | -R | -k NODEID
-
-DESCRIPTION
-       Every network that corosync uses is a link. A link can be down while the cluster is fine, as long as
-       another one connects the nodes.
-
-OPTIONS
-       -s     state of every link of this node
-       -n     nodes that can be reached, with their links
-       -R     have all nodes read corosync.conf again
-       -k ID  make the corosync of a member end`,
-};

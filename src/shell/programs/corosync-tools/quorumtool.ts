@@ -2,8 +2,7 @@ import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { setExpectedVotes } from '../../../simulator/quorum/operations.ts';
 import type { QuorumView } from '../../../simulator/quorum/types.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
-import { immediate } from '../../immediate.ts';
-import type { Process, Program } from '../../types.ts';
+import type { Process } from '../../types.ts';
 import { renderMembers, renderStatus, type StatusStyle } from './quorum-status.ts';
 import { isGiven, lastValue, shortOptions } from './short-options.ts';
 
@@ -111,26 +110,3 @@ export function runQuorumtool(process: Process, args: readonly string[]): number
   process.out(renderStatus(view, style, asctimeText(time)));
   return view.isQuorate ? 0 : EXIT_NOT_QUORATE;
 }
-
-export const corosyncQuorumtool: Program = {
-  name: 'corosync-quorumtool',
-  directory: '/usr/sbin',
-  availability: { packageName: 'corosync' },
-  summary: { de: 'Stimmen, Quorum und Mitglieder zeigen', en: 'Show votes, quorum and members' },
-  run: (process) => immediate(() => runQuorumtool(process, process.args)),
-  manual: `NAME
-       corosync-quorumtool - ask corosync about votes and members
-
-SYNOPSIS
-       corosync-quorumtool [-s] [-l] [-i] [-H] [-e VOTES]
-
-DESCRIPTION
-       Shows how the local corosync counts votes at this moment. Another node may see something else.
-
-OPTIONS
-       -s     status: ring, votes, quorum, members. Exit status 2 when not quorate
-       -l     members only
-       -i     addresses instead of names
-       -H     node ids in hexadecimal
-       -e N   expect N votes in the running cluster; refused when that would take quorum away`,
-};

@@ -1,7 +1,6 @@
 /** Programs of the operating system: services, network, packages, time. */
 
 import type { Program } from '../../types.ts';
-import { sshCopyId } from '../pvecm/ssh-copy-id.ts';
 import { apt, aptGet } from '../system/apt.ts';
 import { dmesg } from '../system/dmesg.ts';
 import { dpkg } from '../system/dpkg.ts';
@@ -26,6 +25,7 @@ import { scp } from '../system/scp.ts';
 import { service } from '../system/service.ts';
 import { ss } from '../system/ss.ts';
 import { ssh } from '../system/ssh.ts';
+import { sshCopyId } from '../system/ssh-copy-id.ts';
 import { sshKeygen } from '../system/ssh-keygen.ts';
 import { sshd } from '../system/sshd.ts';
 import { systemctl } from '../system/systemctl.ts';

@@ -4,7 +4,6 @@ import { isMemory } from '../../memory.ts';
 import type { ShellWorld } from '../../types.ts';
 import type { Editor } from './editor.ts';
 import { questionText } from './question-text.ts';
-import { textOf } from './text-buffer.ts';
 
 export interface EditorView {
   /** Where the file is: another host than that of the terminal inside `ssh`. */
@@ -37,7 +36,7 @@ export function editorView(world: Readonly<ShellWorld>, session: string): Editor
   return {
     host: state.host,
     fileName,
-    text: textOf(buffer),
+    text: buffer.lines.join('\n'),
     message,
     ...(question === null ? {} : { question: { text: questionText(question, editor).trim(), ...typed } }),
   };

@@ -1,7 +1,6 @@
 /** `ssh-copy-id`: installs a public key on another host. The QDevice setup begins with it. */
 
 import { localText } from '../../../simulator/os/config-files.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
 import { makeDirectories } from '../../../simulator/os/put-file.ts';
 import { logRefusedKeys, type SshRoute } from '../../../simulator/pmxcfs/ssh-attempt.ts';
 import {
@@ -11,10 +10,8 @@ import {
   permitsRoot,
 } from '../../../simulator/pmxcfs/ssh-trust.ts';
 import { changeMode, writeFile } from '../../files.ts';
-import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
-import type { Process, Program, Resume, Wait } from '../../types.ts';
-import { declareOptions, parseOptions } from '../options.ts';
+import type { Process, Resume, Wait } from '../../types.ts';
 import { checkHostKey } from '../system/ssh-host-key.ts';
 import { contact } from './remote.ts';
 
@@ -93,28 +90,3 @@ export function* copyKey(
   );
   return server;
 }
-
-export const sshCopyId: Program = {
-  name: 'ssh-copy-id',
-  summary: { de: 'SSH-Schlüssel auf einem Host hinterlegen', en: 'install an SSH key on another host' },
-  *run(process) {
-    const parsed = parseOptions(declareOptions('-i='), process.args, { missing: '-Ffnopstx' });
-    const target = parsed.ok ? parsed.options.operands[0]?.replace(/^root@/, '').toLowerCase() : undefined;
-    if (!parsed.ok || target === undefined) {
-      process.err('Usage: ssh-copy-id [-i identity_file] [user@]hostname\n');
-      return 1;
-    }
-    if (target.includes('@')) throw new NotSimulated('for users other than root');
-    const own = ['/root/.ssh/id_ed25519'].find((path) => localText(process.ctx.world, process.host, path));
-    const identity = parsed.options.value('i')?.replace(/\.pub$/, '') ?? own;
-    return (yield* copyKey(process, target, identity && normalise(identity, process.cwd))) ? 0 : 1;
-  },
-  manual: `NAME
-       ssh-copy-id - install an SSH key on another host
-
-SYNOPSIS
-       ssh-copy-id [-i FILE] [root@]HOST
-
-DESCRIPTION
-       Logs in with the password and appends the public key to authorized_keys.`,
-};
