@@ -44,9 +44,8 @@ steps:
     task: Legen Sie auf {home} den Gast {vmid} mit einer Disk auf `{storage}` an und starten Sie ihn. Eine VM ohne Betriebssystem genügt.
     warnings:
       other-storage: Die Disk liegt auf einem anderen Storage. Verschieben Sie sie mit `qm disk move {vmid} DISK {storage} --delete`, bei einem Container mit `pct move-volume {vmid} rootfs {storage} --delete`.
-      stopped: Der Gast ist angelegt, läuft aber nicht. Starten Sie ihn.
     hints:
-      - "Auf {home}: `qm create {vmid} --name web --memory 1024 --scsi0 {storage}:4 --net0 virtio,bridge=vmbr0`, dann `qm start {vmid}`"
+      - "Auf {home}: `qm create {vmid} --name web --memory 1024 --scsi0 {storage}:4 --net0 virtio,bridge=vmbr0`, dann `qm start {vmid}`. Gibt es den Gast schon, starten Sie ihn nur."
     done: Bisher liegt die Disk nur auf einem Node.
   replication:
     title: Den Gast replizieren

@@ -44,9 +44,8 @@ steps:
     task: Create guest {vmid} on {home} with its disk on `{storage}`, and start it. A VM without an operating system will do.
     warnings:
       other-storage: The disk is on another storage. Move it with `qm disk move {vmid} DISK {storage} --delete`, or for a container with `pct move-volume {vmid} rootfs {storage} --delete`.
-      stopped: The guest exists but is not running. Start it.
     hints:
-      - "On {home}: `qm create {vmid} --name web --memory 1024 --scsi0 {storage}:4 --net0 virtio,bridge=vmbr0`, then `qm start {vmid}`"
+      - "On {home}: `qm create {vmid} --name web --memory 1024 --scsi0 {storage}:4 --net0 virtio,bridge=vmbr0`, then `qm start {vmid}`. If the guest exists already, only start it."
     done: So far, the disk exists on one node only.
   replication:
     title: Replicate the guest

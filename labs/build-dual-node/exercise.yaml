@@ -78,7 +78,6 @@ steps:
       - { id: started, guest-process: '{guest}' }
     advice:
       - { id: other-storage, goal: disk, guest-on-storage: '{guest}' }
-      - { id: stopped, goal: started, guest-on-storage: '{guest}' }
 
   - id: replication
     solution: |

@@ -80,6 +80,7 @@ function anonymousStorage(names: Names, storage: Storage): Storage {
     pool: storage.pool && names.pool(storage.pool),
     nodes: storage.nodes?.map(names.node),
     server: storage.server && names.server(storage.server),
+    activeOn: storage.activeOn?.map(names.node),
     inactiveOn: storage.inactiveOn?.map(names.node),
   };
 }

@@ -308,7 +308,11 @@ export interface Paste {
   /** From `pvesm status`. */
   readonly storageStates: Map<
     string,
-    { readonly type: string; readonly inactiveOn: Set<string | undefined> }
+    {
+      readonly type: string;
+      readonly activeOn: Set<string | undefined>;
+      readonly inactiveOn: Set<string | undefined>;
+    }
   >;
   /** What time it was, in seconds on a node's wall clock. */
   readonly clocks: { readonly line: number; readonly host?: string; readonly seconds: number }[];

@@ -48,10 +48,12 @@ export const readStorageStatus: Reader = ({ paste: { storageStates }, host }, { 
   const [, id, type = '', status] =
     /^([a-z][\w.-]*) ([a-z][\w-]*) (active|inactive|disabled) \d+ \d+ \d+ /i.exec(text) ?? [];
   if (id === undefined || storageStates.size > LIMITS.guests) return undefined;
-  const state = storageStates.get(id) ?? { type, inactiveOn: new Set() };
+  const state = storageStates.get(id) ?? { type, activeOn: new Set(), inactiveOn: new Set() };
   storageStates.set(id, state);
   if (status === 'inactive') state.inactiveOn.add(host);
   else state.inactiveOn.delete(host);
+  if (status === 'active') state.activeOn.add(host);
+  else state.activeOn.delete(host);
   return read;
 };
 

@@ -98,6 +98,7 @@ export function storageResolver(
     const pasted = paste.storages.get(pastedId) ?? guess(pastedId, isZfs);
     if (!pasted || used.size >= LIMITS.guests) return undefined;
     const kind = kindOf(pasted, nodes);
+    const activeOn = nodeNames(paste.storageStates.get(pastedId)?.activeOn ?? []);
     const inactiveOn = nodeNames(paste.storageStates.get(pastedId)?.inactiveOn ?? []);
     const storage = {
       id: rename(pastedId, line),
@@ -107,6 +108,7 @@ export function storageResolver(
       nodes: pasted.nodes && nodeNames(pasted.nodes),
       server: kind === 'external' ? serverOf(paste, pasted) : undefined,
       isDisabled: pasted.isDisabled || undefined,
+      activeOn: activeOn.length > 0 ? activeOn : undefined,
       inactiveOn: inactiveOn.length > 0 ? inactiveOn : undefined,
     };
     used.set(pastedId, storage);

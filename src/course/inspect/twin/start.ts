@@ -152,7 +152,9 @@ export function twinStart(cluster: Cluster): Start {
   const guests = copiedGuests(cluster);
   const disks = new Map(inventory.nodes.map(({ name }) => [name, disksOf(cluster, name)]));
   const hardware = withServers(cluster, hardwareOf(cluster));
-  const storages = inventory.storages.filter((storage) => guests.some((each) => each.storage === storage));
+  const storages = inventory.storages.filter(
+    (storage) => storage.kind === 'zfs' || guests.some((each) => each.storage === storage),
+  );
   const sections = [
     'dir: local\n\tpath /var/lib/vz\n\tcontent iso,vztmpl,backup,images,rootdir\n',
     ...storages.flatMap((storage) => storageSection(cluster, hardware, storage)),

@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { build, collect } from '../unit/course/inspect/lab-check/builds.ts';
+import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { complaintsOf } from './support/complaints.ts';
+
+const PATIENT = { timeout: 60_000 };
+test.describe.configure({ timeout: 180_000 });
+
+test('a pasted build is judged in its own names, and only its verdicts are kept', async ({ page }) => {
+  const output = collect(build('ha', 'PMX1# pvesr disable 100-0'))
+    .replaceAll('PMX1', 'castor')
+    .replaceAll('PMX2', 'pollux');
+  const complaints = complaintsOf(page);
+  const goal = (key: string) => page.locator(`[data-goal="${key}"]`);
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
+  const box = page.getByRole('textbox', { name: 'Command output' });
+
+  await page.goto('/en/nested-lab/#build-the-dual-node-and-check-it');
+  await expect(page.locator('astro-island[ssr]:has(#lab-check)')).toHaveCount(0);
+  await expect(goal('cluster/members')).toHaveText('PMX1 sees a 2-node cluster');
+  await expect(page.getByRole('button', { name: /example/i })).toHaveCount(0);
+  await box.fill('hello');
+  await press('Check my build');
+  await expect(page.locator('#lab-check [role=alert]')).not.toBeEmpty();
+  expect(page.workers()).toEqual([]);
+
+  await box.fill(output);
+  await press('Check my build');
+  await expect(page.locator('.lc-summary')).toContainText('Goals met: 13. Not met: 1.', PATIENT);
+  await expect(page.locator('.lc-summary')).toBeFocused();
+  await expect(goal('cluster/members')).toHaveText('Met castor sees a 2-node cluster');
+  await expect(goal('replication/replicates')).toContainText(/Not met.*pvesr enable 100-0/);
+  await expect(goal('cluster/connected')).toContainText(/Not in the output.*corosync-cfgtool -s/);
+  await expectNoViolations(page);
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expectNoSidewaysScroll(page);
+
+  await page.reload();
+  await page.locator('#lab-check').scrollIntoViewIfNeeded();
+  await expect(page.locator('.lc-summary')).toContainText('Result from output that you pasted');
+  await expect(goal('replication/replicates')).toHaveAttribute('data-verdict', 'unmet');
+  await expect(box).toHaveValue('');
+
+  await page.goto('/en/progress/');
+  const tile = page.locator('[data-total=hardware]');
+  await expect(tile).toContainText('13 of 16 goals, from pasted output');
+  await expect(page.locator('[data-total=labs] strong')).toHaveText('0');
+  const download = page.waitForEvent('download');
+  await press('Export');
+  const buffer = readFileSync(await (await download).path());
+  const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  expect(`${buffer}${stored}`).not.toMatch(/castor|pollux|vmdata|192\.0\.2/);
+  await press('Delete all');
+  await press('Delete permanently');
+  await expect(tile).toHaveCount(0);
+  const chooser = page.waitForEvent('filechooser');
+  await press('Import');
+  await (await chooser).setFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
+  await expect(tile).toContainText('13 of 16 goals');
+  expect(complaints).toEqual([]);
+});
