@@ -145,6 +145,8 @@ const guest = z.object({
   replicas: list(replica, LIMITS.nodes),
   isHa: flag,
   isStopped: flag,
+  /** A guest list shows it running. Without this or `isStopped`, that is assumed. */
+  isSeenRunning: flag,
   startsOnBoot: flag,
   /** Its whole configuration was read and understood. */
   isConfigRead: flag,

@@ -114,9 +114,10 @@ export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
     if (own === undefined) return unread(inventory, 'storages') ?? false;
     return systemStorage(inventory, guest) ? 'copy' : own === (storage ?? own);
   }),
-  'guest-process': ofGuest((guest, inventory) =>
-    withNode(inventory, guest.node, (node) => unreadOn(node, 'guests') ?? (!guest.isStopped && 'copy')),
-  ),
+  'guest-process': ofGuest(({ isSeenRunning, isStopped, node }) => {
+    if (isSeenRunning) return 'copy';
+    return isStopped ? false : missing('guests', node);
+  }),
 
   // The state of a disabled or overdue job does not tell how its last run ended.
   replicated: ofReplicas((replicas) =>

@@ -52,6 +52,7 @@ export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): G
         ...guestNeeds(paste, storages, guest, replicas.length > 0),
         replicas,
         ...guestHa(paste, nodes, guest),
+        isSeenRunning: guest.isRunning || undefined,
         startsOnBoot: guest.startsOnBoot || undefined,
         lock: lock ? safeName('storage', lock) : undefined,
         backups: backups && [...new Set(backups)].slice(0, 16),

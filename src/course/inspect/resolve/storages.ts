@@ -120,6 +120,7 @@ export function storageResolver(
     nameOf: rename,
     list() {
       for (const { id, line } of candidates) use(id, line);
+      for (const { id, line, type } of paste.storages.values()) if (type === 'zfspool') use(id, line);
       for (const { storage, line } of paste.backupJobs) use(storage, line);
       return [...used.values()];
     },

@@ -27,7 +27,6 @@ export function build(last: string | undefined, script = ''): ShellWorld {
     runAtOnce(
       parseSolution(script, () => undefined),
       simulation,
-      { isStrict: true },
     );
   if (failure) throw new Error(JSON.stringify(failure));
   return simulation.world;

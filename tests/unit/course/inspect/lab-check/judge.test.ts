@@ -92,7 +92,12 @@ describe('a wrong build', () => {
     ['storage', 'PMX1# pvesm set vmdata --nodes PMX1', 'storage/active-second', '--nodes PMX1,PMX2'],
     ['storage', 'PMX1# pvesm set vmdata --disable 1', 'storage/active-first', '--disable 0'],
     ['storage', 'PMX2# zpool destroy tank', 'storage/active-second', 'needs the pool `tank` on PMX2'],
-    ['storage', 'PMX1# qm create 100 --scsi0 local-lvm:4', 'guest/disk', 'qm disk move 100'],
+    [
+      'storage',
+      'PMX1# pvesm set local --content images\nPMX1# qm create 100 --scsi0 local:4',
+      'guest/disk',
+      'qm disk move 100',
+    ],
     ['ha', 'PMX1# pvesr disable 100-0', 'replication/replicates', 'pvesr enable 100-0'],
     ['ha', "PMX1# pvesr update 100-0 --schedule '*/30'", 'replication/replicates', 'pauses of more'],
     ['ha', 'PMX2# zpool destroy -f tank\n@ advance 6m', 'replication/replicates', 'last run failed'],
