@@ -206,8 +206,8 @@ it('makes a valid Start or a refusal of any mutated or truncated paste', () => {
       const cluster = { inventory, assumptions: defaultAssumptions(inventory) };
       expect(inventorySchema.safeParse(inventory).error).toBeUndefined();
       expect(parseStart(twinStart(cluster))).toMatchObject({ ok: true });
-      // The copy has no disks below a storage that is not on ZFS.
-      const playable = failuresOf(cluster).filter(({ kind }) => kind !== 'storage');
+      // The copy has no disks below a storage that is not on ZFS, and a bond survives one cable.
+      const playable = failuresOf(cluster).filter(({ kind, isBonded }) => kind !== 'storage' && !isBonded);
       expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);
     },
   );
