@@ -139,6 +139,10 @@ function nodeOutputs({ name, id }: (typeof NODES)[number]): Outputs {
   return {
     pveversion: ['pve-manager/9.1.1/42db4a6cf33dac83 (running kernel: 6.17.2-1-pve)'],
     date: ['Mon Mar  2 09:00:04 AM CET 2026'],
+    'free -m': [
+      '               total        used        free      shared  buff/cache   available',
+      'Mem:          524288      131072      380000          64       13216      393216',
+    ],
     'qm list': [
       '      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID',
       ...guests.map(

@@ -8,12 +8,6 @@ export function qdeviceName({ nodes }: Inventory): string {
   return uniqueName('qnetd', new Set(nodes.map(({ name }) => name)));
 }
 
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return groups;
-}
-
 function hostFailures({ inventory, assumptions }: Cluster): Failure[] {
   const { nodes, guests, isQdeviceSilent } = inventory;
   const isOnlyStorage = nodes.length === 1 && guests.length === 0;
@@ -80,18 +74,20 @@ function diskFailures({ pools }: Inventory, node: string): Failure[] {
           .map(({ name }) => ({ pool, vdev: `${pool.name}/${at}`, disk: physicalName(name) })),
       ),
     );
-  const disks = [...groupBy(members, ({ disk }) => disk)];
-  return [...groupBy(disks, ([, parts]) => parts.map(({ vdev }) => vdev).join('+'))].map(([vdevs, alike]) => {
-    const own = [...new Set(alike.flatMap(([, parts]) => parts.map(({ pool }) => pool)))];
-    return {
-      id: `disk:${node}:${vdevs}`,
-      kind: 'disk',
-      node,
-      disks: alike.map(([name]) => name),
-      pools: own.map(({ name }) => name),
-      isAssumed: own.some(({ assumed, isNodeAssumed }) => assumed !== undefined || isNodeAssumed),
-    };
-  });
+  const disks = [...Map.groupBy(members, ({ disk }) => disk)];
+  return [...Map.groupBy(disks, ([, parts]) => parts.map(({ vdev }) => vdev).join('+'))].map(
+    ([vdevs, alike]) => {
+      const own = [...new Set(alike.flatMap(([, parts]) => parts.map(({ pool }) => pool)))];
+      return {
+        id: `disk:${node}:${vdevs}`,
+        kind: 'disk',
+        node,
+        disks: alike.map(([name]) => name),
+        pools: own.map(({ name }) => name),
+        isAssumed: own.some(({ assumed, isNodeAssumed }) => assumed !== undefined || isNodeAssumed),
+      };
+    },
+  );
 }
 
 function osdFailures({ ceph, storages }: Inventory, node: string): Failure[] {
@@ -100,7 +96,7 @@ function osdFailures({ ceph, storages }: Inventory, node: string): Failure[] {
   const failure = { id: `osd:${node}`, kind: 'osd', node, storages: ids } as const;
   if (!ceph?.osds.some((osd) => osd.node !== undefined)) return [{ ...failure, isAssumed: true }];
   const own = ceph.osds.filter((osd) => osd.node === node && !osd.isDown && !osd.isOut);
-  const classes = groupBy(own, (osd) => osd.class ?? '');
+  const classes = Map.groupBy(own, (osd) => osd.class ?? '');
   return [...classes].map(([name, osds]) => ({
     ...failure,
     id: classes.size > 1 ? `${failure.id}:${name}` : failure.id,
@@ -119,7 +115,7 @@ function usedStorages({ guests, storages }: Inventory, kind: Storage['kind'], no
 }
 
 function serverFailures(inventory: Inventory): Failure[] {
-  const servers = groupBy(usedStorages(inventory, 'external'), ({ id, server }) => server ?? `/${id}`);
+  const servers = Map.groupBy(usedStorages(inventory, 'external'), ({ id, server }) => server ?? `/${id}`);
   return [...servers.values()].map((storages) => ({
     id: `storage:${storages[0]?.id}`,
     kind: 'storage',

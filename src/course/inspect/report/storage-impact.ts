@@ -1,5 +1,6 @@
 /** What a failure does to Ceph, external storage and local storage other than ZFS. */
-import type { Cluster, Storage } from '../inventory.ts';
+import type { Cluster, Inventory, Storage } from '../inventory.ts';
+import { isRead } from '../topics.ts';
 import type { Cable } from '../twin/cabling.ts';
 import { failedOsd } from '../twin/ceph-layout.ts';
 import { cephImpact } from './ceph.ts';
@@ -10,49 +11,67 @@ const MULTIPATH_TYPES = ['iscsi', 'iscsidirect', 'lvm', 'zfs'];
 /** External storage on several servers, whose redundancy the text does not show. */
 const CLUSTERED_TYPES = ['rbd', 'cephfs', 'glusterfs'];
 
-function cutOffFrom({ id }: Storage, down: readonly Cable[]): string[] {
-  return [...new Set(down.filter(({ storages }) => storages.includes(id)).map(({ node }) => node))];
+/** The nodes that lose their cable to the storage, and those that may. */
+function cutOffFrom({ id, type, nodes }: Storage, down: readonly Cable[]) {
+  const own = down.filter(({ node }) => nodes?.includes(node) ?? true);
+  const carrying = own.filter(({ storages, unplaced }) => storages.includes(id) && !unplaced?.includes(id));
+  const certain = new Set(MULTIPATH_TYPES.includes(type) ? [] : carrying.map(({ node }) => node));
+  const possible = [...carrying, ...own.filter(({ unplaced }) => unplaced?.includes(id))].map(
+    ({ node }) => node,
+  );
+  return { certain: [...certain], possible: [...new Set(possible)].filter((node) => !certain.has(node)) };
 }
 
-/** Storages that may run over one of the cables, although the text does not show it. */
-function unplacedImpacts({ inventory }: Cluster, down: readonly Cable[]): StorageImpact[] {
-  const { nodes, storages } = inventory;
-  const shown = nodes.find(({ uplinks }) => uplinks?.length);
-  return storages.flatMap(({ id, kind }) => {
-    const hit = nodes.filter(
-      (node) =>
-        down.some((cable) => cable.node === node.name) &&
-        (node.uplinks?.length ? node : shown)?.unplacedStorages?.includes(id),
-    );
-    if (hit.length === 0) return [];
-    // A node that loses Ceph takes its OSDs from the others.
-    return { id, nodes: (kind === 'ceph' ? nodes : hit).map(({ name }) => name), state: 'unknown' };
+/** Backup targets and other storages without guests do not count, as far as the text shows all guests' storages. */
+function networkStorages({ nodes, guests, storages }: Inventory): Storage[] {
+  const used = new Set(guests.flatMap((guest) => [...guest.storages, ...(guest.fileStorages ?? [])]));
+  const mayHaveMore =
+    !nodes.every((node) => node.isOffline || isRead(node, 'guests')) ||
+    guests.some((guest) => guest.storages.length === 0 && !guest.isConfigRead);
+  return storages.filter(
+    ({ id, kind, type, isDisabled }) =>
+      (kind === 'ceph' || kind === 'external') &&
+      (used.has(id) || (mayHaveMore && type !== 'pbs' && !isDisabled)),
+  );
+}
+
+function cableImpacts(inventory: Inventory, down: readonly Cable[]): StorageImpact[] {
+  return (down.length > 0 ? networkStorages(inventory) : []).flatMap((storage): StorageImpact[] => {
+    const { certain, possible } = cutOffFrom(storage, down);
+    return [
+      { id: storage.id, nodes: certain, state: 'stalled' },
+      { id: storage.id, nodes: possible, state: 'unknown' },
+    ];
   });
 }
 
+/** For the nodes that still reach Ceph. */
 function cephImpacts(
   cluster: Cluster,
   failure: Failure,
   down: readonly Cable[],
   fenced: readonly string[],
 ): StorageImpact[] {
+  const { inventory } = cluster;
   const { kind, node = '' } = failure;
-  const storages = cluster.inventory.storages.filter((storage) => storage.kind === 'ceph');
-  const cutOff = [...new Set(storages.flatMap((storage) => cutOffFrom(storage, down)))];
-  const gone = kind === 'node' ? [node] : cutOff;
-  const osds = kind === 'osd' ? [failedOsd(cluster.inventory, failure) ?? []].flat() : [];
+  // A node's OSDs serve a storage even if that is restricted to other nodes.
+  const cuts = inventory.storages
+    .filter((storage) => storage.kind === 'ceph')
+    .map((storage) => cutOffFrom({ ...storage, nodes: undefined }, down));
+  const osd = kind === 'osd' ? failedOsd(inventory, failure) : undefined;
+  const osds = osd === undefined ? [] : [osd];
   const without = (nodes: readonly string[], areNodesIntact: boolean) =>
-    nodes.length + osds.length > 0 ? cephImpact(cluster, { nodes, osds, areNodesIntact }) : [];
+    nodes.length + osds.length > 0
+      ? cephImpact(cluster, { nodes: [...new Set(nodes)], osds, areNodesIntact })
+      : [];
+  const gone = kind === 'node' ? [node] : cuts.flatMap(({ certain }) => certain);
   const lasting = without(gone, kind !== 'node');
   // A node that is only reset brings its OSDs back, but nothing shows how long its boot takes.
-  const passing = (fenced.length > 0 ? without([...new Set([...gone, ...fenced])], true) : [])
+  const doubtful = [...fenced, ...cuts.flatMap(({ possible }) => possible)];
+  const passing = (doubtful.length > 0 ? without([...gone, ...doubtful], true) : [])
     .filter(({ id }) => !lasting.some((impact) => impact.id === id))
     .map((impact): StorageImpact => (impact.state === 'paused' ? impact : { ...impact, state: 'unknown' }));
-  return [
-    ...storages.map(({ id }): StorageImpact => ({ id, nodes: cutOff, state: 'stalled' })),
-    ...lasting,
-    ...passing,
-  ];
+  return [...lasting, ...passing];
 }
 
 function failedStorages({ inventory }: Cluster, { kind, node, storages = [] }: Failure): StorageImpact[] {
@@ -71,19 +90,9 @@ export function storageImpact(
   down: readonly Cable[],
   fenced: readonly string[],
 ): StorageImpact[] {
-  const external = cluster.inventory.storages
-    .filter(({ kind }) => kind === 'external')
-    .map(
-      (storage): StorageImpact => ({
-        id: storage.id,
-        nodes: cutOffFrom(storage, down),
-        state: MULTIPATH_TYPES.includes(storage.type) ? 'unknown' : 'stalled',
-      }),
-    );
   return [
     ...failedStorages(cluster, failure),
-    ...external,
-    ...unplacedImpacts(cluster, down),
+    ...cableImpacts(cluster.inventory, down),
     ...cephImpacts(cluster, failure, down, fenced),
   ].filter(({ nodes }) => nodes.length > 0);
 }

@@ -9,6 +9,8 @@ export interface Cable extends Pick<Uplink, 'name' | 'links' | 'bridges' | 'stor
   readonly isLan: boolean;
   readonly reachesQdevice: boolean;
   readonly isAssumed: boolean;
+  /** Storages whose way the node's network configuration leaves open. Any of its cables may carry them. */
+  readonly unplaced?: readonly string[];
 }
 
 const DEFAULT_BRIDGE = 'vmbr0';
@@ -46,6 +48,7 @@ function shownCables(cluster: Cluster, node: Node): Cable[] {
     isLan: uplink === lan,
     reachesQdevice: uplink.reachesQdevice ?? false,
     isAssumed: source !== node,
+    unplaced: source?.unplacedStorages,
   }));
 }
 
@@ -112,20 +115,26 @@ export interface Switch {
 
 /** Each network is assumed to have a switch of its own, unless it runs over the cables of another. */
 export function switchesOf(cables: readonly Cable[]): Switch[] {
-  const rolesOf = ({ isLan, links, storages, bridges, reachesQdevice }: Cable) => [
-    ...(isLan ? ['lan'] : []),
-    ...links.map((link) => `link${link}`),
-    ...storages.map((id) => `storage:${id}`),
-    ...bridges.map((name) => `bridge:${name}`),
-    ...(reachesQdevice ? ['qdevice'] : []),
-  ];
-  const byRole = new Map<string, Cable[]>([['lan', []]]);
-  for (const cable of cables)
-    for (const role of rolesOf(cable)) byRole.set(role, [...(byRole.get(role) ?? []), cable]);
   const switches: Switch[] = [];
-  for (const [name, own] of byRole) {
+  const add = (name: string, own: readonly Cable[]) => {
     const isCovered = switches.some((other) => own.every((cable) => other.cables.includes(cable)));
     if (!isCovered) switches.push({ name, cables: own });
-  }
+  };
+  add(
+    'lan',
+    cables.filter(({ isLan }) => isLan),
+  );
+  for (const link of [...new Set(cables.flatMap(({ links }) => links))].sort())
+    add(
+      `link${link}`,
+      cables.filter(({ links }) => links.includes(link)),
+    );
+  // Ceph's public and cluster network carry the same storage, so it must not join the switches above.
+  const rest = cables.filter((cable) => !switches.some((each) => each.cables.includes(cable)));
+  const roleOf = ({ storages: [storage], bridges: [bridge] }: Cable) => {
+    if (storage !== undefined) return `storage:${storage}`;
+    return bridge === undefined ? 'qdevice' : `bridge:${bridge}`;
+  };
+  for (const [name, own] of Map.groupBy(rest, roleOf)) add(name, own);
   return switches;
 }

@@ -198,6 +198,28 @@ describe('cables', () => {
       ],
     });
   });
+
+  const ceph = { storages: [{ id: 'vms', kind: 'ceph', type: 'rbd' }] } satisfies Partial<Inventory>;
+
+  it("stay on two switches when they carry Ceph's public and cluster network", () => {
+    const storages = ['vms'];
+    const members = cabled(
+      uplink('eno1', { ...LAN, links: [0], storages }),
+      uplink('eno2', { links: [1], storages }),
+    );
+    const switches = Object.values(table(cluster({ ...ceph, links: 2, nodes: members }))).filter(
+      ({ failure }) => failure.kind === 'switch',
+    );
+    expect(switches.map(({ quorum }) => quorum)).toEqual(['holds', 'holds']);
+  });
+
+  it('leave it open whether they carry a storage whose way is not clear', () => {
+    const uplinks = [uplink('eno1', { ...LAN, links: [0] }), uplink('eno2', { links: [1] })];
+    const members = nodes(3, () => ({ uplinks, unplacedStorages: ['vms'] }));
+    const rows = table(cluster({ ...ceph, links: 2, nodes: members }));
+    for (const id of ['cable:n1:eno1', 'cable:n1:eno2'])
+      expect(rows[id]?.storages?.[0]).toEqual({ id: 'vms', nodes: ['n1'], state: 'unknown' });
+  });
 });
 
 describe('storage', () => {
