@@ -23,8 +23,8 @@ const GUEST_KEYS = [
 ].join('|');
 
 const INTERFACE_KEYS = [
-  'auto|allow-[a-z0-9]+|iface|address|netmask|gateway|bridge[-_]ports|bond[-_](slaves|mode|master)|slaves',
-  'vlan[-_](raw[-_]device|id)|ovs_(type|bridge|ports|bonds)',
+  'auto|allow-[a-z0-9]+|iface|address|netmask|gateway|bridge[-_]ports|bond[-_](slaves|mode|master|miimon|arp.interval)|slaves',
+  'vlan[-_](raw[-_]device|id)|ovs_(type|bridge|ports|bonds)|pointopoint|link-type|veth-peer-name|vxlan[-_][a-z-]+',
 ].join('|');
 
 export const COLLECT_COMMAND = String.raw`( echo '==== Quorate: start ===='
@@ -57,6 +57,9 @@ if [ -e /etc/pve/ceph.conf ]; then
   for words in status 'osd tree' 'osd pool ls detail' 'osd crush rule dump'; do show_cmd "ceph $words"; done
   show_file ceph.conf | keep_only '^\[\S+\]|^\s*((public|cluster)[_ ](network|addr)|mon[_ ]host)\s*=[^#;]*'
 fi
+for name in $(sed -nE 's/^\s*ring._addr:\s*([A-Za-z][A-Za-z0-9.-]*)\s*$/\1/p' /etc/pve/corosync.conf 2>/dev/null); do
+  show_cmd "getent hosts $name"
+done
 nodes=$(sed -nE 's/^ *"([A-Za-z0-9.-]+)": \{ *"id".*/\1/p' /etc/pve/.members)
 [ -n "$nodes" ] || nodes=$here
 for node in $nodes; do
@@ -67,6 +70,6 @@ for node in $nodes; do
   for words in 'zpool status' 'zpool list -v'; do show_as "$words" "$words 2>&1"; done
   show_as 'cat /etc/network/interfaces' 'cd /etc/network && cat interfaces &&
     for f in $(sed -nE "s#^\s*source\s+##p; s#^\s*source-directory\s+(\S+)#\1/*#p" interfaces); do echo; [ ! -f $f ] || cat $f || exit; done' |
-    keep_only '^\s*((${INTERFACE_KEYS})\s[^#]*|ovs_options( (tag|bond_mode|lacp)=\S+)+)'
+    keep_only '^\s*((${INTERFACE_KEYS})\s[^#]*|(pre-|post-)?up\s+(\S*/)?(ip (-[46] )?r[a-z]*|route|iptables -t nat) [^#;&|]*)'
 done
 echo '==== Quorate: end ====' )`;

@@ -39,8 +39,10 @@ export interface Context {
   section?: Section;
   /** The line of the last complete output of each command. */
   readonly shown: Map<string, number>;
-  /** Between the collecting command's start and end marks. */
-  isCollecting?: boolean;
+  /** The line of the collecting command's start mark, until its end mark follows. */
+  startedAt?: number;
+  /** The line on which its last whole run starts. */
+  completeFrom?: number;
 }
 
 /** Reads the output that begins at an index. Without a format, its lines count as ignored. */

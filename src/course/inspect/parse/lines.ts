@@ -22,6 +22,8 @@ export const ELLIPSIS = /^[[(<]?(?:\.{3}|…|snip)/;
 
 /** Cutting bounds the work of every pattern. */
 const LINE_LENGTH_MAX = 600;
+/** A list of all guests or nodes is longer, and too plain to slow a pattern down. */
+const LONG_LIST = /^[\s>]{0,16}(?:resources|vmid|exclude|nodes) [\w:,;.-]{1,20000}$/;
 const TAB_WIDTH = 8;
 
 const ESCAPE = String.fromCharCode(27);
@@ -34,7 +36,7 @@ const FENCE = /^\s*(?:(?:`{3,}|~{3,}) ?[\w-]*|(?:Code|Bash):)\s*$/;
 const QUOTE = /^ {0,8}(?:> ?)+/;
 const PROMPT = /^(?:\(\w+\) )?\[?[\w.-]+ ?@ ?([\w.-]+)(?:[: [][^#$%]{0,120})?\]? ?[#$%](?: ?(.*))?$/;
 const BARE_PROMPT =
-  /^(?:[\w.-]{0,63}:?~? ?[#$%❯➜] ?)?((?:sudo )?(?:(?:pvecm|pvesr|ha-manager|qm|pct|zpool) [a-z]+(?: [\w.-]+){0,4}|cat \/\S+|corosync-quorumtool\b.*|hostname|pvereport)(?: [|2].*)?)$/;
+  /^(?:[\w.-]{0,63}:?~? ?[#$%❯➜] ?)?((?:sudo )?(?:(?:pvecm|pvesr|ha-manager|qm|pct|zpool) [a-z]+(?: [\w.-]+){0,4}|cat \/\S+|pvesh get \/.*|corosync-quorumtool\b.*|hostname|pvereport)(?: [|2].*)?)$/;
 /** The other commands of `pvereport`, and those that are only known by their prompt. */
 const OTHER_PROMPT =
   /^(?:[\w.-]{0,63}:?~? ?)?[#$%❯➜] ((?:sudo )?(?:(?:pve(?:version|sh|sm|ceph|subscription)|ceph|lscpu|lspci|lsblk|findmnt|dmidecode|iscsiadm|iptables-save|multipath|proxmox-boot-tool|apt-cache|arcstat|zarcstat|zfs list|rbd ls)(?: .*)?|(?:top|ip|df|ls|free|date|grep|pvs|lvs|vgs)(?: -.*)?))$/;
@@ -79,14 +81,15 @@ export function splitLines(pasted: string): Line[] {
     .split(/\r{0,2}\n|\r/);
   let isAfterFence = false;
   for (const [index, whole] of rawLines.entries()) {
-    const raw = whole.slice(0, LINE_LENGTH_MAX);
+    const isCut = whole.trimEnd().length > LINE_LENGTH_MAX && !LONG_LIST.test(whole.trimEnd());
+    const raw = isCut ? whole.slice(0, LINE_LENGTH_MAX) : whole.trimEnd();
     const isFence = FENCE.test(raw);
     isAfterFence ||= isFence;
     if (raw === '' || isFence) continue;
     const plain = raw.replace(QUOTE, '').replace(MARKUP, '');
     const text = plain.trim().replace(/\s{2,}|\t/g, ' ');
     if (text !== '') {
-      const cut = whole.trimEnd().length > LINE_LENGTH_MAX ? { whole: whole.replace(QUOTE, '').trim() } : {};
+      const cut = isCut ? { whole: whole.replace(QUOTE, '').replace(MARKUP, '').trim() } : {};
       const fence = isAfterFence ? { isAfterFence } : {};
       lines.push({ number: index + 1, indent: indentOf(plain), text, ...commandOf(text), ...cut, ...fence });
       isAfterFence = false;

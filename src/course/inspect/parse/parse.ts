@@ -10,6 +10,7 @@ import { readGuestConfig } from './guest-config.ts';
 import { readDatacenterConfig, readRuleTable } from './ha-config.ts';
 import { readHaStatus } from './ha-status.ts';
 import { readHosts, readInterfaces } from './interfaces.ts';
+import { readApiAnswer } from './json/pvesh.ts';
 import { type Line, splitLines } from './lines.ts';
 import { noteClock } from './local-time.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
@@ -21,6 +22,7 @@ import {
   closeSection,
   finishSections,
   followIgnored,
+  followLongLine,
   followMarker,
   followOutput,
   openSection,
@@ -36,6 +38,7 @@ const READERS: readonly Reader[] = [
   readInterfaces,
   readHosts,
   readCephJson,
+  readApiAnswer,
   readCephStatus,
   readCephHealth,
   readCephConf,
@@ -97,6 +100,7 @@ function readAt(context: Context, line: Line, at: number): number {
     const lines = context.lines.slice(at, at + count);
     if (format) followOutput(context, format);
     else for (const each of lines) followIgnored(context, each);
+    for (const each of lines) if (format && each.whole) followLongLine(context, format, each);
     if (format === 'ha-manager status') for (const { text } of lines) noteDate(context, text);
     noteClock(context, format, lines);
     record(context, at, count, format);

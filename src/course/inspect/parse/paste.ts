@@ -168,6 +168,8 @@ export interface PastedSync {
   readonly nextS?: number;
   readonly durationS?: number;
   readonly isFailing: boolean;
+  /** From the API, whose times are seconds since 1970. */
+  readonly isEpoch?: boolean;
 }
 
 export interface PastedJob {
@@ -209,6 +211,8 @@ export interface PastedSettings {
   clusterName?: string;
   /** The day of the newest timestamp that shows the present time. */
   date?: string;
+  /** The present time in seconds since 1970, which only the API shows. */
+  epochS?: number;
   expectedVotes?: number;
   expectedVotesLine?: number;
   totalVotes?: number;

@@ -10,6 +10,8 @@ const NOISE =
   /^(?:#|[-=_*~]{3,}$|[$>]$|exit$|logout$|Connection to \S+ closed|Last login: |Warning: Permanently added |Process .*\.\.\.(?:OK)?$|perl: warning: |(?:LANGUAGE|LANG|LC_[A-Z]+) = |are supported and installed on your system|-?bash: warning: setlocale)/;
 const ERROR =
   /\b(?:error|failed|cannot|can't|unable|denied|refused|timed out|timeout|not found|no such file)\b|^\^C/i;
+const LONG_REMARK =
+  /^(?:\S+\.conf:)?(?:#|(?:comment|description|notes-template|mailto|sshkeys|args|tags|env|master-pubkey|consent-text)\b)/;
 const GUEST_FILE = /\/(\d{3,9})\.conf\b/;
 
 /** The id under which a later output of the same command mends a flaw. */
@@ -18,7 +20,7 @@ function sourceOf(id: string, topic: Topic | undefined, host: string | undefined
 }
 
 /** Notes that a command's output is complete and was understood. */
-function markShown(context: Context, id: string, topic: Topic, line: number): void {
+export function markShown(context: Context, id: string, topic: Topic, line: number): void {
   context.shown.set(sourceOf(id, topic, context.host), line);
   context.paste.shownCommands.add(id);
   // Neither list shows all guests of a node.
@@ -80,19 +82,29 @@ export function followIgnored(context: Context, line: Line): void {
   else addSectionFlaw(context, section, ERROR.test(line.text) ? 'failed' : 'unclear', line);
 }
 
+/** A setting that is too long to be read whole. Descriptions and the like do not matter. */
+export function followLongLine(context: Context, format: Format, { text, number: line }: Line): void {
+  if (!/\.(?:cfg|cron)$|config$|interfaces$/.test(format) || LONG_REMARK.test(text)) return;
+  const guest = Number(GUEST_FILE.exec(text)?.[1] ?? /\b\d{3,9}\b/.exec(context.command)?.[0]) || undefined;
+  const key = text.split(' ')[0];
+  addFlaw(context, { kind: 'cutOff', topic: context.section?.known.topic, guest, line, text: key });
+}
+
 /** The text breaks off at this line, so the output that it belongs to is incomplete. */
 function addCut(context: Context, line: Line, kind: 'cutOff' | 'failed'): void {
   const guest = GUEST_FILE.exec(line.text)?.[1];
   if (guest) addFlaw(context, { kind, line: line.number, guest: Number(guest) });
   const topic = context.section?.known.topic ?? (guest ? 'guests' : undefined);
   const host = guest ? '*' : context.host;
+  // The status also lists the resources.
+  if (topic === 'haStatus') addFlaw(context, { kind, topic: 'haResources', line: line.number });
   addFlaw(context, { kind, topic, host, line: line.number, text: context.command || undefined });
 }
 
 /** The collecting command marks its start, its end, each command that fails and each node that it cannot reach. */
 export function followMarker(context: Context, line: Line, at: number): void {
   const [, marker = ''] = /^==== Quorate: (.+) ====$/.exec(line.text) ?? [];
-  const { section, lines } = context;
+  const { section, lines, startedAt } = context;
   // `pvecm status` also fails when it has something to say.
   const lacksQuorum = section?.known.id === 'quorum' && context.paste.settings.quorate === false;
   const node = /^(\S+) is unreachable$/.exec(marker)?.[1];
@@ -100,22 +112,26 @@ export function followMarker(context: Context, line: Line, at: number): void {
     addFlaw(context, { kind: 'unreachable', host: node, line: line.number });
   } else if (marker.startsWith('failed') && !section?.saysNone && !section?.hasFlaw && !lacksQuorum)
     addCut(context, line, 'failed');
-  else if (marker === 'start' && context.isCollecting) addCut(context, lines[at - 1] ?? line, 'cutOff');
-  else if (marker === 'end' && !context.isCollecting) {
+  else if (marker === 'start' && startedAt !== undefined) addCut(context, lines[at - 1] ?? line, 'cutOff');
+  else if (marker === 'end' && startedAt === undefined) {
     const first = lines[0] ?? line;
     const guest = Number(GUEST_FILE.exec(first.text)?.[1]) || undefined;
     addFlaw(context, { kind: 'cutOff', line: first.number, host: undefined, guest });
   }
-  if (marker === 'start' || marker === 'end') context.isCollecting = marker === 'start';
+  if (marker === 'end' && startedAt !== undefined) context.completeFrom = startedAt;
+  if (marker === 'start' || marker === 'end')
+    context.startedAt = marker === 'start' ? line.number : undefined;
 }
 
 /** Ends the last section, and drops the flaws that a later output has mended. */
 export function finishSections(context: Context): void {
-  const { paste, lines, shown } = context;
+  const { paste, lines, shown, completeFrom = 0 } = context;
   const last = lines.at(-1);
-  if (last && context.isCollecting) addCut(context, last, 'cutOff');
+  if (last && context.startedAt !== undefined) addCut(context, last, 'cutOff');
   closeSection(context);
   paste.flaws = paste.flaws.filter(({ kind, source, topic, host, line, guest }) => {
+    // A whole run of the collecting command replaces what an earlier one left incomplete.
+    if (line < completeFrom && kind !== 'unclear' && (topic === undefined || host === '*')) return false;
     const id = kind === 'unreachable' ? 'pools' : (source ?? topic);
     return id === undefined || guest !== undefined || (shown.get(sourceOf(id, topic, host)) ?? 0) <= line;
   });

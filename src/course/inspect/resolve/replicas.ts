@@ -11,8 +11,9 @@ export const DEFAULT_SCHEDULE = '*/15';
 
 /** Jobs run one after the other, and the commands of a paste do not run at the same moment. */
 const SLACK_S = 15 * 60;
+const DAY_S = 86_400;
 /** For a schedule that the text does not show. */
-const WEEK_S = 7 * 86_400;
+const WEEK_S = 7 * DAY_S;
 
 function scheduleOf(paste: Paste, { schedule, isConfigured, line }: PastedJob) {
   if (schedule === undefined)
@@ -38,13 +39,16 @@ function stateOf(
   if (!sync) return { state: isDisabled ? 'disabled' : undefined };
   const { lastS, nextS, durationS = 0, isFailing } = sync;
   // NextSync is shown only while it lies ahead.
-  const nowS = Math.min(clockAt(paste, sync) ?? Infinity, nextS ?? Infinity);
+  const epochS = sync.isEpoch ? paste.settings.epochS : undefined;
+  const nowS = Math.min(epochS ?? clockAt(paste, sync) ?? Infinity, nextS ?? Infinity);
   const ageS =
     lastS === undefined || nowS === Infinity ? undefined : clamp(Math.round(nowS - lastS), 0, 2 ** 32);
   if (isDisabled) return { state: 'disabled', ageS };
   if (isFailing) return { state: 'failing', ageS };
   if (lastS === undefined) return { state: 'neverRun' };
   if (ageS === undefined) return {};
+  // Against a wall clock in an unknown time zone, only a very old replica stands out.
+  if (sync.isEpoch && epochS === undefined) return ageS > gapS + DAY_S ? { state: 'overdue', ageS } : {};
   return { state: ageS > gapS + 2 * durationS + SLACK_S ? 'overdue' : 'ok', ageS };
 }
 

@@ -1,0 +1,135 @@
+/** The API's answers about nodes and the lists of guests. */
+import { addGuest, addHost, addNode, addSettings, markRead, wholeNumber } from '../context.ts';
+import { readInterfaces } from '../interfaces.ts';
+import { splitLines } from '../lines.ts';
+import { type Answer, numberIn } from './answer.ts';
+import type { Row } from './document.ts';
+
+function addMemory({ context }: Answer, node: string | undefined, total?: number, used?: number): void {
+  if (!total || used === undefined) return;
+  addHost(context, node, { memoryBytes: total, usedMemoryBytes: used });
+  markRead(context, 'memory', node);
+}
+
+/** Returns whether the row was understood. */
+function addGuestRow({ context, line }: Answer, row: Row, type: string | undefined, node?: string): boolean {
+  const id = wholeNumber(row.get('vmid'));
+  if (id === undefined || (type !== 'qemu' && type !== 'lxc')) return false;
+  const known = context.paste.guests.get(id);
+  const status = row.get('status') ?? 'unknown';
+  addGuest(context, {
+    line,
+    id,
+    type: type === 'lxc' ? 'ct' : 'vm',
+    name: row.get('name'),
+    seenOn: node,
+    isRunning: status === 'unknown' ? undefined : status !== 'stopped',
+    isTemplate: row.get('template') === '1' || undefined,
+    lock: row.get('lock'),
+    haState: known?.haState ?? row.get('hastate'),
+    memoryMib: Math.round((numberIn(row, 'maxmem') ?? 0) / 2 ** 20) || undefined,
+    diskGib: known?.diskGib ?? (Math.ceil((numberIn(row, 'maxdisk') ?? 0) / 2 ** 30) || undefined),
+  });
+  return true;
+}
+
+/** `/cluster/resources` and `/nodes`. */
+export function readResources(answer: Answer): boolean {
+  const { context, line, rows, path, type, isWhole } = answer;
+  let isClear = true;
+  for (const row of rows) {
+    const [kind = '', name] = [row.get('type'), row.get('node')];
+    if (kind === 'node' && name) {
+      addNode(context, { line, name, isDead: row.get('status') === 'offline' || undefined });
+      addMemory(answer, name, numberIn(row, 'maxmem'), numberIn(row, 'mem'));
+    } else if (name && addGuestRow(answer, row, kind, name))
+      addGuest(context, { line, id: Number(row.get('vmid')), resourcePool: row.get('pool') ?? '' });
+    else isClear &&= /^(?:storage|pool|sdn|network)$/.test(kind);
+  }
+  // Without its command, only a list with storages is known not to be filtered by type.
+  const hasGuests =
+    path === ''
+      ? ['node', 'storage'].every((kind) => rows.some((row) => row.get('type') === kind))
+      : path === '/cluster/resources' && (type ?? 'vm') === 'vm';
+  if (isWhole && hasGuests && isClear) {
+    markRead(context, 'guests', '*');
+    markRead(context, 'haResources');
+  }
+  return isClear;
+}
+
+/** `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Only containers name their type. */
+export function readGuestRows(answer: Answer): boolean {
+  const { rows, node, path } = answer;
+  return rows.every((row) => addGuestRow(answer, row, row.get('type') ?? (path.slice(1) || 'qemu'), node));
+}
+
+/** `/cluster/status`, which does not show the votes. */
+export function readClusterStatus({ context, line, rows }: Answer): boolean {
+  return rows.every((row) => {
+    const [name, ip] = [row.get('name'), row.get('ip')];
+    if (row.get('type') === 'cluster')
+      addSettings(context, line, { clusterName: name, quorate: row.get('quorate') === '1' });
+    else if (name === undefined) return false;
+    else {
+      const id = wholeNumber(row.get('nodeid')) || undefined;
+      // Its address is that of the host name, which need not be on a corosync link.
+      const isKnown = context.paste.settings.links !== undefined;
+      const addresses = ip && !isKnown ? [ip] : undefined;
+      addNode(context, { line, id, name, addresses, isDead: row.get('online') === '0' || undefined });
+    }
+    return true;
+  });
+}
+
+/** `/cluster/config/nodes`: the node list of `corosync.conf`, without its `quorum` section. */
+export function readConfiguredNodes({ context, line, rows }: Answer): boolean {
+  const { settings } = context.paste;
+  return rows.every((row) => {
+    const addresses = [...'01234567'].flatMap((link) => row.get(`ring${link}_addr`) ?? []);
+    if (addresses.length === 0) return false;
+    const [id, votes] = [wholeNumber(row.get('nodeid')), wholeNumber(row.get('quorum_votes'))];
+    addNode(context, { line, id, name: row.get('name') ?? row.get('node'), votes, addresses });
+    settings.links = Math.max(settings.links ?? 0, addresses.length);
+    return true;
+  });
+}
+
+/** `/nodes/NODE/status` */
+export function readNodeSummary(answer: Answer): boolean {
+  const { context, node, rows } = answer;
+  return rows.every((row) => {
+    const version = wholeNumber(/^pve-manager\/(\d\d?)\./.exec(row.get('pveversion') ?? '')?.[1]);
+    if (version) addHost(context, node, { version });
+    addMemory(answer, node, numberIn(row, 'memory.total'), numberIn(row, 'memory.used'));
+    return row.has('memory.total');
+  });
+}
+
+const INTERFACE_OPTION =
+  /^(?:gateway6?|bridge_ports|slaves|bond[-_](?:mode|miimon)|vlan-raw-device|ovs_(?:type|bridge|ports|bonds)|vxlan-[\w-]+)$/;
+
+function stanzaOf(row: Row): string[] {
+  const addresses = [row.get('cidr') ?? row.get('address'), row.get('cidr6') ?? row.get('address6')];
+  const netmask = row.has('cidr') ? undefined : row.get('netmask');
+  const options = [
+    ...addresses.flatMap((address) => (address ? `address ${address}` : [])),
+    ...(netmask ? [`netmask ${netmask}`] : []),
+    ...[...row].flatMap(([key, value]) => (INTERFACE_OPTION.test(key) ? `${key} ${value || 'none'}` : [])),
+    ...(row.get('options') ?? '').split('\n').filter(Boolean),
+  ];
+  return [
+    `iface ${row.get('iface')} inet ${row.get('method') ?? 'manual'}`,
+    ...options.map((each) => `\t${each}`),
+  ];
+}
+
+/** `/nodes/NODE/network`, read as the file that it stands for. It leaves out the networks of SDN. */
+export function readNetwork({ context, line, rows, node }: Answer): boolean {
+  const text = ['iface lo inet loopback', ...rows.flatMap(stanzaOf), 'source /etc/network/interfaces.d/*'];
+  const lines = splitLines(text.join('\n')).map((each) => ({ ...each, number: line }));
+  const inFile = { ...context, lines, host: node, command: 'cat /etc/network/interfaces' };
+  const read =
+    lines[0] && rows.every((row) => row.has('iface')) ? readInterfaces(inFile, lines[0], 0) : undefined;
+  return read?.count === lines.length;
+}
