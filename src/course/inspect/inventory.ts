@@ -53,7 +53,7 @@ const node = z.object({
   usedMemoryMib: z.optional(mebibytes),
   /** Absent where its network configuration was not read or does not show all corosync links. */
   uplinks: z.optional(list(uplink, 64)),
-  /** Storages of guests whose uplink the text does not show, such as Ceph without `ceph.conf`. The topic `network` is then not read. */
+  /** Storages of guests whose uplink the text does not show, such as Ceph without `ceph.conf`. */
   unplacedStorages: z.optional(list(name, LIMITS.guests)),
   /** All bridges, including those without a port. */
   bridges: z.optional(list(name, 256)),

@@ -54,7 +54,7 @@ export const readOsdStatus: Reader = (context, head, at) => {
 };
 
 /** `ceph osd pool ls detail` */
-export const readPoolDetail: Reader = (context, line) => {
+export const readPoolDetail: Reader = (context, line, at) => {
   const [, name, type, rest = ''] = /^pool \d+ '(.+?)' (\w+) (.*)/.exec(line.text) ?? [];
   if (name === undefined) return undefined;
   const [, size, minSize, rule] = /\bsize (\d+) min_size (\d+) crush_rule(?:set)? (\d+)/.exec(rest) ?? [];
@@ -62,7 +62,9 @@ export const readPoolDetail: Reader = (context, line) => {
   const isErasure = type === 'erasure' || undefined;
   if (rule === undefined) addUnclear(context, line);
   else pools.set(name, { size: Number(size), minSize: Number(minSize), rule: Number(rule), isErasure });
-  return { format: 'ceph osd pool ls detail', count: 1 };
+  let count = 1;
+  while (/^(?:removed_snaps\w*|snap \d+) /.test(context.lines[at + count]?.text ?? '')) count++;
+  return { format: 'ceph osd pool ls detail', count };
 };
 
 const BORDER = /^[┌├╞└+][─═┬┼╪┴┐┤╡┘+=-]+$/;
@@ -78,7 +80,6 @@ export const readPoolTable: Reader = (context, first, at) => {
   const ruleColumn = cellsOf(head).indexOf('Crush Rule Name');
   let count = start + 1;
   for (let line = lines[at + count]; line; line = lines[at + ++count]) {
-    // Lines are cut to a maximum length, so a border may lack its corner.
     if (BORDER.test(line.text)) continue;
     if (!/^[│|]/.test(line.text)) break;
     const cells = cellsOf(line.text);

@@ -145,6 +145,8 @@ export const readHosts: Reader = ({ paste, command }, { text }) => {
   if (!/\/etc\/hosts\b|^getent a?hosts/.test(command)) return undefined;
   const [address = '', ...names] = text.replace(/ ?#.*/, '').split(' ');
   if (!isAddress(address) || names.length === 0) return undefined;
+  // DNS answers with the canonical name, which need not be the one that was asked for.
+  names.push(...(/^getent hosts (\S+)$/.exec(command)?.slice(1) ?? []));
   paste.hostAddresses ??= new Map();
   const isLoopback = /^(?:127\.|::1$)/.test(address);
   for (const name of names.map((each) => each.toLowerCase()))

@@ -29,7 +29,8 @@ type State = (typeof STATES)[number];
 /** With one of these flags, clients cannot write even now. */
 const BLOCKING_FLAGS = ['pause', 'pauserd', 'pausewr', 'full'];
 
-const worstOf = (states: readonly State[]): State => STATES.findLast((state) => states.includes(state)) ?? 'works';
+const worstOf = (states: readonly State[]): State =>
+  STATES.findLast((state) => states.includes(state)) ?? 'works';
 
 /** Ceph as it is now, and what the failure takes away. */
 function situationOf(inventory: Inventory, loss: CephLoss) {
@@ -43,7 +44,9 @@ function situationOf(inventory: Inventory, loss: CephLoss) {
     goneNodes: [...offline, ...loss.nodes],
     isGone: (osd: PlacedOsd) => osd.isDown === true || isLost(osd),
     isDestroyed: (osd: PlacedOsd) =>
-      loss.areNodesIntact ? osd.isDown === true || loss.osds.includes(osd.id) : osd.isDown === true || isLost(osd),
+      loss.areNodesIntact
+        ? osd.isDown === true || loss.osds.includes(osd.id)
+        : osd.isDown === true || isLost(osd),
   };
 }
 
@@ -69,7 +72,8 @@ function holdersOf(pool: CephPool, osds: readonly PlacedOsd[]): PlacedOsd[] {
 function stateWith(situation: Situation, pool: CephPool, holders: readonly PlacedOsd[], lacking = 0): State {
   const { inventory, loss, isGone, isDestroyed } = situation;
   const copies = Math.min(pool.size, domainsOf(pool, holders).size) - lacking;
-  const left = (isMissing: (osd: PlacedOsd) => boolean) => copies - domainsOf(pool, holders.filter(isMissing)).size;
+  const left = (isMissing: (osd: PlacedOsd) => boolean) =>
+    copies - domainsOf(pool, holders.filter(isMissing)).size;
   const running = holders.filter(({ isDown }) => !isDown);
   if (left(isDestroyed) < 1 && running.some(isDestroyed)) return 'lost';
   if (left(isGone) < pool.minSize) return 'stalled';

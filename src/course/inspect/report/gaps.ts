@@ -11,6 +11,8 @@ export type Gap =
   | { readonly kind: 'config' | 'backups'; readonly guests: readonly Guest[] }
   /** Local storage whose disks the text does not show. */
   | { readonly kind: 'raid'; readonly storages: readonly string[]; readonly nodes: readonly string[] }
+  /** Storages that the network configuration does not tie to a port. */
+  | { readonly kind: 'unplaced'; readonly storages: readonly string[] }
   | { readonly kind: 'doubt'; readonly doubt: Doubt; readonly guests: readonly Guest[] }
   /** Rows whose quorum, pool or storage is unknown. */
   | { readonly kind: 'rows'; readonly count: number }
@@ -114,10 +116,12 @@ function isWhatIf({ inventory, assumptions }: Cluster): boolean {
 
 export function gapsOf(cluster: Cluster, rows: readonly Row[]): Gap[] {
   const { inventory } = cluster;
+  const unplaced = [...new Set(inventory.nodes.flatMap(({ unplacedStorages = [] }) => unplacedStorages))];
   return [
     ...(isWhatIf(cluster) ? [{ kind: 'whatIf' } as const] : []),
     ...(inventory.flaws ?? []).map((flaw): Gap => ({ kind: 'flaw', flaw })),
     ...topicGaps(inventory),
+    ...(unplaced.length > 0 ? [{ kind: 'unplaced', storages: unplaced } as const] : []),
     ...guestGaps(inventory),
     ...rowGaps(inventory, rows),
   ];

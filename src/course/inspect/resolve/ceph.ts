@@ -17,9 +17,10 @@ const COPIES_MAX = 32;
 const DEGRADED = ['degraded', 'undersized'];
 
 /** Whether Ceph's output names one of the cluster's nodes as the host of an OSD or a monitor. */
-export function runsOwnCeph({ ceph, nodes }: Paste): boolean {
-  const hosts = new Set([...(ceph?.monitors.keys() ?? []), ...cephHosts(ceph)]);
-  return nodes.some(({ name, promptHost }) => hosts.has((name ?? promptHost)?.split('.')[0] ?? ''));
+export function runsCeph({ ceph }: Paste, nodes: Nodes): boolean {
+  return [...(ceph?.monitors.keys() ?? []), ...cephHosts(ceph)].some(
+    (host) => nodes.find(host) !== undefined,
+  );
 }
 
 /** Empty unless every monitor has a name. One on a host outside the cluster keeps that host's name. */

@@ -62,7 +62,7 @@ export function addNetworks(paste: Paste, nodes: Nodes, facts: NetworkFacts): vo
     if (flaw) {
       const [line, text] = [flaw.number ?? network.line, flaw.text.slice(0, 120)];
       paste.flaws.push({ kind: 'unclear', topic: 'network', host, line, text });
-    } else if (cabling.unplacedStorages === undefined) paste.topics.push({ topic: 'network', host });
+    } else paste.topics.push({ topic: 'network', host });
   }
 }
 

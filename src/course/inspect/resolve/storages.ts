@@ -1,6 +1,7 @@
 /** The storages that matter to guests, and how each of them can fail. */
 import type { Pool, Storage } from '../inventory.ts';
 import { LIMITS, type Paste, type PastedStorage } from '../parse/paste.ts';
+import { runsCeph } from './ceph.ts';
 import { renamer, safeName } from './names.ts';
 import type { Nodes } from './nodes.ts';
 
@@ -22,27 +23,28 @@ const LOCAL_TYPE = /^(?:dir|lvm|lvmthin|btrfs)$/;
 const CEPH_TYPE = /^(?:rbd|cephfs)$/;
 
 /** A Ceph storage names its monitors if they are outside the cluster. Old versions always did. */
-function isOwnCeph({ type = '', monitors = [] }: Known, nodes: Nodes): boolean {
+function isOwnCeph(paste: Paste, { type = '', monitors = [] }: Known, nodes: Nodes): boolean {
   const isNode = (monitor: string) => {
     const host = monitor.replace(/^\[(.*)\].*$|^([^:]*):\d+$/, '$1$2');
+    if (paste.ceph?.monitorAddresses?.includes(host) && runsCeph(paste, nodes)) return true;
     return nodes.list.some(({ name, addresses }) => name === host || addresses.includes(host));
   };
   return CEPH_TYPE.test(type) && monitors.every(isNode);
 }
 
-function kindOf(storage: Known, nodes: Nodes): Storage['kind'] {
+function kindOf(paste: Paste, storage: Known, nodes: Nodes): Storage['kind'] {
   const { type = '', isShared } = storage;
   if (type === 'zfspool') return 'zfs';
-  // The simulator's Ceph needs three nodes.
-  if (isOwnCeph(storage, nodes) && nodes.list.length >= 3) return 'ceph';
+  // Fewer than three nodes are clients of another Ceph cluster, unless its output names them.
+  if (isOwnCeph(paste, storage, nodes) && (nodes.list.length >= 3 || runsCeph(paste, nodes))) return 'ceph';
   return LOCAL_TYPE.test(type) && !isShared ? 'local' : 'external';
 }
 
 /** Whether its kind really describes how it fails. */
-function isUnderstood(storage: Known, nodes: Nodes): boolean {
+function isUnderstood(paste: Paste, storage: Known, nodes: Nodes): boolean {
   const { type = '', isShared = false } = storage;
-  if (kindOf(storage, nodes) !== 'external') return true;
-  if (CEPH_TYPE.test(type)) return !isOwnCeph(storage, nodes);
+  if (kindOf(paste, storage, nodes) !== 'external') return true;
+  if (CEPH_TYPE.test(type)) return !isOwnCeph(paste, storage, nodes);
   return SERVER_TYPE.test(type) || (isShared && !DISTRIBUTED_TYPE.test(type));
 }
 
@@ -97,7 +99,7 @@ export function storageResolver(
     if (used.has(pastedId)) return used.get(pastedId);
     const pasted = paste.storages.get(pastedId) ?? guess(pastedId, isZfs);
     if (!pasted || used.size >= LIMITS.guests) return undefined;
-    const kind = kindOf(pasted, nodes);
+    const kind = kindOf(paste, pasted, nodes);
     const activeOn = nodeNames(paste.storageStates.get(pastedId)?.activeOn ?? []);
     const inactiveOn = nodeNames(paste.storageStates.get(pastedId)?.inactiveOn ?? []);
     const storage = {
@@ -128,7 +130,7 @@ export function storageResolver(
       isReplicated ? [replicated] : candidates.length === 1 ? candidates.map(({ id }) => id) : [],
     isUnderstood(pastedId) {
       const pasted = paste.storages.get(pastedId);
-      return !pasted || isUnderstood(pasted, nodes);
+      return !pasted || isUnderstood(paste, pasted, nodes);
     },
   };
 }

@@ -15,7 +15,7 @@ export interface CephDesign {
 
 export const take = (item_name = 'default') => ({ op: 'take', item: -1, item_name });
 export const choose = (type: string, num = 0, op = 'chooseleaf_firstn') => ({ op, num, type });
-export const after = (command: string, output: string) => `root@a:~# ${command}\n${output}\n`;
+export const prompted = (command: string, output: string) => `root@a:~# ${command}\n${output}\n`;
 
 export function cephOutputs({
   osds = [['up'], ['up'], ['up']],
@@ -59,19 +59,23 @@ export function cephOutputs({
   return {
     cluster:
       corosyncConf(nodes) +
-      after('cat /etc/pve/storage.cfg', 'rbd: vms\n\tcontent images\n\tpool vms') +
-      after('qm list', '100 web running 512 8.00 2100') +
-      after('cat /etc/pve/nodes/a/qemu-server/100.conf', 'memory: 512\nscsi0: vms:vm-100-disk-0,size=8G'),
-    status: after('ceph -s', status.join('\n')),
-    tree: after(
+      prompted('cat /etc/pve/storage.cfg', 'rbd: vms\n\tcontent images\n\tpool vms') +
+      prompted('qm list', '100 web running 512 8.00 2100') +
+      prompted('cat /etc/pve/nodes/a/qemu-server/100.conf', 'memory: 512\nscsi0: vms:vm-100-disk-0,size=8G'),
+    status: prompted('ceph -s', status.join('\n')),
+    tree: prompted(
       'ceph osd tree',
-      ['ID  CLASS  WEIGHT   TYPE NAME  STATUS  REWEIGHT  PRI-AFF', '-1         3.00000  root default', ...rows].join('\n'),
+      [
+        'ID  CLASS  WEIGHT   TYPE NAME  STATUS  REWEIGHT  PRI-AFF',
+        '-1         3.00000  root default',
+        ...rows,
+      ].join('\n'),
     ),
-    pools: after(
+    pools: prompted(
       'ceph osd pool ls detail',
       `pool 2 'vms' replicated size ${size} min_size ${minSize} crush_rule ${steps ? 1 : 0} object_hash rjenkins pg_num 32\n\tremoved_snaps_queue [2~1]`,
     ),
-    rules: steps ? after('ceph osd crush rule dump', JSON.stringify(rules, undefined, 4)) : '',
+    rules: steps ? prompted('ceph osd crush rule dump', JSON.stringify(rules, undefined, 4)) : '',
   };
 }
 

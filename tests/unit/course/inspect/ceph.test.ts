@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { after, cephOutputs, cephPaste, choose, take } from './ceph-outputs.ts';
+import { cephOutputs, cephPaste, choose, prompted, take } from './ceph-outputs.ts';
 import { imported } from './support.ts';
 
 function cephOf(...parts: string[]) {
@@ -18,7 +18,7 @@ const HEALTHY = {
 };
 
 const poolTable = (rule: string) =>
-  after(
+  prompted(
     'pveceph pool ls',
     [
       '┌──────┬──────┬──────────┬────────┬─────────────┬─────────────────┬────────┐',
@@ -50,11 +50,11 @@ describe('Ceph’s output', () => {
     ];
     const text = [
       status.replace('ceph -s', 'pveceph status'),
-      after('ceph osd status', 'ID  HOST   USED  AVAIL  WR OPS  STATE\n 0  a  60G  1740G  0  exists,up'),
-      after('ceph df', '--- POOLS ---\nPOOL  ID  PGS  STORED\nvms    2   32  59 GiB'),
-      after('ceph osd df tree', usage.join('\n')),
+      prompted('ceph osd status', 'ID  HOST   USED  AVAIL  WR OPS  STATE\n 0  a  60G  1740G  0  exists,up'),
+      prompted('ceph df', '--- POOLS ---\nPOOL  ID  PGS  STORED\nvms    2   32  59 GiB'),
+      prompted('ceph osd df tree', usage.join('\n')),
       poolTable('replicated_rule'),
-      after('ceph health detail', 'HEALTH_OK'),
+      prompted('ceph health detail', 'HEALTH_OK'),
     ];
     expect(cephOf(cluster, text.join('').replaceAll('root@a:~# ', '# '))).toEqual(HEALTHY);
   });
@@ -69,7 +69,11 @@ describe('Ceph’s output', () => {
         quorum_names: ['a', 'b', 'c'],
         monmap: { num_mons: 3 },
         osdmap: { num_osds: 3, num_up_osds: 3, num_in_osds: 3 },
-        pgmap: { pgs_by_state: [{ state_name: 'active+clean', count: 32 }], num_pools: 1, pad: 'x'.repeat(900) },
+        pgmap: {
+          pgs_by_state: [{ state_name: 'active+clean', count: 32 }],
+          num_pools: 1,
+          pad: 'x'.repeat(900),
+        },
       },
       'pvesh get /nodes/a/ceph/osd --output-format json': {
         flags: 'sortbitwise,recovery_deletes',
@@ -81,7 +85,7 @@ describe('Ceph’s output', () => {
     };
     for (const indent of [0, 2]) {
       const text = Object.entries(outputs).map(([command, json]) =>
-        after(command, JSON.stringify(json, undefined, indent)),
+        prompted(command, JSON.stringify(json, undefined, indent)),
       );
       expect(cephOf(cluster, ...text)).toEqual(HEALTHY);
     }
@@ -107,8 +111,9 @@ describe('Ceph’s output', () => {
       messages: ['1 osds down'],
       groups: 'active+undersized+degraded',
     });
-    const detail = 'HEALTH_WARN 1 osds down\n[WRN] OSD_DOWN: 1 osds down\n    osd.2 (root=default,host=c) is down';
-    expect(cephOf(cluster, broken.status, after('ceph health detail', detail))).toMatchObject({
+    const detail =
+      'HEALTH_WARN 1 osds down\n[WRN] OSD_DOWN: 1 osds down\n    osd.2 (root=default,host=c) is down';
+    expect(cephOf(cluster, broken.status, prompted('ceph health detail', detail))).toMatchObject({
       health: 'WARN',
       messages: ['1 osds down'],
       osds: [{ id: 0 }, { id: 1 }, { id: 2, node: 'c', isDown: true }],
@@ -134,7 +139,7 @@ describe('Ceph’s output', () => {
     const numbered = cephPaste({ monitors: ['0', '1', '2'] }).replace('0,1,2', '0,1');
     expect(cephOf(numbered)).toMatchObject({ monitors: [], lacksMonitor: true, isRead: false });
     const sections = ['a', 'b', 'c'].map((host, id) => `[mon.${id}]\n\thost = ${host}`).join('\n');
-    expect(cephOf(numbered, after('cat /etc/ceph/ceph.conf', sections)).monitors).toEqual(down);
+    expect(cephOf(numbered, prompted('cat /etc/ceph/ceph.conf', sections)).monitors).toEqual(down);
   });
 
   it.each([

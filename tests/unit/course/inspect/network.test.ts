@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { failuresOf } from '../../../../src/course/inspect/report/failures.ts';
+import { gapsOf } from '../../../../src/course/inspect/report/gaps.ts';
 import { storageImpact } from '../../../../src/course/inspect/report/storage-impact.ts';
 import { cablesOf } from '../../../../src/course/inspect/twin/cabling.ts';
 import { clusterOf, corosyncConf, imported } from './support.ts';
@@ -26,7 +27,9 @@ function cabling(text: string, rest = TRIO) {
   const { nodes, flaws = [] } = imported(`${rest}${text}`).inventory;
   const [node] = nodes;
   const uplinks = node?.uplinks?.map(({ ports, links, bridges, storages, reachesQdevice }) =>
-    [`${ports.join('+')}:`, ...links, ...bridges, ...storages, ...(reachesQdevice ? ['QDevice'] : [])].join(' '),
+    [`${ports.join('+')}:`, ...links, ...bridges, ...storages, ...(reachesQdevice ? ['QDevice'] : [])].join(
+      ' ',
+    ),
   );
   const flaw = flaws.find(({ topic }) => topic === 'network')?.text;
   return { uplinks, isRead: node?.read?.includes('network'), flaw };
@@ -98,6 +101,8 @@ describe('which port carries what', () => {
     const conf = TRIO.replace('10.0.1.1', 'a-ring');
     expect(cabling(PLAIN, conf)).toEqual({ uplinks: undefined, isRead: false, flaw: 'ring1_addr: a-ring' });
     const hosts = '# cat /etc/hosts\n127.0.0.1 localhost\n10.0.1.1 a-ring.example a-ring\n';
+    const dns = 'root@a:~# getent hosts a-ring\n10.0.1.1 node1.example\n';
+    expect(cabling(PLAIN + dns, conf)).toEqual(read('eno1: 0 vmbr0', 'eno2: 1'));
     expect(cabling(PLAIN + hosts, conf)).toEqual(read('eno1: 0 vmbr0', 'eno2: 1'));
   });
 
@@ -125,13 +130,16 @@ describe('which port carries what', () => {
 
   it('lists bridges without ports, and puts a masquerading one on the default route', () => {
     const masquerade = 'post-up iptables -t nat -A POSTROUTING -o vmbr0 -j MASQUERADE';
-    const text = PLAIN + stanza('vmbr1', 'bridge-ports none') + stanza('vmbr2', 'bridge-ports none', masquerade);
+    const text =
+      PLAIN + stanza('vmbr1', 'bridge-ports none') + stanza('vmbr2', 'bridge-ports none', masquerade);
     expect(cabling(text)).toEqual(read('eno1: 0 vmbr0 vmbr2', 'eno2: 1'));
     expect(imported(TRIO + text).inventory.nodes[0]?.bridges).toEqual(['vmbr0', 'vmbr1', 'vmbr2']);
   });
 
   it('gives each file to the node that has its addresses', () => {
-    const second = PLAIN.replace(/.*\n/, '').replace(/\.1\/24/g, '.2/24').replaceAll('eno', 'eth');
+    const second = PLAIN.replace(/.*\n/, '')
+      .replace(/\.1\/24/g, '.2/24')
+      .replaceAll('eno', 'eth');
     const { nodes, hasBonds } = imported(TRIO + PLAIN + second).inventory;
     expect(nodes.map(({ uplinks }) => uplinks?.map(({ name }) => name))).toEqual([
       ['eno1', 'eno2'],
@@ -159,7 +167,11 @@ describe('what cannot be placed', () => {
     ['two ports in one subnet', PLAIN + stanza('eno3', 'address 10.0.1.50/24'), 'ring1_addr: 10.0.1.1'],
     ['a port in two uplinks', file(BOND, lan('bond0'), stanza('eno2.20', RING)), 'iface eno2'],
     ['an unknown option', `${PLAIN}\tteam-ports eno3 eno4\n`, 'team-ports eno3 eno4'],
-    ['a command that adds a port', `${PLAIN}\tup ip link set eno3 master vmbr0\n`, 'up ip link set eno3 master vmbr0'],
+    [
+      'a command that adds a port',
+      `${PLAIN}\tup ip link set eno3 master vmbr0\n`,
+      'up ip link set eno3 master vmbr0',
+    ],
     ['a masked address', PLAIN.replace('10.0.1.1', '10.0.x.x'), 'iface eno2'],
   ])('leaves the uplinks open for %s', (_, text, flaw) => {
     expect(cabling(text)).toEqual({ uplinks: undefined, isRead: false, flaw });
@@ -211,12 +223,13 @@ describe('storage networks', () => {
   it('cannot tell what a cable does to Ceph without ceph.conf', () => {
     const cluster = clusterOf(TRIO + text + rbd);
     expect(cluster.inventory.nodes[0]).toMatchObject({ unplacedStorages: ['vms'] });
-    expect(cabling(text + rbd).isRead).toBe(false);
+    expect(gapsOf(cluster, [])).toContainEqual({ kind: 'unplaced', storages: ['vms'] });
     for (const name of ['eno1', 'eno2']) {
       const failure = failuresOf(cluster).find(({ id }) => id === `cable:a:${name}`);
       const down = cablesOf(cluster).filter((cable) => cable.node === 'a' && cable.name === name);
       expect(failure && storageImpact(cluster, failure, down, [])).toEqual([
-        { id: 'vms', nodes: ['a', 'b', 'c'], state: 'unknown' },
+        { id: 'vms', nodes: ['a'], state: 'unknown' },
+        { id: 'vms', nodes: ['b', 'c'], state: 'paused', pauseS: 26 },
       ]);
     }
   });
