@@ -87,7 +87,7 @@ const COMMANDS: readonly KnownCommand[] = [
 export function plainCommand(command: string): string {
   return command
     .replace(/ #.*| 2> ?(?:&1|\/dev\/null)/g, '')
-    .replace(/^ssh (?:-[tTqn] )*\S+ (?:-- )?(["']?)(.*)\1$/, '$2')
+    .replace(/^ssh (?:-[oilpeFJ] [^\s-]\S* |-\S+ )*[^\s-]\S* (?:-- )?(["']?)(.*)\1$/, '$2')
     .replace(/^(?:sudo |(?:LC_ALL|LANG)=\S* )+/, '')
     .replace(/^\/(?:usr\/)?s?bin\//, '')
     .replace(/ ?\| ?(?:cat|less|more)$/, '');

@@ -4,7 +4,7 @@ import { readBackupCron } from './backup-jobs.ts';
 import { readCephJson } from './ceph-json.ts';
 import { readCephHealth, readCephStatus } from './ceph-status.ts';
 import { readCephConf, readOsdStatus, readOsdTree, readPoolDetail, readPoolTable } from './ceph-tables.ts';
-import type { Context, Reader } from './context.ts';
+import { type Context, isAddress, type Reader } from './context.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { readGuestConfig } from './guest-config.ts';
 import { readDatacenterConfig, readRuleTable } from './ha-config.ts';
@@ -63,12 +63,22 @@ const READERS: readonly Reader[] = [
 ];
 const EXCERPT_LENGTH = 60;
 
+const SSH = /(?:^|[ ;(])ssh /;
+
+/** The node that `ssh` goes to. A variable or an unknown address leaves it open. */
+function sshTarget({ paste }: Context, command: string): string | undefined {
+  const target = /^(?:sudo )?ssh (?:-[oilpeFJ] [^\s-]\S* |-\S+ )*(?:\S+@)?(\w[\w.:-]*)(?: |$)/.exec(
+    command,
+  )?.[1];
+  if (target === undefined || !isAddress(target)) return target?.split('.')[0];
+  return paste.nodes.find(({ addresses }) => addresses?.includes(target))?.name;
+}
+
 function followCommand(context: Context, { command = '', host }: Line, next: Line | undefined): void {
   context.command = command;
   // A report names its host in the output of `hostname`.
   const reported = command === 'hostname' ? /^([\w-]+)[\w.-]*$/.exec(next?.text ?? '')?.[1] : undefined;
-  context.host =
-    /^ssh (?:-[tTqn] )*(?:root@)?([a-z][\w-]*)/i.exec(command)?.[1] ?? reported ?? host ?? context.host;
+  context.host = SSH.test(command) ? sshTarget(context, command) : (reported ?? host ?? context.host);
 }
 
 /** Adds lines to the list of what was read or ignored. Neighbours of one kind become one range. */
@@ -107,7 +117,7 @@ function readAt(context: Context, line: Line, at: number): number {
     return count;
   }
   followIgnored(context, line);
-  record(context, at, 1, undefined);
+  if (!context.section?.known.none?.test(line.text)) record(context, at, 1, undefined);
   return 1;
 }
 

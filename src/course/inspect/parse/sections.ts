@@ -70,7 +70,10 @@ function addSectionFlaw(
   kind: 'failed' | 'cutOff' | 'unclear',
   line: Line,
 ) {
-  addFlaw(context, { kind, topic: known.topic, line: line.number, text: line.text });
+  // Flaws become part of share links, and a line of these files can hold a password.
+  const isSensitive = /^(?:storages|backups|network)$/.test(known.topic) && kind !== 'failed';
+  const text = isSensitive ? line.text.split(/[ =]/)[0] : line.text;
+  addFlaw(context, { kind, topic: known.topic, line: line.number, text });
 }
 
 /** A line that no reader understands. */

@@ -22,7 +22,7 @@ const onNodes = (text: string) => inventory(text).nodes.map(({ read }) => read);
 describe('an empty output', () => {
   it.each([
     ['cat /etc/pve/replication.cfg', '', 'replication'],
-    ['sudo cat /etc/pve/ha/rules.cfg 2>/dev/null', '', 'haRules'],
+    ['sudo cat /etc/pve/ha/resources.cfg 2>/dev/null', '', 'haResources'],
     [
       'cat /etc/pve/ha/resources.cfg',
       'cat: /etc/pve/ha/resources.cfg: No such file or directory',
@@ -64,6 +64,8 @@ describe('the pools of a node', () => {
 
   it('belong to the node that ssh went to', () => {
     expect(onNodes(run("ssh root@oak 'zpool status -v'", POOL))).toEqual([[], ['pools']]);
+    expect(onNodes(run('ssh -o BatchMode=yes 10.0.0.2 zpool status', POOL))).toEqual([[], ['pools']]);
+    expect(onNodes(run('ssh 192.0.2.7 zpool status', POOL))).toEqual([[], []]);
   });
 
   it('are on an assumed node without a prompt', () => {

@@ -43,7 +43,12 @@ export function readResources(answer: Answer): boolean {
       addNode(context, { line, name, isDead: row.get('status') === 'offline' || undefined });
       addMemory(answer, name, numberIn(row, 'maxmem'), numberIn(row, 'mem'));
     } else if (name && addGuestRow(answer, row, kind, name))
-      addGuest(context, { line, id: Number(row.get('vmid')), resourcePool: row.get('pool') ?? '' });
+      addGuest(context, {
+        line,
+        id: Number(row.get('vmid')),
+        node: name,
+        resourcePool: row.get('pool') ?? '',
+      });
     else isClear &&= /^(?:storage|pool|sdn|network)$/.test(kind);
   }
   // Without its command, only a list with storages is known not to be filtered by type.
