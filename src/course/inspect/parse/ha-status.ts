@@ -1,16 +1,7 @@
 /** `ha-manager status`. Its lines are judged together, because a missing line means something only in a complete output. */
 
 import type { Node } from '../inventory.ts';
-import {
-  addFlaw,
-  addGuest,
-  addNode,
-  addNote,
-  addSettings,
-  type Context,
-  markRead,
-  type Reader,
-} from './context.ts';
+import { addFlaw, addGuest, addNode, addSettings, type Context, markRead, type Reader } from './context.ts';
 import { haStateOf } from './ha-states.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import { localSeconds } from './local-time.ts';
@@ -99,8 +90,6 @@ export function addHaStatus(
     addNode(context, { line: line.number, name, isDead: (isOld && !isUp) || undefined });
     context.paste.lrms.set(name, lrm);
     if (lrm === 'unknown') addUnclear(context, line);
-    if (lrm === 'maintenance')
-      addNote(context.paste, { code: 'maintenance', line: line.number, values: { node: name } });
   }
 
   const managed = services.filter(({ state }) => state !== 'ignored');

@@ -248,7 +248,6 @@ export type NoteCode =
   | 'pairedByOrder'
   | 'unknownNode'
   | 'voteSum'
-  | 'maintenance'
   | 'badSchedule'
   | 'poolSkipped'
   | 'renamed';
