@@ -67,10 +67,16 @@ function cephImpacts(
   const gone = kind === 'node' ? [node] : cuts.flatMap(({ certain }) => certain);
   const lasting = without(gone, kind !== 'node');
   // A node that is only reset brings its OSDs back, but nothing shows how long its boot takes.
-  const doubtful = [...fenced, ...cuts.flatMap(({ possible }) => possible)];
+  const possible = cuts.flatMap((cut) => cut.possible);
+  const doubtful = [...fenced, ...possible];
   const passing = (doubtful.length > 0 ? without([...gone, ...doubtful], true) : [])
     .filter(({ id }) => !lasting.some((impact) => impact.id === id))
-    .map((impact): StorageImpact => (impact.state === 'paused' ? impact : { ...impact, state: 'unknown' }));
+    .map(
+      (impact): StorageImpact =>
+        impact.state === 'paused' && fenced.length > 0
+          ? impact
+          : { id: impact.id, nodes: impact.nodes, state: 'unknown' },
+    );
   return [...lasting, ...passing];
 }
 
@@ -90,9 +96,13 @@ export function storageImpact(
   down: readonly Cable[],
   fenced: readonly string[],
 ): StorageImpact[] {
-  return [
+  const impacts = [
     ...failedStorages(cluster, failure),
     ...cableImpacts(cluster.inventory, down),
     ...cephImpacts(cluster, failure, down, fenced),
   ].filter(({ nodes }) => nodes.length > 0);
+  return [...Map.groupBy(impacts, ({ id, state }) => `${id} ${state}`).values()].flatMap(
+    ([first, ...alike]) =>
+      first ? { ...first, nodes: [...first.nodes, ...alike.flatMap(({ nodes }) => nodes)] } : [],
+  );
 }

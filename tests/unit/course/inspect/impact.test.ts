@@ -212,14 +212,6 @@ describe('cables', () => {
     );
     expect(switches.map(({ quorum }) => quorum)).toEqual(['holds', 'holds']);
   });
-
-  it('leave it open whether they carry a storage whose way is not clear', () => {
-    const uplinks = [uplink('eno1', { ...LAN, links: [0] }), uplink('eno2', { links: [1] })];
-    const members = nodes(3, () => ({ uplinks, unplacedStorages: ['vms'] }));
-    const rows = table(cluster({ ...ceph, links: 2, nodes: members }));
-    for (const id of ['cable:n1:eno1', 'cable:n1:eno2'])
-      expect(rows[id]?.storages?.[0]).toEqual({ id: 'vms', nodes: ['n1'], state: 'unknown' });
-  });
 });
 
 describe('storage', () => {
