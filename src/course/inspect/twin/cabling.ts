@@ -107,7 +107,7 @@ export function labelOf(cables: readonly Cable[]): string {
   return [...(names.size > 0 ? names : others)].join(' + ');
 }
 
-export interface Switch {
+interface Switch {
   /** The first thing that it carries: `lan`, `link1`. */
   readonly name: string;
   readonly cables: readonly Cable[];
