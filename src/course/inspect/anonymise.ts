@@ -10,6 +10,12 @@ const BUILT_IN_CLASS = /^(?:hdd|ssd|nvme)$/;
 const BUILT_IN_LOCK =
   /^(?:backup|clone|create|destroyed|disk|fstrim|migrate|mounted|rollback|snapshot|snapshot-delete|suspended|suspending)$/;
 
+const CEPH_FLAG =
+  /^(?:pause(?:rd|wr)?|full|no(?:up|down|in|out|backfill|rebalance|recover|scrub|deep-scrub))$/;
+/** Health messages can name hosts and pools. These words stay, because the risks depend on them. */
+const CEPH_WORD =
+  /^(?:\d+(?:\/\d+)?|(?:osd|mon|host|pool|pg|object|flag)s?|s|down|degraded|undersized|inactive|data|redundancy|quorum|(?:near)?full|set|clock|skew|OSD_(?:HOST_)?DOWN|MON_DOWN)$/i;
+
 /** `digits` pads the number; names that match `kept` stay. */
 function numbering(stem: string, { digits = 1, kept }: { digits?: number; kept?: RegExp } = {}): Rename {
   const numbers = new Map<string, number>();
@@ -105,10 +111,19 @@ function anonymousGuest(names: Names, guest: Guest): Guest {
   };
 }
 
+function anonymousMessage(message: string): string {
+  return message
+    .replace(/[^\s,()]+/g, (word) =>
+      CEPH_WORD.test(word.replace(/:$/, '')) || CEPH_FLAG.test(word) ? word : '…',
+    )
+    .replace(/…(?:[\s,]+…)+/g, '…');
+}
+
 function anonymousCeph(names: Names, ceph: Ceph): Ceph {
   return {
     ...ceph,
-    messages: [],
+    messages: ceph.messages.map(anonymousMessage),
+    flags: ceph.flags?.filter((flag) => CEPH_FLAG.test(flag)),
     monitors: ceph.monitors.map((monitor) => ({ ...monitor, node: names.node(monitor.node) })),
     osds: ceph.osds.map((osd) => ({
       ...osd,

@@ -36,3 +36,12 @@ it('keeps the alphabetical order of the nodes, by which HA breaks ties', () => {
   expect(names).toEqual(names.toSorted().reverse());
   expect(names.at(-1)).toBe('node01');
 });
+
+it('keeps the meaning of Ceph’s messages without their names', () => {
+  const messages = ['1/3 mons down, quorum alpha,beta', '1 host (2 osds) down', 'clock skew on 2001:db8::7'];
+  const ceph = { messages, flags: ['noout'], monitors: [], osds: [], pools: [] };
+  expect(anonymise({ ...clusterOf(corosyncConf(['alpha'])).inventory, ceph }).ceph).toMatchObject({
+    messages: ['1/3 mons down, quorum …', '1 host (2 osds) down', 'clock skew …'],
+    flags: ['noout'],
+  });
+});

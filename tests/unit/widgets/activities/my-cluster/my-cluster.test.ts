@@ -119,7 +119,8 @@ it('dates the report and its data', () => {
 it('cannot tell what a disk failure does to a pool without a layout', () => {
   const listed = clusterOf('NAME SIZE USED AVAIL CAP HEALTH ALTROOT\nlake 2T 1T 1T 50% ONLINE -');
   const [row] = rowsOf(listed).map((each) => rowText(text, listed.inventory, each));
-  expect(row).toMatchObject({ effects: [{ tone: 'unknown' }], loss: 'cannot tell' });
+  expect(row).toMatchObject({ downtime: 'cannot tell', loss: 'cannot tell' });
+  expect(row.effects[0].text).toContain('layout is missing');
 });
 
 it('labels guests, replicas and counters in the picture with their names', () => {
