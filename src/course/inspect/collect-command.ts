@@ -57,7 +57,7 @@ if [ -e /etc/pve/ceph.conf ]; then
   for words in status 'osd tree' 'osd pool ls detail' 'osd crush rule dump'; do show_cmd "ceph $words"; done
   show_file ceph.conf | keep_only '^\[\S+\]|^\s*((public|cluster)[_ ](network|addr)|mon[_ ]host)\s*=[^#;]*'
 fi
-for name in $(sed -nE 's/^\s*ring._addr:\s*([A-Za-z][A-Za-z0-9.-]*)\s*$/\1/p' /etc/pve/corosync.conf 2>/dev/null); do
+for name in $(sed -nE 's/^\s*(ring._addr:|host:|server|portal)\s+([A-Za-z][A-Za-z0-9.-]*)\s*$/\2/p' /etc/pve/{corosync.conf,storage.cfg} 2>/dev/null); do
   show_cmd "getent hosts $name"
 done
 nodes=$(sed -nE 's/^ *"([A-Za-z0-9.-]+)": \{ *"id".*/\1/p' /etc/pve/.members)

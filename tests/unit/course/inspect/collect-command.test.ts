@@ -39,7 +39,7 @@ quorum {
   device {
     net {
       algorithm: ffsplit
-      host: 10.0.0.9
+      host: witness
     }
   }
 }
@@ -100,6 +100,7 @@ source interfaces.d/*`,
 
 const PROGRAMS: Readonly<Record<string, string>> = {
   hostname: 'echo keystone',
+  getent: 'echo "10.0.0.9 $2"',
   ssh: `echo "$*" >> "$ROOT/ssh.log"
 case "$*" in *root@192.0.2.2*) ;; *) echo 'ssh: No route to host' >&2; exit 255;; esac
 for command; do :; done; NODE=other exec bash -c "$command"`,
@@ -184,6 +185,7 @@ it('keeps what the report needs, even if its name looks like a secret', () => {
     'conf:args:\n',
     'hookscript: local:',
     'iface wg0',
+    '10.0.0.9 witness',
     'via 10.0.0.9',
   ])
     expect(text).toContain(line);
