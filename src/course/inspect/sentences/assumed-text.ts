@@ -27,6 +27,9 @@ function networkSentences(text: ClusterTexts, { inventory, assumptions }: Cluste
     links !== inventory.links && text('assumed.links', { count: links }),
     hasQdevice !== inventory.hasQdevice && text(hasQdevice ? 'assumed.qdevice' : 'assumed.noQdevice'),
     isGuessed && (clientLink < 0 ? text('assumed.ownLan') : text('assumed.sharedLan', { link: clientLink })),
+    isGuessed &&
+      inventory.storages.some(({ kind }) => kind === 'ceph' || kind === 'external') &&
+      text('assumed.storageOnLan'),
     aboutNodes(text, isGuessed ? cabling : 'assumed.sameCabling', unread),
     text(hasSharedSwitch ? 'assumed.sharedSwitch' : 'assumed.ownSwitches'),
     isBonded && !hasSharedSwitch && text('assumed.bondSwitches'),

@@ -10,7 +10,7 @@ import { clientView, downtimeMs, missingRecords } from '../../../../src/simulato
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
-import type { HostSpec } from '../../../../src/simulator/scenario.ts';
+import type { ClusterSpec, HostSpec } from '../../../../src/simulator/scenario.ts';
 import { ownCluster } from '../../../../src/simulator/scenarios/own-cluster.ts';
 
 export const SHAPES = {
@@ -19,6 +19,7 @@ export const SHAPES = {
   trio: { nodes: 3, bond: 'cluster', ceph: 'none' },
   fourWithQdevice: { nodes: 4, bond: 'qdevice', ceph: 'none' },
   ceph: { nodes: 3, bond: 'cluster', ceph: 'running' },
+  cephOnLan: { nodes: 3, bond: 'cluster', ceph: 'running' },
   nas: { nodes: 3, bond: 'cluster', ceph: 'none' },
 } as const;
 
@@ -119,9 +120,16 @@ const NAS =
   '\nnfs: nas\n\texport /pve\n\tpath /mnt/pve/nas\n\tserver 192.0.2.30\n\tcontent images,rootdir,backup\n';
 const BACKUP_JOB = 'vzdump: nightly\n\tschedule 2:00\n\tall 1\n\tenabled 1\n\tstorage nas\n';
 
+function specOf(shape: Design['shape']): ClusterSpec {
+  const spec = ownCluster(SHAPES[shape]);
+  if (shape !== 'cephOnLan' || !spec.ceph) return spec;
+  const monitors = spec.hosts.map(({ name, addresses }) => ({ host: name, address: addresses.lan ?? '' }));
+  return { ...spec, ceph: { ...spec.ceph, network: '192.0.2.0/24', monitors } };
+}
+
 export function startOf({ shape, vdevs, extras, faults, seed }: Design): Start {
   const { nodes, ceph } = SHAPES[shape];
-  const spec = ownCluster(SHAPES[shape]);
+  const spec = specOf(shape);
   const shared = ceph === 'none' ? shape === 'nas' && 'nas' : 'vm_nvme';
   const fixed = [0, 1, 1].map((place) => ({ type: 'vm', place, isHa: true, minutes: 5 }) as const);
   const guests = [...fixed, ...extras].map(

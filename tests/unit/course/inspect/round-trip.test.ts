@@ -30,7 +30,7 @@ const TOLERANCE_S = 30;
 /** A replication takes a few seconds, and the failure comes a little after the output. */
 const LOSS_TOLERANCE_S = 20;
 
-const SOUND = (['dualNode', 'trio', 'ceph'] as const).map(
+const SOUND = (['dualNode', 'trio', 'cephOnLan'] as const).map(
   (shape): Design => ({ shape, vdevs: 'mirror sda sdb', extras: [], faults: [], seed: SEED }),
 );
 
@@ -99,6 +99,7 @@ function falseAssumptions({ assumed, assumptions, inventory }: Report, { shape, 
       ? ['nodes']
       : []),
     bond === 'qdevice' ? 'noQdevice' : 'qdevice',
+    ...(shape === 'ceph' ? ['storageOnLan'] : []),
     'sharedLan',
     'poolMirror',
   ];
