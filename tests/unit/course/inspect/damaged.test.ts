@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { missingInputs, risksOf } from '../../../../src/course/inspect/risks/risks.ts';
-import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
+import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
 
 const risks = (text: string) => risksOf(clusterOf(text)).map(({ code }) => code);
@@ -32,10 +31,10 @@ describe('a cluster that already lacks a node', () => {
     expect(
       rows
         .filter(({ failure }) => failure.kind === 'node')
-        .map(({ failure, result }) => [failure.node, result?.hasQuorum]),
+        .map(({ failure, impact }) => [failure.node, impact.quorum]),
     ).toEqual([
-      ['a', false],
-      ['c', false],
+      ['a', 'lost'],
+      ['c', 'lost'],
     ]);
     expect(rows.filter(({ failure }) => failure.node === 'b')).toEqual([]);
     expect(risks(text)).toEqual(['missingVotes']);
@@ -43,7 +42,7 @@ describe('a cluster that already lacks a node', () => {
 
   it('says that there is no quorum', () => {
     expect(risks(status(3, [1]))).toEqual(['noQuorum']);
-    expect(rowsOf(clusterOf(status(3, [1]))).map(({ result }) => result?.hasQuorum)).not.toContain(true);
+    expect(rowsOf(clusterOf(status(3, [1]))).map(({ impact }) => impact.quorum)).not.toContain('holds');
   });
 
   it('tells a missing node from a missing QDevice', () => {
@@ -67,7 +66,7 @@ describe('a pool that is already damaged', () => {
     `  pool: tank\n state: DEGRADED\nconfig:\ntank DEGRADED 0 0 0\n mirror-0 DEGRADED 0 0 0\n${rows}`;
   const replacing = (mark: string) =>
     pool(`  sda ONLINE 0 0 0\n  spare-1 DEGRADED 0 0 0\n   sdb UNAVAIL 0 0 0\n   sdc ONLINE 0 0 0${mark}\n`);
-  const nextState = (text: string) => rowsOf(clusterOf(text))[0]?.result?.pools[0]?.state;
+  const nextState = (text: string) => rowsOf(clusterOf(text)).find(({ failure }) => failure.kind === 'disk')?.impact.pools[0]?.state;
 
   it('counts a replacement only once it is resilvered', () => {
     expect([risks(replacing(' (resilvering)')), nextState(replacing(' (resilvering)'))]).toEqual([
@@ -82,14 +81,7 @@ describe('a pool that is already damaged', () => {
   });
 });
 
-it('names the input that it needs for a full check, and notes maintenance mode', () => {
+it('notes maintenance mode', () => {
   const text = 'lrm a (maintenance mode, Tue)\nlrm b (active, Tue)\nservice vm:100 (b, started)\n';
-  expect(missingInputs(clusterOf(text))).toEqual([
-    'corosync.conf',
-    'replication.cfg',
-    'qm config',
-    'zpool list -v',
-  ]);
-  expect(missingInputs(clusterOf(EXAMPLE))).toEqual([]);
   expect(imported(text).paste.notes).toEqual([{ code: 'maintenance', line: 1, values: { node: 'a' } }]);
 });

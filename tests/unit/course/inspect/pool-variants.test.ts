@@ -8,7 +8,7 @@ const layout = (text: string) =>
       `${name}:${vdevs.map((vdev) => ` ${Object.values(vdev).join(' ')}`).join()}`,
   );
 const risks = (text: string) => risksOf(clusterOf(text)).map(({ code }) => code);
-const nextStates = (text: string) => rowsOf(clusterOf(text)).map(({ impact }) => impact.pools[0]?.state);
+const nextStates = (text: string) => rowsOf(clusterOf(text)).flatMap(({ failure, impact }) => (failure.kind === 'disk' ? [impact.pools[0]?.state] : []));
 const mirror = (...rows: string[]) =>
   ['lake ONLINE 0 0 0', '  mirror-0 ONLINE 0 0 0', ...rows.map((row) => `    ${row}`)].join('\n');
 
