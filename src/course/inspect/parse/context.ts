@@ -43,6 +43,7 @@ export interface Context {
   startedAt?: number;
   /** The line on which its last whole run starts. */
   completeFrom?: number;
+  hasBrokenJson?: boolean;
 }
 
 /** Reads the output that begins at an index. Without a format, its lines count as ignored. */

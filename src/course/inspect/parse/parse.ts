@@ -163,9 +163,9 @@ function parseLines(lines: readonly Line[]): ParseResult {
   }
   pairNodes(paste);
   if (paste.nodes.length > LIMITS.nodes) return { ok: false, refusal: 'nodes' };
-  return hasFacts(paste)
-    ? { ok: true, paste }
-    : { ok: false, refusal: lines.length > 0 ? 'unrecognised' : 'empty' };
+  if (hasFacts(paste)) return { ok: true, paste };
+  if (context.hasBrokenJson) return { ok: false, refusal: 'json' };
+  return { ok: false, refusal: lines.length > 0 ? 'unrecognised' : 'empty' };
 }
 
 /** Never throws, and takes time in proportion to the text. */

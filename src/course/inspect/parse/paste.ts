@@ -326,7 +326,7 @@ export interface Paste {
   readonly notes: Note[];
 }
 
-export type Refusal = 'empty' | 'unrecognised' | 'bytes' | 'nodes' | 'guests';
+export type Refusal = 'empty' | 'unrecognised' | 'json' | 'bytes' | 'nodes' | 'guests';
 
 /** Stops the parser as soon as a limit is passed. */
 export class LimitError extends Error {

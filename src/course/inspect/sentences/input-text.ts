@@ -5,7 +5,9 @@ import { FORMATS, LIMITS, type LineRange, type Refusal } from '../parse/paste.ts
 import type { ClusterTexts } from './names.ts';
 
 export function refusalText(text: ClusterTexts, refusal: Refusal): string {
-  const formats = [...FORMATS, 'corosync-quorumtool', 'pvereport'].join(', ');
+  const formats = [...FORMATS, 'corosync-quorumtool', 'pvereport', 'pvesh get … --output-format json'].join(
+    ', ',
+  );
   return text(`refusal.${refusal}`, { ...LIMITS, formats, megabytes: LIMITS.bytes / 2 ** 20 });
 }
 

@@ -81,6 +81,11 @@ describe('/cluster/resources', () => {
   });
 });
 
+it('refuses broken JSON on its own with that cause', () => {
+  const compact = JSON.stringify(RESOURCES);
+  expect([facts(compact.slice(0, 90)), facts(compact.replace(/]$/, ',]'))]).toEqual(['json', 'json']);
+});
+
 it('ignores JSON that is not from the API', () => {
   const { inventory, paste } = imported(`${corosyncConf(['elm'])}{\n"colour": [1, 2]\n}\n`);
   expect([inventory.flaws, paste.ignored.length]).toEqual([undefined, 1]);

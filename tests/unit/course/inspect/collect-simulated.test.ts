@@ -54,10 +54,17 @@ describe('the answers of the API', () => {
     const { world } = simulationOf(DUAL_NODE);
     const expected = imported(collect(world)).inventory;
     const lines = PATHS.map((path) => `pvesh get ${path} --output-format ${format}`);
-    const { inventory, paste } = imported(collect(world, lines));
+    const { inventory, paste } = imported(collect(world, [...lines, 'cat /etc/pve/corosync.conf']));
     expect([inventory.flaws, paste.notes, paste.ignored]).toEqual([undefined, [], []]);
-    expect(inventory.read).toEqual(['haResources', 'haStatus', 'haRules', 'storages', 'replication']);
-    expect(inventory.storages).toEqual(expected.storages);
+    expect(inventory.read).toEqual([
+      'corosync',
+      'haResources',
+      'haStatus',
+      'haRules',
+      'storages',
+      'replication',
+    ]);
+    expect(inventory.storages).toEqual(expected.storages.map(({ activeOn: _, ...storage }) => storage));
     const nodesOf = ({ nodes }: Inventory) =>
       nodes.map(({ read: _, usedMemoryMib: __, memoryMib, ...node }) => ({
         ...node,

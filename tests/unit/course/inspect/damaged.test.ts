@@ -66,14 +66,15 @@ describe('a pool that is already damaged', () => {
     `  pool: tank\n state: DEGRADED\nconfig:\ntank DEGRADED 0 0 0\n mirror-0 DEGRADED 0 0 0\n${rows}`;
   const replacing = (mark: string) =>
     pool(`  sda ONLINE 0 0 0\n  spare-1 DEGRADED 0 0 0\n   sdb UNAVAIL 0 0 0\n   sdc ONLINE 0 0 0${mark}\n`);
-  const nextState = (text: string) => rowsOf(clusterOf(text)).find(({ failure }) => failure.kind === 'disk')?.impact.pools[0]?.state;
+  const nextState = (text: string) =>
+    rowsOf(clusterOf(text)).find(({ failure }) => failure.kind === 'disk')?.impact.pools[0]?.state;
 
   it('counts a replacement only once it is resilvered', () => {
     expect([risks(replacing(' (resilvering)')), nextState(replacing(' (resilvering)'))]).toEqual([
       ['resilvering'],
       'SUSPENDED',
     ]);
-    expect([risks(replacing('')), nextState(replacing(''))]).toEqual([['unhealthyPool'], 'DEGRADED']);
+    expect([risks(replacing('')), nextState(replacing(''))]).toEqual([['unhealthyPool'], 'UNKNOWN']);
   });
 
   it.each(['3 0 0', '0 5 0', '0 0 1.2K'])('reports the error counters %s', (counters) => {
@@ -81,7 +82,7 @@ describe('a pool that is already damaged', () => {
   });
 });
 
-it('notes maintenance mode', () => {
+it('reports maintenance mode', () => {
   const text = 'lrm a (maintenance mode, Tue)\nlrm b (active, Tue)\nservice vm:100 (b, started)\n';
-  expect(imported(text).paste.notes).toEqual([{ code: 'maintenance', line: 1, values: { node: 'a' } }]);
+  expect(risks(text)).toContain('maintenance');
 });

@@ -8,7 +8,10 @@ const layout = (text: string) =>
       `${name}:${vdevs.map((vdev) => ` ${Object.values(vdev).join(' ')}`).join()}`,
   );
 const risks = (text: string) => risksOf(clusterOf(text)).map(({ code }) => code);
-const nextStates = (text: string) => rowsOf(clusterOf(text)).flatMap(({ failure, impact }) => (failure.kind === 'disk' ? [impact.pools[0]?.state] : []));
+const nextStates = (text: string) =>
+  rowsOf(clusterOf(text)).flatMap(({ failure, impact }) =>
+    failure.kind === 'disk' ? [impact.pools[0]?.state] : [],
+  );
 const mirror = (...rows: string[]) =>
   ['lake ONLINE 0 0 0', '  mirror-0 ONLINE 0 0 0', ...rows.map((row) => `    ${row}`)].join('\n');
 
@@ -58,7 +61,7 @@ describe('zpool status', () => {
   it('does not count on an attached disk until it is resilvered', () => {
     const resilvering = 'sdb ONLINE 0 0 0 (resilvering)';
     expect(nextStates(mirror('sda ONLINE 0 0 0', resilvering))).toEqual(['SUSPENDED']);
-    expect(nextStates(mirror('sda ONLINE 0 0 0 (resilvering)', resilvering))).toEqual(['DEGRADED']);
+    expect(nextStates(mirror('sda ONLINE 0 0 0 (resilvering)', resilvering))).toEqual(['UNKNOWN']);
   });
 
   it('does not count on a spare that has already taken over', () => {

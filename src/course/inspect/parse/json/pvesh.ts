@@ -143,6 +143,7 @@ export const readApiAnswer: Reader = (context, first, at) => {
     if (isWhole && topic && id === topic) markRead(on, topic);
     if (isWhole && topic) markShown(on, source, topic, line);
   } else if (!isNarrowed) {
+    context.hasBrokenJson ||= !rows;
     const kind = cutAt === undefined ? 'unclear' : 'cutOff';
     addFlaw(on, { kind, topic, source, line: cutAt ?? line, text: request ? context.command : 'JSON' });
   }
