@@ -31,8 +31,10 @@ const { base } = buildSettings();
 
 /** Written by a component, so that the validator does not see them; a unit test checks these links. */
 const GLOSSARY_ANCHORS = LANGUAGES.map((lang) => `${base}${languageFolder(lang)}glossary/#*`);
-/** A route of its own, which the validator cannot look into and rejects as a link target. */
-const FIRST_HOUR = LANGUAGES.map((lang) => `${base}${languageFolder(lang)}first-hour/`);
+/** Routes of their own, which the validator cannot look into and rejects as link targets. */
+const OWN_ROUTES = LANGUAGES.flatMap((lang) =>
+  ['first-hour/', 'labs/build-dual-node/'].map((route) => `${base}${languageFolder(lang)}${route}`),
+);
 
 export default defineConfig({
   ...(site ? { site } : {}),
@@ -66,7 +68,7 @@ export default defineConfig({
   integrations: [
     starlight({
       ...starlightOptions(),
-      plugins: [starlightLinksValidator({ exclude: [...GLOSSARY_ANCHORS, ...FIRST_HOUR] })],
+      plugins: [starlightLinksValidator({ exclude: [...GLOSSARY_ANCHORS, ...OWN_ROUTES] })],
     }),
     siteRoutes(),
     clientDirectives(),
