@@ -1,7 +1,8 @@
 /** The longest time between two runs of a replication job, which is the most that a failover loses. */
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
-import { LAB } from '../../../simulator/scenarios/lab-world.ts';
 
+/** Any fixed day will do. */
+const START_S = Date.UTC(2026, 0, 5) / 1000;
 /** Weekdays repeat within this time. */
 const SPAN_S = 8 * 86_400;
 const RUNS_MAX = 12_000;
@@ -13,7 +14,7 @@ const gaps = new Map<string, number | undefined>();
 function measure(schedule: string): number | undefined {
   const event = readCalendarEvent(schedule);
   if ('problem' in event) return undefined;
-  const first = nextEvent(event, LAB.startEpochMs / 1000);
+  const first = nextEvent(event, START_S);
   if (first === undefined) return undefined;
   let longest = GAP_S_MIN;
   for (let at = first, runs = 0; at < first + SPAN_S && runs < RUNS_MAX; runs++) {
