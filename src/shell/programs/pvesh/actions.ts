@@ -22,6 +22,7 @@ import { pvesm } from '../pvesm/pvesm.ts';
 import { pvesr } from '../pvesr/pvesr.ts';
 import { pveum } from '../pveum/pveum.ts';
 import { qm } from '../qm/qm.ts';
+import { createBackupJob } from './backup-job.ts';
 import { setClusterOptions } from './cluster-options.ts';
 import type { Method } from './methods.ts';
 import { nodePower } from './node-power.ts';
@@ -40,6 +41,7 @@ const TABLE = `
 /access/users create=pveum user add
 /access/users/{userid} set=pveum user modify, delete=pveum user delete
 /access/users/{userid}/token/{tokenid} create=pveum user token add, set=pveum user token modify, delete=pveum user token delete
+/cluster/backup create=node backup-job
 /cluster/ha/groups create=ha-manager groupadd
 /cluster/ha/groups/{group} set=ha-manager groupset, delete=ha-manager groupremove
 /cluster/ha/resources create=ha-manager add
@@ -92,7 +94,10 @@ const TABLE = `
 
 const TOOLS: readonly Pick<ToolProgram, 'name' | 'tool'>[] = [
   ...[haManager, pct, pvenode, pvesm, pvesr, pveum, qm, vzdump],
-  { name: 'node', tool: { name: 'node', commands: [nodePower, setClusterOptions, ...servicePower] } },
+  {
+    name: 'node',
+    tool: { name: 'node', commands: [createBackupJob, nodePower, setClusterOptions, ...servicePower] },
+  },
 ];
 
 /** `set /storage/{storage}` → `pvesm set`. */
