@@ -39,7 +39,6 @@ export const RISK_KINDS = {
   sharedPort: { severity: 'warning', page: 'dual-node/architecture' },
   sharedSwitch: { severity: 'warning', page: 'dual-node/architecture' },
   externalStorage: { severity: 'warning', page: 'availability/series-parallel' },
-  storageNetwork: { severity: 'warning', page: 'availability/series-parallel' },
   cephMinSize: { severity: 'warning', page: 'ceph/ceph-in-ten-minutes' },
   twoNode: { severity: 'warning', page: 'dual-node/qdevice' },
   oddQdevice: { severity: 'warning', page: 'dual-node/qdevice' },
@@ -62,10 +61,11 @@ export const RISK_KINDS = {
   localSnippet: { severity: 'warning', page: 'clustering/live-migration' },
   locked: { severity: 'warning', page: 'how-to/unlock-guest' },
   notHa: { severity: 'warning', page: 'dual-node/fencing' },
-  localDisks: { severity: 'warning', page: 'raid/layers' },
   fullPool: { severity: 'warning', page: 'how-to/free-full-pool' },
   outage: { severity: 'warning', page: 'live-demo/failure' },
   evenVotes: { severity: 'note', page: 'clustering/quorum' },
+  // Like a client cable, this blocks the guests only until it is plugged in again; they keep running and lose nothing.
+  storageNetwork: { severity: 'note', page: 'availability/series-parallel' },
   clientNetwork: { severity: 'note', page: 'dual-node/architecture' },
 } as const satisfies Record<string, { severity: Severity; page: string }>;
 

@@ -32,7 +32,13 @@ const TIE_CODES: Record<Tie['kind'], RiskCode> = {
 /** All its ties, so that mending one does not merely reveal the next. */
 function tieCauses({ guest, outcome: { tie } }: Case): Finding[] {
   const ties = guest.ties ?? (tie ? [tie] : []);
-  return ties.map(({ kind, key }) => ({ code: TIE_CODES[kind], guest: guest.id, name: key }));
+  return ties.map(({ kind, key }) => ({
+    code: TIE_CODES[kind],
+    guest: guest.id,
+    name: key,
+    // A mapping exists to let other nodes provide the device.
+    severity: kind === 'mapping' ? 'note' : undefined,
+  }));
 }
 
 function diskCauses(lookup: Lookup, guest: Guest, node: string | undefined): Finding[] {
@@ -70,16 +76,12 @@ function ruleCauses({ lookup, guest }: Case): Finding[] {
 }
 
 function storageCauses(lookup: Lookup, row: Row, id: string | undefined, guest?: Guest): Finding[] {
-  const { failure, impact } = row;
+  const { failure } = row;
   const storage = lookup.storages.get(id ?? '');
   const place = { name: id, guest: guest?.id };
-  if (/cable|switch/i.test(failure.kind)) {
-    // Where the same cable carries the clients, the stalled storage adds nothing to the outage.
-    const isHarmless = !guest || impact.cutOff.some(({ node }) => node === guest.node);
-    return [{ code: 'storageNetwork', ...place, severity: isHarmless ? 'note' : 'warning' }];
-  }
+  if (/cable|switch/i.test(failure.kind)) return [{ code: 'storageNetwork', ...place }];
   if (storage?.kind === 'ceph') return cephStopCauses(lookup, row, storage.pool);
-  if (storage?.kind !== 'external') return [{ code: 'localDisks', ...place, node: failure.node }];
+  if (storage?.kind !== 'external') return [{ code: 'outage', ...place, node: failure.node }];
   if (!guest) return [{ code: 'externalStorage', ...place, severity: 'note' }];
   const stopsAll = row.guests.length >= lookup.inventory.guests.filter(({ isStopped }) => !isStopped).length;
   return [{ code: 'externalStorage', ...place, severity: stopsAll ? 'critical' : 'warning' }];
@@ -123,7 +125,8 @@ const DOWN_CAUSES: Record<DownReason, (each: Case) => Finding[]> = {
   tie: tieCauses,
   locked: ({ guest }) => [{ code: 'locked', guest: guest.id, name: guest.lock }],
   haOff: ({ lookup }) => haFaultFindings(lookup),
-  haState: ({ lookup, guest }) => haStateFindings(lookup, guest),
+  haState: ({ lookup, guest, outcome: { node } }) =>
+    node === undefined ? haStateFindings(lookup, guest) : [{ code: 'lrmStopped', guest: guest.id, node }],
   unreachable: ({ guest }) => [{ code: 'clientNetwork', node: guest.node }],
   poolLost: ({ lookup, row }) => lostPoolCauses(lookup, row),
   storage: ({ lookup, row, guest, outcome }) =>

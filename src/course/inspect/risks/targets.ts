@@ -14,7 +14,7 @@ export function failoverNodes({ inventory }: Lookup, { node, rule }: Guest): Nod
   );
 }
 
-/** The storages and bridges of the guest that the text shows to be missing on the node. */
+/** The storages, bridges and RAM of the guest that the text shows to be missing on the node. */
 export function missingOn(lookup: Lookup, guest: Guest, target: Node): Finding[] {
   const place = { guest: guest.id, node: target.name };
   const lacksPool = (pool?: string) =>
@@ -30,10 +30,16 @@ export function missingOn(lookup: Lookup, guest: Guest, target: Node): Finding[]
         inactiveOn?.includes(target.name) ||
         (kind === 'zfs' && lacksPool(pool)),
     );
-  const bridges = (guest.bridges ?? []).filter((bridge) => target.bridges?.includes(bridge) === false);
+  // A bridge that its own node does not list comes from elsewhere, such as the SDN.
+  const home = lookup.inventory.nodes.find(({ name }) => name === guest.node);
+  const isTooLarge = guest.type === 'vm' && guest.memoryMib > (target.memoryMib ?? guest.memoryMib);
+  const bridges = (guest.bridges ?? []).filter(
+    (bridge) => home?.bridges?.includes(bridge) && target.bridges?.includes(bridge) === false,
+  );
   return [
     ...storages.map(({ id }): Finding => ({ code: 'missingStorage', name: id, ...place })),
     ...bridges.map((name): Finding => ({ code: 'missingBridge', name, ...place })),
+    ...(isTooLarge ? [{ code: 'memory', ...place } as const] : []),
   ];
 }
 

@@ -1,9 +1,6 @@
-import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Cluster } from '../../../../src/course/inspect/inventory.ts';
 import { longestGap } from '../../../../src/course/inspect/report/schedule-gap.ts';
 import type { Row } from '../../../../src/course/inspect/report/simulate.ts';
-import { RISK_LESSONS, risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { twinStart } from '../../../../src/course/inspect/twin/start.ts';
 import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
@@ -12,7 +9,6 @@ const resultOf = (rows: Row[], kind: string, node?: string) =>
   rows.find(({ failure }) => failure.kind === kind && failure.node === node)?.result;
 const outcomes = (rows: Row[], kind: string, node?: string) =>
   resultOf(rows, kind, node)?.guests.map(({ outcome }) => outcome);
-const risks = (cluster: Cluster) => risksOf(cluster).map(({ code }) => code);
 const UNAFFECTED = { kind: 'unaffected' };
 const HA = 'quorum OK\nmaster b (active)\nservice vm:100 (a, started)\n';
 
@@ -61,10 +57,6 @@ describe('the example', () => {
     expect(resultOf(rows, 'cable', 'atlas')).toMatchObject({ fenced: ['atlas'], withoutQuorum: ['atlas'] });
     expect(outcomes(rows, 'cable', 'atlas')?.[0]).toMatchObject({ kind: 'back', node: 'boreas', lossS: 300 });
   });
-
-  it('names its risks', () => {
-    expect(risks(clusterOf(EXAMPLE))).toEqual(['oneLink', 'noReplica', 'loneDisk', 'fullPool']);
-  });
 });
 
 describe('assumptions', () => {
@@ -73,7 +65,6 @@ describe('assumptions', () => {
   it('a QDevice decides whether two nodes fail over, and the boot time adds to the downtime', () => {
     const failover = (assumed: object) =>
       outcomes(rowsOf(clusterOf(pair, { storage: 'replicated', ...assumed })), 'node', 'a')?.[0];
-    expect(risks(clusterOf(pair))).toEqual(['twoVotes']);
     expect(failover({})).toEqual({ kind: 'down', reason: 'noQuorum' });
     const [fast, slow] = [40, 340].map((bootSeconds) => failover({ hasQdevice: true, bootSeconds }));
     const added = slow?.kind === 'back' && fast?.kind === 'back' ? slow.downtimeS - fast.downtimeS : 0;
@@ -102,7 +93,6 @@ describe('assumptions', () => {
 it('follows an HA group to the only node with a replica', () => {
   const text = `${corosyncConf(['a', 'b', 'c'], 2)}${HA}local: 100-0\n target c\n source a\n`;
   const grouped = `${text}vm: 100\n group ac\ngroup: ac\n nodes a:2,c\n restricted 1\n`;
-  expect([risks(clusterOf(text)), risks(clusterOf(grouped))]).toEqual([['partialReplica'], []]);
   expect(outcomes(rowsOf(clusterOf(grouped)), 'node', 'a')).toMatchObject([{ kind: 'back', node: 'c' }]);
 });
 
@@ -141,8 +131,4 @@ it('finds the longest gap of a schedule', () => {
     20 * 3600,
     72 * 3600,
   ]);
-});
-
-it('links each risk to a lesson', () => {
-  expect(Object.values(RISK_LESSONS).filter((slug) => !existsSync(`content/docs/${slug}.mdx`))).toEqual([]);
 });

@@ -5,15 +5,15 @@ import { change, changeNodes, namesOf, nodesOf, onlineNodes, type Plan, realName
 const CONFIG = '/etc/pve/corosync.conf';
 const COPY = `${CONFIG}.new`;
 const LINKS_MAX = 8;
-const COPY_WITH_NEXT_VERSION = `awk '/config_version:/ { sub(/[0-9]+/, $2 + 1) } { print }' ${CONFIG} > ${COPY}`;
+const WITH_NEXT_VERSION = `awk '/config_version:/ { sub(/[0-9]+/, $2 + 1) } { print }' ${CONFIG}`;
 
-/** Edits a copy, which becomes active only if corosync accepts it. */
-function editConfig(plan: Plan, scripts: readonly string[], guard = ''): void {
+/** Edits a copy, which becomes active only if corosync accepts it. If `guard` fails, the copy is empty. */
+function editConfig(plan: Plan, scripts: readonly string[], guard?: string): void {
   run(
     plan,
     undefined,
     `cp ${CONFIG} /root/corosync.conf.bak`,
-    guard + COPY_WITH_NEXT_VERSION,
+    `${guard ? `{ ${guard} && ${WITH_NEXT_VERSION}; }` : WITH_NEXT_VERSION} > ${COPY}`,
     ...scripts.map((script) => `${sh`sed -i ${script}`} ${COPY}`),
     `diff ${CONFIG} ${COPY}`,
     `corosync -t -c ${COPY} && mv ${COPY} ${CONFIG}`,
@@ -57,7 +57,7 @@ export function addLink(plan: Plan): void {
       `/^totem {/a\\  interface {\\n    linknumber: ${link}\\n  }`,
     ],
     // The inventory counts the links but does not keep their numbers.
-    `! grep ring${link}_addr ${CONFIG} && `,
+    `! grep -q ring${link}_addr ${CONFIG}`,
   );
   changeNodes(plan, names, ({ id, addresses, uplinks }) => {
     const name = uniqueName('new-port', new Set(uplinks?.map((uplink) => uplink.name)));

@@ -89,7 +89,7 @@ export function addBackupJob(plan: Plan): void {
   run(
     plan,
     undefined,
-    sh`pvesh create /cluster/backup --schedule 21:00 --storage ${storage} --vmid ${ids.join()}`,
+    sh`pvesh create /cluster/backup --id ${`nightly-${ids[0]}`} --schedule 21:00 --compress zstd --storage ${storage} --vmid ${ids.join()}`,
   );
   const id = known?.id ?? uniqueName('new-backup', new Set(storages.map((each) => each.id)));
   if (!known) change(plan, { storages: [...storages, { id, kind: 'external', type: 'pbs' }] });
