@@ -8,7 +8,7 @@ import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
 
-export interface RiskText {
+interface RiskText {
   readonly title: string;
   readonly why: string;
   readonly fix: string;
