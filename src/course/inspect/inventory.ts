@@ -252,6 +252,8 @@ export const inventorySchema = z.object({
   flaws: z.optional(list(flaw, 200)),
   /** Names that were changed to make them safe. The real cluster does not know them. */
   renamed: z.optional(list(name, LIMITS.guests)),
+  /** Lines that contradict others, or that were left out. */
+  ambiguousLines: z.optional(list(integer(1, 2 ** 32), 100)),
   /** The day of the newest timestamp in the text. */
   date: z.optional(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/))),
   /** Absent while HA works, or where `ha-manager status` was not read. `noMaster`: there are resources, but no live master. */

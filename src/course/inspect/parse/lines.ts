@@ -41,7 +41,7 @@ const BARE_PROMPT =
 const OTHER_PROMPT =
   /^(?:[\w.-]{0,63}:?~? ?)?[#$%❯➜] ((?:sudo )?(?:(?:pve(?:version|sh|sm|ceph|subscription)|ceph|lscpu|lspci|lsblk|findmnt|dmidecode|iscsiadm|iptables-save|multipath|proxmox-boot-tool|apt-cache|arcstat|zarcstat|zfs list|rbd ls)(?: .*)?|(?:top|ip|df|ls|free|date|grep|pvs|lvs|vgs)(?: -.*)?))$/;
 const REPORT_HEADING = /^==== .* ====$/;
-const FILE_HEADING = /^(?:==> |# ?)?(\/etc\/pve\/\S+?):?(?: <==)?$/;
+const FILE_HEADING = /^(?:==> |# ?)?(?!\S*\.conf:\S)(\/etc\/pve\/\S+?):?(?: <==)?$/;
 
 function indentOf(text: string): number {
   let column = 0;

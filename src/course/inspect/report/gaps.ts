@@ -7,6 +7,7 @@ export type Gap =
   | { readonly kind: 'cluster'; readonly topic: ClusterTopic }
   /** Nodes that lack the same topics. */
   | { readonly kind: 'nodes'; readonly nodes: readonly string[]; readonly topics: readonly NodeTopic[] }
+  | { readonly kind: 'ambiguous'; readonly lines: readonly number[] }
   | { readonly kind: 'flaw'; readonly flaw: Flaw }
   | { readonly kind: 'config' | 'backups'; readonly guests: readonly Guest[] }
   /** Local storage whose disks the text does not show. */
@@ -120,6 +121,7 @@ export function gapsOf(cluster: Cluster, rows: readonly Row[]): Gap[] {
   return [
     ...(isWhatIf(cluster) ? [{ kind: 'whatIf' } as const] : []),
     ...(inventory.flaws ?? []).map((flaw): Gap => ({ kind: 'flaw', flaw })),
+    ...(inventory.ambiguousLines ? [{ kind: 'ambiguous', lines: inventory.ambiguousLines } as const] : []),
     ...topicGaps(inventory),
     ...(unplaced.length > 0 ? [{ kind: 'unplaced', storages: unplaced } as const] : []),
     ...guestGaps(inventory),

@@ -2,7 +2,8 @@
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { hasOnlyCopy, recoverGuests } from './recovery.ts';
-import { hasUnknownStorage, type Setting, storagesIn } from './setting.ts';
+import { hasUnknownStorage } from './running.ts';
+import { type Setting, storagesIn } from './setting.ts';
 import { networkObstacle, type Obstacle, storageObstacle, worstOf } from './start-on.ts';
 import type { Failure, Impact, Outcome, Row } from './types.ts';
 
@@ -52,6 +53,14 @@ function fencingDoubt(setting: Setting, impact: Impact, node: string): Obstacle 
     : undefined;
 }
 
+/** The text shows Ceph, but not the storage that leads to it. */
+function mayBeOnCeph({ inventory }: Setting, { kind, isBonded }: Failure, guest: Guest): boolean {
+  const canHitCeph = kind !== 'disk' && kind !== 'qdevice' && kind !== 'storage' && !isBonded;
+  return (
+    canHitCeph && inventory.ceph !== undefined && !isRead(inventory, 'storages') && hasUnknownStorage(guest)
+  );
+}
+
 /** For a guest whose node keeps running. */
 function outcomeInPlace(
   setting: Setting,
@@ -63,6 +72,7 @@ function outcomeInPlace(
     poolObstacle(setting, failure, impact, guest),
     storageObstacle(impact, guest, guest.node),
     networkObstacle(impact, guest, guest.node),
+    mayBeOnCeph(setting, failure, guest) && { kind: 'unknown', doubt: 'storage' },
   ]);
   const pauses = impact.storages
     .filter(

@@ -53,7 +53,7 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
     return { kind: 'unknown', doubt: 'group' };
   if (target === undefined) return { kind: 'down', reason: 'rule' };
   if (!isTargetKnown(setting) && badTargets.length > 0 && badTargets.length < candidates.length)
-    return { kind: 'unknown', doubt: 'target', node: badTargets[0] };
+    return { kind: 'unknown', doubt: 'target' };
   const isMovable = first?.kind === 'down' && (first.reason === 'noBridge' || first.reason === 'noMemory');
   const node = isMovable && fallback !== undefined ? fallback : target;
   const obstacle = obstacles.get(node);

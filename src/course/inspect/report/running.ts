@@ -5,6 +5,10 @@ export function storagesById({ storages }: Inventory): ReadonlyMap<string, Stora
   return new Map(storages.map((storage) => [storage.id, storage]));
 }
 
+export function hasUnknownStorage({ storages, isConfigRead }: Guest): boolean {
+  return storages.length === 0 && !isConfigRead;
+}
+
 export function isPoolDown({ state }: Pool): boolean {
   return state !== undefined && state !== 'DEGRADED';
 }

@@ -33,7 +33,3 @@ export function settingOf(cluster: Cluster): Setting {
 export function storagesIn({ storages }: Setting, ids: readonly string[] = []): Storage[] {
   return ids.flatMap((id) => storages.get(id) ?? []);
 }
-
-export function hasUnknownStorage({ storages, isConfigRead }: Guest): boolean {
-  return storages.length === 0 && !isConfigRead;
-}

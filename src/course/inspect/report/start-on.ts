@@ -2,8 +2,8 @@
 import { LEFTOVER_LOCKS } from '../../../simulator/ha/live/service-guests.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
-import { isPoolDown } from './running.ts';
-import { hasUnknownStorage, type Setting, storagesIn } from './setting.ts';
+import { hasUnknownStorage, isPoolDown } from './running.ts';
+import { type Setting, storagesIn } from './setting.ts';
 import type { Impact, Outcome } from './types.ts';
 
 export type Obstacle = Extract<Outcome, { kind: 'down' | 'unknown' }>;

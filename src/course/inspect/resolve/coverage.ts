@@ -43,6 +43,12 @@ function distinct(flaws: readonly Flaw[]): Flaw[] {
   return [...bySubject.values()].sort((one, other) => rank(one) - rank(other));
 }
 
+/** Every note but a change of name leaves a fact in doubt. */
+export function ambiguousLines({ notes }: Paste): number[] | undefined {
+  const lines = notes.flatMap(({ code, line }) => (code === 'renamed' ? [] : Math.max(line, 1)));
+  return lines.length > 0 ? [...new Set(lines)].sort((one, other) => one - other) : undefined;
+}
+
 export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): Inventory {
   // The prompt of a machine outside the cluster, such as the QDevice's host, says nothing about a node.
   const isForeign = ({ kind, topic, host, guest }: PastedFlaw) =>

@@ -4,7 +4,7 @@ import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
 import { resolveCeph } from './ceph.ts';
 import { conforming } from './conform.ts';
-import { withCoverage } from './coverage.ts';
+import { ambiguousLines, withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { resolveHa } from './ha.ts';
 import { clamp, renamedIn, renamer, safeName } from './names.ts';
@@ -61,7 +61,7 @@ function inventoryOf(paste: Paste): Inventory {
     guests,
   };
   addNetworks(paste, nodes, inventory);
-  return conforming(withCoverage(inventory, paste, nodes));
+  return conforming({ ...withCoverage(inventory, paste, nodes), ambiguousLines: ambiguousLines(paste) });
 }
 
 /** Never throws. */

@@ -1,7 +1,7 @@
 /** Everything that the report assumes, as sentences. */
 
 import type { Cluster, Guest, Node, Pool } from '../inventory.ts';
-import { runningGuests } from '../report/running.ts';
+import { hasUnknownStorage, runningGuests } from '../report/running.ts';
 import { isRead } from '../topics.ts';
 import { withAssumedStorage } from '../twin/guests.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
@@ -82,12 +82,11 @@ function guestSentences(
   );
   return [
     text('assumed.running'),
-    about(
-      'assumed.guestStorage',
-      unplaced,
-      ({ storages, isConfigRead }) => storages.length === 0 && !isConfigRead,
-    ),
+    about('assumed.guestStorage', unplaced, hasUnknownStorage),
     about('assumed.impliedStorage', running, ({ isStorageAssumed }) => isStorageAssumed),
+    inventory.nodes.length > 1 &&
+      !inventory.ceph &&
+      about('assumed.storageStays', running, hasUnknownStorage),
     about('assumed.noTies', managed, ({ isConfigRead }) => !isConfigRead),
     about('assumed.hasReplica', managed, ({ replicas }) => replicas.some(({ state }) => state === undefined)),
     managed.length > 0 && !isRead(inventory, 'haStatus') && !inventory.haFault && text('assumed.haWorks'),

@@ -27,6 +27,8 @@ function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
       const topics = gap.topics.map((topic) => text(`gap.node.${topic}`)).join('; ');
       return text('gap.nodes', { nodes: nodeList(gap.nodes), topics });
     }
+    case 'ambiguous':
+      return text('gap.ambiguous', { lines: nameList(text, gap.lines.map(String)) });
     case 'flaw':
       return flawText(text, cluster, gap.flaw);
     case 'config':

@@ -99,7 +99,8 @@ function falseAssumptions({ assumed, assumptions, inventory }: Report, { shape, 
       ? ['nodes']
       : []),
     bond === 'qdevice' ? 'noQdevice' : 'qdevice',
-    ...(shape === 'ceph' ? ['storageOnLan'] : []),
+    ...(shape === 'ceph' ? ['storageOnLan', 'storageStays'] : []),
+    ...(shape === 'cephOnLan' ? ['storageStays'] : []),
     'sharedLan',
     'poolMirror',
   ];

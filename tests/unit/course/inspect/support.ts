@@ -5,7 +5,8 @@ import {
   defaultAssumptions,
 } from '../../../../src/course/inspect/inventory.ts';
 import { parsePaste } from '../../../../src/course/inspect/parse/parse.ts';
-import { type Row, simulateFailures } from '../../../../src/course/inspect/report/simulate.ts';
+import { simulateFailures } from '../../../../src/course/inspect/report/simulate.ts';
+import type { Row } from '../../../../src/course/inspect/report/types.ts';
 import { importCluster } from '../../../../src/course/inspect/resolve/resolve.ts';
 import { withAssumedStorage } from '../../../../src/course/inspect/twin/guests.ts';
 
