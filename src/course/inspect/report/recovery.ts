@@ -99,7 +99,9 @@ function haObstacle({ setting, impact }: Recovery, guest: Guest): Obstacle | und
 function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | undefined): Outcome {
   const { setting, failure, impact } = recovery;
   const isFenced = failure.kind !== 'node' || failure.node !== guest.node;
-  if (setting.inventory.nodes.length === 1) return { kind: 'down', reason: 'noNode' };
+  // Where quorum is unknown, there may be nodes that the text does not show.
+  const showsAllNodes = impact.quorum !== 'unknown';
+  if (setting.inventory.nodes.length === 1 && showsAllNodes) return { kind: 'down', reason: 'noNode' };
   if (isFenced && impact.quorum === 'unknown') return { kind: 'unknown', doubt: 'quorum' };
   if (isFenced && impact.quorum === 'lost') return { kind: 'down', reason: 'noQuorum' };
   if (!guest.isHa) {
@@ -110,7 +112,8 @@ function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | unde
   if (!placement) return obstacle ?? { kind: 'down', reason: 'noNode' };
   // A fault of the guest's own remains after quorum or HA is repaired, so it comes first.
   const outcome = restart(recovery, guest, placement);
-  return outcome.kind === 'down' ? outcome : (obstacle ?? outcome);
+  const isCertain = outcome.kind === 'down' && (showsAllNodes || outcome.reason !== 'rule');
+  return isCertain ? outcome : (obstacle ?? outcome);
 }
 
 /** Whether it has a disk that exists on its own node alone. */

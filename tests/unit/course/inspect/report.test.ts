@@ -94,6 +94,7 @@ describe('a failover', () => {
   });
 
   it('cannot tell what rests on missing output', () => {
+    expect(failover('service vm:100 (atlas, started)')).toEqual({ kind: 'unknown', doubt: 'quorum' });
     expect(failover(without('pvesr status'))).toEqual({
       kind: 'back',
       node: 'boreas',
