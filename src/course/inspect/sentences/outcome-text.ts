@@ -19,6 +19,7 @@ export interface Fate {
 }
 
 const GUEST_NAMES_MAX = 12;
+const EXAMPLES = 3;
 /** With more statements than this, a row leaves out target nodes and devices. */
 const DETAILED_MAX = 8;
 const TONES = { down: 'failed', unknown: 'unknown', back: 'degraded', paused: 'degraded' } as const;
@@ -124,14 +125,19 @@ function namesOf(text: ClusterTexts, group: readonly Fate[]): string {
   return nameList(text, [...guests].map(guestLabel), GUEST_NAMES_MAX);
 }
 
-/** `erp (100) on atlas; mail (102) on boreas` */
-function namesByNode(text: ClusterTexts, group: Group): string {
+/** `Only on the affected node: erp (100) on atlas; mail (102) on boreas` */
+function ownGuestsText(text: ClusterTexts, group: Group): string {
   const fates = [...new Map(group.map((fate) => [fate.guest, fate])).values()];
-  const names = groupsOf(fates.slice(0, GUEST_NAMES_MAX), ({ guest }) => guest.node)
-    .map((each) => text('guests.on', { names: namesOf(text, each), node: each[0].guest.node }))
-    .join('; ');
-  const count = fates.length - GUEST_NAMES_MAX;
-  return count > 0 ? text('more', { names, count }) : names;
+  const byNode = groupsOf(fates, ({ guest }) => guest.node);
+  const listOf = (groups: readonly (readonly Fate[])[]) =>
+    groups
+      .map((each) => text('guests.on', { names: namesOf(text, each), node: each[0]?.guest.node ?? '' }))
+      .join('; ');
+  if (fates.length <= GUEST_NAMES_MAX) return text('guests.own', { names: listOf(byNode) });
+  return text('guests.ownMany', {
+    count: Math.max(...byNode.map(({ length }) => length)),
+    names: listOf(byNode.slice(0, EXAMPLES).map((each) => each.slice(0, 1))),
+  });
 }
 
 /** Guests with the same fate share a statement. */
@@ -151,7 +157,7 @@ export function mergedGuestStatements(text: ClusterTexts, fates: readonly Fate[]
     tone: TONES[group[0].outcome.kind],
     text: groupText(text, group, true),
     guests: group[0].isOwn
-      ? text('guests.own', { names: namesByNode(text, group) })
+      ? ownGuestsText(text, group)
       : text('guests.others', { names: namesOf(text, group) }),
   }));
 }

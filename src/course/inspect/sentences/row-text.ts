@@ -31,6 +31,8 @@ export type RowGroup = readonly [Row, ...Row[]];
 type Naming = (nodes: readonly string[]) => string;
 
 const DISK_NAMES_MAX = 2;
+/** More nodes are counted in the title and named in the detail. */
+const TITLE_NODES_MAX = 5;
 /** Up to this size, each node that has guests keeps its own row, which names their targets. */
 const SMALL_CLUSTER_NODES = 3;
 const NOT_APPLICABLE = '–';
@@ -144,8 +146,11 @@ function nodesOf(rows: RowGroup): string[] {
 function titleOf(text: ClusterTexts, rows: RowGroup): string {
   const { kind, pools = [], storages = [] } = rows[0].failure;
   const nodes = nodesOf(rows);
+  const count = nodes.length;
+  if (count > TITLE_NODES_MAX && kind === 'node') return text('failure.anyNode', { count });
   const last = nodes.pop() ?? '';
-  const node = nodes.length > 0 ? text('failure.either', { names: nodes.join(', '), last }) : last;
+  const named = count > 1 ? text('failure.either', { names: nodes.join(', '), last }) : last;
+  const node = count > TITLE_NODES_MAX ? text('failure.ofMany', { count }) : named;
   const values = { node, pools: pools.join(', '), storages: nameList(text, storages) };
   if (kind === 'storage' && node) return text('failure.localStorage', values);
   return text(kind === 'osd' && !node ? 'failure.anyOsd' : `failure.${kind}`, values);
@@ -153,6 +158,7 @@ function titleOf(text: ClusterTexts, rows: RowGroup): string {
 
 function detailOf(text: ClusterTexts, rows: RowGroup): string {
   const { network, isBonded, isAssumed } = rows[0].failure;
+  const nodes = nodesOf(rows);
   const master = rows.find(({ impact }) => impact.wasMaster)?.failure.node;
   const ports = new Set(rows.flatMap(({ failure }) => failure.port ?? []));
   const disks = rows.flatMap(({ failure }) => failure.disks ?? []);
@@ -166,6 +172,7 @@ function detailOf(text: ClusterTexts, rows: RowGroup): string {
     network,
     isBonded && text('failure.bonded'),
     disks.length > 1 ? anyDisk : disks[0],
+    nodes.length > TITLE_NODES_MAX && nodes.join(', '),
   ]
     .filter(Boolean)
     .join(' · ');

@@ -82,9 +82,6 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
           label={text('trial.title', { title: finding.title })}
           headings={[text('column.failure'), ...SIDES.map((side) => text(`trial.${side}`))]}
         >
-          {result.changes.map((change) => (
-            <ChangedRow key={change.id} {...{ text, change }} />
-          ))}
           <tr>
             <th scope="row">{text('report.verdict')}</th>
             {SIDES.map((side) => (
@@ -93,6 +90,9 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
               </td>
             ))}
           </tr>
+          {result.changes.map((change) => (
+            <ChangedRow key={change.id} {...{ text, change }} />
+          ))}
         </Table>
       ) : null}
     </div>

@@ -11,7 +11,9 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { builderFields, plannerFields } from './pool-links.ts';
 import { myClusterTexts } from './texts.ts';
 
-const GUESTS_SHOWN = 24;
+const GUESTS_PER_NODE = 24;
+/** In a large cluster the nodes share this number. */
+const GUESTS_IN_ALL = 120;
 
 function PoolLine({
   lang,
@@ -58,21 +60,27 @@ function PoolLine({
   );
 }
 
-function Guests({ lang, guests }: { readonly lang: Lang; readonly guests: readonly Guest[] }) {
+function Guests({
+  lang,
+  guests,
+  max,
+}: {
+  readonly lang: Lang;
+  readonly guests: readonly Guest[];
+  readonly max: number;
+}) {
   const text = myClusterTexts(lang);
   if (guests.length === 0) return null;
   return (
     <ul class="mc-guests">
-      {guests.slice(0, GUESTS_SHOWN).map((guest) => (
+      {guests.slice(0, max).map((guest) => (
         <li key={guest.id}>
           <GuestPill>
             {guestLabel(guest)} <small>{guestMarks(text, guest).join(' · ')}</small>
           </GuestPill>
         </li>
       ))}
-      {guests.length > GUESTS_SHOWN ? (
-        <li>{text('read.more', { count: guests.length - GUESTS_SHOWN })}</li>
-      ) : null}
+      {guests.length > max ? <li>{text('read.more', { count: guests.length - max })}</li> : null}
     </ul>
   );
 }
@@ -85,6 +93,7 @@ export function NodeCards({
   readonly cluster: Cluster;
 }) {
   const text = myClusterTexts(lang);
+  const guestsShown = Math.min(GUESTS_PER_NODE, Math.floor(GUESTS_IN_ALL / inventory.nodes.length));
   return (
     <>
       <ul class="mc-nodes">
@@ -99,7 +108,11 @@ export function NodeCards({
                 </>
               }
             >
-              <Guests lang={lang} guests={inventory.guests.filter(({ node }) => node === name)} />
+              <Guests
+                lang={lang}
+                max={guestsShown}
+                guests={inventory.guests.filter(({ node }) => node === name)}
+              />
               {inventory.pools
                 .filter(({ node }) => node === name)
                 .map((pool) => (

@@ -144,7 +144,9 @@ describe('merging', () => {
     );
     const table = merged(inventory, rows);
     expect(table).toHaveLength(1);
-    expect(table[0].title.match(/n\d+/g)).toEqual(inventory.nodes.map(({ name }) => name));
+    expect(table[0].title).toBe('Any one of 32 nodes');
+    expect(table[0].effects[0].guests).toMatch(/^Guests on the affected node \(up to 32\)/);
+    expect(table[0].detail.match(/n\d+/g)).toEqual(inventory.nodes.map(({ name }) => name));
     expect(JSON.stringify(table).length).toBeLessThan(1200);
   });
 });
