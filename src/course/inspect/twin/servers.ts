@@ -1,11 +1,13 @@
 /** The storage servers of the simulated copy. Every kind of external storage is an NFS export there. */
 import type { ClusterSpec, HostSpec } from '../../../simulator/scenario.ts';
 import type { Cluster, Inventory, Storage } from '../inventory.ts';
+import { qdeviceName } from '../report/failures.ts';
 import { uniqueName } from '../resolve/names.ts';
 import { networksOf } from './networks.ts';
 
 /** More would not fit into the picture. */
 const SERVERS_MAX = 8;
+const HOST_NAME = /^[a-z][a-z\d-]{0,30}$/i;
 
 export interface Server {
   readonly name: string;
@@ -13,7 +15,8 @@ export interface Server {
 }
 
 /** The servers of the external storages that guests use, those of running guests first. */
-export function serversOf({ nodes, guests, storages }: Inventory): Server[] {
+export function serversOf(inventory: Inventory): Server[] {
+  const { nodes, guests, storages } = inventory;
   const byUse = guests.toSorted((one, other) => Number(!!one.isStopped) - Number(!!other.isStopped));
   const used = new Set(byUse.flatMap((guest) => [...guest.storages, ...(guest.fileStorages ?? [])]));
   const groups = new Map<string, Storage[]>();
@@ -22,10 +25,11 @@ export function serversOf({ nodes, guests, storages }: Inventory): Server[] {
     const key = storage?.server ?? `/${id}`;
     if (storage) groups.set(key, [...(groups.get(key) ?? []), storage]);
   }
-  const taken = new Set(nodes.map(({ name }) => name));
+  const taken = new Set([...nodes.map(({ name }) => name), qdeviceName(inventory)]);
+  const nameOf = (id = '') => uniqueName(HOST_NAME.test(id) ? id : 'nas', taken);
   return [...groups.values()]
     .slice(0, SERVERS_MAX)
-    .map((own) => ({ name: uniqueName('nas', taken), storages: own }));
+    .map((own) => ({ name: nameOf(own[0]?.id), storages: own }));
 }
 
 export function serverOf(inventory: Inventory, storage: string | undefined): Server | undefined {
