@@ -1,6 +1,6 @@
 /** Which lab belongs to which lesson, and where both are found. */
 
-import { FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../../../labs/catalog.ts';
+import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../../../labs/catalog.ts';
 import { CATALOG, labName, loadExercise } from '../../../labs/index.ts';
 import { FALLBACK_LANGUAGE } from '../../availability/notation/language.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
@@ -36,6 +36,10 @@ export function lessonLink(lang: Lang, id: string): LessonLink {
   if (id === FIRST_HOUR_ID) {
     const course = pagePath(lang, 'getting-started');
     return { path: course, href: course, label: text('wholeCourse') };
+  }
+  if (id === DUAL_NODE_ID) {
+    const page = pagePath(lang, 'nested-lab');
+    return { path: page, href: page, label: text('ownHardware') };
   }
   const found = LESSON_LABS.find((entry) => entry.id === id);
   const path = pagePath(lang, found ? lessonSlug(found.module, found.lesson) : 'labs');

@@ -28,6 +28,8 @@ export const COURSE_NAMES: Names = {
   target: 'PMX2',
 };
 
+const ROOT_POOL = 'rpool';
+
 /** The placeholders of the exercise. */
 export function valuesOf({ type, job, ...names }: Names): Values {
   return { ...names, guest: `${type}:${names.vmid}`, job: job ?? `${names.vmid}-0` };
@@ -54,14 +56,21 @@ export function namesIn({ nodes, guests, pools, storages, qdeviceAddress }: Inve
     each.isHa,
     !each.isStopped,
   ]);
-  const ownPools = pools.filter(({ assumed }) => !assumed);
+  // A system pool on a single disk is not meant as the mirror, unless the guest is on it.
+  const ownPools = pools.filter(
+    ({ assumed, isRoot, vdevs }) => !assumed && !(isRoot && vdevs.some(({ type }) => type === 'disk')),
+  );
   const dataPool = best(ownPools, ({ name, isRoot }) => [
     !isRoot,
     storages.some(({ pool }) => pool === name),
     ownPools.filter((other) => other.name === name).length > 1,
   ]);
   const zfsStorages = storages.filter(({ kind }) => kind === 'zfs');
-  const pool = zfsStorageOf(guest)?.pool ?? dataPool?.name ?? zfsStorages[0]?.pool ?? COURSE_NAMES.pool;
+  const pool =
+    zfsStorageOf(guest)?.pool ??
+    dataPool?.name ??
+    zfsStorages.find((each) => each.pool !== ROOT_POOL)?.pool ??
+    COURSE_NAMES.pool;
   const storage =
     zfsStorageOf(guest) ??
     best(

@@ -156,6 +156,20 @@ PMX2# ha-manager add ct:4711
     expect(JSON.stringify(storedResult(tasks, 0))).not.toMatch(/castor|pollux|fast|disks|4711|172/);
   });
 
+  it.each([
+    ['sda3 ONLINE 0 0 0', { pool: 'tank', storage: 'vmdata' }],
+    [
+      'mirror-0 ONLINE 0 0 0\n\t    sda3 ONLINE 0 0 0\n\t    sdb3 ONLINE 0 0 0',
+      { pool: 'rpool', storage: 'local-zfs' },
+    ],
+  ])('include the system pool only if it is redundant', (vdevs, names) => {
+    const status = `  pool: rpool\n state: ONLINE\nconfig:\n\n\tNAME STATE READ WRITE CKSUM\n\trpool ONLINE 0 0 0\n\t  ${vdevs}\n`;
+    const { inventory } = imported(
+      `${status}\nerrors: No known data errors\n\nzfspool: local-zfs\n\tpool rpool/data\n`,
+    );
+    expect(namesIn(inventory)).toMatchObject(names);
+  });
+
   it('may be the course’s names the other way round', () => {
     const { names } = judge(collect(build(undefined), 'PMX2'));
     expect(names).toMatchObject({ first: COURSE_NAMES.second, second: COURSE_NAMES.first });
