@@ -22,7 +22,7 @@ import {
 } from './broken-clusters.ts';
 import { rowsOf } from './support.ts';
 
-const SEED = Number(process.env.INSPECT_SEED ?? 7);
+const SEED = Number(process.env.TEST_SEED ?? 7);
 const RUNS = Number(process.env.INSPECT_RUNS ?? 10);
 const CUTS = 4;
 /** The HA daemons work in rounds of ten seconds, whose phases differ between the two runs. */
