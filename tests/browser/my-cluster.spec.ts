@@ -115,7 +115,7 @@ test('the verdict stays provisional after a cancel, and the fixes print unfolded
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
   await page.getByRole('button', { name: 'Load example' }).click();
   const row = page.getByRole('row', { name: /^Node boreas/ });
-  await row.getByRole('button', { name: 'HA guest without a replica' }).click(PATIENT);
+  await row.getByRole('button', { name: 'No replica on another node' }).click(PATIENT);
   await expect(page.locator('#mc-risk-noReplica')).toBeFocused();
   await expect(page.getByText('pvesr create-local-job')).toBeHidden();
   await page.emulateMedia({ media: 'print' });

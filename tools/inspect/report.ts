@@ -50,7 +50,11 @@ function riskLines(lang: Lang, finding: Finding): string[] {
     `    ${why}`,
     `    ${text('report.fix')}: ${fix}`,
     ...commandBlocks(finding)
-      .flatMap(({ node, lines }) => [`# ${text('report.runOn', { node })}`, ...lines.join('\n').split('\n')])
+      .flatMap(({ node, lines, condition }) => [
+        ...(condition ? [`# ${condition}`] : []),
+        `# ${text('report.runOn', { node })}`,
+        ...lines.join('\n').split('\n'),
+      ])
       .map((line) => `      ${line}`),
     `    ${text('report.guide')}: ${sitePath(lang, page)}`,
   ];

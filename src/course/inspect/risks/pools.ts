@@ -30,7 +30,10 @@ function healthCode(pool: Pool): RiskCode | undefined {
 export function poolFindings(pool: Pool): Finding[] {
   const { node, name, usedPercent = 0 } = pool;
   const code = healthCode(pool);
-  const findings: Finding[] = code ? [{ code, node, name }] : [];
+  // A failed cache, log or spare does not endanger the stored data.
+  const isIntact =
+    code === 'failedDisk' && failedDisks({ ...pool, vdevs: pool.vdevs.filter(isVital) }).length === 0;
+  const findings: Finding[] = code ? [{ code, node, name, severity: isIntact ? 'warning' : undefined }] : [];
   if (pool.hasErrors && code !== 'poolDown') findings.push({ code: 'diskErrors', node, name });
   if (usedPercent >= FULL_PERCENT) {
     const severity = usedPercent >= CRITICAL_PERCENT ? 'critical' : 'warning';

@@ -1,4 +1,5 @@
 /** Traces each bad row of the failure table back to its causes. */
+import { LEFTOVER_LOCKS } from '../../../simulator/ha/live/service-guests.ts';
 import type { Guest, Tie } from '../inventory.ts';
 import type { DownReason, Outcome, Row, StorageImpact } from '../report/types.ts';
 import { isRead } from '../topics.ts';
@@ -29,7 +30,6 @@ const TIE_CODES: Record<Tie['kind'], RiskCode> = {
   unreplicated: 'unreplicatedDisk',
 };
 
-/** All its ties, so that mending one does not merely reveal the next. */
 function tieCauses({ guest, outcome: { tie } }: Case): Finding[] {
   const ties = guest.ties ?? (tie ? [tie] : []);
   return ties.map(({ kind, key }) => ({
@@ -66,12 +66,35 @@ function targetCauses(lookup: Lookup, guest: Guest, names: readonly string[]): F
     });
 }
 
+function isConfined(lookup: Lookup, guest: Guest): boolean {
+  return guest.rule?.isStrict === true && failoverNodes(lookup, guest).length === 0;
+}
+
+/** The outcome gives one reason. These are all that were read, so that one fix does not merely reveal the next. */
+function ownCauses(each: Case): Finding[] {
+  const { lookup, row, guest } = each;
+  const { inventory } = lookup;
+  if (row.failure.kind !== 'node' || row.failure.node !== guest.node || inventory.nodes.length === 1)
+    return [];
+  const targets = guest.isHa ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
+  const disks = [...diskCauses(lookup, guest, undefined), ...targetCauses(lookup, guest, targets)].filter(
+    ({ code }) => !guest.isStorageAssumed && (code !== 'noReplica' || isRead(inventory, 'replication')),
+  );
+  const isLocked = guest.lock !== undefined && !LEFTOVER_LOCKS.includes(guest.lock);
+  return [
+    ...disks,
+    ...tieCauses(each),
+    ...(isLocked ? DOWN_CAUSES.locked(each) : []),
+    ...(guest.isHa && isConfined(lookup, guest) ? ruleCauses(each) : []),
+  ];
+}
+
 function ruleCauses({ lookup, guest }: Case): Finding[] {
-  const isConfined = guest.rule?.isStrict && failoverNodes(lookup, guest).length === 0;
   const apart = (lookup.inventory.affinities ?? []).filter(
     ({ isApart, guests }) => isApart && guests.includes(guest.id),
   );
-  const names = isConfined || apart.length === 0 ? [guest.rule?.id] : apart.map(({ id }) => id);
+  const names =
+    isConfined(lookup, guest) || apart.length === 0 ? [guest.rule?.id] : apart.map(({ id }) => id);
   return names.map((name) => ({ code: 'rule', guest: guest.id, name }));
 }
 
@@ -148,12 +171,13 @@ function guestCauses(lookup: Lookup, row: Row, guest: Guest, outcome: Outcome): 
     const unsaved = outcome.isOnlyCopy ? backupFindings(lookup, guest) : [];
     return [
       ...orOutage(DOWN_CAUSES[outcome.reason](each), guest, row),
+      ...ownCauses(each),
       ...unsaved.map((finding): Finding => ({ ...finding, severity: 'critical' })),
     ];
   }
   // These three doubts come from facts that were read. The others only mean that something is missing from the text.
-  if (outcome.doubt === 'memory') return DOWN_CAUSES.noMemory(each);
-  if (outcome.doubt === 'tie') return tieCauses(each);
+  if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
+  if (outcome.doubt === 'tie') return [...tieCauses(each), ...ownCauses(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
   return targetCauses(lookup, guest, targets);
 }

@@ -37,13 +37,19 @@ export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row
   };
 }
 
-/** A fix's commands, with those that follow each other on the same node together. */
-export function commandBlocks({ commands }: Finding): { node: string; lines: string[] }[] {
-  const blocks: { node: string; lines: string[] }[] = [];
-  for (const { node, line } of commands) {
+interface CommandBlock {
+  readonly node: string;
+  readonly lines: string[];
+  readonly condition?: string;
+}
+
+/** A fix's commands in blocks that are safe to paste at once: on the same node, with nothing to check in between. */
+export function commandBlocks({ commands }: Pick<Finding, 'commands'>): CommandBlock[] {
+  const blocks: CommandBlock[] = [];
+  for (const { node, line, condition } of commands) {
     const last = blocks.at(-1);
-    if (last?.node === node) last.lines.push(line);
-    else blocks.push({ node, lines: [line] });
+    if (last?.node === node && !condition) last.lines.push(line);
+    else blocks.push({ node, lines: [line], condition });
   }
   return blocks;
 }

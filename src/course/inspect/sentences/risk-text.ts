@@ -3,16 +3,23 @@ import type { Cluster, Guest, Pool } from '../inventory.ts';
 import { RISK_KINDS } from '../risks/codes.ts';
 import { distinct } from '../risks/finding.ts';
 import { failedDisks, isLoneDisk } from '../risks/pools.ts';
-import { type Command, PLACEHOLDER } from '../risks/remedies/plan.ts';
+import { PLACEHOLDER } from '../risks/remedies/plan.ts';
 import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+
+interface CommandText {
+  readonly node: string;
+  readonly line: string;
+  /** What to check or wait for before this command and the following ones. */
+  readonly condition?: string;
+}
 
 interface RiskText {
   readonly title: string;
   readonly why: string;
   readonly fix: string;
-  readonly commands: readonly Command[];
+  readonly commands: readonly CommandText[];
   /** The guide or lesson, as a site path without the language. */
   readonly page: string;
 }
@@ -80,6 +87,11 @@ function valuesOf(
   };
 }
 
+function pageOf({ code, findings }: Risk): string {
+  const isQdevice = code === 'missingVotes' && findings.every(({ name }) => name === 'QDevice');
+  return isQdevice ? 'how-to/replace-qdevice' : RISK_KINDS[code].page;
+}
+
 export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): RiskText {
   const { inventory } = cluster;
   const { code, findings, isAssumed } = risk;
@@ -91,19 +103,23 @@ export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): Risk
   const values = valuesOf(text, cluster, risk, guests, pools);
   const { commands, leftOut } = remedyOf(cluster, risk);
   const hasPlaceholder = commands.some(({ line }) => line.search(PLACEHOLDER) >= 0);
-  const needsBootDisk = hasPlaceholder && pools.some(({ isRoot }) => isRoot);
+  const needsBootDisk = commands.some(({ line }) => line.includes('<NEW-PARTITION-'));
   const skipped = guests.filter(({ id }) => leftOut.has(id)).map(guestLabel);
-  const [title, why] = [text(`risk.${code}`), text(`why.${code}`, values)];
+  const title = text(`risk.${code}`);
   return {
     title: isAssumed ? text('risk.assumed', { title }) : title,
-    why: isAssumed ? text('why.assumed', { why }) : why,
+    why: text(`why.${code}`, values),
     fix: [
       text(`fix.${code}`, values),
       ...(needsBootDisk ? [text('fix.bootDisk')] : []),
       ...(skipped.length > 0 ? [text('fix.leftOut', { guests: nameList(text, skipped) })] : []),
       ...(hasPlaceholder ? [text('fix.placeholder')] : []),
     ].join(' '),
-    commands,
-    page: needsBootDisk ? 'how-to/replace-boot-disk' : RISK_KINDS[code].page,
+    commands: commands.map(({ node, line, conditions }) => ({
+      node,
+      line,
+      condition: conditions?.map((each) => text(`fix.when.${each}`)).join(' '),
+    })),
+    page: needsBootDisk ? 'how-to/replace-boot-disk' : pageOf(risk),
   };
 }

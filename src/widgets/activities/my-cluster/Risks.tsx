@@ -1,4 +1,5 @@
 /** The risks by severity, each with its fix. */
+import { Fragment } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Cluster } from '../../../course/inspect/inventory.ts';
 import type { Row } from '../../../course/inspect/report/types.ts';
@@ -35,23 +36,30 @@ export function riskElementId({ risk }: Finding): string {
 }
 
 function Commands({ text, finding }: { readonly text: ClusterTexts; readonly finding: Finding }) {
-  return commandBlocks(finding).map(({ node, lines }, at) => (
-    <figure key={at} class="mc-commands">
-      <figcaption>{text('report.runOn', { node })}</figcaption>
-      <pre>
-        {lines.map((line, place) => (
-          <code key={place}>{`${line}\n`}</code>
-        ))}
-      </pre>
-      <div class="mc-actions mc-screen">
-        <CopyButton
-          label={text('advice.copy', { node })}
-          copied={text('copied')}
-          refused={text('copyRefused')}
-          content={async () => lines.join('\n')}
-        />
-      </div>
-    </figure>
+  return commandBlocks(finding).map(({ node, lines, condition }, at) => (
+    <Fragment key={at}>
+      {condition ? (
+        <p>
+          <b>{condition}</b>
+        </p>
+      ) : null}
+      <figure class="mc-commands">
+        <figcaption>{text('report.runOn', { node })}</figcaption>
+        <pre>
+          {lines.map((line, place) => (
+            <code key={place}>{`${line}\n`}</code>
+          ))}
+        </pre>
+        <div class="mc-actions mc-screen">
+          <CopyButton
+            label={text('advice.copy', { node })}
+            copied={text('copied')}
+            refused={text('copyRefused')}
+            content={async () => lines.join('\n')}
+          />
+        </div>
+      </figure>
+    </Fragment>
   ));
 }
 

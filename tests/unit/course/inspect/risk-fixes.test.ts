@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { type Cluster, inventorySchema } from '../../../../src/course/inspect/inventory.ts';
 import type { RiskCode } from '../../../../src/course/inspect/risks/codes.ts';
 import { withFix } from '../../../../src/course/inspect/risks/fixed.ts';
-import { type Command, PLACEHOLDER } from '../../../../src/course/inspect/risks/remedies/plan.ts';
+import { PLACEHOLDER } from '../../../../src/course/inspect/risks/remedies/plan.ts';
 import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { riskText } from '../../../../src/course/inspect/sentences/risk-text.ts';
 import { playSetup } from '../../../../src/course/start/setup.ts';
@@ -34,7 +34,7 @@ const VALUES: Record<string, string> = {
   '<NEW-DISK-FOR-sda>': 'ata-SSD960-106',
   '<NEW-DISK-FOR-sdc>': 'ata-SSD960-106',
   '<BACKUP-STORAGE>': 'nas',
-  '<DISK>': 'scsi1',
+  '<DISK-OF-101>': 'scsi1',
 };
 
 const ISO = 'debian-13.1.0-amd64-netinst.iso';
@@ -132,6 +132,16 @@ const CASES: readonly Case[] = [
     broken: [...NO_JOB, 'PMX1# pvesm set local --content images', 'PMX1# qm set 101 --scsi1 local:1'],
     ...table,
   },
+  {
+    code: 'localStorage',
+    broken: [
+      ...NO_JOB,
+      'PMX1# ha-manager remove vm:101',
+      'PMX1# pvesm set local --content images',
+      'PMX1# qm set 101 --scsi1 local:1',
+    ],
+    ...table,
+  },
   { code: 'localIso', broken: [`PMX1# qm set 101 --cdrom local:iso/${ISO}`], ...table },
   { code: 'locked', broken: ['PMX1# qm set 101 --lock create'], ...table },
   { code: 'replicaDisabled', broken: ['PMX1# pvesr disable 101-0'] },
@@ -176,7 +186,7 @@ function soundCluster(shape: Design['shape'], release?: Start['release']) {
 }
 
 /** Every command has to succeed, except that `diff` finds a difference and `pvecm status` may come too early. */
-function scriptOf({ node, line }: Command): SetupEntry[] {
+function scriptOf({ node, line }: { node: string; line: string }): SetupEntry[] {
   const filled = line.replace(PLACEHOLDER, (placeholder) => VALUES[placeholder] ?? placeholder);
   const typed = `${node === 'QDevice' ? 'zeuge' : node}# ${filled.replace('apt install', 'apt install -y')}`;
   if (line === 'pvecm status') return [{ line: typed, exit: 'any' }];
@@ -203,7 +213,11 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.1' as con
     expect(find(predicted)).toBeUndefined();
 
     const { commands } = riskText(inspectTexts('en'), before, risk);
-    play([...prepared, ...commands.flatMap(scriptOf), `@ advance ${settle}`]);
+    const script = commands.flatMap((command) => [
+      ...(command.condition?.startsWith('Wait') ? [`@ advance ${settle}`] : []),
+      ...scriptOf(command),
+    ]);
+    play([...prepared, ...script, `@ advance ${settle}`]);
     const after = read();
     expect(after.inventory.flaws ?? []).toEqual([]);
     expect(find(after)).toBeUndefined();

@@ -1,5 +1,7 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { anonymise } from '../../../../src/course/inspect/anonymise.ts';
 import {
@@ -20,6 +22,7 @@ import { RISK_KINDS, type RiskCode } from '../../../../src/course/inspect/risks/
 import { withFix } from '../../../../src/course/inspect/risks/fixed.ts';
 import { sh } from '../../../../src/course/inspect/risks/remedies/plan.ts';
 import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
+import { commandBlocks } from '../../../../src/course/inspect/sentences/report-text.ts';
 import { riskText } from '../../../../src/course/inspect/sentences/risk-text.ts';
 import { CLUSTER_TOPICS } from '../../../../src/course/inspect/topics.ts';
 import { inspectTexts } from '../../../../tools/inspect/texts.ts';
@@ -88,8 +91,8 @@ function row(
 const down = (reason: DownReason): Outcome => ({ kind: 'down', reason });
 const codes = (each: Cluster, rows: Row[] = []) => risksOf(each, rows).map(({ code }) => code);
 
-function first(each: Cluster, rows: Row[] = []) {
-  const [risk] = risksOf(each, rows);
+function first(each: Cluster, rows: Row[] = [], code?: RiskCode) {
+  const risk = risksOf(each, rows).find((one) => one.code === (code ?? one.code));
   if (!risk) throw new Error('There is no risk.');
   const words = riskText(text, each, risk);
   return { ...risk, ...words, lines: words.commands.map(({ line }) => line), fixed: withFix(each, risk) };
@@ -115,7 +118,10 @@ describe('the failure table', () => {
   };
 
   it.each(Object.entries(reasons))('gives %s a risk even if the inventory shows no cause', (reason, code) => {
-    expect(risksOf(cluster(), [row(down(reason as DownReason))])).toMatchObject([{ code, rows: ['row'] }]);
+    const guests = [guest(100, reason === 'noDisk' ? {} : { storages: ['rbd'] })];
+    expect(risksOf(cluster({ guests }), [row(down(reason as DownReason))])).toMatchObject([
+      { code, rows: ['row'] },
+    ]);
   });
 
   it('raises nothing for what is merely unknown', () => {
@@ -144,7 +150,7 @@ describe('the failure table', () => {
       why: expect.stringContaining('eno1 on a'),
     });
     const assumed = first(cluster(), [row(undefined, { ...cable, isAssumed: true }, { quorum: 'lost' })]);
-    expect(assumed).toMatchObject({ severity: 'warning', title: expect.stringMatching(/^Possible/) });
+    expect(assumed).toMatchObject({ severity: 'warning', title: expect.stringMatching(/assumed/) });
   });
 
   it.each([
@@ -155,7 +161,7 @@ describe('the failure table', () => {
   ] as const)('explains a tie of the kind %s', (kind, code, severity) => {
     const tie = { kind, key: 'key0', value: 'x' };
     const rows = [row({ kind: 'unknown', doubt: 'tie', tie })];
-    expect(first(cluster({ guests: [guest(100, { ties: [tie] })] }), rows)).toMatchObject({
+    expect(first(cluster({ guests: [guest(100, { ties: [tie], storages: ['rbd'] })] }), rows)).toMatchObject({
       code,
       severity,
       lines: [],
@@ -191,6 +197,115 @@ describe('the failure table', () => {
       guests: [],
     });
     expect(first(heavy, rowsOf(heavy))).toMatchObject({ code: 'decisiveVotes', rows: ['node:a'] });
+  });
+});
+
+describe('a guest with several obstacles', () => {
+  const ties = [{ kind: 'pci', key: 'hostpci0', value: '01:00' } as const];
+  const rule = { id: 'pin', isStrict: true, nodes: [{ name: 'a', priority: 0 }] };
+  const found = (more: Partial<Guest>, facts: Partial<Inventory> = {}) => {
+    const each = cluster({ guests: [guest(100, more)], ...facts });
+    return codes(each, rowsOf(each)).filter((code) => code !== 'clientNetwork');
+  };
+
+  it.each([
+    [{ ties, lock: 'create' }, ['noReplica', 'pciDevice', 'locked']],
+    [{ isHa: undefined, haState: undefined, storages: ['local'] }, ['localStorage', 'notHa']],
+    [{ rule, storages: ['local'] }, ['localStorage', 'rule']],
+  ] as [Partial<Guest>, RiskCode[]][])('has a risk for each: %j', (more, expected) => {
+    expect(found(more)).toEqual(expect.arrayContaining(expected));
+  });
+
+  it('has none for what was not read', () => {
+    expect(found({ ties }, { read: ['haStatus', 'haResources'] })).not.toContain('noReplica');
+  });
+
+  it('keeps the rule that holds it, or another guest, on the node with its device', () => {
+    const guests = [guest(100, { rule }), guest(101, { rule, ties })];
+    const { lines, fixed } = first(cluster({ guests }), [row(down('rule'))], 'rule');
+    expect([lines, fixed]).toEqual([[], undefined]);
+  });
+});
+
+describe('what is copied at once', () => {
+  const blocks = (...args: Parameters<typeof first>) =>
+    commandBlocks(first(...args)).map(({ lines }) => lines);
+  const pair = (more: Partial<Guest>) => cluster({ guests: [guest(100, more)] }, ['a', 'b']);
+  const job = ["pvesr create-local-job 100-0 'b' --schedule '*/15'"];
+
+  it('lets HA move a guest only after its first replication', () => {
+    expect(blocks(pair({ isHa: undefined, haState: undefined }), [row(down('notHa'))], 'notHa')).toEqual([
+      job,
+      ['ha-manager add vm:100 --state started'],
+    ]);
+    const rule = { id: 'pin', isStrict: true, nodes: [{ name: 'a', priority: 0 }] };
+    expect(blocks(pair({ rule }), [row(down('rule'))], 'rule')).toEqual([
+      job,
+      ["ha-manager rules set node-affinity 'pin' --strict 0"],
+    ]);
+  });
+
+  it('shows the running tasks before it unlocks, and leaves a hibernated VM locked', () => {
+    const of = (lock: string) => blocks(pair({ lock }), [row(down('locked'))], 'locked');
+    expect([of('create'), of('suspended')]).toEqual([
+      [['pvenode task list --source active'], ['qm unlock 100']],
+      [],
+    ]);
+  });
+
+  it('stops a container before it moves a volume', () => {
+    const [stop, move] = blocks(
+      pair({ type: 'ct', storages: ['local'] }),
+      [row(down('noDisk'))],
+      'localStorage',
+    );
+    expect([stop, move?.slice(0, 2)]).toEqual([
+      ['pct shutdown 100'],
+      ["pct move-volume 100 '<VOLUME-OF-100>' 'zfs' --delete 1", 'pct start 100'],
+    ]);
+  });
+
+  it('raises min_size only once a single copy has been multiplied', () => {
+    const ceph = { messages: [], monitors: [], osds: [], pools: [{ name: 'vms', size: 1, minSize: 1 }] };
+    expect(blocks(cluster({ ceph }))).toEqual([
+      ["ceph osd pool set 'vms' size 3 && ceph osd pool set 'vms' min_size 1"],
+      ["ceph osd pool set 'vms' min_size 2"],
+    ]);
+  });
+
+  it('never takes a faulted disk back into service', () => {
+    const disks = [{ name: 'sda' }, { name: 'sdb', isFailed: true }];
+    const pools: Inventory['pools'] = [
+      {
+        name: 'tank',
+        node: 'a',
+        state: 'DEGRADED',
+        hasErrors: true,
+        vdevs: [{ class: 'data', type: 'mirror', disks }],
+      },
+    ];
+    expect(blocks(cluster({ pools }), [], 'diskErrors')).toEqual([["zpool status -v 'tank'"]]);
+  });
+
+  it('activates corosync.conf on its own, and never with a placeholder in it', () => {
+    const rows = [row(undefined, { kind: 'switch', links: [0] }, { quorum: 'lost' })];
+    const [edit = [], activate = []] = blocks(cluster({ links: 1 }, ['a']), rows, 'oneLink');
+    const folder = mkdtempSync(join(tmpdir(), 'corosync-'));
+    const original = 'node {\n    name: a\n}\ntotem {\n  config_version: 9\n}\n';
+    const play = (lines: string[]) => {
+      writeFileSync(join(folder, 'corosync.conf'), original);
+      const script = ['corosync() { :; }', ...lines].join('\n').replace(/\/(?:etc\/pve|root)\//g, '');
+      spawnSync('bash', ['-c', script], { cwd: folder });
+      return readFileSync(join(folder, 'corosync.conf'), 'utf8');
+    };
+    const filled = edit.map((line) => line.replace('<NEW-ADDRESS-OF-a>', '192.0.2.1'));
+    const results = [play(filled), play([...edit, ...activate]), play([...filled, ...activate])];
+    rmSync(folder, { recursive: true });
+    expect(results).toEqual([
+      original,
+      original,
+      expect.stringMatching(/ring1_addr: 192.0.2.1\n.*linknumber: 1.*config_version: 10/s),
+    ]);
   });
 });
 
@@ -244,7 +359,7 @@ describe('commands', () => {
       guest(100, { ...plain, storages: ['local'] }),
       guest(101, { ...plain, storages: ['rbd'] }),
     ];
-    const { lines, fix } = first(cluster({ guests }), [row(down('notHa'), {}, {}, [100, 101])]);
+    const { lines, fix } = first(cluster({ guests }), [row(down('notHa'), {}, {}, [100, 101])], 'notHa');
     expect([lines, fix.includes('g100')]).toEqual([['ha-manager add vm:101 --state started'], true]);
   });
 

@@ -2,7 +2,18 @@
 import type { Ceph } from '../../inventory.ts';
 import { DAEMON_MESSAGES } from '../ceph.ts';
 import { distinct } from '../finding.ts';
-import { change, namesOf, nodesOf, onlineNodes, type Plan, type Remedy, realName, run, sh } from './plan.ts';
+import {
+  change,
+  namesOf,
+  nodesOf,
+  onlineNodes,
+  onlyWhen,
+  type Plan,
+  type Remedy,
+  realName,
+  run,
+  sh,
+} from './plan.ts';
 
 const SIZE = 3;
 const MONITORS = 3;
@@ -20,11 +31,12 @@ function withoutMessages({ messages, health }: Ceph, pattern: RegExp): Partial<C
 }
 
 export const startOsds = forCeph((plan, ceph) => {
-  for (const { id, node, isDown, isOut } of ceph.osds) {
-    if (node !== undefined && isDown) run(plan, node, sh`systemctl restart ceph-osd@${id}`);
-    if (node !== undefined && isOut) run(plan, node, sh`ceph osd in ${id}`);
-  }
+  const known = ceph.osds.filter(({ node }) => node !== undefined);
+  for (const { id, node, isDown } of known) if (isDown) run(plan, node, sh`systemctl restart ceph-osd@${id}`);
   run(plan, undefined, 'ceph osd tree');
+  onlyWhen(plan, 'osdUp', () => {
+    for (const { id, isOut } of known) if (isOut) run(plan, undefined, sh`ceph osd in ${id}`);
+  });
   const osds = ceph.osds.map((osd) => ({ ...osd, isDown: undefined, isOut: undefined }));
   return {
     osds,
@@ -41,26 +53,45 @@ export const startMonitors = forCeph((plan, ceph) => {
   return { monitors, ...withoutMessages(ceph, DAEMON_MESSAGES.monitorDown) };
 });
 
-export const addMonitors = forCeph((plan, { monitors }) => {
-  const free = onlineNodes(plan).filter((name) => !monitors.some(({ node }) => node === name));
+export const addMonitors = forCeph((plan, { monitors, osds }) => {
+  // A node with an OSD has Ceph installed.
+  const hasOsd = (name: string) => Number(osds.some(({ node }) => node === name));
+  const free = onlineNodes(plan)
+    .filter((name) => !monitors.some(({ node }) => node === name))
+    .sort((one, other) => hasOsd(other) - hasOsd(one));
   if (monitors.length + free.length < MONITORS) return {};
   const added = free.slice(0, MONITORS - monitors.length);
-  for (const node of added) run(plan, node, 'pveceph mon create');
+  for (const node of added) onlyWhen(plan, 'monitorsUp', () => run(plan, node, 'pveceph mon create'));
   return { monitors: [...monitors, ...added.map((node) => ({ node }))] };
 });
 
-/** Three copies need OSDs on three nodes. */
+/** Three copies need OSDs on three nodes. I/O stops while there are fewer than `min_size`, so that is raised last. */
 export const raiseCopies = forCeph((plan, { pools, osds }) => {
-  const hosts = distinct(osds.map(({ node }) => node)).length || plan.fixed.inventory.nodes.length;
-  if (hosts < SIZE) return {};
   const names = namesOf(plan);
+  const hostsOf = (wanted?: string) => {
+    if (osds.every(({ node }) => node === undefined)) return plan.fixed.inventory.nodes.length;
+    const usable = osds.filter((osd) => !wanted || (osd.class ?? wanted) === wanted);
+    return distinct(usable.map(({ node }) => node)).length;
+  };
+  const chosen = pools.filter(
+    (pool) => names.includes(pool.name) && !pool.isErasure && hostsOf(pool.class) >= SIZE,
+  );
+  const set = (name: string, setting: string) =>
+    sh`ceph osd pool set ${realName(plan, name)} ${{ syntax: setting }}`;
+  onlyWhen(plan, 'cephClean', () => {
+    for (const { name, size } of chosen) {
+      const grow = set(name, `size ${SIZE}`);
+      // A new size also resets min_size.
+      if (size < SIZE) run(plan, undefined, size === 1 ? `${grow} && ${set(name, 'min_size 1')}` : grow);
+    }
+  });
+  onlyWhen(plan, 'cephClean', () =>
+    run(plan, undefined, ...chosen.map(({ name }) => set(name, 'min_size 2'))),
+  );
   return {
-    pools: pools.map((pool) => {
-      if (!names.includes(pool.name)) return pool;
-      const size = Math.max(SIZE, pool.size);
-      run(plan, undefined, sh`pveceph pool set ${realName(plan, pool.name)} --size ${size} --min_size 2`);
-      return { ...pool, size, minSize: 2 };
-    }),
+    pools: pools.map((pool) =>
+      chosen.includes(pool) ? { ...pool, size: Math.max(SIZE, pool.size), minSize: 2 } : pool,
+    ),
   };
 });
 

@@ -1,6 +1,17 @@
 /** Fixes for votes and links. */
 import { uniqueName } from '../../resolve/names.ts';
-import { change, changeNodes, namesOf, nodesOf, onlineNodes, type Plan, realName, run, sh } from './plan.ts';
+import {
+  change,
+  changeNodes,
+  namesOf,
+  nodesOf,
+  onlineNodes,
+  onlyWhen,
+  type Plan,
+  realName,
+  run,
+  sh,
+} from './plan.ts';
 
 const CONFIG = '/etc/pve/corosync.conf';
 const COPY = `${CONFIG}.new`;
@@ -16,23 +27,39 @@ function editConfig(plan: Plan, scripts: readonly string[], guard?: string): voi
     `${guard ? `{ ${guard} && ${WITH_NEXT_VERSION}; }` : WITH_NEXT_VERSION} > ${COPY}`,
     ...scripts.map((script) => `${sh`sed -i ${script}`} ${COPY}`),
     `diff ${CONFIG} ${COPY}`,
-    `corosync -t -c ${COPY} && mv ${COPY} ${CONFIG}`,
+  );
+  // A placeholder that was left in must never reach the cluster.
+  onlyWhen(plan, 'configChecked', () =>
+    run(plan, undefined, `! grep '<[A-Z]' ${COPY} && corosync -t -c ${COPY} && mv ${COPY} ${CONFIG}`),
   );
 }
 
 export function addQdevice(plan: Plan): void {
-  const { twoNode, autoTieBreaker } = plan.fixed.inventory;
+  const { twoNode, autoTieBreaker, nodes } = plan.fixed.inventory;
+  // Corosync refuses to combine these options with a QDevice.
+  const removeOptions = () => editConfig(plan, ['/two_node:/d; /auto_tie_breaker/d; /last_man_standing/d']);
+  // `pvecm` refuses an odd number of nodes, whatever their votes.
+  if (nodes.length % 2 === 1) {
+    if (twoNode) removeOptions();
+    change(plan, { twoNode: undefined });
+    return;
+  }
   run(plan, 'QDevice', 'apt install corosync-qnetd');
   for (const node of onlineNodes(plan)) run(plan, node, 'apt install corosync-qdevice');
-  // Corosync refuses to combine these options with a QDevice.
-  if (twoNode || autoTieBreaker) editConfig(plan, ['/two_node:/d; /auto_tie_breaker/d']);
-  run(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`);
+  if (twoNode || autoTieBreaker) removeOptions();
+  // Unlike two_node, the tie breaker is read only at the start.
+  for (const node of autoTieBreaker ? onlineNodes(plan) : [])
+    onlyWhen(plan, 'votesBack', () => run(plan, node, 'systemctl restart corosync'));
+  onlyWhen(plan, 'allOnline', () => run(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`));
   change(plan, { hasQdevice: true, twoNode: undefined, autoTieBreaker: undefined }, { hasQdevice: true });
 }
 
 export function removeQdevice(plan: Plan): void {
   const { missingVotes, isQdeviceSilent, nodes } = plan.fixed.inventory;
-  run(plan, undefined, 'pvecm qdevice remove');
+  const total = nodes.reduce((sum, { votes }) => sum + votes, 0);
+  // Without the QDevice, such a node would decide the quorum alone.
+  if (nodes.some(({ votes }) => 2 * votes > total)) return;
+  onlyWhen(plan, 'allOnline', () => run(plan, undefined, 'pvecm qdevice remove'));
   const isComplete = isQdeviceSilent && !nodes.some(({ isOffline }) => isOffline);
   const device = {
     hasQdevice: false,
@@ -59,6 +86,7 @@ export function addLink(plan: Plan): void {
     // The inventory counts the links but does not keep their numbers.
     `! grep -q ring${link}_addr ${CONFIG}`,
   );
+  onlyWhen(plan, 'linksChecked', () => run(plan, undefined, 'corosync-cfgtool -s'));
   changeNodes(plan, names, ({ id, addresses, uplinks }) => {
     const name = uniqueName('new-port', new Set(uplinks?.map((uplink) => uplink.name)));
     return {

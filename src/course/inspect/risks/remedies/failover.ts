@@ -1,6 +1,7 @@
 /** Fixes that let a guest start on another node: replication jobs, HA resources and rules. */
 import type { Guest, Replica } from '../../inventory.ts';
 import { uniqueName } from '../../resolve/names.ts';
+import { isRead } from '../../topics.ts';
 import { diskStorages, distinct, type Lookup, lookupOf } from '../finding.ts';
 import { failoverNodes, hasReplicaOn, missingOn, needsReplica } from '../targets.ts';
 import {
@@ -9,11 +10,12 @@ import {
   guestsOf,
   nameListOf,
   namesOf,
+  onlyWhen,
   type Plan,
   realName,
-  resourceId,
   run,
   runForGuests,
+  runForResources,
   sh,
 } from './plan.ts';
 
@@ -62,16 +64,11 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
   const list = nameListOf(plan, nodes);
   if (isGroup) {
     run(plan, undefined, sh`ha-manager groupadd ${id} --nodes ${list} --restricted 1`);
-    runForGuests(plan, guests, (guest, vmid) => [
-      sh`ha-manager set ${resourceId(guest, vmid)} --group ${id}`,
-    ]);
+    runForResources(plan, guests, (resource) => [sh`ha-manager set ${resource} --group ${id}`]);
   } else {
     const resources = guests.map((guest) => `${guest.type}:${guest.id}`).join(',');
-    run(
-      plan,
-      undefined,
-      sh`ha-manager rules add node-affinity ${id} --resources ${resources} --nodes ${list} --strict 1`,
-    );
+    const line = sh`ha-manager rules add node-affinity ${id} --resources ${resources} --nodes ${list} --strict 1`;
+    onlyWhen(plan, versions.length === 0 ? 'hasRules' : undefined, () => run(plan, undefined, line));
   }
   const rule = {
     id,
@@ -82,41 +79,56 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
   changeGuests(plan, guests, () => ({ rule }));
 }
 
-/** Makes the guests HA resources that can start on every node that HA may pick. */
-export function protect(plan: Plan, candidates: readonly Guest[]): void {
+/** HA would move a guest with a device or an unknown storage to a node where it may not start. */
+export function canFailOver(lookup: Lookup, guest: Guest): boolean {
+  const { storages, ties = [] } = guest;
+  const isMovable = storages.length > 0 && ties.every(({ kind }) => kind === 'iso');
+  return isMovable && protectionOf(lookup, guest) !== undefined;
+}
+
+/**
+ * Gives the guests a replica on every node that HA may pick. `release` lets HA move them;
+ * it comes after the first replication, because a failover before that ends in the error state.
+ */
+export function protect(plan: Plan, candidates: readonly Guest[], release?: () => void): void {
   const lookup = lookupOf(plan.fixed);
   const protections = new Map(candidates.map((guest) => [guest.id, protectionOf(lookup, guest)]));
   const guests = candidates.filter(({ id }) => protections.get(id));
   for (const [id, protection] of protections) if (!protection) plan.leftOut.add(id);
   const added = ({ id }: Guest) => protections.get(id)?.replicas ?? [];
 
-  runForGuests(plan, guests, (guest, id) => {
-    const jobs = added(guest).map(({ job = '', node, schedule }) => {
+  runForGuests(plan, guests, (guest, id) =>
+    added(guest).map(({ job = '', node, schedule }) => {
       const number = Number(job.split('-')[1]);
       return sh`pvesr create-local-job ${id}-${number} ${realName(plan, node)} --schedule ${schedule}`;
-    });
-    if (guest.isHa) return jobs;
-    const verb = { syntax: guest.haState === 'ignored' ? 'set' : 'add' };
-    return [...jobs, sh`ha-manager ${verb} ${resourceId(guest, id)} --state started`];
-  });
-  changeGuests(plan, guests, (guest) => ({
-    replicas: [...guest.replicas, ...added(guest)],
-    ...(guest.isHa ? {} : { isHa: true, haState: 'started' }),
-  }));
+    }),
+  );
+  changeGuests(plan, guests, (guest) => ({ replicas: [...guest.replicas, ...added(guest)] }));
 
-  const limitOf = ({ id }: Guest) => protections.get(id)?.only?.join();
-  for (const limit of distinct(guests.map(limitOf))) {
-    const limited = guests.filter((guest) => limitOf(guest) === limit);
-    addRule(plan, limited, limit.split(','));
-  }
+  onlyWhen(plan, guests.some((guest) => added(guest).length > 0) ? 'replicated' : undefined, () => {
+    release?.();
+    // Only an HA resource can be in a rule.
+    const limitOf = ({ id, isHa }: Guest) => (isHa ? protections.get(id)?.only?.join() : undefined);
+    const all = plan.fixed.inventory.guests;
+    for (const limit of distinct(all.map(limitOf))) {
+      const limited = all.filter((guest) => limitOf(guest) === limit);
+      addRule(plan, limited, limit.split(','));
+    }
+  });
 }
 
-/** HA would move a guest with a device or an unknown storage to a node where it may not start. */
 export function addToHa(plan: Plan): void {
-  const isMovable = ({ storages, ties = [] }: Guest) =>
-    storages.length > 0 && ties.every(({ kind }) => kind === 'iso');
-  for (const guest of guestsOf(plan)) if (!isMovable(guest)) plan.leftOut.add(guest.id);
-  protect(plan, guestsOf(plan).filter(isMovable));
+  const lookup = lookupOf(plan.fixed);
+  for (const guest of guestsOf(plan)) if (!canFailOver(lookup, guest)) plan.leftOut.add(guest.id);
+  const guests = guestsOf(plan).filter(({ id }) => !plan.leftOut.has(id));
+  protect(plan, guests, () => {
+    onlyWhen(plan, 'quorumSafe', () =>
+      runForResources(plan, guests, (resource, { haState }) => [
+        sh`ha-manager ${{ syntax: haState === 'ignored' ? 'set' : 'add' }} ${resource} --state started`,
+      ]),
+    );
+    changeGuests(plan, guests, () => ({ isHa: true, haState: 'started' }));
+  });
 }
 
 /** Offers a restricted storage on the nodes that have its pool, and keeps the guests off the others. */
@@ -125,13 +137,16 @@ export function extendStorage(plan: Plan): void {
   const names = namesOf(plan);
   const storages = inventory.storages.map((storage) => {
     const { id, kind, pool, nodes } = storage;
-    if (!nodes || kind === 'local' || !names.includes(id)) return storage;
+    // The command replaces the list, so it would take the storage from a node that the text does not show.
+    if (!nodes || kind === 'local' || !names.includes(id) || !isRead(inventory, 'corosync')) return storage;
     const hasPool = (node: string) =>
       inventory.pools.some((each) => each.node === node && each.name === pool && !each.assumed);
     const all = inventory.nodes.map(({ name }) => name);
     const extended = all.filter((node) => nodes.includes(node) || kind !== 'zfs' || hasPool(node));
     if (extended.length === nodes.length) return storage;
-    run(plan, undefined, sh`pvesm set ${realName(plan, id)} --nodes ${nameListOf(plan, extended)}`);
+    onlyWhen(plan, kind === 'zfs' ? undefined : 'reachable', () =>
+      run(plan, undefined, sh`pvesm set ${realName(plan, id)} --nodes ${nameListOf(plan, extended)}`),
+    );
     return { ...storage, nodes: extended };
   });
   change(plan, { storages });
@@ -148,11 +163,21 @@ export function moveDisks(plan: Plan): void {
     .sort((one, other) => Number(used.has(other.id)) - Number(used.has(one.id)))[0];
   if (!target) return;
   const to = realName(plan, target.id);
-  runForGuests(plan, guestsOf(plan), ({ type }, id) => [
-    type === 'vm'
-      ? sh`qm disk move ${id} ${'<DISK>'} ${to} --delete 1`
-      : sh`pct move-volume ${id} ${'<VOLUME>'} ${to} --delete 1`,
-  ]);
+  const vms = guestsOf(plan).filter(({ type }) => type === 'vm');
+  const containers = guestsOf(plan).filter(({ type }) => type === 'ct');
+  onlyWhen(plan, 'backedUp', () => {
+    runForGuests(plan, vms, ({ id: own }, id) => [
+      sh`qm disk move ${id} ${`<DISK-OF-${own}>`} ${to} --delete 1`,
+    ]);
+    // The volumes of a running container cannot be moved.
+    onlyWhen(plan, 'mayStop', () => runForGuests(plan, containers, (_, id) => [sh`pct shutdown ${id}`]));
+  });
+  onlyWhen(plan, 'containersStopped', () =>
+    runForGuests(plan, containers, ({ id: own }, id) => [
+      sh`pct move-volume ${id} ${`<VOLUME-OF-${own}>`} ${to} --delete 1`,
+      sh`pct start ${id}`,
+    ]),
+  );
   changeGuests(plan, guestsOf(plan), (guest) => ({
     storages: distinct(
       guest.storages.map((id) => (lookup.storages.get(id)?.kind === 'local' ? target.id : id)),

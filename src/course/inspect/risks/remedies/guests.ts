@@ -3,12 +3,14 @@ import type { Guest, Tie } from '../../inventory.ts';
 import { uniqueName } from '../../resolve/names.ts';
 import { distinct } from '../finding.ts';
 import {
+  type Condition,
   change,
   changeGuests,
   changeNodes,
   guestsOf,
   namesOf,
   nodesOf,
+  onlyWhen,
   type Plan,
   type Remedy,
   realName,
@@ -31,10 +33,16 @@ export function ejectIso(plan: Plan): void {
   untie('iso')(plan);
 }
 
+/** The lock of a hibernated VM is no leftover: it protects the saved RAM. */
 export function unlock(plan: Plan): void {
-  runForGuests(plan, guestsOf(plan), ({ type }, id) => [
-    type === 'vm' ? sh`qm unlock ${id}` : sh`pct unlock ${id}`,
-  ]);
+  const guests = guestsOf(plan).filter(({ lock }) => lock !== 'suspended');
+  for (const node of distinct(guests.map((guest) => guest.node)))
+    run(plan, node, 'pvenode task list --source active');
+  onlyWhen(plan, 'noTask', () =>
+    runForGuests(plan, guests, ({ type }, id) => [
+      type === 'vm' ? sh`qm unlock ${id}` : sh`pct unlock ${id}`,
+    ]),
+  );
   changeGuests(plan, guestsOf(plan), () => ({ lock: undefined }));
 }
 
@@ -44,18 +52,20 @@ export function addBridges(plan: Plan): void {
   }));
 }
 
-/** `stepOf` gives what comes before the job is run again. */
-function rerunJobs(plan: Plan, stepOf: (job: { syntax: string }) => string[]): void {
+type JobStep = (job: { syntax: string }) => string;
+
+/** `prepare` comes before the jobs are run again. */
+function rerunJobs(plan: Plan, prepare?: JobStep, condition?: Condition): void {
   const affected = new Set(plan.findings.map(({ guest, node }) => `${guest} ${node}`));
   const jobsOf = ({ id, replicas }: Guest) => replicas.filter(({ node }) => affected.has(`${id} ${node}`));
-  runForGuests(plan, guestsOf(plan), (guest, id) =>
-    jobsOf(guest).flatMap((replica) => {
-      const job = {
-        syntax: replica.job ? sh`${id}-${Number(replica.job.split('-')[1])}` : sh`${'<JOB-ID>'}`,
-      };
-      return [...stepOf(job), sh`pvesr schedule-now ${job}`];
-    }),
-  );
+  const runForJobs = (step: JobStep) =>
+    runForGuests(plan, guestsOf(plan), (guest, id) =>
+      jobsOf(guest).map(({ job }) =>
+        step({ syntax: job ? sh`${id}-${Number(job.split('-')[1])}` : sh`${'<JOB-ID>'}` }),
+      ),
+    );
+  if (prepare) runForJobs(prepare);
+  onlyWhen(plan, condition, () => runForJobs((job) => sh`pvesr schedule-now ${job}`));
   changeGuests(plan, guestsOf(plan), (guest) => ({
     replicas: guest.replicas.map((each) =>
       jobsOf(guest).includes(each) ? { ...each, state: 'ok', ageS: 0 } : each,
@@ -64,25 +74,29 @@ function rerunJobs(plan: Plan, stepOf: (job: { syntax: string }) => string[]): v
 }
 
 export function enableJobs(plan: Plan): void {
-  rerunJobs(plan, (job) => [sh`pvesr enable ${job}`]);
+  rerunJobs(plan, (job) => sh`pvesr enable ${job}`);
 }
 
 export function retryJobs(plan: Plan): void {
-  rerunJobs(plan, (job) => [sh`tail /var/log/pve/replicate/${job}`]);
+  rerunJobs(plan, (job) => sh`tail /var/log/pve/replicate/${job}`, 'causeRemoved');
 }
 
 export function startScheduler(plan: Plan): void {
   for (const node of distinct(guestsOf(plan).map((guest) => guest.node)))
     run(plan, node, 'systemctl enable --now pvescheduler');
-  rerunJobs(plan, () => []);
+  rerunJobs(plan);
 }
 
 export function addBackupJob(plan: Plan): void {
   const { storages, guests } = plan.fixed.inventory;
   const targets = new Set(guests.flatMap(({ backups = [] }) => backups));
   const known = storages.find(
-    ({ id, kind, type, nodes, isDisabled }) =>
-      kind === 'external' && !nodes && !isDisabled && (type === 'pbs' || targets.has(id)),
+    ({ id, kind, type, nodes, isDisabled, inactiveOn }) =>
+      kind === 'external' &&
+      !nodes &&
+      !isDisabled &&
+      !inactiveOn?.length &&
+      (type === 'pbs' || targets.has(id)),
   );
   const ids = guestsOf(plan).map(({ id }) => id);
   const storage = known ? realName(plan, known.id) : '<BACKUP-STORAGE>';

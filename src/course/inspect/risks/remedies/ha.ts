@@ -1,7 +1,7 @@
 /** Fixes for the HA services, the state of resources, and rules. */
 import type { Guest } from '../../inventory.ts';
-import { distinct } from '../finding.ts';
-import { protect } from './failover.ts';
+import { distinct, lookupOf } from '../finding.ts';
+import { canFailOver, protect } from './failover.ts';
 import {
   change,
   changeGuests,
@@ -10,11 +10,11 @@ import {
   namesOf,
   nodesOf,
   onlineNodes,
+  onlyWhen,
   type Plan,
   realName,
-  resourceId,
   run,
-  runForGuests,
+  runForResources,
   sh,
 } from './plan.ts';
 
@@ -53,29 +53,46 @@ export function clearError(plan: Plan): void {
   const guests = guestsOf(plan);
   for (const node of distinct(guests.map((guest) => guest.node)))
     run(plan, node, 'journalctl -u pve-ha-lrm -n 50 --no-pager');
-  runForGuests(plan, guests, (guest, id) => [sh`ha-manager set ${resourceId(guest, id)} --state disabled`]);
-  // The manager has to see the request before it accepts another state.
-  run(plan, guests[0]?.node, 'sleep 30');
-  runForGuests(plan, guests, (guest, id) => [sh`ha-manager set ${resourceId(guest, id)} --state started`]);
+  onlyWhen(plan, 'mayStop', () =>
+    runForResources(plan, guests, (resource) => [sh`ha-manager set ${resource} --state disabled`]),
+  );
+  onlyWhen(plan, 'disabled', () =>
+    runForResources(plan, guests, (resource) => [sh`ha-manager set ${resource} --state started`]),
+  );
   changeGuests(plan, guests, () => ({ haState: 'started', isStopped: undefined }));
 }
 
+function relaxed(guest: Guest): Guest {
+  return { ...guest, rule: guest.rule && { ...guest.rule, isStrict: undefined } };
+}
+
+/** A strict rule stays if it keeps any of its guests off a node where that guest would not start. */
 export function relaxRules(plan: Plan): void {
-  const { guests, affinities } = plan.fixed.inventory;
+  const lookup = lookupOf(plan.fixed);
+  const { guests, affinities } = lookup.inventory;
   const names = namesOf(plan);
   const apart = affinities?.filter(({ id }) => names.includes(id)) ?? [];
-  for (const { id } of apart)
-    run(plan, undefined, sh`ha-manager rules set resource-affinity ${realName(plan, id)} --disable 1`);
+  const strict = guests.filter(({ rule }) => rule?.isStrict && names.includes(rule.id ?? ''));
+  const kept = new Set(
+    strict.filter((guest) => !canFailOver(lookup, relaxed(guest))).map(({ rule }) => rule?.id),
+  );
+  const confined = strict.filter(({ rule }) => !kept.has(rule?.id));
+  for (const { id, rule } of strict) if (kept.has(rule?.id)) plan.leftOut.add(id);
+  const lines = [
+    ...apart.map(({ id }) => sh`ha-manager rules set resource-affinity ${realName(plan, id)} --disable 1`),
+    ...confined.map(({ rule }) => {
+      const id = realName(plan, rule?.id ?? '');
+      return rule?.isGroup
+        ? sh`ha-manager groupset ${id} --restricted 0`
+        : sh`ha-manager rules set node-affinity ${id} --strict 0`;
+    }),
+  ];
   change(plan, { affinities: affinities?.filter((rule) => !apart.includes(rule)) });
-
-  const confined = guests.filter(({ rule }) => rule?.isStrict && names.includes(rule.id ?? ''));
-  const lines = confined.map(({ rule }) => {
-    const id = realName(plan, rule?.id ?? '');
-    return rule?.isGroup
-      ? sh`ha-manager groupset ${id} --restricted 0`
-      : sh`ha-manager rules set node-affinity ${id} --strict 0`;
-  });
-  run(plan, undefined, ...distinct(lines));
-  changeGuests(plan, confined, ({ rule }) => ({ rule: rule && { ...rule, isStrict: undefined } }));
-  protect(plan, guestsOf(plan));
+  changeGuests(plan, confined, relaxed);
+  const freed = new Set([...confined, ...guestsOf(plan)].map(({ id }) => id));
+  protect(
+    plan,
+    plan.fixed.inventory.guests.filter(({ id }) => freed.has(id) && !plan.leftOut.has(id)),
+    () => run(plan, undefined, ...distinct(lines)),
+  );
 }

@@ -2,10 +2,34 @@
 import type { Assumptions, Cluster, Guest, Inventory, Node } from '../../inventory.ts';
 import { distinct, type Finding } from '../finding.ts';
 
+/** What the admin has to check or wait for before going on. */
+export type Condition =
+  | 'configChecked'
+  | 'linksChecked'
+  | 'votesBack'
+  | 'allOnline'
+  | 'mayStop'
+  | 'causeRemoved'
+  | 'disabled'
+  | 'noTask'
+  | 'replicated'
+  | 'quorumSafe'
+  | 'hasRules'
+  | 'reachable'
+  | 'backedUp'
+  | 'containersStopped'
+  | 'reconnected'
+  | 'diskChecked'
+  | 'osdUp'
+  | 'monitorsUp'
+  | 'cephClean';
+
 export interface Command {
   /** Where to type it. */
   readonly node: string;
   readonly line: string;
+  /** The commands from here on are never copied together with the earlier ones. */
+  readonly conditions?: readonly Condition[];
 }
 
 export interface Plan {
@@ -58,6 +82,14 @@ export function run(plan: Plan, node: string | undefined, ...lines: readonly str
   for (const line of lines) plan.commands.push({ node: node ?? onlineNodes(plan)[0] ?? '', line });
 }
 
+/** Puts a condition before the commands that `write` adds, if it adds any. */
+export function onlyWhen({ commands }: Plan, condition: Condition | undefined, write: () => void): void {
+  const at = commands.length;
+  write();
+  const first = commands[at];
+  if (first && condition) commands[at] = { ...first, conditions: [condition, ...(first.conditions ?? [])] };
+}
+
 /** `linesOf` gets the VMID, or the variable of a loop. The lines run on the guest's node. */
 export function runForGuests(
   plan: Plan,
@@ -78,9 +110,18 @@ export function runForGuests(
   }
 }
 
-/** `vm:100` */
-export function resourceId({ type }: Guest, id: number | Syntax): Syntax {
-  return { syntax: `${type}:${sh`${id}`}` };
+/** For `ha-manager`, which works on any node, even if the guest's own is offline. */
+export function runForResources(
+  plan: Plan,
+  guests: readonly Guest[],
+  linesOf: (resource: Syntax, guest: Guest) => readonly string[],
+): void {
+  const node = onlineNodes(plan)[0] ?? '';
+  runForGuests(
+    plan,
+    guests.map((guest) => ({ ...guest, node })),
+    (guest, id) => linesOf({ syntax: `${guest.type}:${sh`${id}`}` }, guest),
+  );
 }
 
 export function guestsOf({ findings, fixed }: Plan): Guest[] {

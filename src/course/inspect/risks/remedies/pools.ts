@@ -1,16 +1,28 @@
 /** Fixes for ZFS pools. */
 import type { Pool, Vdev } from '../../inventory.ts';
 import { failedDisks, isLoneDisk } from '../pools.ts';
-import { change, type Plan, type Remedy, realName, run, sh } from './plan.ts';
+import { type Condition, change, onlyWhen, type Plan, type Remedy, realName, run, sh } from './plan.ts';
+
+interface Mending {
+  readonly lines: string[];
+  /** The lines that come after a condition. */
+  readonly later?: { readonly condition: Condition; readonly lines: string[] };
+  readonly changed?: Partial<Pool>;
+}
 
 /** `mend` gives a pool's commands, and what they change. */
-function forPools(mend: (pool: Pool, name: string) => { lines: string[]; changed?: Partial<Pool> }): Remedy {
+function forPools(mend: (pool: Pool, name: string) => Mending): Remedy {
   return (plan: Plan) => {
     const pools = plan.fixed.inventory.pools.map((pool) => {
       if (!plan.findings.some(({ node, name }) => node === pool.node && name === pool.name)) return pool;
-      const { lines, changed } = mend(pool, realName(plan, pool.name));
+      const { lines, later, changed } = mend(pool, realName(plan, pool.name));
+      // Other nodes may have a pool and disks with the same names.
+      const node = pool.isNodeAssumed ? `<NODE-OF-${pool.name}>` : pool.node;
       // The disks of an assumed layout have invented names.
-      if (pool.assumed !== 'copy') run(plan, pool.node, ...lines);
+      if (pool.assumed !== 'copy') {
+        run(plan, node, ...lines);
+        if (later) onlyWhen(plan, later.condition, () => run(plan, node, ...later.lines));
+      }
       return { ...pool, ...changed };
     });
     change(plan, { pools });
@@ -59,7 +71,8 @@ export const replaceDisks = forPools((pool, name) => ({
 }));
 
 export const resumePool = forPools((pool, name) => ({
-  lines: [sh`zpool status -v ${name}`, sh`zpool clear ${name}`],
+  lines: [sh`zpool status -v ${name}`],
+  later: { condition: 'reconnected', lines: [sh`zpool clear ${name}`] },
   changed: healed(pool),
 }));
 
@@ -68,10 +81,16 @@ export const awaitResilver = forPools((pool, name) => ({
   changed: failedDisks(pool).length > 0 ? { isResilvering: undefined } : healed(pool),
 }));
 
-export const scrubPool = forPools((_, name) => ({
-  lines: [sh`zpool status -v ${name}`, sh`zpool clear ${name}`, sh`zpool scrub ${name}`],
-  changed: { hasErrors: undefined },
-}));
+/** `zpool clear` would take a faulted disk back into service, and a scrub cannot run beside a resilver. */
+export const scrubPool = forPools((pool, name) => {
+  const lines = [sh`zpool status -v ${name}`];
+  if (pool.isResilvering || failedDisks(pool).length > 0) return { lines };
+  return {
+    lines,
+    later: { condition: 'diskChecked', lines: [sh`zpool clear ${name}`, sh`zpool scrub ${name}`] },
+    changed: { hasErrors: undefined },
+  };
+});
 
 export const showPool = forPools((_, name) => ({ lines: [sh`zpool status -v ${name}`] }));
 
