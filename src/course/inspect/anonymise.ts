@@ -73,6 +73,7 @@ function anonymousPool(names: Names, pool: Pool): Pool {
       disks: vdev.disks.map((disk) => ({
         ...disk,
         name: names.disk(`${pool.node} ${physicalName(disk.name)}`),
+        replaces: disk.replaces && names.disk(`${pool.node} ${physicalName(disk.replaces)}`),
       })),
     })),
   };
@@ -86,6 +87,7 @@ function anonymousStorage(names: Names, storage: Storage): Storage {
     pool: storage.pool && names.pool(storage.pool),
     nodes: storage.nodes?.map(names.node),
     server: storage.server && names.server(storage.server),
+    serverNode: storage.serverNode && names.node(storage.serverNode),
     activeOn: storage.activeOn?.map(names.node),
     inactiveOn: storage.inactiveOn?.map(names.node),
   };
@@ -147,6 +149,7 @@ export function anonymise(inventory: Inventory): Inventory {
     renamed: undefined,
     nodes: inventory.nodes.map((node) => anonymousNode(names, node)),
     qdeviceAddress: undefined,
+    qdeviceNode: inventory.qdeviceNode && names.node(inventory.qdeviceNode),
     master: inventory.master && names.node(inventory.master),
     flaws: inventory.flaws?.map((flaw) => ({
       ...flaw,

@@ -4,6 +4,7 @@
  * that could not be parsed, and prints the exit status instead.
  *
  * It is pasted into an interactive shell: a subshell holds its state, it has no tab, and `!` is always followed by a space.
+ * Lists are split by command substitution, because zsh does not split a variable.
  */
 
 const COROSYNC_KEYS = [
@@ -31,7 +32,7 @@ export const COLLECT_COMMAND = String.raw`( echo '==== Quorate: start ===='
 export LC_ALL=C; here=$(hostname -s); node=$here
 on_node() {
   if [ "$node" = "$here" ]; then timeout 60 bash -c "$1"; else
-    timeout 60 ssh -e none -o BatchMode=yes -o ConnectTimeout=10 -o CheckHostIP=no -o "HostKeyAlias=$node" \
+    timeout 60 ssh -e none -o BatchMode=yes -o ConnectTimeout=10 -o StrictHostKeyChecking=yes -o CheckHostIP=no -o "HostKeyAlias=$node" \
       -o "UserKnownHostsFile=$keys" -o GlobalKnownHostsFile=none "root@$ip" "export LC_ALL=C; $1"
   fi 2>/dev/null </dev/null
 }
@@ -47,7 +48,7 @@ for file in storage.cfg replication.cfg jobs.cfg ha/resources.cfg ha/groups.cfg 
   show_file "$file" | keep_only '^[a-z][a-z0-9_-]*: *\S+|^\s+(${SECTION_KEYS})(\s.*|$)' |
     grep -vE '^[a-z0-9_-]*(key|secret|token|pass)[a-z0-9_-]*:' | mask_logins
 done
-show_file vzdump.cron | keep_only '^[^#]* vzdump .*' | sed -E "s/ --(mailto|notes-template) ('[^']*'|\S+)//g"
+show_file vzdump.cron | keep_only '^[^#]* vzdump .*' | sed -E "s/ --(mailto|notes-template) ('[^']*'|\S+)//g; s/ root .* vzdump / root vzdump /; s/ *[;&|<>].*//"
 show_file datacenter.cfg | keep_only '^(crs|ha): .*'
 guests='/etc/pve/nodes/*/{qemu-server,lxc}/*.conf'
 show_as "grep -H . $guests" "cd /etc/pve/nodes && for f in $guests; do [ ! -s \$f ] || grep -H . \$f || exit; done" |
@@ -62,7 +63,7 @@ for name in $(sed -nE 's/^\s*(ring._addr:|host:|server|portal)\s+([A-Za-z][A-Za-
 done
 nodes=$(sed -nE 's/^ *"([A-Za-z0-9.-]+)": \{ *"id".*/\1/p' /etc/pve/.members)
 [ -n "$nodes" ] || nodes=$here
-for node in $nodes; do
+for node in $(echo "$nodes"); do
   ip=$(sed -nE "s/^ *\"$node\": .*\"ip\": \"([0-9a-f.:]+)\".*/\1/p" /etc/pve/.members); [ -n "$ip" ] || ip=$node
   keys="/etc/pve/nodes/$node/ssh_known_hosts"; [ -f "$keys" ] || keys=/etc/pve/priv/known_hosts
   on_node true || { echo "==== Quorate: $node is unreachable ===="; continue; }
@@ -70,6 +71,6 @@ for node in $nodes; do
   for words in 'zpool status' 'zpool list -v'; do show_as "$words" "$words 2>&1"; done
   show_as 'cat /etc/network/interfaces' 'cd /etc/network && cat interfaces &&
     for f in $(sed -nE "s#^\s*source\s+##p; s#^\s*source-directory\s+(\S+)#\1/*#p" interfaces); do echo; [ ! -f $f ] || cat $f || exit; done' |
-    keep_only '^\s*((${INTERFACE_KEYS})\s[^#]*|(pre-|post-)?up\s+(\S*/)?(ip (-[46] )?r[a-z]*|route|iptables -t nat) [^#;&|]*)'
+    keep_only '^\s*((${INTERFACE_KEYS})\s[^#]*|(pre-|post-)?up\s+(\S*/)?(ip (-[46] )?(r[a-z]*|a|addr|address|link)|route|brctl|ifenslave|iptables -t nat) [^#;&|]*)'
 done
 echo '==== Quorate: end ====' )`;

@@ -43,6 +43,8 @@ const node = z.object({
   addresses: list(address, 8),
   isAssumed: flag,
   isOffline: flag,
+  /** It gets no vote from the QDevice, although another node does. */
+  lacksQdevice: flag,
   /** What the text shows completely for this node. */
   read: z.optional(list(z.enum(NODE_TOPICS), NODE_TOPICS.length)),
   /** Major version of Proxmox VE. */
@@ -59,8 +61,12 @@ const node = z.object({
   bridges: z.optional(list(name, 256)),
 });
 
+const diskName = z.string().check(z.regex(/^[a-z\d][\w.:-]{0,119}$/i));
+
 const disk = z.object({
-  name: z.string().check(z.regex(/^[a-z\d][\w.:-]{0,119}$/i)),
+  name: diskName,
+  /** The failed disk that this hot spare has taken over from. */
+  replaces: z.optional(diskName),
   sizeBytes: z.optional(integer(1, 1e15)),
   isFailed: flag,
 });
@@ -100,6 +106,8 @@ const storage = z.object({
   nodes: z.optional(list(name, LIMITS.nodes)),
   /** Server or portal of an external storage. Storages with the same one fail together. */
   server: z.optional(address),
+  /** The node that is this server. */
+  serverNode: z.optional(name),
   isDisabled: flag,
   /** The nodes on which `pvesm status` shows it as inactive. */
   inactiveOn: z.optional(list(name, LIMITS.nodes)),
@@ -239,6 +247,8 @@ export const inventorySchema = z.object({
   links: z.optional(integer(1, 8)),
   hasQdevice: flag,
   qdeviceAddress: z.optional(address),
+  /** The node that has the QDevice's address. */
+  qdeviceNode: z.optional(name),
   isLms: flag,
   isQdeviceSilent: flag,
   tokenMs: z.optional(integer(200, 120_000)),
@@ -310,6 +320,11 @@ export type Assumptions = z.infer<typeof assumptionsSchema>;
 export interface Cluster {
   readonly inventory: Inventory;
   readonly assumptions: Assumptions;
+}
+
+/** External storage on several servers has a redundancy that the text does not show. */
+export function hasOneServer({ kind, type }: Storage): boolean {
+  return kind === 'external' && !['rbd', 'cephfs', 'glusterfs'].includes(type);
 }
 
 function subnetOf(address: string | undefined): string | undefined {

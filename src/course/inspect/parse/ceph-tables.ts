@@ -1,7 +1,10 @@
 /** Ceph's lists of OSDs and pools, and `ceph.conf`. */
 import { addOsd, cephOf, type PastedCeph } from './ceph-facts.ts';
-import { addFlaw, type Context, type Reader } from './context.ts';
+import { addFlaw, type Context, type Reader, wholeNumber } from './context.ts';
 import type { Line } from './lines.ts';
+
+const DEFAULT_SIZE = 3;
+const DEFAULT_MIN_SIZE = 2;
 
 function addUnclear(context: Context, { number, text }: Line): void {
   addFlaw(context, { kind: 'unclear', topic: 'ceph', line: number, text });
@@ -65,6 +68,24 @@ export const readPoolDetail: Reader = (context, line, at) => {
   let count = 1;
   while (/^(?:removed_snaps\w*|snap \d+) /.test(context.lines[at + count]?.text ?? '')) count++;
   return { format: 'ceph osd pool ls detail', count };
+};
+
+/** `ceph osd pool get POOL all`, or one setting at a time. Only the command names the pool. */
+export const readPoolSetting: Reader = (context, { text, number }) => {
+  const name = /^(?:sudo )?ceph osd pool get (\S+) /.exec(context.command)?.[1];
+  if (name === undefined) return undefined;
+  const [, key, value = ''] = /^([a-z_-]+): (\S+)$/.exec(text) ?? [];
+  if (key === undefined) return undefined;
+  const { pools } = cephOf(context, number);
+  const known = pools.get(name);
+  const count = wholeNumber(value);
+  if (key === 'size' && count !== undefined)
+    pools.set(name, { ...known, size: count, minSize: known?.minSize ?? Math.min(count, DEFAULT_MIN_SIZE) });
+  else if (key === 'min_size' && count !== undefined)
+    pools.set(name, { ...known, size: known?.size ?? Math.max(count, DEFAULT_SIZE), minSize: count });
+  else if (key === 'crush_rule' && known) known.rule = value;
+  else if (key === 'erasure_code_profile' && known) known.isErasure = true;
+  return { format: 'ceph osd pool get', count: 1 };
 };
 
 const BORDER = /^[┌├╞└+][─═┬┼╪┴┐┤╡┘+=-]+$/;

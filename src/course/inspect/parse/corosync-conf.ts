@@ -39,10 +39,12 @@ interface Section {
   hasDevice?: boolean;
 }
 
-function closeNode(context: Context, { values, line }: Section): void {
+function closeNode(context: Context, { path, values, line }: Section): void {
   const addresses = [...'01234567'].flatMap((link) => values.get(`ring${link}_addr`) ?? []);
   const [name, id] = [values.get('name'), wholeNumber(values.get('nodeid'))];
-  if (name === undefined && id === undefined && addresses.length === 0) return;
+  // Other programs have sections called `node` too.
+  const isNamed = name !== undefined && (path === 'nodelist.node' || values.has('quorum_votes'));
+  if (!isNamed && id === undefined && addresses.length === 0) return;
   const votes = wholeNumber(values.get('quorum_votes'));
   addNode(context, { line, name, id, votes, addresses: addresses.length > 0 ? addresses : undefined });
   const { settings } = context.paste;

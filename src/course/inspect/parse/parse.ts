@@ -3,7 +3,14 @@
 import { readBackupCron } from './backup-jobs.ts';
 import { readCephJson } from './ceph-json.ts';
 import { readCephHealth, readCephStatus } from './ceph-status.ts';
-import { readCephConf, readOsdStatus, readOsdTree, readPoolDetail, readPoolTable } from './ceph-tables.ts';
+import {
+  readCephConf,
+  readOsdStatus,
+  readOsdTree,
+  readPoolDetail,
+  readPoolSetting,
+  readPoolTable,
+} from './ceph-tables.ts';
 import { type Context, isAddress, type Reader } from './context.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { readGuestConfig } from './guest-config.ts';
@@ -16,6 +23,7 @@ import { noteClock } from './local-time.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
 import { pairNodes } from './pair-nodes.ts';
 import { type Format, LIMITS, LimitError, type Paste, type Refusal } from './paste.ts';
+import { settleQdevice } from './qdevice-state.ts';
 import { readQuorumStatus } from './quorum-status.ts';
 import { readSectionConfig } from './section-config.ts';
 import {
@@ -46,6 +54,7 @@ const READERS: readonly Reader[] = [
   readOsdStatus,
   readPoolDetail,
   readPoolTable,
+  readPoolSetting,
   readNodeStatus,
   readGuestConfig,
   readCorosyncConf,
@@ -125,7 +134,7 @@ function hasFacts({ nodes, pools, storages, guests, jobs, settings, ceph }: Past
   const { expectedVotes, totalVotes, quorate, qdevice } = settings;
   const entries =
     nodes.length + pools.size + storages.size + guests.size + jobs.size + (ceph?.osds.size ?? 0);
-  return entries > 0 || (expectedVotes ?? totalVotes ?? quorate ?? qdevice) !== undefined;
+  return entries > 0 || (expectedVotes ?? totalVotes ?? quorate ?? qdevice ?? ceph?.counts) !== undefined;
 }
 
 function parseLines(lines: readonly Line[]): ParseResult {
@@ -162,6 +171,7 @@ function parseLines(lines: readonly Line[]): ParseResult {
     throw error;
   }
   pairNodes(paste);
+  settleQdevice(paste);
   if (paste.nodes.length > LIMITS.nodes) return { ok: false, refusal: 'nodes' };
   if (hasFacts(paste)) return { ok: true, paste };
   if (context.hasBrokenJson) return { ok: false, refusal: 'json' };

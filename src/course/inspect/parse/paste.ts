@@ -41,6 +41,7 @@ export type Format =
   | 'ceph.conf'
   | 'ceph health'
   | 'ceph osd status'
+  | 'ceph osd pool get'
   | 'ceph osd crush rule dump'
   | 'pveceph pool ls'
   | 'pveversion'
@@ -70,6 +71,10 @@ export interface PastedNode {
   promptHost?: string;
   /** Listed by `pvecm status`, so it is online. */
   isMember?: boolean;
+  /** The member list is this node's view. */
+  isLocal?: boolean;
+  /** From the member list's column `Qdevice`. */
+  hasQdeviceVote?: boolean;
   /** `ha-manager status` shows an old timestamp for it, or `pvecm nodes` of Proxmox VE 3 an `X`. */
   isDead?: boolean;
 }
@@ -84,6 +89,8 @@ export interface PastedHost {
 export interface PastedDisk {
   name: string;
   isFailed: boolean;
+  /** The failed disk that this spare stands in for. */
+  replaces?: string;
   sizeBytes?: number;
 }
 
@@ -218,6 +225,8 @@ export interface PastedSettings {
   totalVotes?: number;
   quorate?: boolean;
   qdevice?: boolean;
+  /** `pvecm status` has no flag `Qdevice`: there is none, or its daemon does not run on that node. */
+  lacksQdeviceFlag?: boolean;
   qdeviceHost?: string;
   isLms?: boolean;
   isQdeviceSilent?: boolean;

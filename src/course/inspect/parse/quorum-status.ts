@@ -50,6 +50,8 @@ function readMember(context: Context, { text, number }: Line): boolean {
     ...identity,
     promptHost,
     isMember: true,
+    isLocal: local !== undefined,
+    hasQdeviceVote: qdeviceState === undefined ? undefined : qdeviceState.includes(',V,'),
   });
   return true;
 }
@@ -76,9 +78,13 @@ function readFlags(context: Context, { text, number }: Line): void {
     (flags.includes('WaitForAll') && !flags.includes('2Node'))
   )
     addFlaw(context, { kind: 'unclear', topic: 'quorum', line: number, text });
-  context.paste.settings.quorate ??= flags.includes('Quorate');
+  const { settings } = context.paste;
+  settings.quorate ??= flags.includes('Quorate');
+  // The flag is also absent while the daemon is stopped, so its absence contradicts only an earlier status.
+  const hadFlag = settings.lacksQdeviceFlag === false;
+  settings.lacksQdeviceFlag = !flags.includes('Qdevice');
   addSettings(context, number, {
-    qdevice: flags.includes('Qdevice'),
+    qdevice: flags.includes('Qdevice') || (hadFlag ? false : undefined),
     twoNode: flags.includes('2Node') || undefined,
     autoTieBreaker: flags.includes('AutoTieBreaker') || undefined,
   });

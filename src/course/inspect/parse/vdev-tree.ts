@@ -58,7 +58,10 @@ function diskOf(row: Row, children: readonly Row[]): PastedDisk {
   const lacksData = ({ name, state = '', isResilvering }: Row) =>
     REPLACEMENT.test(name) || FAILED.test(state) || isResilvering;
   const isFailed = FAILED.test(row.state ?? '') || (children.length > 0 && children.every(lacksData));
-  return { name: shown.name, isFailed, sizeBytes: shown.sizeBytes };
+  const [original] = row.name.startsWith('spare') && !isFailed ? children : [];
+  const replaces =
+    original && original !== shown && !REPLACEMENT.test(original.name) ? original.name : undefined;
+  return { name: shown.name, isFailed, replaces, sizeBytes: shown.sizeBytes };
 }
 
 interface OpenGroup {

@@ -2,7 +2,7 @@
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Cluster } from '../inventory.ts';
 import { type Cable, cablesOf } from '../twin/cabling.ts';
-import { networkFaults } from '../twin/faults.ts';
+import { networkFaults, nodeFaults } from '../twin/faults.ts';
 import { type Aftermath, type LeanCopy, leanCopy, play } from '../twin/lean.ts';
 import { networksOf } from '../twin/networks.ts';
 import { cablesDown } from './failures.ts';
@@ -19,7 +19,13 @@ function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: Lean
   const kinds = new Map(
     online.map((node) => [
       node.name,
-      [node.votes, armed.includes(node.name), node.name === master, node.id === lowestId].join(),
+      [
+        node.votes,
+        armed.includes(node.name),
+        node.name === master,
+        node.id === lowestId,
+        node.lacksQdevice,
+      ].join(),
     ]),
   );
   return online.find((node) => kinds.get(node.name) === kinds.get(name))?.name ?? name;
@@ -72,9 +78,7 @@ export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Gene
     const { kind, node = '' } = failure;
     const down = cablesDown(cables, failure);
     const faults: Fault[] =
-      kind === 'node' || kind === 'qdevice'
-        ? [{ kind: 'power-off', host: node }]
-        : networkFaults(voting, down);
+      kind === 'node' || kind === 'qdevice' ? nodeFaults(cluster, node) : networkFaults(voting, down);
     const aftermath = aftermathOf(faults, node);
     const { quorum, withoutQuorum } = quorumImpact(cluster, present, aftermath);
     const fenced = online.filter((name) => aftermath.fenced.includes(name));

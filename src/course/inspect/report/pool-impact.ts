@@ -21,9 +21,9 @@ function stateAfter({ vdevs, state, assumed, isResilvering }: Pool, disk: string
     .filter(({ lost }) => lost > 0);
   if (members.some(({ margin }) => margin < 0)) return 'SUSPENDED';
   // Redundancy is missing already, but the text does not show in which vdev.
-  const hasHiddenLoss =
-    (state === 'DEGRADED' || isResilvering) &&
-    !vdevs.some(({ disks }) => disks.some(({ isFailed }) => isFailed));
+  const all = vdevs.flatMap(({ disks }) => disks);
+  const isUnexplained = state === 'DEGRADED' && !all.some(({ replaces }) => replaces !== undefined);
+  const hasHiddenLoss = (isUnexplained || isResilvering) && !all.some(({ isFailed }) => isFailed);
   if (hasHiddenLoss && members.some(({ margin }) => margin === 0)) return 'UNKNOWN';
   return members.length > 0 ? 'DEGRADED' : (state ?? 'ONLINE');
 }

@@ -24,7 +24,8 @@ function hasUnplacedVotes(inventory: Inventory): boolean {
   const { nodes, missingVotes = 0, isQdeviceSilent, isLms } = inventory;
   const offline = nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);
   const qdeviceVotes = isLms ? nodes.length - 1 : 1;
-  return missingVotes > votesOf(inventory, offline) + (isQdeviceSilent ? qdeviceVotes : 0);
+  const isUnheard = isQdeviceSilent || nodes.some(({ lacksQdevice }) => lacksQdevice);
+  return missingVotes > votesOf(inventory, offline) + (isUnheard ? qdeviceVotes : 0);
 }
 
 function hasQuorum({ partitions }: Aftermath): boolean {

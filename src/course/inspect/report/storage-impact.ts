@@ -1,5 +1,5 @@
 /** What a failure does to Ceph, external storage and local storage other than ZFS. */
-import type { Cluster, Inventory, Storage } from '../inventory.ts';
+import { type Cluster, hasOneServer, type Inventory, type Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import type { Cable } from '../twin/cabling.ts';
 import { failedOsd } from '../twin/ceph-layout.ts';
@@ -8,8 +8,6 @@ import type { Failure, StorageImpact } from './types.ts';
 
 /** Block storage that may have a second path, which the text does not show. */
 const MULTIPATH_TYPES = ['iscsi', 'iscsidirect', 'lvm', 'zfs'];
-/** External storage on several servers, whose redundancy the text does not show. */
-const CLUSTERED_TYPES = ['rbd', 'cephfs', 'glusterfs'];
 
 /** The nodes that lose their cable to the storage, and those that may. */
 function cutOffFrom({ id, type, nodes }: Storage, down: readonly Cable[]) {
@@ -35,12 +33,37 @@ function networkStorages({ nodes, guests, storages }: Inventory): Storage[] {
   );
 }
 
+function clientsOf(inventory: Inventory, { nodes, serverNode }: Storage): string[] {
+  return inventory.nodes
+    .filter(({ name, isOffline }) => !isOffline && name !== serverNode && (nodes?.includes(name) ?? true))
+    .map(({ name }) => name);
+}
+
+/** Storages that a node serves stop with it. Nothing shows how soon a node that is only reset serves them again. */
+function servedImpacts(
+  inventory: Inventory,
+  { kind, node }: Failure,
+  fenced: readonly string[],
+): StorageImpact[] {
+  return inventory.storages.flatMap((storage): StorageImpact[] => {
+    const { id, serverNode } = storage;
+    const hasFailed = kind === 'node' && node === serverNode;
+    if (serverNode === undefined || !(hasFailed || fenced.includes(serverNode))) return [];
+    if (!networkStorages(inventory).includes(storage)) return [];
+    return [{ id, nodes: clientsOf(inventory, storage), state: hasFailed ? 'stalled' : 'unknown' }];
+  });
+}
+
 function cableImpacts(inventory: Inventory, down: readonly Cable[]): StorageImpact[] {
   return (down.length > 0 ? networkStorages(inventory) : []).flatMap((storage): StorageImpact[] => {
     const { certain, possible } = cutOffFrom(storage, down);
+    // A node that serves the storage still reaches it, but the others do not.
+    const { id, serverNode = '' } = storage;
+    const withClients = (nodes: string[]) =>
+      nodes.includes(serverNode) ? clientsOf(inventory, storage) : nodes;
     return [
-      { id: storage.id, nodes: certain, state: 'stalled' },
-      { id: storage.id, nodes: possible, state: 'unknown' },
+      { id, nodes: withClients(certain), state: 'stalled' },
+      { id, nodes: withClients(possible), state: 'unknown' },
     ];
   });
 }
@@ -84,8 +107,7 @@ function failedStorages({ inventory }: Cluster, { kind, node, storages = [] }: F
   if (kind !== 'storage') return [];
   if (node !== undefined) return storages.map((id) => ({ id, nodes: [node], state: 'unknown' }));
   const nodes = inventory.nodes.filter(({ isOffline }) => !isOffline).map(({ name }) => name);
-  const isCluster = (id: string) =>
-    inventory.storages.some((each) => each.id === id && CLUSTERED_TYPES.includes(each.type));
+  const isCluster = (id: string) => inventory.storages.some((each) => each.id === id && !hasOneServer(each));
   return storages.map((id) => ({ id, nodes, state: isCluster(id) ? 'unknown' : 'stalled' }));
 }
 
@@ -98,6 +120,7 @@ export function storageImpact(
 ): StorageImpact[] {
   const impacts = [
     ...failedStorages(cluster, failure),
+    ...servedImpacts(cluster.inventory, failure, fenced),
     ...cableImpacts(cluster.inventory, down),
     ...cephImpacts(cluster, failure, down, fenced),
   ].filter(({ nodes }) => nodes.length > 0);

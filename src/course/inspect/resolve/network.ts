@@ -28,6 +28,26 @@ function ownerOf(paste: Paste, { list, find }: Nodes, network: PastedNetwork): N
   return list.find(({ name }) => name === find(network.host));
 }
 
+/** Returns the function that finds the node with an address or a host name. */
+export function nodeFinder(paste: Paste, nodes: Nodes): (host: string | undefined) => string | undefined {
+  const known = [
+    ...nodes.list.flatMap(({ name, addresses }) =>
+      [name, ...addresses].map((text) => ({ name, address: addressOf(paste, text) })),
+    ),
+    ...(paste.networks ?? []).flatMap((network) => {
+      const name = ownerOf(paste, nodes, network)?.name;
+      return routingOf(network).addresses.map(({ subnet }) => ({ name, address: subnet }));
+    }),
+  ];
+  return (host = '') => {
+    const wanted = addressOf(paste, host);
+    if (!wanted) return nodes.find(host);
+    const owners = known.filter(({ address }) => address && isSameAddress(address, wanted));
+    const [owner, other] = new Set(owners.flatMap(({ name }) => name ?? []));
+    return other === undefined ? owner : undefined;
+  };
+}
+
 /** A bridge that guests use and that may be defined in a sourced file which the text does not show. */
 function hiddenBridge(paste: Paste, { guests }: NetworkFacts, node: Node, network: PastedNetwork) {
   const inMainFiles = new Set(

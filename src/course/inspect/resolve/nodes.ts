@@ -14,7 +14,7 @@ export interface Nodes {
 const shortName = (name: string) => name.split('.')[0] ?? name;
 
 /** Names in guest, job and storage lines, which must be nodes, and in prompts, which may be. */
-function mentions({ guests, jobs, storages, pools, settings, topics, ceph }: Paste) {
+function mentions({ nodes, guests, jobs, storages, pools, settings, topics, ceph }: Paste) {
   const all = (line: number, ...names: (string | undefined)[]) =>
     names.flatMap((name) => (name === undefined ? [] : [{ name: shortName(name), line }]));
   return [
@@ -24,6 +24,9 @@ function mentions({ guests, jobs, storages, pools, settings, topics, ceph }: Pas
     ...[...storages.values()].flatMap(({ line, nodes = [] }) => all(line, ...nodes)),
     ...all(1, settings.master),
     ...all(ceph?.line ?? 1, ...cephHosts(ceph)),
+    ...(nodes.length === 0
+      ? all(ceph?.line ?? 1, ...(ceph?.osds.size ? [] : (ceph?.monitors.keys() ?? [])))
+      : []),
     ...topics.flatMap(({ topic, host }) => (topic === 'guests' && host !== '*' ? all(1, host) : [])),
   ];
 }
@@ -39,6 +42,22 @@ export function hasQdevice({ nodes, settings }: Paste): boolean | undefined {
   if (qdeviceVotes !== undefined) return qdeviceVotes > 0;
   const members = nodes.filter(({ isMember }) => isMember);
   return members.length < 2 || votesOf(members) !== expectedVotes;
+}
+
+/** The QDevice's own row shows only the local node's view. Another node's vote counts if that view explains the row. */
+function isQdeviceVoting({ nodes, settings }: Paste): boolean {
+  const lacksLocally = nodes.some(({ isLocal, hasQdeviceVote }) => isLocal && hasQdeviceVote === false);
+  return nodes.some(({ hasQdeviceVote }) => hasQdeviceVote) && (!settings.isQdeviceSilent || lacksLocally);
+}
+
+/** The nodes that `corosync.conf` lists, but that `pvecm expected` has taken out of the count. */
+function uncountedNodes({ settings }: Paste, nodes: readonly PastedNode[]): PastedNode[] {
+  const { links, expectedVotes, totalVotes } = settings;
+  const members = nodes.filter(({ isMember }) => isMember);
+  const isLowered = links !== undefined && expectedVotes === totalVotes && votesOf(members) === totalVotes;
+  return isLowered && members.length > 0
+    ? nodes.filter(({ isMember, votes }) => !isMember && votes !== 0)
+    : [];
 }
 
 /** The votes that the nodes should have together. */
@@ -92,7 +111,13 @@ function completeNodes(paste: Paste): PastedNode[] {
     const values = { expected: paste.settings.expectedVotes ?? 0, sum: votesOf(nodes) };
     const line = paste.settings.expectedVotesLine ?? 1;
     addNote(paste, { code: 'voteSum', line, values });
-    paste.flaws.push({ kind: 'unclear', topic: 'quorum', line, text: `Expected votes: ${values.expected}` });
+    if (uncountedNodes(paste, nodes).length === 0)
+      paste.flaws.push({
+        kind: 'unclear',
+        topic: 'quorum',
+        line,
+        text: `Expected votes: ${values.expected}`,
+      });
   }
   while (nodes.length === 0 || (!isExact && votesOf(nodes) < (expected ?? 0))) {
     if (nodes.push({ name: undefined, line: 0 }) > LIMITS.nodes) throw new LimitError('nodes');
@@ -110,7 +135,7 @@ function offlineNodes(paste: Paste, nodes: readonly PastedNode[]): Set<PastedNod
     expectedVotes === undefined || totalVotes === undefined
       ? votesOf(dead)
       : expectedVotes - totalVotes - qdeviceVotes;
-  const offline = new Set<PastedNode>();
+  const offline = new Set(uncountedNodes(paste, nodes));
   for (const node of new Set([...dead, ...absent])) {
     const votes = node.votes ?? 1;
     if (missing <= 0 || votes > missing || offline.size === nodes.length - 1) continue;
@@ -134,6 +159,7 @@ function hostFacts({ version, memoryBytes, usedMemoryBytes }: PastedHost = {}) {
 export function resolveNodes(paste: Paste): Nodes {
   const pasted = completeNodes(paste);
   const offline = offlineNodes(paste, pasted);
+  const isVoting = isQdeviceVoting(paste);
   const rename = renamer('host', paste);
   const names = new Map<string, string>();
   const [takenNames, takenIds] = [new Set<string>(), new Set(pasted.map(({ id }) => id))];
@@ -152,6 +178,7 @@ export function resolveNodes(paste: Paste): Nodes {
       addresses,
       isAssumed: node.line === 0 || undefined,
       isOffline: offline.has(node) || undefined,
+      lacksQdevice: (isVoting && node.hasQdeviceVote === false) || undefined,
       ...hostFacts(named ?? (pasted.length === 1 ? paste.hosts.get('') : undefined)),
     };
   });

@@ -31,14 +31,14 @@ function withoutUsedSpares(vdevs: readonly PastedVdev[]): PastedVdev[] {
 
 /** Masked serial numbers make different disks look alike. Only a spare can really be listed twice. */
 function toVdev({ disks, ...vdev }: PastedVdev, taken: Set<string>): Vdev {
-  const nameOf = (path: string) => {
-    const name = safeName('disk', path.split('/').at(-1) ?? '');
-    return vdev.class === 'spare' ? name : uniqueName(name, taken);
-  };
+  const baseName = (path: string) => safeName('disk', path.split('/').at(-1) ?? '');
+  const nameOf = (path: string) =>
+    vdev.class === 'spare' ? baseName(path) : uniqueName(baseName(path), taken);
   return {
     ...vdev,
-    disks: disks.map(({ name, sizeBytes, isFailed }) => ({
+    disks: disks.map(({ name, sizeBytes, isFailed, replaces }) => ({
       name: nameOf(name),
+      replaces: replaces === undefined || isFailed ? undefined : baseName(replaces),
       sizeBytes: sizeBytes ? clamp(sizeBytes, 1, 1e15) : undefined,
       isFailed: isFailed || undefined,
     })),

@@ -1,5 +1,5 @@
 /** From pasted text to an inventory. */
-import type { Inventory } from '../inventory.ts';
+import { hasOneServer, type Inventory } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
 import { resolveCeph } from './ceph.ts';
@@ -8,7 +8,7 @@ import { ambiguousLines, withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { resolveHa } from './ha.ts';
 import { clamp, renamedIn, renamer, safeName } from './names.ts';
-import { addNetworks, hasBonds } from './network.ts';
+import { addNetworks, hasBonds, nodeFinder } from './network.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
 import { resolvePools, withNeededPools } from './pools.ts';
 import { storageResolver } from './storages.ts';
@@ -31,10 +31,14 @@ function inventoryOf(paste: Paste): Inventory {
   const pools = resolvePools(paste, nodes, renamePool);
   const resolver = storageResolver(paste, nodes, pools, renamePool);
   const guests = resolveGuests(paste, nodes, resolver);
-  const storages = resolver.list();
+  const nodeAt = nodeFinder(paste, nodes);
+  const storages = resolver
+    .list()
+    .map((storage) => (hasOneServer(storage) ? { ...storage, serverNode: nodeAt(storage.server) } : storage));
   const ha = resolveHa(paste, nodes, guests);
   const qdevice = hasQdevice(paste);
-  const isQdeviceSilent = qdevice ? settings.isQdeviceSilent : undefined;
+  const votesForSome = nodes.list.some(({ lacksQdevice }) => lacksQdevice);
+  const isQdeviceSilent = qdevice && !votesForSome ? settings.isQdeviceSilent : undefined;
   const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);
   const inventory: Inventory = {
     date: settings.date,
@@ -44,6 +48,7 @@ function inventoryOf(paste: Paste): Inventory {
     links: settings.links,
     hasQdevice: qdevice,
     qdeviceAddress: /^[\w.:%-]{1,100}$/.test(qdeviceHost) ? qdeviceHost : undefined,
+    qdeviceNode: qdevice ? nodeAt(settings.qdeviceHost) : undefined,
     // Only `lms` gives a QDevice more than one vote.
     isLms: (settings.qdeviceVotes ?? 0) > 1 || settings.isLms,
     isQdeviceSilent,

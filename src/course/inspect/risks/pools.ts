@@ -19,11 +19,17 @@ export function failedDisks({ vdevs }: Pool): string[] {
   return vdevs.flatMap(({ disks }) => disks.filter(({ isFailed }) => isFailed).map(({ name }) => name));
 }
 
+/** The failed disks that hot spares have taken over from. */
+export function replacedDisks({ vdevs }: Pool): string[] {
+  return vdevs.flatMap(({ disks }) => disks.flatMap(({ replaces }) => replaces ?? []));
+}
+
 function healthCode(pool: Pool): RiskCode | undefined {
   const hasFailedDisk = failedDisks(pool).length > 0;
   if (hasFailedDisk && pool.state !== undefined && pool.state !== 'DEGRADED') return 'poolDown';
   if (pool.isResilvering) return 'resilvering';
   if (hasFailedDisk) return 'failedDisk';
+  if (pool.state === 'DEGRADED' && replacedDisks(pool).length > 0) return 'spareInUse';
   return pool.state && 'unhealthyPool';
 }
 

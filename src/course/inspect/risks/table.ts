@@ -134,7 +134,10 @@ function onSeveralNodes(code: RiskCode): (each: Case) => Finding[] {
 const DOWN_CAUSES: Record<DownReason, (each: Case) => Finding[]> = {
   notHa: onSeveralNodes('notHa'),
   noNode: (each) =>
-    each.row.impact.quorum === 'lost' ? quorumCauses(each.lookup, each.row) : onSeveralNodes('noNode')(each),
+    each.row.impact.quorum === 'lost' ||
+    (each.row.failure.kind === 'node' && each.row.impact.fenced.length > 0)
+      ? quorumCauses(each.lookup, each.row)
+      : onSeveralNodes('noNode')(each),
   noQuorum: ({ lookup, row }) => quorumCauses(lookup, row),
   noDisk: ({ lookup, guest, outcome }) => diskCauses(lookup, guest, outcome.node),
   noStorage: ({ guest, outcome }) => [

@@ -13,8 +13,17 @@ function absentVotes({ inventory }: Cluster): Finding[] {
   const absent = nodes
     .filter(({ isOffline }) => isOffline)
     .map(({ name }): Finding => ({ code, node: name }));
-  if (isQdeviceSilent) absent.push({ code, name: 'QDevice' });
+  if (isQdeviceSilent || nodes.some(({ lacksQdevice }) => lacksQdevice))
+    absent.push({ code, name: 'QDevice' });
   return absent.length === 0 && (lacksQuorum || missingVotes) ? [{ code }] : absent;
+}
+
+function bondFindings({ inventory, assumptions }: Cluster): Finding[] {
+  return inventory.nodes.flatMap(({ name: node, uplinks = [] }) =>
+    uplinks
+      .filter(({ ports, links }) => ports.length > 1 && links.length >= assumptions.links)
+      .map(({ name }): Finding => ({ code: 'sharedBond', node, name })),
+  );
 }
 
 export function voteFindings(cluster: Cluster): Finding[] {
@@ -29,7 +38,7 @@ export function voteFindings(cluster: Cluster): Finding[] {
   } else if (inventory.hasQdevice !== undefined && !inventory.autoTieBreaker && votes % 2 === 0) {
     findings.push({ code: votes === 2 ? 'twoVotes' : 'evenVotes', isAssumed: inventory.hasQdevice });
   }
-  return findings;
+  return [...findings, ...bondFindings(cluster)];
 }
 
 /** Why the failure separates nodes, if it takes all their corosync links. */
@@ -54,8 +63,13 @@ export function quorumCauses(cluster: Cluster, row: Row): Finding[] {
   const { inventory, assumptions } = cluster;
   const links = linkCauses(cluster, row);
   if (links.length > 0) return links;
+  const { kind, node } = row.failure;
+  if (kind === 'node' && row.impact.quorum === 'holds' && row.impact.fenced.length > 0)
+    return [{ code: 'longToken' }];
   const absent = absentVotes(cluster);
   if (absent.length > 0) return absent;
+  if (assumptions.hasQdevice && node !== undefined && node === inventory.qdeviceNode)
+    return [{ code: 'qdeviceOnNode', node }];
   if (inventory.nodes.length === 1) return [{ code: 'singleNode', node: inventory.nodes[0]?.name }];
   if (row.impact.quorum !== 'lost') return [{ code: 'outage', node: row.failure.node }];
   if (nodeVotes(cluster) === 2 && !assumptions.hasQdevice)

@@ -26,6 +26,7 @@ function networkSentences(text: ClusterTexts, { inventory, assumptions }: Cluste
     !isRead(inventory, 'quorum') && text('assumed.allOnline'),
     links !== inventory.links && text('assumed.links', { count: links }),
     hasQdevice !== inventory.hasQdevice && text(hasQdevice ? 'assumed.qdevice' : 'assumed.noQdevice'),
+    (hasQdevice || inventory.storages.some(({ kind }) => kind === 'external')) && text('assumed.outside'),
     isGuessed && (clientLink < 0 ? text('assumed.ownLan') : text('assumed.sharedLan', { link: clientLink })),
     isGuessed &&
       inventory.storages.some(({ kind }) => kind === 'ceph' || kind === 'external') &&

@@ -2,7 +2,7 @@
 import type { Cluster, Guest, Pool } from '../inventory.ts';
 import { RISK_KINDS } from '../risks/codes.ts';
 import { distinct } from '../risks/finding.ts';
-import { failedDisks, isLoneDisk } from '../risks/pools.ts';
+import { failedDisks, isLoneDisk, replacedDisks } from '../risks/pools.ts';
 import { PLACEHOLDER } from '../risks/remedies/plan.ts';
 import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
@@ -35,6 +35,7 @@ function ageText(text: ClusterTexts, seconds: number): string {
 function poolLabel(text: ClusterTexts, { code }: Risk, pool: Pool): string {
   const lone = pool.vdevs.filter(isLoneDisk).flatMap(({ disks }) => disks.map(({ name }) => name));
   let details = [...(pool.state ? [pool.state] : []), ...failedDisks(pool)];
+  if (code === 'spareInUse') details = replacedDisks(pool);
   if (code === 'fullPool') details = [text('used', { percent: pool.usedPercent ?? 0 })];
   if (code === 'loneDisk' || code === 'noRedundancy') details = pool.assumed ? [] : lone;
   const label = text('why.on', { name: pool.name, nodes: pool.node });

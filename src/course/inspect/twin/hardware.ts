@@ -146,7 +146,10 @@ export function hardwareOf(cluster: Cluster): ClusterSpec {
       memoryBytes: memoryOf(inventory, node),
       disks: disksOf(cluster, node.name).map(({ disk }) => disk),
       ...(hasQdevice
-        ? { packages: { 'corosync-qdevice': QDEVICE_VERSION }, enabledUnits: ['corosync-qdevice'] }
+        ? {
+            packages: { 'corosync-qdevice': QDEVICE_VERSION },
+            enabledUnits: node.lacksQdevice ? [] : ['corosync-qdevice'],
+          }
         : {}),
     }),
   );

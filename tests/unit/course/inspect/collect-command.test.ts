@@ -73,7 +73,8 @@ scsi2: rbd:pool/disk:id=admin:key=HIDDEN==,size=8G
   'nodes/keystone/lxc/101.conf':
     'hostname: passbolt\nenv: TOKEN=HIDDEN\nrootfs: tokens:subvol-101-disk-0,size=4G\nlxc.mount.entry: /dev/ttyS0 dev/ttyS0 none bind,pw=HIDDEN\n',
   'jobs.cfg': `vzdump: nightly\n${SECRETS}\tmailto HIDDEN\n\tschedule 21:00\n\tvmid 100\n\tstorage share`,
-  'vzdump.cron': "0 2 * * 6 root vzdump 101 --mailto HIDDEN --notes-template 'is HIDDEN' --storage share\n",
+  'vzdump.cron':
+    "0 2 * * 6 root PBS_PASSWORD='is HIDDEN' vzdump 101 --mailto HIDDEN --notes-template 'is HIDDEN' --storage share && curl ping/HIDDEN\n",
   'datacenter.cfg': 'http_proxy: http://user:HIDDEN@proxy\ncrs: ha=static\n',
   'ceph.conf': '[global]\n\tpublic_network = 10.0.0.0/24 # HIDDEN\n[client.admin]\n\tkey = HIDDEN\n',
   'nodes/other/ssh_known_hosts': '',

@@ -74,7 +74,7 @@ describe('a pool that is already damaged', () => {
       ['resilvering'],
       'SUSPENDED',
     ]);
-    expect([risks(replacing('')), nextState(replacing(''))]).toEqual([['unhealthyPool'], 'UNKNOWN']);
+    expect([risks(replacing('')), nextState(replacing(''))]).toEqual([['spareInUse'], 'DEGRADED']);
   });
 
   it.each(['3 0 0', '0 5 0', '0 0 1.2K'])('reports the error counters %s', (counters) => {

@@ -16,6 +16,8 @@ import {
 const CONFIG = '/etc/pve/corosync.conf';
 const COPY = `${CONFIG}.new`;
 const LINKS_MAX = 8;
+/** Keeps even a large cluster well below the watchdog's timeout. */
+const SHORT_COEFFICIENT_MS = 125;
 const WITH_NEXT_VERSION = `awk '/config_version:/ { sub(/[0-9]+/, $2 + 1) } { print }' ${CONFIG}`;
 
 /** Edits a copy, which becomes active only if corosync accepts it. If `guard` fails, the copy is empty. */
@@ -64,10 +66,24 @@ export function removeQdevice(plan: Plan): void {
   const device = {
     hasQdevice: false,
     qdeviceAddress: undefined,
+    qdeviceNode: undefined,
     isLms: undefined,
     isQdeviceSilent: undefined,
   };
   change(plan, { ...device, missingVotes: isComplete ? undefined : missingVotes }, { hasQdevice: false });
+}
+
+export function moveQdevice(plan: Plan): void {
+  removeQdevice(plan);
+  addQdevice(plan);
+}
+
+export function resetToken(plan: Plan): void {
+  editConfig(plan, [
+    '/ token:/d; /token_coefficient:/d',
+    `/^totem {/a\\  token_coefficient: ${SHORT_COEFFICIENT_MS}`,
+  ]);
+  change(plan, { tokenMs: undefined, tokenCoefficientMs: SHORT_COEFFICIENT_MS });
 }
 
 export function addLink(plan: Plan): void {
@@ -111,5 +127,6 @@ export function restoreVotes(plan: Plan): void {
     isOffline: undefined,
     lrm: lrm === 'stopped' ? 'idle' : lrm,
   }));
+  changeNodes(plan, onlineNodes(plan), () => ({ lacksQdevice: undefined }));
   change(plan, { lacksQuorum: undefined, missingVotes: undefined, isQdeviceSilent: undefined });
 }

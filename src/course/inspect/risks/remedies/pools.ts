@@ -1,6 +1,6 @@
 /** Fixes for ZFS pools. */
 import type { Pool, Vdev } from '../../inventory.ts';
-import { failedDisks, isLoneDisk } from '../pools.ts';
+import { failedDisks, isLoneDisk, replacedDisks } from '../pools.ts';
 import { type Condition, change, onlyWhen, type Plan, type Remedy, realName, run, sh } from './plan.ts';
 
 interface Mending {
@@ -36,7 +36,7 @@ function newDevice({ isRoot }: Pool, disk: string): string {
 function healed({ vdevs }: Pool): Partial<Pool> {
   const healthy = vdevs.map((vdev) => ({
     ...vdev,
-    disks: vdev.disks.map((disk) => ({ ...disk, isFailed: undefined })),
+    disks: vdev.disks.map((disk) => ({ ...disk, isFailed: undefined, replaces: undefined })),
   }));
   return { vdevs: healthy, state: undefined, isResilvering: undefined };
 }
@@ -67,6 +67,11 @@ export const replaceDisks = forPools((pool, name) => ({
       return [sh`zpool remove ${name} ${disk}`, sh`zpool add ${name} ${{ syntax: vdev.class }} ${device}`];
     }),
   ),
+  changed: healed(pool),
+}));
+
+export const keepSpares = forPools((pool, name) => ({
+  lines: replacedDisks(pool).map((disk) => sh`zpool detach ${name} ${disk}`),
   changed: healed(pool),
 }));
 

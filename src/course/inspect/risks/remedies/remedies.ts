@@ -3,7 +3,7 @@ import type { Cluster } from '../../inventory.ts';
 import type { RiskCode } from '../codes.ts';
 import type { Risk } from '../risks.ts';
 import { addMonitors, raiseCopies, spreadOverHosts, startMonitors, startOsds } from './ceph.ts';
-import { addLink, addQdevice, removeQdevice, restoreVotes } from './corosync.ts';
+import { addLink, addQdevice, moveQdevice, removeQdevice, resetToken, restoreVotes } from './corosync.ts';
 import { addToHa, extendStorage, moveDisks, protect } from './failover.ts';
 import {
   activateStorages,
@@ -21,6 +21,7 @@ import { change, guestsOf, type Plan, type Remedy, run } from './plan.ts';
 import {
   attachMirrors,
   awaitResilver,
+  keepSpares,
   replaceDisks,
   resumePool,
   scrubPool,
@@ -39,6 +40,9 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   oddQdevice: removeQdevice,
   oneLink: addLink,
   sharedPort: addLink,
+  sharedBond: addLink,
+  qdeviceOnNode: moveQdevice,
+  longToken: resetToken,
   sharedSwitch: (plan) => change(plan, {}, { hasSharedSwitch: false }),
   haDisarmed: armHa,
   haNoMaster: startManagers,
@@ -68,6 +72,7 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   loneDisk: attachMirrors,
   noRedundancy: attachMirrors,
   failedDisk: replaceDisks,
+  spareInUse: keepSpares,
   poolDown: resumePool,
   resilvering: awaitResilver,
   diskErrors: scrubPool,

@@ -1,0 +1,10 @@
+/** Whether there is a QDevice and whether it votes, which only `corosync.conf` and `pvecm status` together show. */
+import type { Paste } from './paste.ts';
+
+export function settleQdevice({ settings, nodes }: Paste): void {
+  const { qdevice, lacksQdeviceFlag, expectedVotes = 0, totalVotes = 0 } = settings;
+  if (!lacksQdeviceFlag) return;
+  if (!qdevice) settings.qdevice = false;
+  else if (nodes.some(({ isMember }) => isMember) || expectedVotes > totalVotes)
+    settings.isQdeviceSilent = true;
+}

@@ -1,0 +1,150 @@
+import { describe, expect, it } from 'vitest';
+import { anonymise } from '../../../../src/course/inspect/anonymise.ts';
+import { withFix } from '../../../../src/course/inspect/risks/fixed.ts';
+import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
+import { riskText } from '../../../../src/course/inspect/sentences/risk-text.ts';
+import { inspectTexts } from '../../../../tools/inspect/texts.ts';
+import { prompted } from './ceph-outputs.ts';
+import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
+
+const TWO = corosyncConf(['a', 'b'], 2);
+const THREE = corosyncConf(['a', 'b', 'c'], 2);
+const HA = 'quorum OK\nservice vm:100 (a, started)\n';
+
+const withQdevice = (host = '10.0.1.9') =>
+  TWO.replace('quorum {\n', `quorum {\ndevice {\nmodel: net\nnet {\nhost: ${host}\n}\nvotes: 1\n}\n`);
+
+const status = (expected: number, total: number, flags: string, ...members: string[]) =>
+  `Expected votes: ${expected}\nTotal votes: ${total}\nFlags: ${flags}\n${members.map((member, at) => `0x0000000${at + 1} 1 ${member}\n`).join('')}`;
+
+function reportOf(text: string) {
+  const cluster = clusterOf(text);
+  const rows = rowsOf(cluster);
+  const risks = risksOf(cluster, rows);
+  const row = (id: string) => rows.find(({ failure }) => failure.id === id);
+  const riskOf = (code: string) => {
+    const risk = risks.find((each) => each.code === code);
+    if (!risk) throw new Error(`No ${code} among ${risks.map((each) => each.code)}`);
+    return risk;
+  };
+  return {
+    cluster,
+    row,
+    riskOf,
+    quorums: ['a', 'b'].map((node) => row(`node:${node}`)?.impact.quorum),
+    commands: (code: string) =>
+      riskText(inspectTexts('en'), cluster, riskOf(code)).commands.map(({ line }) => line),
+    codesAfterFix(code: string) {
+      const fixed = withFix(cluster, riskOf(code)) ?? cluster;
+      return risksOf(fixed, rowsOf(fixed)).map((risk) => risk.code);
+    },
+  };
+}
+
+describe('a QDevice that does not help', () => {
+  it('is silent if its daemon runs nowhere, in either order and without a contradiction', () => {
+    const parts = [withQdevice(), status(3, 2, 'Quorate', '10.0.0.1 (local)', '10.0.0.2')];
+    for (const text of [parts.join(''), parts.toReversed().join('')]) {
+      const { cluster, quorums } = reportOf(text);
+      expect(quorums).toEqual(['lost', 'lost']);
+      expect(cluster.inventory.ambiguousLines).toBeUndefined();
+    }
+  });
+
+  it('is gone if a later status no longer shows it', () => {
+    const before = status(3, 3, 'Quorate Qdevice', 'A,V,NMW 10.0.0.1', 'A,V,NMW 10.0.0.2');
+    const after = status(2, 2, 'Quorate', '10.0.0.1', '10.0.0.2');
+    expect(imported(before + after).inventory.hasQdevice).toBe(false);
+  });
+
+  it.each([
+    [status(3, 3, 'Quorate Qdevice', 'A,V,NMW 10.0.0.1 (local)', 'NR 10.0.0.2'), ['lost', 'holds']],
+    [status(3, 2, 'Quorate', 'NR 10.0.0.1 (local)', 'A,V,NMW 10.0.0.2'), ['holds', 'lost']],
+  ])('gives no vote to a node that is not registered (%#)', (text, expected) => {
+    const { quorums, codesAfterFix } = reportOf(withQdevice() + text);
+    expect(quorums).toEqual(expected);
+    expect(codesAfterFix('missingVotes')).not.toContain('missingVotes');
+  });
+
+  it('fails with the node that it runs on', () => {
+    const { cluster, quorums, codesAfterFix } = reportOf(withQdevice('10.0.1.2'));
+    expect(quorums).toEqual(['holds', 'lost']);
+    expect(codesAfterFix('qdeviceOnNode')).not.toContain('qdeviceOnNode');
+    expect(anonymise(cluster.inventory).qdeviceNode).toBe('node2');
+  });
+});
+
+describe('corosync', () => {
+  it('counts nodes as offline that `pvecm expected` hides', () => {
+    const { riskOf } = reportOf(THREE + status(1, 1, 'Quorate', '10.0.0.1 (local)'));
+    expect(riskOf('missingVotes').findings.map(({ node }) => node)).toEqual(['b', 'c']);
+  });
+
+  it('names a token timeout that outlasts the watchdog', () => {
+    const { codesAfterFix } = reportOf(`${THREE}totem {\ntoken: 60000\n}\n${HA}`);
+    expect(codesAfterFix('longToken')).not.toContain('longToken');
+  });
+
+  it('notes links that share a bond', () => {
+    const network =
+      'iface bond0 inet static\n address 10.0.0.1/24\n bond-slaves eno1 eno2\niface bond0.5 inet static\n address 10.0.1.1/24\n';
+    expect(reportOf(TWO + network).riskOf('sharedBond')).toMatchObject({
+      severity: 'note',
+      findings: [{ node: 'a', name: 'bond0' }],
+    });
+  });
+
+  it("takes no node from another program's section", () => {
+    expect(imported(`${TWO}node {\nname: other\n}\n`).inventory.nodes).toHaveLength(2);
+  });
+});
+
+describe('a share that a node serves', () => {
+  const textWith = (server: string) =>
+    `${THREE}${HA}nfs: share\n\tserver ${server}\n\tcontent images\n\n${prompted('qm config 100', 'memory: 512\nscsi0: share:100/vm-100-disk-0.raw')}`;
+
+  it.each(['10.0.1.2', 'b.example.org'])('stops with the node (%s)', (server) => {
+    const { cluster, row } = reportOf(textWith(server));
+    expect(row('node:b')?.guests).toMatchObject([{ id: 100, outcome: { kind: 'down', reason: 'storage' } }]);
+    expect(row('node:c')?.guests).toEqual([]);
+    expect(anonymise(cluster.inventory).storages[0]?.serverNode).toBe('node2');
+  });
+
+  it("leaves no node to restart the server's own guests", () => {
+    expect(reportOf(textWith('10.0.1.1')).row('node:a')?.guests[0]?.outcome.kind).toBe('down');
+    expect(reportOf(textWith('10.0.1.50')).row('node:a')?.guests[0]?.outcome.kind).toBe('back');
+  });
+});
+
+it('counts a hot spare that has finished resilvering as redundancy', () => {
+  const { row, commands, cluster } = reportOf(
+    [
+      'tank DEGRADED 0 0 0',
+      '  mirror-0 DEGRADED 0 0 0',
+      '    spare-0 DEGRADED 0 0 0',
+      '      sda FAULTED 9 0 0',
+      '      sdc ONLINE 0 0 0',
+      '    sdb ONLINE 0 0 0',
+    ].join('\n'),
+  );
+  expect(row('disk:node1:tank/0')?.impact.pools).toEqual([{ name: 'tank', state: 'DEGRADED' }]);
+  expect(commands('spareInUse')).toEqual(["zpool detach 'tank' 'sda'"]);
+  expect(JSON.stringify(anonymise(cluster.inventory))).not.toContain('sda');
+});
+
+describe('Ceph excerpts', () => {
+  it('reads `ceph osd pool get`', () => {
+    const text = prompted('ceph osd pool get vms all', 'size: 2\nmin_size: 1\ncrush_rule: replicated_rule');
+    expect(imported(THREE + text).inventory.ceph?.pools).toMatchObject([
+      { name: 'vms', size: 2, minSize: 1, domain: 'host' },
+    ]);
+  });
+
+  it('takes the monitors of a lone `ceph status` for nodes', () => {
+    const { cluster, riskOf } = reportOf(
+      'health: HEALTH_WARN\nmon: 3 daemons, quorum a,b,c (age 2d)\nosd: 6 osds: 5 up (since 1h), 6 in (since 9d)\n',
+    );
+    expect(cluster.inventory.nodes.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
+    expect(riskOf('osdDown').severity).toBe('critical');
+  });
+});
