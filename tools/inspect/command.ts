@@ -10,8 +10,8 @@ import {
   assumptionsSchema,
   defaultAssumptions,
 } from '../../src/course/inspect/inventory.ts';
+import { LIMITS } from '../../src/course/inspect/limits.ts';
 import { parsePaste } from '../../src/course/inspect/parse/parse.ts';
-import { LIMITS } from '../../src/course/inspect/parse/paste.ts';
 import { importCluster } from '../../src/course/inspect/resolve/resolve.ts';
 import { refusalText } from '../../src/course/inspect/sentences/input-text.ts';
 import type { ClusterTexts } from '../../src/course/inspect/sentences/names.ts';

@@ -1,7 +1,7 @@
 /** The user's cluster with its gaps filled and its names made safe. Share links hold this, never the pasted text. */
 import * as z from 'zod/mini';
 import { integer, list, name } from '../start/cluster-schema.ts';
-import { LIMITS, VDEV_CLASSES, VDEV_TYPES } from './parse/paste.ts';
+import { LIMITS, VDEV_CLASSES, VDEV_TYPES } from './limits.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from './topics.ts';
 
 export const DISKS_PER_NODE_MAX = 99;

@@ -1,5 +1,4 @@
 /** What pasted output says about Ceph. The readers of its commands each add their part. */
-import type { Context } from './context.ts';
 
 export interface PastedOsd {
   host?: string;
@@ -49,7 +48,7 @@ export interface PastedCeph {
 
 export const OSDS_MAX = 2000;
 
-export function cephOf({ paste }: Context, line: number): PastedCeph {
+export function cephOf({ paste }: { readonly paste: { ceph?: PastedCeph } }, line: number): PastedCeph {
   paste.ceph ??= {
     line,
     messages: new Set(),

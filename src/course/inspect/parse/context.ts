@@ -1,10 +1,11 @@
 /** The state that all readers share, and how they add to it. What is printed twice becomes one entry. */
+
+import { LIMITS } from '../limits.ts';
 import type { Topic } from '../topics.ts';
 import type { KnownCommand } from './commands.ts';
 import type { Line } from './lines.ts';
 import {
   type Format,
-  LIMITS,
   LimitError,
   type Note,
   type Paste,

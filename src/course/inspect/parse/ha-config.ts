@@ -1,7 +1,9 @@
 /** HA resources, groups and rules, and the scheduler in `datacenter.cfg`. */
+
+import { LIMITS } from '../limits.ts';
 import { addFlaw, addGuest, type Context, type Reader } from './context.ts';
 import { haStateOf } from './ha-states.ts';
-import { type Format, LIMITS } from './paste.ts';
+import type { Format } from './paste.ts';
 import { isSet, listOf, type Section } from './section.ts';
 
 const RULE_KEY = /^(?:resources|nodes|affinity|strict|disable|comment|order|digest|rule|type)$/;

@@ -1,30 +1,7 @@
 /** `/etc/network/interfaces` with the files that it sources, and the names in `/etc/hosts`. */
 import { type Context, isAddress, type Reader } from './context.ts';
 import type { Line } from './lines.ts';
-
-export interface PastedInterface {
-  readonly name: string;
-  readonly line: number;
-  /** The words after each key. Keys are written with hyphens. */
-  readonly options: Map<string, string[]>;
-  /** Commands that run when it comes up. */
-  readonly hooks: Line[];
-  /** It gets its address from DHCP or a router. */
-  isDynamic?: boolean;
-  /** It is defined in a sourced file, as SDN networks are. */
-  readonly isSourced: boolean;
-}
-
-/** The network configuration of one host. */
-export interface PastedNetwork {
-  readonly line: number;
-  readonly host?: string;
-  readonly interfaces: Map<string, PastedInterface>;
-  /** `hidden`: it has a `source` line, but the text does not show these files. */
-  sources?: 'hidden' | 'shown';
-  /** The first line that could matter and was not understood. */
-  unclear?: Line;
-}
+import type { PastedInterface, PastedNetwork } from './network-facts.ts';
 
 const STANZA = /^iface ([\w.:@-]{1,40})(?: inet6?(?: (\w+))?)?(?: #.*)?$/;
 const AUTO = /^(?:auto|allow-[\w.-]+)((?: [\w.:@-]+)+)(?: #.*)?$/;

@@ -1,5 +1,6 @@
 /** Reads any mix of the supported outputs. Formats are recognised by their content, so prompts are optional. */
 
+import { LIMITS } from '../limits.ts';
 import { readBackupCron } from './backup-jobs.ts';
 import { readCephJson } from './ceph-json.ts';
 import { readCephHealth, readCephStatus } from './ceph-status.ts';
@@ -22,7 +23,7 @@ import { type Line, splitLines } from './lines.ts';
 import { noteClock } from './local-time.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
 import { pairNodes } from './pair-nodes.ts';
-import { type Format, LIMITS, LimitError, type Paste, type Refusal } from './paste.ts';
+import { type Format, LimitError, type Paste, type Refusal } from './paste.ts';
 import { settleQdevice } from './qdevice-state.ts';
 import { readQuorumStatus } from './quorum-status.ts';
 import { readSectionConfig } from './section-config.ts';

@@ -1,11 +1,10 @@
 /** What pasted output says, before anything is assumed. All strings are untrusted. */
 
 import type { Node, Tie } from '../inventory.ts';
+import { LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
 import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
-import type { PastedNetwork } from './interfaces.ts';
-
-export const LIMITS = { bytes: 5 * 2 ** 20, nodes: 32, guests: 1000 } as const;
+import type { PastedNetwork } from './network-facts.ts';
 
 export const FORMATS = [
   'pvecm status',
@@ -48,18 +47,6 @@ export type Format =
   | 'free'
   | 'date'
   | 'pvesh';
-
-export const VDEV_CLASSES = ['data', 'log', 'cache', 'special', 'dedup', 'spare'] as const;
-export const VDEV_TYPES = [
-  'disk',
-  'mirror',
-  'raidz1',
-  'raidz2',
-  'raidz3',
-  'draid1',
-  'draid2',
-  'draid3',
-] as const;
 
 export interface PastedNode {
   line: number;

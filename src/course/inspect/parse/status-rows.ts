@@ -1,7 +1,8 @@
 /** Outputs whose rows stand for themselves: `pvesr status`, `pvesm status`, `qm list` and `pct list`. */
+
+import { LIMITS } from '../limits.ts';
 import { addFlaw, addGuest, addJob, type Reader } from './context.ts';
 import { localSeconds } from './local-time.ts';
-import { LIMITS } from './paste.ts';
 
 const JOB_ROW = /^(\d{3,9}-\d{1,9}) (?:(Yes|No) )?local\/(\S+)(?: (.*))?$/;
 /** LastSync, NextSync, Duration, FailCount and State. */

@@ -1,5 +1,6 @@
 /** Turns the rows below a pool, as `zpool status` and `zpool list -v` print them, into top-level vdevs. */
-import { type PastedDisk, type PastedVdev, VDEV_TYPES } from './paste.ts';
+import { VDEV_TYPES } from '../limits.ts';
+import type { PastedDisk, PastedVdev } from './paste.ts';
 
 export interface Row {
   readonly line: number;

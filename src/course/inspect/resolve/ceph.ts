@@ -1,5 +1,6 @@
 /** The cluster's own Ceph, as far as the text shows it. */
 import { type Ceph, POOLS_MAX } from '../inventory.ts';
+import { LIMITS } from '../limits.ts';
 import {
   cephHosts,
   OSDS_MAX,
@@ -7,7 +8,7 @@ import {
   type PastedCephPool,
   type PastedOsd,
 } from '../parse/ceph-facts.ts';
-import { LIMITS, type Paste } from '../parse/paste.ts';
+import type { Paste } from '../parse/paste.ts';
 import { clamp, safeName } from './names.ts';
 import type { Nodes } from './nodes.ts';
 

@@ -1,6 +1,7 @@
 /** Guests with their node, storages, replicas and HA settings. */
 import type { Guest } from '../inventory.ts';
-import { LIMITS, LimitError, type Paste, type PastedGuest, type PastedJob } from '../parse/paste.ts';
+import { LIMITS } from '../limits.ts';
+import { LimitError, type Paste, type PastedGuest, type PastedJob } from '../parse/paste.ts';
 import { backupJobsOf } from './backups.ts';
 import { guestNeeds } from './guest-needs.ts';
 import { guestHa } from './ha.ts';

@@ -1,7 +1,8 @@
 /** The state of HA, and its groups and rules. */
 import type { Guest, Inventory, Node } from '../inventory.ts';
+import { LIMITS } from '../limits.ts';
 import { haStateOf } from '../parse/ha-states.ts';
-import { LIMITS, type Paste, type PastedGuest, type PastedRule } from '../parse/paste.ts';
+import type { Paste, PastedGuest, PastedRule } from '../parse/paste.ts';
 import { clamp, safeName } from './names.ts';
 import type { Nodes } from './nodes.ts';
 

@@ -1,5 +1,5 @@
 /** Follows an interface down through bridges, VLANs and bonds to the cables that it uses. */
-import type { PastedInterface, PastedNetwork } from '../parse/interfaces.ts';
+import type { PastedInterface, PastedNetwork } from '../parse/network-facts.ts';
 
 /** A physical port or a bond. */
 export interface Carrier {

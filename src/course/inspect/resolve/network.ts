@@ -1,7 +1,7 @@
 /** Gives each node the uplinks and bridges of its network configuration. */
 import { name as nameSchema } from '../../start/cluster-schema.ts';
 import type { Node } from '../inventory.ts';
-import type { PastedNetwork } from '../parse/interfaces.ts';
+import type { PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
 import { isBridge, wordsOf } from './interface-stack.ts';
 import type { Nodes } from './nodes.ts';

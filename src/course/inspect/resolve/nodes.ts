@@ -1,8 +1,9 @@
 /** The node list: the pasted nodes, plus those that other lines or the vote count imply. */
 import type { Node } from '../inventory.ts';
+import { LIMITS } from '../limits.ts';
 import { cephHosts } from '../parse/ceph-facts.ts';
 import { addNote } from '../parse/context.ts';
-import { LIMITS, LimitError, type Paste, type PastedHost, type PastedNode } from '../parse/paste.ts';
+import { LimitError, type Paste, type PastedHost, type PastedNode } from '../parse/paste.ts';
 import { clamp, renamer, uniqueName } from './names.ts';
 
 export interface Nodes {

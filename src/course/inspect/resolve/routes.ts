@@ -1,5 +1,5 @@
 /** The addresses and routes of a host, from its network configuration. */
-import type { PastedInterface, PastedNetwork } from '../parse/interfaces.ts';
+import type { PastedInterface, PastedNetwork } from '../parse/network-facts.ts';
 import { wordsOf } from './interface-stack.ts';
 import { contains, parseSubnet, type Subnet } from './subnets.ts';
 

@@ -1,6 +1,7 @@
 /** The storages that matter to guests, and how each of them can fail. */
 import type { Pool, Storage } from '../inventory.ts';
-import { LIMITS, type Paste, type PastedStorage } from '../parse/paste.ts';
+import { LIMITS } from '../limits.ts';
+import type { Paste, PastedStorage } from '../parse/paste.ts';
 import { runsCeph } from './ceph.ts';
 import { renamer, safeName } from './names.ts';
 import type { Nodes } from './nodes.ts';

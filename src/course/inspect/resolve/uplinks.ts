@@ -1,6 +1,6 @@
 /** What runs over each port or bond of one node. Whatever could take more than one way is left open. */
 import type { Inventory, Node, Storage, Uplink } from '../inventory.ts';
-import type { PastedInterface, PastedNetwork } from '../parse/interfaces.ts';
+import type { PastedInterface, PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
 import { type Carrier, carrierFinder, isBridge, wordsOf } from './interface-stack.ts';
 import { routingOf } from './routes.ts';

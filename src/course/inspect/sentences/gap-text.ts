@@ -1,6 +1,6 @@
 /** The verdict, and what was not checked, in words. */
 import type { Cluster, Flaw, Guest } from '../inventory.ts';
-import { LIMITS } from '../parse/paste.ts';
+import { LIMITS } from '../limits.ts';
 import type { Gap } from '../report/gaps.ts';
 import { verdictOf } from '../report/verdict.ts';
 import type { Risk } from '../risks/risks.ts';

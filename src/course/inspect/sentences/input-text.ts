@@ -1,7 +1,8 @@
 /** Sentences about the input: refusals, line numbers and pools. */
 
 import type { Pool, Vdev } from '../inventory.ts';
-import { FORMATS, LIMITS, type LineRange, type Refusal } from '../parse/paste.ts';
+import { LIMITS } from '../limits.ts';
+import { FORMATS, type LineRange, type Refusal } from '../parse/paste.ts';
 import type { ClusterTexts } from './names.ts';
 
 export function refusalText(text: ClusterTexts, refusal: Refusal): string {

@@ -17,7 +17,7 @@ const GUESSES = {
   ceph: { kind: 'ceph', type: 'rbd' },
 } as const;
 
-export function storagesOf({ inventory }: Cluster, guest: Guest): Storage[] {
+function storagesOf({ inventory }: Cluster, guest: Guest): Storage[] {
   return guest.storages.flatMap((id) => inventory.storages.find((storage) => storage.id === id) ?? []);
 }
 

@@ -1,0 +1,26 @@
+/** What pasted output says about a host's network. */
+import type { Line } from './lines.ts';
+
+export interface PastedInterface {
+  readonly name: string;
+  readonly line: number;
+  /** The words after each key. Keys are written with hyphens. */
+  readonly options: Map<string, string[]>;
+  /** Commands that run when it comes up. */
+  readonly hooks: Line[];
+  /** It gets its address from DHCP or a router. */
+  isDynamic?: boolean;
+  /** It is defined in a sourced file, as SDN networks are. */
+  readonly isSourced: boolean;
+}
+
+/** The network configuration of one host. */
+export interface PastedNetwork {
+  readonly line: number;
+  readonly host?: string;
+  readonly interfaces: Map<string, PastedInterface>;
+  /** `hidden`: it has a `source` line, but the text does not show these files. */
+  sources?: 'hidden' | 'shown';
+  /** The first line that could matter and was not understood. */
+  unclear?: Line;
+}
