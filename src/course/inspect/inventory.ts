@@ -123,6 +123,8 @@ const replica = z.object({
   job: z.optional(z.string().check(z.regex(/^\d{3,9}-\d{1,9}$/))),
   /** Absent where the job's status was not read. `overdue`: no error, but far older than its schedule allows. */
   state: z.optional(z.enum(['ok', 'disabled', 'failing', 'neverRun', 'overdue'])),
+  /** The job is failing or disabled, and has never succeeded. */
+  isEmpty: flag,
   /** Of the last replication, at the time of the paste. */
   ageS: z.optional(integer(0, 2 ** 32)),
 });
@@ -164,9 +166,20 @@ const guest = z.object({
   bridges: z.optional(list(name, 32)),
   /** Such as `backup`. A locked guest does not start. */
   lock: z.optional(name),
-  /** Present for every HA resource; `isHa` is set unless this is `ignored`. `busy`: being moved, fenced or recovered. */
+  /** Present for every HA resource; `isHa` is set unless this is `ignored`. `busy`: being moved. `recovery`: waiting for fencing or for a node. */
   haState: z.optional(
-    z.enum(['started', 'stopped', 'disabled', 'ignored', 'error', 'freeze', 'queued', 'busy', 'unknown']),
+    z.enum([
+      'started',
+      'stopped',
+      'disabled',
+      'ignored',
+      'error',
+      'freeze',
+      'queued',
+      'busy',
+      'recovery',
+      'unknown',
+    ]),
   ),
   /** It is in an HA group or rule that the text does not show. */
   isGroupUnknown: flag,
@@ -181,6 +194,8 @@ const guest = z.object({
   ),
   /** The storages that enabled backup jobs write it to. Empty if there is no job, absent if the text does not show it. */
   backups: z.optional(list(name, 16)),
+  /** The disks that backups leave out, such as `scsi1`. */
+  unsavedDisks: z.optional(list(z.object({ key: tie.shape.key, isSystem: flag }), 32)),
 });
 
 const guestId = integer(100, 999_999_999);

@@ -66,7 +66,7 @@ const COMMANDS: readonly KnownCommand[] = [
   file('ha/rules.cfg', 'haRules', 'never', 'rules.cfg'),
   file('ha/groups.cfg', 'haRules', 'never', 'groups.cfg'),
   program('pvecm status', 'quorum', 'never', { formats: 'pvecm|corosync-quorumtool', none: NO_CLUSTER }),
-  program('ha-manager status', 'haStatus', 'never'),
+  program('ha-manager status', 'haStatus', 'never', { options: '--?v(?:erbose)?(?:[ =]1)?' }),
   program('ha-manager config', 'haResources', 'always', { formats: 'resources.cfg' }),
   program('ha-manager groupconfig', 'haRules', 'never', { formats: 'groups.cfg', id: 'groups.cfg' }),
   program('pvesr list', 'replication', 'always', { formats: 'pvesr' }),

@@ -17,7 +17,7 @@ import { STORAGE_TYPE } from './section-config.ts';
 import { printsAllGuests, printsWholeConfigs } from './whole-configs.ts';
 
 const PATH = /(?:nodes\/([\w.-]+)\/)?(qemu-server|lxc)\/(\d{3,9})\.conf/;
-const GREP_PREFIX = /^\S{0,120}\/\d{3,9}\.conf:/;
+const GREP_PREFIX = /^(?:\S{0,120}\/)?\d{3,9}\.conf:/;
 const SETTING =
   /^(?!(?:pool|local|vm|ct|group|vzdump|(?:node|resource)-affinity):)([a-z][\w.-]*)(?::|(?= ?=)(?<=^lxc\.\S+) ?=)(?: (.*)|(?<=\d:|rootfs:)(\S.*))?$/;
 /** Keys that can begin a configuration, which is sorted, or an excerpt of one. */
@@ -129,9 +129,15 @@ function readSettings({ lines }: Context, at: number, prefix: string, isNamed: b
   return { settings: withPending(current, pending), count, isCut, unclear };
 }
 
-/** Without a command or a path, the names of the volumes tell whose configuration it is. */
-function identityOfVolumes(settings: readonly Setting[], seenOn: string | undefined): Identity | undefined {
-  const id = /\b(?:vm|subvol)-(\d{3,9})-disk/.exec(settings.join(' '))?.[1];
+/** Without a command or a path, the name of the file or those of the volumes tell whose configuration it is. */
+function identityOfVolumes(
+  settings: readonly Setting[],
+  prefix: string,
+  seenOn: string | undefined,
+): Identity | undefined {
+  const id =
+    /^(?:\.\/)?(\d+)\.conf:/.exec(prefix)?.[1] ??
+    /\b(?:vm|subvol)-(\d{3,9})-disk/.exec(settings.join(' '))?.[1];
   return id
     ? { id: Number(id), type: settings.some(([key]) => key === 'rootfs') ? 'ct' : 'vm', seenOn }
     : undefined;
@@ -145,10 +151,10 @@ function namedIdentity({ lines, command, host }: Context, prefix: string, at: nu
 export const readGuestConfig: Reader = (context, { text, number: line }: Line, at) => {
   const prefix = GREP_PREFIX.exec(text)?.[0] ?? '';
   const named = namedIdentity(context, prefix, at);
-  if (!named && !FIRST_KEY.test(text)) return undefined;
+  if (!named && prefix === '' && !FIRST_KEY.test(text)) return undefined;
   const { settings, count, isCut, unclear } = readSettings(context, at, prefix, named !== undefined);
   if (count === 0) return undefined;
-  const identity = named ?? identityOfVolumes(settings, context.host);
+  const identity = named ?? identityOfVolumes(settings, prefix, context.host);
   if (!identity || settings.length === 0) {
     if (settings.some(([key]) => key === 'memory')) addNote(context.paste, { code: 'noGuestId', line });
     return { count };

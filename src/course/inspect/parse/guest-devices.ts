@@ -39,11 +39,16 @@ function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
   if (storage && isCdrom) needs.files.push({ kind: 'iso', key, value: source, storage });
   else if (storage) {
     const skipsReplication = /\breplicate=(?:0|no|off|false)\b/.test(value) && !isCloudInit;
+    // A container's mount point is left out unless it asks for backups.
+    const skipsBackup = key.startsWith('mp')
+      ? !/\bbackup=(?:1|yes|on|true)\b/.test(value)
+      : /\bbackup=(?:0|no|off|false)\b/.test(value) && !isCloudInit;
     needs.disks.push({
       key,
       value: source,
       storage,
       skipsReplication,
+      skipsBackup,
       size: /\bsize=([\w.]+)/.exec(value)?.[1],
     });
   } else if (source === 'cdrom') needs.ties.push({ kind: 'device', key, value: source });

@@ -12,7 +12,8 @@ const WORDS: Readonly<Record<Exclude<HaState, 'unknown'>, readonly string[]>> = 
   error: ['error'],
   freeze: ['freeze'],
   queued: ['queued'],
-  busy: ['fence', 'recovery', 'migrate', 'relocate'],
+  busy: ['migrate', 'relocate'],
+  recovery: ['fence', 'recovery'],
 };
 
 const STATES = new Map(

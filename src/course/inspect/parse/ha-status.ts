@@ -3,6 +3,7 @@
 import type { Node } from '../inventory.ts';
 import { addFlaw, addGuest, addNode, addSettings, type Context, markRead, type Reader } from './context.ts';
 import { haStateOf } from './ha-states.ts';
+import { documentAt } from './json/document.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import { localSeconds } from './local-time.ts';
 
@@ -12,6 +13,8 @@ const FENCING = /^fencing (\w+)(?:,| \()/;
 const SERVICE = /^service (vm|ct):(\d{1,9}) \(([^\s,]+), ?([\w -]*\w)/;
 /** Proxmox VE calls a status old after 30 seconds. */
 const OLD_S = 60;
+/** By then, a master has begun to fence a node that went offline with a started resource. */
+const FENCED_S = 300;
 
 const LRM_STATES: ReadonlyMap<string, Node['lrm']> = new Map([
   ['active', 'active'],
@@ -79,6 +82,7 @@ export function addHaStatus(
   const fencing = fencingOf(context, lines);
   const services = readServices(context, lines);
   const frozenOn = new Set(services.flatMap(({ node, state }) => (state === 'freeze' ? [node] : [])));
+  const startedOn = new Set(services.flatMap(({ node, state }) => (state === 'started' ? [node] : [])));
   const nowS = master?.state === 'active' ? (master.seconds ?? 0) : 0;
 
   for (const { line, name, state, seconds = nowS } of lrms) {
@@ -86,7 +90,9 @@ export function addHaStatus(
     const lrm = isLeftDisarmed ? 'stopped' : (LRM_STATES.get(state) ?? 'unknown');
     // The maintenance and disarm modes are shown however old they are.
     const isOld = state.includes('dead?') || nowS - seconds > OLD_S;
-    const isUp = name === context.host || (nowS > 0 && name === master?.name) || frozenOn.has(name);
+    const isUnfenced = fencing === 'armed' && startedOn.has(name) && nowS - seconds > FENCED_S;
+    const isUp =
+      name === context.host || (nowS > 0 && name === master?.name) || frozenOn.has(name) || isUnfenced;
     addNode(context, { line: line.number, name, isDead: (isOld && !isUp) || undefined });
     context.paste.lrms.set(name, lrm);
     if (lrm === 'unknown') addUnclear(context, line);
@@ -119,6 +125,13 @@ function isStrange(text: string): boolean {
   return /^(?:(?:master|lrm|fencing) \S+|service [\w-]+:\S+) ?\(/.test(text) && !isStatusLine(text);
 }
 
+/** `--verbose` appends the same state as JSON. */
+function verboseLines({ lines }: Context, at: number): number {
+  const json = lines[at + 1];
+  if (lines[at]?.text !== 'full cluster state:' || !json) return 0;
+  return 1 + (documentAt(lines, json, at + 1)?.count ?? 0);
+}
+
 export const readHaStatus: Reader = (context, first, at) => {
   if (!isStatusLine(first.text)) return undefined;
   const { lines, section } = context;
@@ -131,5 +144,5 @@ export const readHaStatus: Reader = (context, first, at) => {
   }
   const isWhole = section?.known.topic === 'haStatus' ? section.isWhole : undefined;
   addHaStatus(context, block, block.some(({ text }) => ELLIPSIS.test(text)) ? false : isWhole);
-  return { format: 'ha-manager status', count: block.length };
+  return { format: 'ha-manager status', count: block.length + verboseLines(context, at + block.length) };
 };

@@ -119,7 +119,14 @@ export interface PastedStorage {
 /** From a guest's configuration. */
 export interface GuestNeeds {
   /** The system disk comes first. */
-  disks: { key: string; value: string; storage: string; skipsReplication: boolean; size?: string }[];
+  disks: {
+    key: string;
+    value: string;
+    storage: string;
+    skipsReplication: boolean;
+    skipsBackup: boolean;
+    size?: string;
+  }[];
   /** ISO images and snippets, which are ties unless their storage is shared. */
   files: (Tie & { storage: string })[];
   ties: Tie[];

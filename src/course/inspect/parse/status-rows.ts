@@ -69,6 +69,8 @@ export const readGuestList: Reader = (context, { text, number: line }) => {
   const vm = VM_ROW.exec(text);
   if (vm) {
     const [, id, name, status, memory, disk] = vm;
+    // It has halted, for a reason that the list does not show.
+    if (status?.endsWith('-error')) addFlaw(context, { kind: 'unclear', guest: Number(id), line, text });
     const sizes = { memoryMib: Number(memory) || undefined, diskGib: Number(disk) || undefined };
     addGuest(context, {
       line,

@@ -12,6 +12,8 @@ export type Gap =
   | { readonly kind: 'config' | 'backups'; readonly guests: readonly Guest[] }
   /** Local storage whose disks the text does not show. */
   | { readonly kind: 'raid'; readonly storages: readonly string[]; readonly nodes: readonly string[] }
+  /** Nodes of which the HA status does not tell whether they can take over. */
+  | { readonly kind: 'lrm'; readonly nodes: readonly string[] }
   /** Storages that the network configuration does not tie to a port. */
   | { readonly kind: 'unplaced'; readonly storages: readonly string[] }
   | { readonly kind: 'doubt'; readonly doubt: Doubt; readonly guests: readonly Guest[] }
@@ -81,6 +83,11 @@ function guestGaps(inventory: Inventory): Gap[] {
   );
 }
 
+function lrmGaps({ nodes, guests }: Inventory): Gap[] {
+  const names = nodes.filter(({ lrm }) => lrm === 'unknown').map(({ name }) => name);
+  return names.length > 0 && guests.some(({ isHa }) => isHa) ? [{ kind: 'lrm', nodes: names }] : [];
+}
+
 const isLocalStorage = ({ failure }: Row) => failure.kind === 'storage' && failure.node !== undefined;
 
 /** Every "cannot tell" in the table. */
@@ -123,6 +130,7 @@ export function gapsOf(cluster: Cluster, rows: readonly Row[]): Gap[] {
     ...(inventory.flaws ?? []).map((flaw): Gap => ({ kind: 'flaw', flaw })),
     ...(inventory.ambiguousLines ? [{ kind: 'ambiguous', lines: inventory.ambiguousLines } as const] : []),
     ...topicGaps(inventory),
+    ...lrmGaps(inventory),
     ...(unplaced.length > 0 ? [{ kind: 'unplaced', storages: unplaced } as const] : []),
     ...guestGaps(inventory),
     ...rowGaps(inventory, rows),

@@ -3,6 +3,7 @@ import { startToAnswerMs } from '../../../simulator/guests/lifecycle.ts';
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { type Placement, placeGuests } from './placement.ts';
+import { hasData } from './running.ts';
 import { longestGap } from './schedule-gap.ts';
 import { type Setting, storagesIn } from './setting.ts';
 import { type Obstacle, obstacleOn, worstOf } from './start-on.ts';
@@ -67,8 +68,7 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
   );
   const free = freeMib.get(node) ?? Number.POSITIVE_INFINITY;
   freeMib.set(node, free - guest.memoryMib);
-  if (guest.memoryMib > free && obstacle?.doubt !== 'tie')
-    return { kind: 'unknown', doubt: 'memory', node, downtimeS };
+  if (guest.memoryMib > free) return { kind: 'unknown', doubt: 'memory', node, downtimeS };
   if (obstacle) return { ...obstacle, downtimeS };
   return {
     kind: 'back',
@@ -82,14 +82,16 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
 /** What keeps HA from acting at all. */
 function haObstacle({ setting, impact }: Recovery, guest: Guest): Obstacle | undefined {
   const { haFault } = setting.inventory;
-  const { haState } = guest;
+  const { haState = 'started' } = guest;
+  // A guest that is being moved is recovered like any other.
+  const isManaged = haState === 'started' || haState === 'busy';
   const isUnclear = haFault === 'unknown' || setting.unclear.has('haStatus');
   return worstOf([
     impact.quorum === 'lost' && { kind: 'down', reason: 'noQuorum' },
     (haFault === 'disarmed' || haFault === 'noMaster') && { kind: 'down', reason: 'haOff' },
     (haState === 'error' || haState === 'freeze') && { kind: 'down', reason: 'haState' },
     impact.quorum === 'unknown' && { kind: 'unknown', doubt: 'quorum' },
-    (isUnclear || (haState ?? 'started') !== 'started' || impact.failoverS === undefined) && {
+    (isUnclear || !isManaged || impact.failoverS === undefined) && {
       kind: 'unknown',
       doubt: 'ha',
     },
@@ -113,14 +115,16 @@ function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | unde
   // A fault of the guest's own remains after quorum or HA is repaired, so it comes first.
   const outcome = restart(recovery, guest, placement);
   const isCertain = outcome.kind === 'down' && (showsAllNodes || outcome.reason !== 'rule');
-  return isCertain ? outcome : (obstacle ?? outcome);
+  // Too little RAM was read, so it says more than a doubt about what is missing from the text.
+  const lacksMemory = outcome.kind === 'unknown' && outcome.doubt === 'memory' && obstacle?.kind !== 'down';
+  return isCertain || lacksMemory ? outcome : (obstacle ?? outcome);
 }
 
 /** Whether it has a disk that exists on its own node alone. */
 export function hasOnlyCopy(setting: Setting, guest: Guest): boolean {
   const lacksReplica =
     guest.replicas.length > 0
-      ? guest.replicas.every(({ state }) => state === 'neverRun')
+      ? !guest.replicas.some(hasData)
       : isRead(setting.inventory, 'replication') || setting.inventory.nodes.length === 1;
   return (
     storagesIn(setting, guest.storages).some(

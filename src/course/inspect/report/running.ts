@@ -1,5 +1,5 @@
 /** Which guests run at the time of the paste. */
-import type { Guest, Inventory, Pool, Storage } from '../inventory.ts';
+import type { Guest, Inventory, Pool, Replica, Storage } from '../inventory.ts';
 
 export function storagesById({ storages }: Inventory): ReadonlyMap<string, Storage> {
   return new Map(storages.map((storage) => [storage.id, storage]));
@@ -9,11 +9,15 @@ export function hasUnknownStorage({ storages, isConfigRead }: Guest): boolean {
   return storages.length === 0 && !isConfigRead;
 }
 
+export function hasData({ state, isEmpty }: Replica): boolean {
+  return state === 'ok' || (state !== 'neverRun' && !isEmpty);
+}
+
 export function isPoolDown({ state }: Pool): boolean {
   return state !== undefined && state !== 'DEGRADED';
 }
 
-/** Leaves out stopped guests, and those that are already down because of their node, their storage or an HA error. */
+/** Leaves out stopped guests, and those that are already down because of their node, their storage or their HA state. */
 export function runningGuests(inventory: Inventory): Guest[] {
   const offline = new Set(inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name));
   const downPools = inventory.pools.filter(isPoolDown);
@@ -25,6 +29,7 @@ export function runningGuests(inventory: Inventory): Guest[] {
     (guest) =>
       !guest.isStopped &&
       guest.haState !== 'error' &&
+      guest.haState !== 'recovery' &&
       !offline.has(guest.node) &&
       !guest.storages.some((id) => isBlocked(guest.node, storages.get(id))),
   );

@@ -2,7 +2,7 @@
 import { LEFTOVER_LOCKS } from '../../../simulator/ha/live/service-guests.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
-import { hasUnknownStorage, isPoolDown } from './running.ts';
+import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';
 import { type Setting, storagesIn } from './setting.ts';
 import type { Impact, Outcome } from './types.ts';
 
@@ -54,7 +54,7 @@ function diskObstacle(setting: Setting, guest: Guest, storage: Storage, node: No
     const replica = guest.replicas.find((each) => each.node === node.name);
     if (!replica && !isRead(setting.inventory, 'replication'))
       return { kind: 'unknown', doubt: 'replication' };
-    if (!replica || replica.state === 'neverRun') return missing;
+    if (!replica || !hasData(replica)) return missing;
   }
   return isUnavailable(setting, storage, node)
     ? { kind: 'down', reason: 'noStorage', storage: storage.id }
@@ -100,7 +100,7 @@ export function obstacleOn(
     ...(isStorageUnclear ? [] : storages.map((storage) => diskObstacle(setting, guest, storage, node))),
     storageObstacle(impact, guest, name),
     ...configObstacles(setting, guest, node),
-    node.lrm === 'stopped' && { kind: 'down', reason: 'haState' },
+    node.lrm === 'stopped' && { kind: 'down', reason: 'noLrm' },
     node.lrm === 'unknown' && { kind: 'unknown', doubt: 'ha' },
     networkObstacle(impact, guest, name),
   ]);

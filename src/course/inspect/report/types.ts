@@ -69,6 +69,8 @@ export type DownReason =
   | 'haOff'
   /** The resource is frozen, queued or in the state `error`. */
   | 'haState'
+  /** The LRM of the node that HA picks is stopped. */
+  | 'noLrm'
   /** It runs, but clients do not reach it. */
   | 'unreachable'
   | 'poolLost'

@@ -1,9 +1,14 @@
 /** Which backup jobs cover a guest. */
 import type { Guest } from '../inventory.ts';
 import type { Paste, PastedBackupJob, PastedGuest } from '../parse/paste.ts';
+import type { Topic } from '../topics.ts';
 import type { Nodes } from './nodes.ts';
 
 type Home = Pick<Guest, 'node' | 'isNodeAssumed'>;
+
+function showsAll({ topics, flaws }: Paste, wanted: Topic): boolean {
+  return topics.some(({ topic }) => topic === wanted) && !flaws.some(({ topic }) => topic === wanted);
+}
 
 /** A job selects by pool, by list or all guests, in this order. Undefined if the guest's pool is unknown. */
 function selects({ pool, ids, isAll, excluded }: PastedBackupJob, { id, resourcePool }: PastedGuest) {
@@ -17,8 +22,12 @@ function covers(job: PastedBackupJob, guest: PastedGuest, home: Home, nodes: Nod
   return home.isNodeAssumed ? undefined : nodes.find(job.node) === home.node && isSelected;
 }
 
-/** A job fails if its storage is disabled or kept from the guest's node. */
-function canWrite({ storages }: Paste, job: PastedBackupJob, home: Home, nodes: Nodes): boolean {
+/** A job fails if its storage is missing, disabled or kept from the guest's node. */
+function canWrite(paste: Paste, job: PastedBackupJob, home: Home, nodes: Nodes): boolean {
+  const { storages } = paste;
+  const isListed = showsAll(paste, 'storages');
+  // `local` exists even if `storage.cfg` does not list it.
+  if (isListed && job.storage !== 'local' && !storages.has(job.storage)) return false;
   const { isDisabled, nodes: allowed } = storages.get(job.storage) ?? {};
   return !isDisabled && (allowed?.some((name) => nodes.find(name) === home.node) ?? true);
 }
@@ -34,8 +43,6 @@ export function backupJobsOf(
     (job) => canWrite(paste, job, home, nodes) && covers(job, guest, home, nodes),
   );
   const jobs = paste.backupJobs.filter((_, at) => answers[at]);
-  const isListed =
-    paste.topics.some(({ topic }) => topic === 'backups') &&
-    !paste.flaws.some(({ topic }) => topic === 'backups');
+  const isListed = showsAll(paste, 'backups');
   return jobs.length > 0 || (isListed && !answers.includes(undefined)) ? jobs : undefined;
 }

@@ -6,7 +6,7 @@ import type { Storages } from './storages.ts';
 
 type Needs = Pick<
   Guest,
-  'storages' | 'isStorageAssumed' | 'isConfigRead' | 'ties' | 'fileStorages' | 'bridges'
+  'storages' | 'isStorageAssumed' | 'isConfigRead' | 'ties' | 'fileStorages' | 'bridges' | 'unsavedDisks'
 >;
 
 const STORAGES_MAX = 16;
@@ -71,6 +71,11 @@ export function guestNeeds(
   const fileStorages = onFiles.flatMap((storage) =>
     storage && isShared(storage) && !names.includes(storage.id) ? [storage.id] : [],
   );
+  const unsavedDisks = disks.flatMap(({ key, skipsBackup }, at) =>
+    skipsBackup
+      ? [{ key: key.slice(0, 40), isSystem: (at === 0 && !key.startsWith('mp')) || undefined }]
+      : [],
+  );
   const isFlawed = paste.flaws.some((flaw) => flaw.guest === id && flaw.topic === undefined);
   return {
     storages: names,
@@ -81,6 +86,7 @@ export function guestNeeds(
         .slice(0, TIES_MAX)
         .map(({ kind, key, value }) => ({ kind, key: key.slice(0, 40), value: value.slice(0, 120) })),
     ),
+    unsavedDisks: nonEmpty(unsavedDisks.slice(0, TIES_MAX)),
     fileStorages: nonEmpty(distinct(fileStorages).slice(0, STORAGES_MAX)),
     bridges: nonEmpty(distinct(bridges.map((bridge) => safeName('storage', bridge))).slice(0, BRIDGES_MAX)),
   };

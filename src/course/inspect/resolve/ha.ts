@@ -21,11 +21,13 @@ function ruleNodes(nodes: Nodes, { nodes: entries, isNegative }: PastedRule) {
 function ruleOf(
   paste: Paste,
   nodes: Nodes,
-  { id, haGroup }: PastedGuest,
+  { id, haGroup, haState, haRequest }: PastedGuest,
 ): Pick<Guest, 'rule' | 'isGroupUnknown'> {
   const rule = paste.rules.get(id) ?? paste.groups.get(haGroup ?? '');
   const hasUnseenRule = paste.guestsWithRules.has(id) && !paste.settings.hasRules;
-  if (!rule) return { isGroupUnknown: haGroup !== undefined || hasUnseenRule || undefined };
+  // Only its entry in `resources.cfg` names a resource's group.
+  const mayHaveGroup = paste.groups.size > 0 && haState !== undefined && haRequest === undefined;
+  if (!rule) return { isGroupUnknown: haGroup !== undefined || hasUnseenRule || mayHaveGroup || undefined };
   const entries = ruleNodes(nodes, rule);
   if (entries.length === 0) return { isGroupUnknown: true };
   const isGroup = !paste.rules.has(id) || undefined;
@@ -43,10 +45,14 @@ export function guestHa(paste: Paste, nodes: Nodes, guest: PastedGuest) {
   const wanted = haRequest && (haState === 'freeze' || haState === 'queued') ? haStateOf(haRequest) : haState;
   const isHa = haState !== undefined && haState !== 'ignored';
   const isOff = wanted === 'stopped' || wanted === 'disabled';
+  // A working HA starts what a guest list has just shown as stopped.
+  const { masterState, fencing } = paste.settings;
+  const isRestarted = word === 'started' && masterState === 'active' && fencing === 'armed';
+  const isStarting = isRestarted || word === 'starting' || haState === 'busy' || haState === 'recovery';
   return {
     haState,
     isHa: isHa || undefined,
-    isStopped: isOff || (isRunning === false && word !== 'starting' && haState !== 'busy') || undefined,
+    isStopped: isOff || (isRunning === false && !isStarting) || undefined,
     ...ruleOf(paste, nodes, guest),
   };
 }
@@ -79,6 +85,13 @@ function faultOf(
   return masterState === 'gone' ? 'noMaster' : 'unknown';
 }
 
+/** The manager lists every node that it has seen online, so it cannot use a node that a whole status leaves out. */
+function markUnlistedNodes(paste: Paste, nodes: readonly Node[]): void {
+  const isListed = paste.lrms.size > 0 && paste.topics.some(({ topic }) => topic === 'haStatus');
+  const unlisted = nodes.filter(({ lrm, isOffline, isAssumed }) => !lrm && !isOffline && !isAssumed);
+  if (isListed) for (const node of unlisted) node.lrm = 'unknown';
+}
+
 /** Also sets each node's `lrm` and marks the rules as read, so it runs before the topics are resolved. */
 export function resolveHa(
   paste: Paste,
@@ -90,6 +103,7 @@ export function resolveHa(
     const node = nodes.list.find((each) => each.name === nodes.find(name));
     if (node) node.lrm = lrm;
   }
+  markUnlistedNodes(paste, nodes.list);
   if (showsRules(paste, nodes.list)) paste.topics.push({ topic: 'haRules' });
   const ids = new Set(guests.map(({ id }) => id));
   const affinities = [...paste.affinities].map(([id, rule]) => ({

@@ -35,7 +35,7 @@ function stateOf(
   paste: Paste,
   { isDisabled, sync }: PastedJob,
   gapS: number,
-): Pick<Replica, 'state' | 'ageS'> {
+): Pick<Replica, 'state' | 'ageS' | 'isEmpty'> {
   if (!sync) return { state: isDisabled ? 'disabled' : undefined };
   const { lastS, nextS, durationS = 0, isFailing } = sync;
   // NextSync is shown only while it lies ahead.
@@ -43,8 +43,9 @@ function stateOf(
   const nowS = Math.min(epochS ?? clockAt(paste, sync) ?? Infinity, nextS ?? Infinity);
   const ageS =
     lastS === undefined || nowS === Infinity ? undefined : clamp(Math.round(nowS - lastS), 0, 2 ** 32);
-  if (isDisabled) return { state: 'disabled', ageS };
-  if (isFailing) return { state: 'failing', ageS };
+  const isEmpty = lastS === undefined || undefined;
+  if (isDisabled) return { state: 'disabled', ageS, isEmpty };
+  if (isFailing) return { state: 'failing', ageS, isEmpty };
   if (lastS === undefined) return { state: 'neverRun' };
   if (ageS === undefined) return {};
   // Against a wall clock in an unknown time zone, only a very old replica stands out.

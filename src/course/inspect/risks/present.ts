@@ -29,6 +29,7 @@ export function haFaultFindings({ inventory: { haFault } }: Lookup): Finding[] {
 /** A guest that is frozen or queued because an HA service is off belongs to that service's risk. */
 export function haStateFindings(lookup: Lookup, { id: guest, node, haState }: Guest): Finding[] {
   if (haState === 'error') return [{ code: 'haError', guest }];
+  if (haState === 'recovery') return [{ code: 'haRecovery', guest }];
   if (haState !== 'freeze' && haState !== 'queued') return [];
   const faults = haFaultFindings(lookup);
   if (faults.length > 0) return faults;
@@ -66,6 +67,16 @@ export function backupFindings({ storages }: Lookup, { id: guest, backups }: Gue
   return isLocal ? backups.map((name) => ({ code: 'localBackup', guest, name })) : [];
 }
 
+/** Data disks are often left out on purpose. */
+function unsavedFindings({ id: guest, backups = [], unsavedDisks = [] }: Guest): Finding[] {
+  return (backups.length > 0 ? unsavedDisks : []).map(({ key: name, isSystem }) => ({
+    code: 'unsavedDisk',
+    guest,
+    name,
+    severity: isSystem ? undefined : 'note',
+  }));
+}
+
 export function presentFindings(lookup: Lookup): Finding[] {
   const { guests, pools } = lookup.inventory;
   return [
@@ -79,6 +90,7 @@ export function presentFindings(lookup: Lookup): Finding[] {
       ...haStateFindings(lookup, guest),
       ...replicaFindings(guest),
       ...backupFindings(lookup, guest),
+      ...unsavedFindings(guest),
     ]),
   ];
 }

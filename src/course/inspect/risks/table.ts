@@ -70,12 +70,15 @@ function isConfined(lookup: Lookup, guest: Guest): boolean {
   return guest.rule?.isStrict === true && failoverNodes(lookup, guest).length === 0;
 }
 
+function isHome({ row: { failure }, guest }: Case): boolean {
+  return failure.kind === 'node' && failure.node === guest.node;
+}
+
 /** The outcome gives one reason. These are all that were read, so that one fix does not merely reveal the next. */
 function ownCauses(each: Case): Finding[] {
-  const { lookup, row, guest } = each;
+  const { lookup, guest } = each;
   const { inventory } = lookup;
-  if (row.failure.kind !== 'node' || row.failure.node !== guest.node || inventory.nodes.length === 1)
-    return [];
+  if (!isHome(each) || inventory.nodes.length === 1) return [];
   const targets = guest.isHa ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
   const disks = [...diskCauses(lookup, guest, undefined), ...targetCauses(lookup, guest, targets)].filter(
     ({ code }) => !guest.isStorageAssumed && (code !== 'noReplica' || isRead(inventory, 'replication')),
@@ -151,8 +154,8 @@ const DOWN_CAUSES: Record<DownReason, (each: Case) => Finding[]> = {
   tie: tieCauses,
   locked: ({ guest }) => [{ code: 'locked', guest: guest.id, name: guest.lock }],
   haOff: ({ lookup }) => haFaultFindings(lookup),
-  haState: ({ lookup, guest, outcome: { node } }) =>
-    node === undefined ? haStateFindings(lookup, guest) : [{ code: 'lrmStopped', guest: guest.id, node }],
+  haState: ({ lookup, guest }) => haStateFindings(lookup, guest),
+  noLrm: ({ guest, outcome: { node } }) => [{ code: 'lrmStopped', guest: guest.id, node }],
   unreachable: ({ guest }) => [{ code: 'clientNetwork', node: guest.node }],
   poolLost: ({ lookup, row }) => lostPoolCauses(lookup, row),
   storage: ({ lookup, row, guest, outcome }) =>
@@ -182,7 +185,10 @@ function guestCauses(lookup: Lookup, row: Row, guest: Guest, outcome: Outcome): 
   if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
   if (outcome.doubt === 'tie') return [...tieCauses(each), ...ownCauses(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
-  return targetCauses(lookup, guest, targets);
+  // A doubt about something else does not make what was read harmless.
+  const isOwnKnown = outcome.doubt !== 'storage' && outcome.doubt !== 'group';
+  const own = guest.isHa && isHome(each) ? (isOwnKnown ? ownCauses : tieCauses)(each) : [];
+  return [...targetCauses(lookup, guest, targets), ...own];
 }
 
 export function rowFindings(lookup: Lookup, row: Row): Finding[] {

@@ -17,6 +17,7 @@ function networkSentences(text: ClusterTexts, { inventory, assumptions }: Cluste
   const { links, hasQdevice, clientLink, hasSharedSwitch, hasBonds } = assumptions;
   if (inventory.nodes.length === 1) return [];
   const unread = inventory.nodes.filter(({ uplinks }) => !uplinks);
+  const silent = inventory.nodes.filter(({ isOffline, lrm }) => isOffline && lrm !== undefined);
   const isGuessed = unread.length === inventory.nodes.length;
   const isBonded = isGuessed
     ? hasBonds
@@ -24,6 +25,7 @@ function networkSentences(text: ClusterTexts, { inventory, assumptions }: Cluste
   const cabling = hasBonds ? 'assumed.bonds' : 'assumed.noBonds';
   return [
     !isRead(inventory, 'quorum') && text('assumed.allOnline'),
+    !isRead(inventory, 'quorum') && aboutNodes(text, 'assumed.offline', silent),
     links !== inventory.links && text('assumed.links', { count: links }),
     hasQdevice !== inventory.hasQdevice && text(hasQdevice ? 'assumed.qdevice' : 'assumed.noQdevice'),
     (hasQdevice || inventory.storages.some(({ kind }) => kind === 'external')) && text('assumed.outside'),

@@ -36,6 +36,8 @@ function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
       return text(`gap.${gap.kind}`, { guests: guestList(gap.guests) });
     case 'raid':
       return text('gap.raid', { storages: nameList(text, gap.storages), nodes: nodeList(gap.nodes) });
+    case 'lrm':
+      return text('gap.lrm', { nodes: nodeList(gap.nodes) });
     case 'unplaced':
       return text('gap.unplaced', { storages: nameList(text, gap.storages) });
     case 'doubt':

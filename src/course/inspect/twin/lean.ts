@@ -40,7 +40,7 @@ const ROUNDS_MS = 20_000;
 const PATIENCE_MS = 330_000;
 
 function isActive({ isHa, isStopped, haState = isStopped ? 'stopped' : 'started' }: Guest): boolean {
-  return isHa === true && (haState === 'started' || haState === 'busy' || haState === 'unknown');
+  return isHa === true && ['started', 'busy', 'recovery', 'unknown'].includes(haState);
 }
 
 function haOf({

@@ -3,7 +3,7 @@ import type { ClusterSpec } from '../../../simulator/scenario.ts';
 import type { GuestSpec, Start } from '../../start/start.ts';
 import type { Cluster, Guest, Inventory, Pool, Storage, Vdev } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';
-import { runningGuests } from '../report/running.ts';
+import { hasData, runningGuests } from '../report/running.ts';
 import { cephLines, cephPoolOf, withCeph } from './ceph.ts';
 import { simulatedGuests, simulatedStorage } from './guests.ts';
 import { type CopiedGuest, haLines, isStartedByHa, toolOf } from './ha-lines.ts';
@@ -71,7 +71,7 @@ function restrictionLines({ nodes, pools }: Inventory, storage: Storage): string
   return [`${all[0]}# pvesm set ${id} ${usable.length > 0 ? `--nodes ${usable.join()}` : '--disable 1'}`];
 }
 
-const syncedReplicas = ({ replicas }: Guest) => replicas.filter(({ state }) => state !== 'neverRun');
+const syncedReplicas = ({ replicas }: Guest) => replicas.filter(hasData);
 
 function guestSpec(inventory: Inventory, guest: CopiedGuest, storage: Storage): GuestSpec {
   const { id, type, name, node, memoryMib, diskGib } = guest;
@@ -108,7 +108,7 @@ function replicationCommands(guest: Guest): string[] {
   const unsynced = guest.replicas.filter((replica) => !synced.includes(replica));
   return [...synced, ...unsynced].flatMap(({ node, schedule, state = 'ok' }, at) => {
     const job = `${guest.id}-${at}`;
-    if (state === 'neverRun')
+    if (at >= synced.length)
       return `pvesr create-local-job ${job} ${node} --schedule '${schedule}' --disable 1`;
     return [
       ...(schedule === synced[0]?.schedule ? [] : [`pvesr update ${job} --schedule '${schedule}'`]),

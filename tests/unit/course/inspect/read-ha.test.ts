@@ -65,8 +65,8 @@ describe('ha-manager status', () => {
     ['error', 'error', undefined],
     ['freeze', 'freeze', undefined],
     ['queued', 'queued', undefined],
-    ['fence', 'busy', undefined],
-    ['recovery', 'busy', undefined],
+    ['fence', 'recovery', undefined],
+    ['recovery', 'recovery', undefined],
     ['relocate', 'busy', undefined],
     ['dozing', 'unknown', undefined],
   ])('takes the resource state %s as %s', (state, haState, isStopped) => {
