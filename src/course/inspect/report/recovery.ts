@@ -53,8 +53,10 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
   if (isRuleUnknown && (target === undefined || badTargets.length < candidates.length))
     return { kind: 'unknown', doubt: 'group' };
   if (target === undefined) return { kind: 'down', reason: 'rule' };
-  if (!isTargetKnown(setting) && badTargets.length > 0 && badTargets.length < candidates.length)
-    return { kind: 'unknown', doubt: 'target' };
+  if (!isTargetKnown(setting) && badTargets.length > 0 && badTargets.length < candidates.length) {
+    const fits = candidates.some((node) => guest.memoryMib <= (freeMib.get(node) ?? guest.memoryMib));
+    return fits ? { kind: 'unknown', doubt: 'target' } : { kind: 'unknown', doubt: 'memory', node: target };
+  }
   const isMovable = first?.kind === 'down' && (first.reason === 'noBridge' || first.reason === 'noMemory');
   const node = isMovable && fallback !== undefined ? fallback : target;
   const obstacle = obstacles.get(node);

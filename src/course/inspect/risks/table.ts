@@ -185,10 +185,9 @@ function guestCauses(lookup: Lookup, row: Row, guest: Guest, outcome: Outcome): 
   if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
   if (outcome.doubt === 'tie') return [...tieCauses(each), ...ownCauses(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
-  // A doubt about something else does not make what was read harmless.
-  const isOwnKnown = outcome.doubt !== 'storage' && outcome.doubt !== 'group';
-  const own = guest.isHa && isHome(each) ? (isOwnKnown ? ownCauses : tieCauses)(each) : [];
-  return [...targetCauses(lookup, guest, targets), ...own];
+  // A doubt about something else does not make a tie harmless.
+  const ties = guest.isHa && isHome(each) ? tieCauses(each) : [];
+  return [...targetCauses(lookup, guest, targets), ...ties];
 }
 
 export function rowFindings(lookup: Lookup, row: Row): Finding[] {

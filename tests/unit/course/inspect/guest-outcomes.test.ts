@@ -134,24 +134,25 @@ describe('what a guest needs', () => {
     expect(inventory.flaws).toMatchObject([{ guest: 100 }]);
   });
 
-  it.each(['cat /etc/pve/replication.cfg', 'cat /etc/pve/corosync.conf'])(
-    'reports a local ISO image and too little RAM without %s',
-    (command) => {
-      const nodes = ['elm', 'oak', 'ash'].map((node) => ({
-        id: `node/${node}`,
-        type: 'node',
-        node,
-        maxmem: 2 ** 34,
-        mem: 2 ** 34 - 2 ** 30,
-      }));
-      const { codes } = reportOf({
-        [command]: undefined,
-        'qm config 100': `${CONFIG}\nide2: local:iso/a.iso,media=cdrom`,
-        'pvesh get /nodes --output-format json': JSON.stringify(nodes),
-      });
-      expect(codes).toEqual(expect.arrayContaining(['localIso', 'memory']));
-    },
-  );
+  it.each([
+    { 'cat /etc/pve/replication.cfg': undefined },
+    { 'cat /etc/pve/corosync.conf': undefined },
+    { 'cat /etc/pve/replication.cfg': 'local: 100-0\n\ttarget oak' },
+  ])('reports a local ISO image and too little RAM beside another doubt (%#)', (outputs) => {
+    const nodes = ['elm', 'oak', 'ash'].map((node) => ({
+      id: `node/${node}`,
+      type: 'node',
+      node,
+      maxmem: 2 ** 34,
+      mem: 2 ** 34 - 2 ** 30,
+    }));
+    const { codes } = reportOf({
+      ...outputs,
+      'qm config 100': `${CONFIG}\nide2: local:iso/a.iso,media=cdrom`,
+      'pvesh get /nodes --output-format json': JSON.stringify(nodes),
+    });
+    expect(codes).toEqual(expect.arrayContaining(['localIso', 'memory']));
+  });
 
   it('reports a USB device although it is unknown whether there is a replica', () => {
     const { codes } = reportOf({

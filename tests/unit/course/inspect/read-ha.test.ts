@@ -87,8 +87,8 @@ describe('ha-manager status', () => {
   it('tells a stopped LRM from a node that is offline', () => {
     const oak = 'old timestamp - dead?, Tue Mar  3 08:00:00 2026';
     const isOffline = (text: string) => read(text).nodes[1]?.isOffline;
-    expect(isOffline(status({ oak }))).toBe(true);
-    expect(isOffline(status({ oak: oak.replace(/.*\?/, 'maintenance mode') }))).toBe(true);
+    expect(isOffline(status({ oak, state: 'fence' }))).toBe(true);
+    expect(isOffline(status({ oak: oak.replace(/.*\?/, 'maintenance mode'), state: 'stopped' }))).toBe(true);
     expect(isOffline(status({ oak, state: 'freeze' }))).toBeUndefined();
     expect(isOffline(`${status({ oak })}Nodeid Votes Name\n2 1 oak`)).toBeUndefined();
   });

@@ -78,7 +78,7 @@ describe('a failover', () => {
 
   it.each([
     ['lrm boreas (active', 'lrm boreas (maintenance mode', { kind: 'down', reason: 'noNode' }],
-    ['lrm boreas (active', 'lrm boreas (restart mode', { kind: 'down', reason: 'haState' }],
+    ['lrm boreas (active', 'lrm boreas (restart mode', { kind: 'down', reason: 'noLrm' }],
     ['lrm boreas (active', 'lrm boreas (napping', { kind: 'unknown', doubt: 'ha' }],
     ['vm:100 (atlas, started', 'vm:100 (atlas, freeze', { kind: 'down', reason: 'haState' }],
     ['vm:100 (atlas, started', 'vm:100 (atlas, ignored', { kind: 'down', reason: 'notHa' }],
