@@ -58,6 +58,7 @@ function anonymousNode(names: Names, node: Node): Node {
       bridges: uplink.bridges.map(names.bridge),
       storages: uplink.storages.map(names.storage),
     })),
+    deadPorts: node.deadPorts?.map(names.port),
     unplacedStorages: node.unplacedStorages?.map(names.storage),
     bridges: node.bridges?.map(names.bridge),
   };

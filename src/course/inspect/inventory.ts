@@ -55,6 +55,10 @@ const node = z.object({
   usedMemoryMib: z.optional(mebibytes),
   /** Absent where its network configuration was not read or does not show all corosync links. */
   uplinks: z.optional(list(uplink, 64)),
+  /** Corosync links without a connection, by their place in `addresses`. */
+  deadLinks: z.optional(list(integer(0, 7), 8)),
+  /** Ports of bonds and corosync links that have no carrier. */
+  deadPorts: z.optional(list(name, 64)),
   /** Storages of guests whose uplink the text does not show, such as Ceph without `ceph.conf`. */
   unplacedStorages: z.optional(list(name, LIMITS.guests)),
   /** All bridges, including those without a port. */
@@ -236,6 +240,8 @@ const ceph = z.object({
     }),
     POOLS_MAX,
   ),
+  /** `ceph.conf` gives new pools another size or min_size than 3 and 2. */
+  hasOtherDefaults: flag,
   /** A monitor is down, even if the text does not say which. */
   lacksMonitor: flag,
   /** Some placement groups have fewer copies than they should. */

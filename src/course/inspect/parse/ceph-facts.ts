@@ -41,6 +41,7 @@ export interface PastedCeph {
   readonly rules: CrushRule[];
   /** The words in the states of placement groups, such as `undersized`. */
   readonly groupStates: Set<string>;
+  hasOtherDefaults?: boolean;
   publicNetworks?: string[];
   clusterNetworks?: string[];
   monitorAddresses?: string[];

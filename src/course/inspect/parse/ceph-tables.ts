@@ -10,20 +10,22 @@ function addUnclear(context: Context, { number, text }: Line): void {
   addFlaw(context, { kind: 'unclear', topic: 'ceph', line: number, text });
 }
 
-const TREE_HEAD = /^ID (?:CLASS )?WEIGHT .*TYPE NAME/;
+const TREE_HEAD = /^ID (?:CLASS )?WEIGHT .*(?:TYPE NAME|STATUS$)/;
+const ROOT_ROW = /^-\d+ [\d.]+ (?:- .* )?root [\w.-]+$/;
 const BUCKET_ROW = /^-\d+ [\d.]+ (?:.* )?([a-z]+) ([\w.-]+)$/;
 const TREE_ROW =
   /^(?<id>\d{1,5}) (?:(?<type>[a-z][\w-]*) )?(?<weight>[\d.]+) osd\.\d+ (?<status>\w+) (?<reweight>[\d.]+)/i;
 const USAGE_ROW =
-  /^(?<id>\d{1,5}) (?:(?<type>[a-z][\w-]*) )?(?<weight>[\d.]+) (?<reweight>[\d.]+) .* (?<status>[a-z]+) osd\.\d+$/i;
+  /^(?<id>\d{1,5}) (?:(?<type>[a-z][\w-]*) )?(?<weight>[\d.]+) (?<reweight>[\d.]+) .* (?<status>[a-z]+)(?: osd\.\d+)?$/i;
 
-/** `ceph osd tree` and `ceph osd df tree`. An OSD belongs to the host above it. */
+/** `ceph osd tree` and `ceph osd df`, with or without `tree`. An OSD belongs to the host above it. */
 export const readOsdTree: Reader = (context, head, at) => {
-  if (!TREE_HEAD.test(head.text)) return undefined;
+  const hasHead = TREE_HEAD.test(head.text);
+  if (!hasHead && !ROOT_ROW.test(head.text)) return undefined;
   const ceph = cephOf(context, head.number);
   let host: string | undefined;
-  let count = 1;
-  for (let line = context.lines[at + 1]; line; line = context.lines[at + ++count]) {
+  let count = Number(hasHead);
+  for (let line = context.lines[at + count]; line; line = context.lines[at + ++count]) {
     const [, kind, name = ''] = BUCKET_ROW.exec(line.text) ?? [];
     const osd = (TREE_ROW.exec(line.text) ?? USAGE_ROW.exec(line.text))?.groups;
     if (kind !== undefined) {
@@ -54,6 +56,14 @@ export const readOsdStatus: Reader = (context, head, at) => {
     addOsd(ceph, Number(id), { host, isDown: !words.includes('up'), isOut });
   }
   return { format: 'ceph osd status', count };
+};
+
+/** An OSD's line in `ceph osd dump`, whose pools look like those of `ceph osd pool ls detail`. */
+export const readOsdDump: Reader = (context, { text, number }) => {
+  const [, id, status, place] = /^osd\.(\d{1,5}) (up|down) (in|out) weight /.exec(text) ?? [];
+  if (id === undefined) return undefined;
+  addOsd(cephOf(context, number), Number(id), { isDown: status === 'down', isOut: place === 'out' });
+  return { format: 'ceph osd dump', count: 1 };
 };
 
 /** `ceph osd pool ls detail` */
@@ -112,6 +122,20 @@ export const readPoolTable: Reader = (context, first, at) => {
   return { format: 'pveceph pool ls', count };
 };
 
+/** With `--noborder`, empty cells leave no trace, so only the first columns can be told apart. */
+export const readPlainPoolTable: Reader = (context, head, at) => {
+  if (!head.text.startsWith('Name Size Min Size PG Num')) return undefined;
+  const { pools } = cephOf(context, head.number);
+  let count = 1;
+  for (let line = context.lines[at + 1]; line; line = context.lines[at + ++count]) {
+    const [, name, size, minSize] = /^(\S+) (\d\d?) (\d\d?) \d/.exec(line.text) ?? [];
+    if (name === undefined) break;
+    const rule = pools.get(name)?.rule ?? / (replicated_rule) /.exec(line.text)?.[1];
+    pools.set(name, { ...pools.get(name), size: Number(size), minSize: Number(minSize), rule });
+  }
+  return { format: 'pveceph pool ls', count };
+};
+
 const CONF_SECTION = /^\[(global|client|mon|mds|mgr|osd)(?:\.([\w.-]+))?\]$/;
 const CONF_SETTING = /^([a-z][\w -]*?) ?= ?(.*?)(?: ?[#;] .*)?$/;
 const LIST_MAX = 32;
@@ -120,6 +144,8 @@ function addSetting(ceph: PastedCeph, key: string, value: string): void {
   const words = value.split(/[,; ]+/, LIST_MAX).filter(Boolean);
   if (key === 'public_network') ceph.publicNetworks = words;
   else if (key === 'cluster_network') ceph.clusterNetworks = words;
+  else if (key === 'osd_pool_default_size') ceph.hasOtherDefaults ||= Number(value) !== DEFAULT_SIZE;
+  else if (key === 'osd_pool_default_min_size') ceph.hasOtherDefaults ||= Number(value) > DEFAULT_MIN_SIZE;
   else if (key === 'mon_host')
     ceph.monitorAddresses = words.map(
       (word) => /\d+\.\d+\.\d+\.\d+/.exec(word)?.[0] ?? /\[([\da-f:]+)\]/i.exec(word)?.[1] ?? word,

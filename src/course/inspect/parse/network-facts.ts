@@ -24,3 +24,9 @@ export interface PastedNetwork {
   /** The first line that could matter and was not understood. */
   unclear?: Line;
 }
+
+/** What one node sees of its peers. */
+export interface LinkView {
+  readonly nodeId: number;
+  readonly links: { readonly link: number; readonly peerId: number; readonly isUp: boolean }[];
+}

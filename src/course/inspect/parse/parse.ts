@@ -6,8 +6,10 @@ import { readCephJson } from './ceph-json.ts';
 import { readCephHealth, readCephStatus } from './ceph-status.ts';
 import {
   readCephConf,
+  readOsdDump,
   readOsdStatus,
   readOsdTree,
+  readPlainPoolTable,
   readPoolDetail,
   readPoolSetting,
   readPoolTable,
@@ -20,6 +22,7 @@ import { readHaStatus } from './ha-status.ts';
 import { readHosts, readInterfaces } from './interfaces.ts';
 import { readApiAnswer } from './json/pvesh.ts';
 import { type Line, splitLines } from './lines.ts';
+import { readDeadPort, readLinkStatus, readQdeviceState } from './link-state.ts';
 import { noteClock } from './local-time.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
 import { pairNodes } from './pair-nodes.ts';
@@ -55,7 +58,12 @@ const READERS: readonly Reader[] = [
   readOsdStatus,
   readPoolDetail,
   readPoolTable,
+  readPlainPoolTable,
   readPoolSetting,
+  readOsdDump,
+  readLinkStatus,
+  readQdeviceState,
+  readDeadPort,
   readNodeStatus,
   readGuestConfig,
   readCorosyncConf,

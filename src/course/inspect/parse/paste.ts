@@ -4,7 +4,7 @@ import type { Node, Tie } from '../inventory.ts';
 import { LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
 import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
-import type { PastedNetwork } from './network-facts.ts';
+import type { LinkView, PastedNetwork } from './network-facts.ts';
 
 export const FORMATS = [
   'pvecm status',
@@ -36,10 +36,14 @@ export type Format =
   | (typeof FORMATS)[number]
   | 'pvecm nodes'
   | 'corosync-quorumtool'
+  | 'corosync-cfgtool'
+  | 'corosync-qdevice-tool'
+  | 'ip link'
   | '/etc/hosts'
   | 'ceph.conf'
   | 'ceph health'
   | 'ceph osd status'
+  | 'ceph osd dump'
   | 'ceph osd pool get'
   | 'ceph osd crush rule dump'
   | 'pveceph pool ls'
@@ -303,6 +307,9 @@ export interface Paste {
   networks?: PastedNetwork[];
   /** By host name, in lower case. */
   hostAddresses?: Map<string, string>;
+  /** By node id. */
+  linkViews?: Map<number, LinkView>;
+  deadPorts?: { readonly host?: string; readonly port: string }[];
   ceph?: PastedCeph;
   /** By node. */
   readonly lrms: Map<string, Node['lrm']>;

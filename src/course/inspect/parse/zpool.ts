@@ -139,6 +139,8 @@ export const readZpoolStatus: Reader = (context, line, at) => {
   if (footer === undefined && end >= context.lines.length && context.section?.known.topic === 'pools')
     addFlaw(context, { kind: 'cutOff', topic: 'pools', line: line.number });
   const [first] = rows;
+  // `zpool import` lists pools that are not in use, each with its id.
+  if (head && context.lines[at + 1]?.text.startsWith('id: ')) return { count };
   const root = first && isRoot(first, head?.name, hasHeader) ? first : undefined;
   const [name, state] = [head?.name ?? root?.name, head?.state ?? root?.state];
   if (name === undefined || state === undefined) {

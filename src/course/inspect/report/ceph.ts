@@ -110,7 +110,7 @@ function monitorState({ inventory, goneNodes }: Situation): State {
   return 2 * goneNodes.length >= inventory.nodes.length ? 'stalled' : 'unknown';
 }
 
-/** Whether the defaults would stand in for facts that matter, because something is already broken. */
+/** Whether the defaults would stand in for facts that matter, because something is already broken or configured otherwise. */
 function isUndecided({ inventory, osds }: Situation, storage: Storage): boolean {
   const { ceph } = inventory;
   const pools = pastedPoolsOf(inventory, storage);
@@ -124,7 +124,7 @@ function isUndecided({ inventory, osds }: Situation, storage: Storage): boolean 
     osds.some(({ isDown, isOut }) => isDown || isOut) ||
     ceph?.isDegraded === true ||
     (!hasOsds && (ceph?.health ?? 'OK') !== 'OK');
-  return isBroken && !isKnown;
+  return (isBroken && !isKnown) || (pools.length === 0 && ceph?.hasOtherDefaults === true);
 }
 
 /** Wherever the other OSDs are, too few nodes are left for the groups of an OSD that is down. */

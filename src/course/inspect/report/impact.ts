@@ -25,6 +25,7 @@ function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: Lean
         node.name === master,
         node.id === lowestId,
         node.lacksQdevice,
+        node.deadLinks,
       ].join(),
     ]),
   );

@@ -121,6 +121,7 @@ export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
     monitors: monitorsOf(pasted, nodes),
     osds: osdsOf(pasted, nodes),
     pools: [...pasted.pools].slice(0, POOLS_MAX).map(([name, pool]) => poolOf(pasted, name, pool)),
+    hasOtherDefaults: pasted.hasOtherDefaults || undefined,
     lacksMonitor: inQuorum < (pasted.monitorCount ?? 0) || undefined,
     isDegraded: DEGRADED.some((state) => groupStates.has(state)) || undefined,
     isInactive: groupStates.has('inactive') || undefined,

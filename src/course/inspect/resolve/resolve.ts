@@ -7,6 +7,7 @@ import { conforming } from './conform.ts';
 import { ambiguousLines, withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { resolveHa } from './ha.ts';
+import { addLinkStates } from './link-state.ts';
 import { clamp, renamedIn, renamer, safeName } from './names.ts';
 import { addNetworks, hasBonds, nodeFinder } from './network.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
@@ -66,6 +67,7 @@ function inventoryOf(paste: Paste): Inventory {
     guests,
   };
   addNetworks(paste, nodes, inventory);
+  addLinkStates(paste, nodes);
   return conforming({ ...withCoverage(inventory, paste, nodes), ambiguousLines: ambiguousLines(paste) });
 }
 

@@ -25,6 +25,7 @@ export const RISK_KINDS = {
   haQueued: { severity: 'warning', page: 'dual-node/fencing' },
   maintenance: { severity: 'warning', page: 'how-to/update-node' },
   resilvering: { severity: 'warning', page: 'raid/rebuild' },
+  linkDown: { severity: 'warning', page: 'dual-node/architecture' },
   spareInUse: { severity: 'warning', page: 'how-to/replace-data-disk' },
   diskErrors: { severity: 'warning', page: 'zfs/checksums' },
   replicaNeverRun: { severity: 'warning', page: 'how-to/repair-replication' },

@@ -18,6 +18,14 @@ function absentVotes({ inventory }: Cluster): Finding[] {
   return absent.length === 0 && (lacksQuorum || missingVotes) ? [{ code }] : absent;
 }
 
+function deadLinkFindings({ inventory }: Cluster): Finding[] {
+  return inventory.nodes.flatMap(({ name: node, deadLinks = [], deadPorts = [] }) =>
+    [...deadLinks.map((link) => `Link ${link}`), ...deadPorts].map(
+      (name): Finding => ({ code: 'linkDown', node, name }),
+    ),
+  );
+}
+
 function bondFindings({ inventory, assumptions }: Cluster): Finding[] {
   return inventory.nodes.flatMap(({ name: node, uplinks = [] }) =>
     uplinks
@@ -38,7 +46,7 @@ export function voteFindings(cluster: Cluster): Finding[] {
   } else if (inventory.hasQdevice !== undefined && !inventory.autoTieBreaker && votes % 2 === 0) {
     findings.push({ code: votes === 2 ? 'twoVotes' : 'evenVotes', isAssumed: inventory.hasQdevice });
   }
-  return [...findings, ...bondFindings(cluster)];
+  return [...findings, ...deadLinkFindings(cluster), ...bondFindings(cluster)];
 }
 
 /** Why the failure separates nodes, if it takes all their corosync links. */
@@ -61,6 +69,8 @@ function linkCauses({ inventory, assumptions }: Cluster, { failure, impact }: Ro
 /** Why nodes lose quorum in this row. Never empty. */
 export function quorumCauses(cluster: Cluster, row: Row): Finding[] {
   const { inventory, assumptions } = cluster;
+  const dead = /cable|switch/.test(row.failure.kind) ? deadLinkFindings(cluster) : [];
+  if (dead.length > 0) return dead.map((finding) => ({ ...finding, severity: 'critical' }));
   const links = linkCauses(cluster, row);
   if (links.length > 0) return links;
   const { kind, node } = row.failure;

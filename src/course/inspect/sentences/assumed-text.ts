@@ -35,6 +35,7 @@ function networkSentences(text: ClusterTexts, { inventory, assumptions }: Cluste
       text('assumed.storageOnLan'),
     aboutNodes(text, isGuessed ? cabling : 'assumed.sameCabling', unread),
     text(hasSharedSwitch ? 'assumed.sharedSwitch' : 'assumed.ownSwitches'),
+    (isBonded || links > 1) && text('assumed.connected'),
     isBonded && !hasSharedSwitch && text('assumed.bondSwitches'),
   ];
 }

@@ -44,7 +44,7 @@ function shownCables(cluster: Cluster, node: Node): Cable[] {
     links: linksOf(cluster).filter((link) => uplink.links.includes(link)),
     bridges: uplink.bridges,
     storages: uplink.storages,
-    isBonded: uplink.ports.length > 1,
+    isBonded: uplink.ports.filter((port) => !node.deadPorts?.includes(port)).length > 1,
     isLan: uplink === lan,
     reachesQdevice: uplink.reachesQdevice ?? false,
     isAssumed: source !== node,

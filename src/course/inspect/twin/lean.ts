@@ -12,6 +12,7 @@ import { DEFAULT_SEED } from '../../start/start.ts';
 import type { Cluster, Guest, Inventory } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';
 import { hardwareOf } from './hardware.ts';
+import { deadCards } from './networks.ts';
 
 export interface LeanCopy {
   readonly world: World;
@@ -142,12 +143,16 @@ function settle({ world, armed, regroupMs }: LeanCopy, faults: readonly Fault[])
   return aftermathOf(world, firstEvent, sinceMs);
 }
 
-function presentFaults({ inventory, assumptions }: Cluster): Fault[] {
+function presentFaults(cluster: Cluster): Fault[] {
+  const { inventory, assumptions } = cluster;
   const hosts = [
     ...inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name),
     ...(assumptions.hasQdevice && inventory.isQdeviceSilent ? [qdeviceName(inventory)] : []),
   ];
-  return hosts.map((host) => ({ kind: 'power-off', host }));
+  return [
+    ...hosts.map((host): Fault => ({ kind: 'power-off', host })),
+    ...deadCards(cluster).map((card): Fault => ({ kind: 'unplug', ...card })),
+  ];
 }
 
 export function leanCopy(cluster: Cluster): LeanCopy {

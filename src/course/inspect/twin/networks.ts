@@ -32,6 +32,14 @@ function lanAndLinks(cables: readonly Cable[]): [Draft, ...Draft[]] {
   return [lan, ...rings.filter((ring) => ring !== shared)];
 }
 
+/** The cards of the copy whose corosync link is already down. */
+export function deadCards(cluster: Cluster): { host: string; nic: string }[] {
+  const nodes = cluster.inventory.nodes.filter(({ deadLinks }) => deadLinks);
+  return (nodes.length > 0 ? networksOf(cluster) : []).flatMap(({ link = -1, nic }) =>
+    nodes.filter(({ deadLinks }) => deadLinks?.includes(link)).map(({ name }) => ({ host: name, nic })),
+  );
+}
+
 export function networksOf(cluster: Cluster): TwinNetwork[] {
   const cables = cablesOf(cluster);
   const networks = lanAndLinks(cables);

@@ -8,6 +8,7 @@ import { cephLines, cephPoolOf, withCeph } from './ceph.ts';
 import { simulatedGuests, simulatedStorage } from './guests.ts';
 import { type CopiedGuest, haLines, isStartedByHa, toolOf } from './ha-lines.ts';
 import { disksOf, hardwareOf, type TwinDisk } from './hardware.ts';
+import { deadCards } from './networks.ts';
 import { exportOf, withServers } from './servers.ts';
 
 /** Directory storages share the 32 GiB system disk of a simulated node. */
@@ -187,6 +188,7 @@ export function twinStart(cluster: Cluster): Start {
       ...failed,
       ...(hasCeph ? cephLines(cluster) : []),
       ...silent,
+      ...deadCards(cluster).map(({ host, nic }) => `@ fault unplug ${host} ${nic}`),
       ...offlineLines(cluster),
       `@ advance ${assumptions.bootSeconds + 30}s`,
     ],

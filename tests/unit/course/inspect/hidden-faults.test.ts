@@ -3,12 +3,15 @@ import { anonymise } from '../../../../src/course/inspect/anonymise.ts';
 import { withFix } from '../../../../src/course/inspect/risks/fixed.ts';
 import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { riskText } from '../../../../src/course/inspect/sentences/risk-text.ts';
+import { twinStart } from '../../../../src/course/inspect/twin/start.ts';
 import { inspectTexts } from '../../../../tools/inspect/texts.ts';
 import { prompted } from './ceph-outputs.ts';
 import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
 
 const TWO = corosyncConf(['a', 'b'], 2);
 const THREE = corosyncConf(['a', 'b', 'c'], 2);
+const BOND =
+  'iface bond0 inet static\n address 10.0.0.1/24\n bond-slaves eno1 eno2\niface bond0.5 inet static\n address 10.0.1.1/24\n';
 const HA = 'quorum OK\nservice vm:100 (a, started)\n';
 
 const withQdevice = (host = '10.0.1.9') =>
@@ -86,9 +89,7 @@ describe('corosync', () => {
   });
 
   it('notes links that share a bond', () => {
-    const network =
-      'iface bond0 inet static\n address 10.0.0.1/24\n bond-slaves eno1 eno2\niface bond0.5 inet static\n address 10.0.1.1/24\n';
-    expect(reportOf(TWO + network).riskOf('sharedBond')).toMatchObject({
+    expect(reportOf(TWO + BOND).riskOf('sharedBond')).toMatchObject({
       severity: 'note',
       findings: [{ node: 'a', name: 'bond0' }],
     });
@@ -97,6 +98,53 @@ describe('corosync', () => {
   it("takes no node from another program's section", () => {
     expect(imported(`${TWO}node {\nname: other\n}\n`).inventory.nodes).toHaveLength(2);
   });
+});
+
+describe('a connection that is already down', () => {
+  const linkStatus = (...states: string[]) =>
+    `Local node ID 1, transport knet\nLINK ID 0 udp\nnodeid: 2: connected\nnodeid: 3: connected\nLINK ID 1 udp\n${states.map((state, at) => `nodeid: ${at + 2}: ${state}\n`).join('')}`;
+  const deadLinks = (text: string) => imported(THREE + text).inventory.nodes.map((node) => node.deadLinks);
+
+  it('belongs to the peer, or to the node that reaches nobody', () => {
+    expect(deadLinks(linkStatus('connected', 'disconnected'))).toEqual([undefined, undefined, [1]]);
+    expect(deadLinks(linkStatus('disconnected', 'disconnected'))).toEqual([[1], undefined, undefined]);
+  });
+
+  it('is not the link of a node that is off', () => {
+    const peer = (id: number, state: string) =>
+      `nodeid: ${id} reachable\nLINK: 0 udp (x->y) enabled ${state} mtu: 1397\nLINK: 1 udp (x->y) enabled ${state} mtu: 1397\n`;
+    const text = `Local node ID 1, transport knet\n${peer(2, 'connected')}${peer(3, 'disconnected')}`;
+    expect(deadLinks(text)).toEqual([undefined, undefined, undefined]);
+  });
+
+  it('lets the other cable fence the node, also in the workbench', () => {
+    const { cluster, row, riskOf, codesAfterFix } = reportOf(
+      THREE + HA + linkStatus('disconnected', 'disconnected'),
+    );
+    expect(row('cable:a:link0')?.impact.fenced).toEqual(['a']);
+    expect(row('cable:b:link1')?.impact.fenced).toEqual([]);
+    expect(riskOf('linkDown').rows).toContain('cable:a:link0');
+    expect(codesAfterFix('linkDown')).not.toContain('linkDown');
+    expect(JSON.stringify(twinStart(cluster))).toContain('@ fault unplug a eno3');
+  });
+
+  it('leaves a bond with one cable, and does not count a port that is not used', () => {
+    const ports = ['eno2', 'eno9'].map((port) => `3: ${port}: <NO-CARRIER,BROADCAST,UP> mtu 1500`);
+    const { cluster, row } = reportOf(TWO + BOND + prompted('ip link', ports.join('\n')));
+    expect(cluster.inventory.nodes[0]?.deadPorts).toEqual(['eno2']);
+    expect(row('cable:a:bond0')?.impact.quorum).toBe('lost');
+    expect(JSON.stringify(anonymise(cluster.inventory))).not.toContain('eno2');
+  });
+
+  it('can be the one to the QDevice', () => {
+    const text = withQdevice() + prompted('corosync-qdevice-tool -s', 'State:\t\tConnect failed');
+    expect(reportOf(text).quorums).toEqual(['lost', 'lost']);
+  });
+});
+
+it('takes no pool from `zpool import`', () => {
+  const text = 'pool: old\nid: 123\nstate: UNAVAIL\nconfig:\nold UNAVAIL\n  sdx UNAVAIL\n';
+  expect(imported(TWO + text).inventory.pools).toEqual([]);
 });
 
 describe('a share that a node serves', () => {
@@ -138,6 +186,29 @@ describe('Ceph excerpts', () => {
     expect(imported(THREE + text).inventory.ceph?.pools).toMatchObject([
       { name: 'vms', size: 2, minSize: 1, domain: 'host' },
     ]);
+  });
+
+  it.each([
+    '-1 2.0 root default\n-3 2.0 host b\n4 ssd 2.0 osd.4 down 1.00000 1.00000',
+    'ID CLASS WEIGHT REWEIGHT SIZE %USE VAR PGS STATUS\n4 ssd 2.0 1.00000 2 TiB 5.50 1.00 0 down',
+    'osd.4 down in weight 1 up_from 5',
+  ])('finds the OSD that is down in %j', (text) => {
+    expect(imported(THREE + text).inventory.ceph?.osds).toMatchObject([{ id: 4, isDown: true }]);
+  });
+
+  it('reads the pool table without borders', () => {
+    const text = 'Name Size Min Size PG Num\nvms 2 2 128 on replicated_rule 0.1\n';
+    expect(imported(THREE + text).inventory.ceph?.pools).toMatchObject([
+      { name: 'vms', size: 2, minSize: 2 },
+    ]);
+  });
+
+  it('does not assume size 3 against ceph.conf', () => {
+    const stateWith = (size: number) =>
+      reportOf(`${THREE}rbd: vms\n\tcontent images\n\n[global]\nosd_pool_default_size = ${size}\n`).row(
+        'node:a',
+      )?.impact.storages[0]?.state;
+    expect([stateWith(2), stateWith(3)]).toEqual(['unknown', 'paused']);
   });
 
   it('takes the monitors of a lone `ceph status` for nodes', () => {

@@ -228,8 +228,7 @@ describe('storage networks', () => {
       const failure = failuresOf(cluster).find(({ id }) => id === `cable:a:${name}`);
       const down = cablesOf(cluster).filter((cable) => cable.node === 'a' && cable.name === name);
       expect(failure && storageImpact(cluster, failure, down, [])).toEqual([
-        { id: 'vms', nodes: ['a'], state: 'unknown' },
-        { id: 'vms', nodes: ['b', 'c'], state: 'paused', pauseS: 26 },
+        { id: 'vms', nodes: ['a', 'b', 'c'], state: 'unknown' },
       ]);
     }
   });

@@ -116,6 +116,11 @@ export function addLink(plan: Plan): void {
   change(plan, { links: inventory.links && link + 1 }, { links: link + 1, hasSharedSwitch: false });
 }
 
+export function reconnectLinks(plan: Plan): void {
+  for (const node of nodesOf(plan)) run(plan, node, 'ip link', 'corosync-cfgtool -s');
+  changeNodes(plan, nodesOf(plan), () => ({ deadLinks: undefined, deadPorts: undefined }));
+}
+
 export function restoreVotes(plan: Plan): void {
   for (const node of nodesOf(plan)) run(plan, node, 'systemctl start corosync');
   if (namesOf(plan).length > 0) {

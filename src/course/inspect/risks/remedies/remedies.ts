@@ -3,7 +3,15 @@ import type { Cluster } from '../../inventory.ts';
 import type { RiskCode } from '../codes.ts';
 import type { Risk } from '../risks.ts';
 import { addMonitors, raiseCopies, spreadOverHosts, startMonitors, startOsds } from './ceph.ts';
-import { addLink, addQdevice, moveQdevice, removeQdevice, resetToken, restoreVotes } from './corosync.ts';
+import {
+  addLink,
+  addQdevice,
+  moveQdevice,
+  reconnectLinks,
+  removeQdevice,
+  resetToken,
+  restoreVotes,
+} from './corosync.ts';
 import { addToHa, extendStorage, moveDisks, protect } from './failover.ts';
 import {
   activateStorages,
@@ -40,6 +48,7 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   oddQdevice: removeQdevice,
   oneLink: addLink,
   sharedPort: addLink,
+  linkDown: reconnectLinks,
   sharedBond: addLink,
   qdeviceOnNode: moveQdevice,
   longToken: resetToken,
