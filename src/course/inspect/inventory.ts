@@ -185,6 +185,8 @@ const guest = z.object({
       'unknown',
     ]),
   ),
+  /** `max_relocate 0`: HA tries no other node after a failed start. */
+  isNeverRelocated: flag,
   /** It is in an HA group or rule that the text does not show. */
   isGroupUnknown: flag,
   /** Its HA group or node affinity rule. A rule that avoids nodes is stored as the other nodes. */

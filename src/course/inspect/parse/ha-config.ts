@@ -19,7 +19,8 @@ export function addResource(
     addFlaw(context, { kind: 'unclear', topic: 'haResources', guest: id, line, text: `state ${haRequest}` });
   // The real state, from `ha-manager status`, counts for more than the requested one.
   const haState = context.paste.guests.get(id)?.haState ?? haRequest;
-  addGuest(context, { line, id, type, haState, haRequest, haGroup: values.get('group') });
+  const isNeverRelocated = values.get('max_relocate') === '0';
+  addGuest(context, { line, id, type, haState, haRequest, haGroup: values.get('group'), isNeverRelocated });
   return 'resources.cfg';
 }
 

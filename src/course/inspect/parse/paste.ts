@@ -151,6 +151,7 @@ export interface PastedGuest {
   /** The state that `resources.cfg` asks for. */
   haRequest?: string;
   haGroup?: string;
+  isNeverRelocated?: boolean;
   /** Empty if it is in none. */
   resourcePool?: string;
   isRunning?: boolean;

@@ -9,7 +9,7 @@ export type Gap =
   | { readonly kind: 'nodes'; readonly nodes: readonly string[]; readonly topics: readonly NodeTopic[] }
   | { readonly kind: 'ambiguous'; readonly lines: readonly number[] }
   | { readonly kind: 'flaw'; readonly flaw: Flaw }
-  | { readonly kind: 'config' | 'backups'; readonly guests: readonly Guest[] }
+  | { readonly kind: 'config' | 'backups' | 'replicas'; readonly guests: readonly Guest[] }
   /** Local storage whose disks the text does not show. */
   | { readonly kind: 'raid'; readonly storages: readonly string[]; readonly nodes: readonly string[] }
   /** Nodes of which the HA status does not tell whether they can take over. */
@@ -72,13 +72,19 @@ function topicGaps(inventory: Inventory): Gap[] {
 
 function guestGaps(inventory: Inventory): Gap[] {
   const flawed = new Set(inventory.flaws?.map(({ guest }) => guest));
+  const listsJobs = new Set(
+    inventory.nodes.filter((node) => isRead(node, 'replicationStatus')).map(({ name }) => name),
+  );
   const lists = {
     config: inventory.guests.filter(
       (guest) => !guest.isConfigRead && !guest.isStopped && !flawed.has(guest.id),
     ),
     backups: inventory.guests.filter(({ backups }) => backups === undefined && isRead(inventory, 'backups')),
+    replicas: inventory.guests.filter(
+      ({ node, replicas }) => listsJobs.has(node) && replicas.some(({ state }) => state === undefined),
+    ),
   };
-  return (['config', 'backups'] as const).flatMap((kind) =>
+  return (['config', 'backups', 'replicas'] as const).flatMap((kind) =>
     lists[kind].length > 0 ? [{ kind, guests: lists[kind] }] : [],
   );
 }

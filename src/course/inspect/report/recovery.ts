@@ -58,7 +58,7 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
     return fits ? { kind: 'unknown', doubt: 'target' } : { kind: 'unknown', doubt: 'memory', node: target };
   }
   const isMovable = first?.kind === 'down' && (first.reason === 'noBridge' || first.reason === 'noMemory');
-  const node = isMovable && fallback !== undefined ? fallback : target;
+  const node = isMovable && !guest.isNeverRelocated && fallback !== undefined ? fallback : target;
   const obstacle = obstacles.get(node);
   if (obstacle?.kind === 'down') return obstacle;
   const bootMs = startToAnswerMs(

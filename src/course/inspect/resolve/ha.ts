@@ -36,6 +36,15 @@ function ruleOf(
   };
 }
 
+/** A rule keeps it apart from a resource whose node or state the text does not show. */
+function avoidsUnseenGuest({ affinities, guests, topics }: Paste, { id }: PastedGuest): boolean {
+  if (topics.some(({ topic }) => topic === 'haResources')) return false;
+  const isUnseen = (other: number) => other !== id && guests.get(other)?.haState === undefined;
+  return [...affinities.values()].some(
+    (rule) => rule.isApart && rule.guests.includes(id) && rule.guests.some(isUnseen),
+  );
+}
+
 /** A guest's HA settings, and whether it is meant to be off. */
 export function guestHa(paste: Paste, nodes: Nodes, guest: PastedGuest) {
   const { haState: shown, haRequest, isRunning } = guest;
@@ -53,7 +62,9 @@ export function guestHa(paste: Paste, nodes: Nodes, guest: PastedGuest) {
     haState,
     isHa: isHa || undefined,
     isStopped: isOff || (isRunning === false && !isStarting) || undefined,
+    isNeverRelocated: guest.isNeverRelocated || undefined,
     ...ruleOf(paste, nodes, guest),
+    ...(avoidsUnseenGuest(paste, guest) ? { isGroupUnknown: true } : {}),
   };
 }
 

@@ -33,6 +33,7 @@ function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
       return flawText(text, cluster, gap.flaw);
     case 'config':
     case 'backups':
+    case 'replicas':
       return text(`gap.${gap.kind}`, { guests: guestList(gap.guests) });
     case 'raid':
       return text('gap.raid', { storages: nameList(text, gap.storages), nodes: nodeList(gap.nodes) });

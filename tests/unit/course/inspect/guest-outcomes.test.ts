@@ -98,7 +98,60 @@ describe('the state of HA', () => {
   });
 });
 
+describe('the choice of a node', () => {
+  it('cannot tell where a guest goes that avoids a resource which the text does not show', () => {
+    const { outcome } = reportOf({
+      'ha-manager status': undefined,
+      'ha-manager status | grep -v ct:': status(),
+      'cat /etc/pve/ha/rules.cfg': 'resource-affinity: apart\n\taffinity negative\n\tresources ct:200,vm:100',
+    });
+    expect(outcome).toEqual({ kind: 'unknown', doubt: 'group' });
+  });
+
+  it.each([
+    [1, 'back'],
+    [0, 'down'],
+  ])('with max_relocate %i, leaves a guest %s that is too large for its first target', (count, kind) => {
+    const { outcome } = reportOf({
+      'cat /etc/pve/ha/resources.cfg': `vm: 100\n\tmax_relocate ${count}`,
+      'cat /etc/pve/ha/groups.cfg': '',
+      'cat /etc/pve/ha/rules.cfg': '',
+      'pvesh get /nodes': JSON.stringify([
+        { id: 'node/ash', type: 'node', node: 'ash', maxmem: 2 ** 32, mem: 2 ** 30 },
+      ]),
+    });
+    expect(outcome?.kind).toBe(kind);
+  });
+});
+
 describe('what a guest needs', () => {
+  it('has not checked a job that pvesr status leaves out', () => {
+    const gaps = gapsOf(
+      clusterWith({ 'pvesr status': 'JobID Enabled Target LastSync NextSync Duration FailCount State' }),
+      [],
+    );
+    expect(gaps).toContainEqual({ kind: 'replicas', guests: [expect.objectContaining({ id: 100 })] });
+  });
+
+  it.each([
+    ['online', ['oak']],
+    ['unknown', undefined],
+  ])('judges a storage without a state on a node that is %s', (state, inactiveOn) => {
+    const rows = [
+      { id: 'node/oak', type: 'node', node: 'oak', status: state },
+      {
+        id: 'storage/oak/tank',
+        type: 'storage',
+        node: 'oak',
+        storage: 'tank',
+        plugintype: 'zfspool',
+        status: 'unknown',
+      },
+    ];
+    const { inventory } = clusterWith({ 'pvesh get /cluster/resources': JSON.stringify(rows) });
+    expect(inventory.storages.find(({ id }) => id === 'tank')?.inactiveOn).toEqual(inactiveOn);
+  });
+
   it.each(['Yes local/NODE - pending 1.0 9 no space', 'No local/NODE - - - 0 OK'])(
     'has no replica from the job %s',
     (row) => {

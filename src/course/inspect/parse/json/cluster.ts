@@ -1,4 +1,6 @@
 /** The API's answers about nodes and the lists of guests. */
+
+import { LIMITS } from '../../limits.ts';
 import { addGuest, addHost, addNode, addSettings, markRead, wholeNumber } from '../context.ts';
 import { readInterfaces } from '../interfaces.ts';
 import { splitLines } from '../lines.ts';
@@ -33,6 +35,20 @@ function addGuestRow({ context, line }: Answer, row: Row, type: string | undefin
   return true;
 }
 
+/** A node that reports its own state, but none for a storage, cannot activate that storage. */
+function addInactiveStorages({ context: { paste }, rows }: Answer): void {
+  const having = (type: string, status: string) =>
+    rows.filter((row) => row.get('type') === type && row.get('status') === status);
+  const online = new Set(having('node', 'online').map((row) => row.get('node')));
+  for (const row of having('storage', 'unknown')) {
+    const [id, type, node] = [row.get('storage'), row.get('plugintype'), row.get('node')];
+    if (!id || !type || !online.has(node) || paste.storageStates.size > LIMITS.guests) continue;
+    const state = paste.storageStates.get(id) ?? { type, activeOn: new Set(), inactiveOn: new Set() };
+    paste.storageStates.set(id, state);
+    if (!state.activeOn.has(node)) state.inactiveOn.add(node);
+  }
+}
+
 /** `/cluster/resources` and `/nodes`. */
 export function readResources(answer: Answer): boolean {
   const { context, line, rows, path, type, isWhole } = answer;
@@ -51,6 +67,7 @@ export function readResources(answer: Answer): boolean {
       });
     else isClear &&= /^(?:storage|pool|sdn|network)$/.test(kind);
   }
+  addInactiveStorages(answer);
   // Without its command, only a list with storages is known not to be filtered by type.
   const hasGuests =
     path === ''
