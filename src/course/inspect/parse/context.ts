@@ -38,6 +38,8 @@ export interface Context {
   command: string;
   host?: string;
   section?: Section;
+  /** A cache, because every node repeats the same commands. */
+  readonly knownCommands: Map<string, KnownCommand | undefined>;
   /** The line of the last complete output of each command. */
   readonly shown: Map<string, number>;
   /** The line of the collecting command's start mark, until its end mark follows. */

@@ -57,7 +57,8 @@ function commandOf(text: string): Pick<Line, 'command' | 'host' | 'isBare'> | un
   if (REPORT_HEADING.test(text)) return { command: '' };
   const prompt = text.includes('@') ? PROMPT.exec(text) : null;
   if (prompt) return { host: prompt[1]?.split('.')[0], command: prompt[2] ?? '' };
-  const command = BARE_PROMPT.exec(text)?.[1] ?? OTHER_PROMPT.exec(text)?.[1] ?? FILE_HEADING.exec(text)?.[1];
+  const other = /[#$%❯➜] /.test(text) ? OTHER_PROMPT.exec(text) : null;
+  const command = BARE_PROMPT.exec(text)?.[1] ?? other?.[1] ?? FILE_HEADING.exec(text)?.[1];
   return command === undefined ? undefined : { command, isBare: command === text || undefined };
 }
 
@@ -89,9 +90,18 @@ export function splitLines(pasted: string): Line[] {
     const plain = raw.replace(QUOTE, '').replace(MARKUP, '');
     const text = plain.trim().replace(/\s{2,}|\t/g, ' ');
     if (text !== '') {
-      const cut = isCut ? { whole: whole.replace(QUOTE, '').replace(MARKUP, '').trim() } : {};
-      const fence = isAfterFence ? { isAfterFence } : {};
-      lines.push({ number: index + 1, indent: indentOf(plain), text, ...commandOf(text), ...cut, ...fence });
+      const { command, host, isBare } = commandOf(text) ?? {};
+      // Every line has every key, because objects of one shape are much faster to read.
+      lines.push({
+        number: index + 1,
+        indent: indentOf(plain),
+        text,
+        command,
+        host,
+        isBare,
+        isAfterFence: isAfterFence || undefined,
+        whole: isCut ? whole.replace(QUOTE, '').replace(MARKUP, '').trim() : undefined,
+      });
       isAfterFence = false;
     }
     isAfterFence ||= /\[\/code\]|<\/pre>/i.test(raw);

@@ -20,6 +20,7 @@ function bytesOf(word: string | undefined, command: string): number | undefined 
 }
 
 const readMemory: Reader = (context, { text }, at) => {
+  if (!/^(?:total|gesamt|Mem|Speicher|Swap)\b/i.test(text)) return undefined;
   const read = { format: 'free', count: 1 } as const;
   const isHeader = (line = '') => /^(?:total used free|gesamt benutzt frei) /.test(line);
   const isInside = context.paste.read.at(-1)?.format === 'free';

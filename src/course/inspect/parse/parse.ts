@@ -170,7 +170,14 @@ function parseLines(lines: readonly Line[]): ParseResult {
     ignored: [],
     notes: [],
   };
-  const context: Context = { lines, paste, seenAt: new Map(), shown: new Map(), command: '' };
+  const context: Context = {
+    lines,
+    paste,
+    seenAt: new Map(),
+    shown: new Map(),
+    knownCommands: new Map(),
+    command: '',
+  };
   try {
     let at = 0;
     for (let line = lines[0]; line; line = lines[at]) at += readAt(context, line, at);

@@ -52,8 +52,10 @@ export function closeSection(context: Context, next?: Line): void {
 }
 
 export function openSection(context: Context, line: Line): void {
-  const plain = plainCommand(context.command);
-  const known = knownCommand(plain);
+  const { command, knownCommands } = context;
+  const plain = plainCommand(command);
+  if (!knownCommands.has(plain)) knownCommands.set(plain, knownCommand(plain));
+  const known = knownCommands.get(plain);
   if (known) context.section = { known, line, isWhole: known.whole.test(plain) };
 }
 

@@ -65,9 +65,11 @@ function jsonAt(lines: readonly Line[], at: number): Document {
     if (!isInString && !JSON_LINE.test(line.text) && !/^[.e\d]/i.test(line.text)) break;
     const text = line.whole ?? line.text;
     parts.push(text);
-    for (const character of text) {
+    for (let place = 0; place < text.length; place++) {
+      const character = text[place];
       if (character === '"' && !isEscaped) isInString = !isInString;
-      else if (!isInString) depth += Number('[{'.includes(character)) - Number(']}'.includes(character));
+      else if (!isInString && (character === '[' || character === '{')) depth++;
+      else if (!isInString && (character === ']' || character === '}')) depth--;
       isEscaped = character === '\\' && !isEscaped;
     }
     if (depth <= 0) return { count: parts.length, isClosed: true, ...parseJson(parts.join('')) };
