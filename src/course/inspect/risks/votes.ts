@@ -56,6 +56,9 @@ function linkCauses({ inventory, assumptions }: Cluster, { failure, impact }: Ro
     kind === 'sharedSwitch' || (/cable|switch/.test(kind) && links.length >= assumptions.links);
   if (!takesAll) return [];
   const severity = impact.quorum === 'lost' ? 'critical' : 'warning';
+  // A guess must not raise an alarm. The missing corosync.conf already rules out an all-clear.
+  if (assumptions.links === 1 && inventory.links === undefined)
+    return [{ code: 'oneLink', severity: 'note', isAssumed: true }];
   if (assumptions.links === 1) return [{ code: 'oneLink', severity, isAssumed: inventory.links !== 1 }];
   if (kind === 'cable') return [{ code: 'sharedPort', severity, node, name: port }];
   const shared = inventory.nodes.flatMap(({ name, uplinks = [] }) =>

@@ -4,6 +4,7 @@ import { gapsOf } from '../../../../src/course/inspect/report/gaps.ts';
 import { longestGap } from '../../../../src/course/inspect/report/schedule-gap.ts';
 import type { Row } from '../../../../src/course/inspect/report/types.ts';
 import { verdictOf } from '../../../../src/course/inspect/report/verdict.ts';
+import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { twinStart } from '../../../../src/course/inspect/twin/start.ts';
 import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
@@ -162,6 +163,13 @@ describe('the verdict', () => {
       { kind: 'ambiguous' },
     ]);
     expect(gapsIn(EXAMPLE, { links: 2 })).toEqual([{ kind: 'whatIf' }]);
+  });
+
+  it('raises no alarm for links that the text does not show', () => {
+    const cluster = clusterOf(without('corosync.conf', 'interfaces'));
+    expect(risksOf(cluster, rowsOf(cluster))).toContainEqual(
+      expect.objectContaining({ code: 'oneLink', severity: 'note', isAssumed: true }),
+    );
   });
 
   it('counts warnings, but not notes', () => {
