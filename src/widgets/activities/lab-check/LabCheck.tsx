@@ -96,6 +96,7 @@ function LabCheck({ lang, exercise, tasks }: Props) {
           text={formText}
           box={box}
           problem={problem()}
+          placeholder={text('placeholder')}
           submitLabel={text(job.phase === 'running' && !part ? 'checking' : 'check')}
           hasExample={false}
           onProblem={refuse}

@@ -13,6 +13,7 @@ interface Props {
   readonly text: ClusterTexts;
   readonly box: RefObject<HTMLTextAreaElement>;
   readonly problem: string | undefined;
+  readonly placeholder?: string;
   readonly submitLabel?: string;
   readonly hasExample?: boolean;
   readonly onProblem: (problem: string) => void;
@@ -59,7 +60,7 @@ export function PasteForm(props: Props) {
           class="input"
           rows={9}
           wrap="off"
-          placeholder={text('input.placeholder')}
+          placeholder={props.placeholder ?? text('input.placeholder')}
           // Spell checkers may send the text to a server, and autocompletion stores it.
           spellcheck={false}
           autocomplete="off"
