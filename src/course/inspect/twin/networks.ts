@@ -43,9 +43,13 @@ export function deadCards(cluster: Cluster): { host: string; nic: string }[] {
 export function networksOf(cluster: Cluster): TwinNetwork[] {
   const cables = cablesOf(cluster);
   const networks = lanAndLinks(cables);
+  // A link can be down while other traffic on its cable still flows.
+  const deadLinks = cluster.inventory.nodes.flatMap((node) => node.deadLinks ?? []);
   /** The network that runs over the cables which carry something. It is added if there is none yet. */
   const networkFor = (name: string, label: string, carries: (cable: Cable) => boolean): Draft => {
-    const known = networks.find((network) => network.cables.every(carries));
+    const known = networks.find(
+      ({ cables, link = -1 }) => cables.every(carries) && !deadLinks.includes(link),
+    );
     if (known || networks.length === NETWORKS_MAX) return known ?? networks[0];
     const own = cluster.inventory.nodes.flatMap(
       (node) => cables.find((cable) => cable.node === node.name && carries(cable)) ?? [],

@@ -136,6 +136,12 @@ describe('a connection that is already down', () => {
     expect(JSON.stringify(anonymise(cluster.inventory))).not.toContain('eno2');
   });
 
+  it('does not take the QDevice in the same network with it', () => {
+    const text =
+      'Local node ID 1\nLINK ID 0 udp\nnodeid: 2: connected\nLINK ID 1 udp\nnodeid: 2: disconnected\n';
+    expect(reportOf(withQdevice() + text).quorums).toEqual(['holds', 'holds']);
+  });
+
   it('can be the one to the QDevice', () => {
     const text = withQdevice() + prompted('corosync-qdevice-tool -s', 'State:\t\tConnect failed');
     expect(reportOf(text).quorums).toEqual(['lost', 'lost']);
