@@ -43,6 +43,7 @@ export const RISK_KINDS = {
   oneLink: { severity: 'warning', page: 'how-to/network-maintenance' },
   sharedPort: { severity: 'warning', page: 'how-to/network-maintenance' },
   sharedSwitch: { severity: 'warning', page: 'how-to/network-maintenance' },
+  servedStorage: { severity: 'critical', page: 'availability/series-parallel' },
   externalStorage: { severity: 'warning', page: 'availability/series-parallel' },
   cephMinSize: { severity: 'warning', page: 'ceph/failure-test' },
   twoNode: { severity: 'warning', page: 'dual-node/qdevice' },

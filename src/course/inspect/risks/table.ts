@@ -108,6 +108,10 @@ function storageCauses(lookup: Lookup, row: Row, id: string | undefined, guest?:
   if (/cable|switch/i.test(failure.kind)) return [{ code: 'storageNetwork', ...place }];
   if (storage?.kind === 'ceph') return cephStopCauses(lookup, row, storage.pool);
   if (storage?.kind !== 'external') return [{ code: 'outage', ...place, node: failure.node }];
+  if (storage.serverNode !== undefined)
+    return [
+      { code: 'servedStorage', ...place, node: storage.serverNode, severity: guest ? undefined : 'note' },
+    ];
   if (!guest) return [{ code: 'externalStorage', ...place, severity: 'note' }];
   const stopsAll = row.guests.length >= lookup.inventory.guests.filter(({ isStopped }) => !isStopped).length;
   return [{ code: 'externalStorage', ...place, severity: stopsAll ? 'critical' : 'warning' }];

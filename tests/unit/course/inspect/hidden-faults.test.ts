@@ -158,7 +158,8 @@ describe('a share that a node serves', () => {
     `${THREE}${HA}nfs: share\n\tserver ${server}\n\tcontent images\n\n${prompted('qm config 100', 'memory: 512\nscsi0: share:100/vm-100-disk-0.raw')}`;
 
   it.each(['10.0.1.2', 'b.example.org'])('stops with the node (%s)', (server) => {
-    const { cluster, row } = reportOf(textWith(server));
+    const { cluster, row, riskOf } = reportOf(textWith(server));
+    expect(riskOf('servedStorage').rows).toContain('node:b');
     expect(row('node:b')?.guests).toMatchObject([{ id: 100, outcome: { kind: 'down', reason: 'storage' } }]);
     expect(row('node:c')?.guests).toEqual([]);
     expect(anonymise(cluster.inventory).storages[0]?.serverNode).toBe('node2');
