@@ -27,24 +27,32 @@ test('a pasted build is judged in its own names, and only its verdicts are kept'
 
   await box.fill(output);
   await press('Check my build');
-  await expect(page.locator('.lc-summary')).toContainText('Goals met: 13. Not met: 1.', PATIENT);
+  await expect(page.locator('.lc-summary')).toContainText(
+    '13 of the 14 goals that the output can show. Not met: 1.',
+    PATIENT,
+  );
   await expect(page.locator('.lc-summary')).toBeFocused();
   await expect(goal('cluster/members')).toHaveText('Met castor sees a 2-node cluster');
   await expect(goal('replication/replicates')).toContainText(/Not met.*pvesr enable 100-0/);
-  await expect(goal('cluster/connected')).toContainText(/Not in the output.*corosync-cfgtool -s/);
+  await expect(goal('cluster/connected')).toContainText(/Check by hand.*corosync-cfgtool -s/);
+  await expect(page.locator('.lc-tasks .click-path')).toHaveCount(6);
+  await page.getByText('How to do it').first().press('Enter');
+  await expect(page.locator('.lc-tasks .click-path b').first()).toBeVisible();
   await expectNoViolations(page);
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
 
   await page.reload();
   await page.locator('#lab-check').scrollIntoViewIfNeeded();
-  await expect(page.locator('.lc-summary')).toContainText('Result from output that you pasted');
+  await expect(page.locator('.lc-summary')).toContainText('This is the result of your check on');
   await expect(goal('replication/replicates')).toHaveAttribute('data-verdict', 'unmet');
+  await expect(goal('cluster/connected')).toContainText('LINK ID 1');
   await expect(box).toHaveValue('');
 
   await page.goto('/en/progress/');
   const tile = page.locator('[data-total=hardware]');
-  await expect(tile).toContainText('13 of 16 goals, from pasted output');
+  await expect(tile).toContainText('13 of 14 goals that pasted output can show');
+  await expect(tile).toContainText('2 more are left to check by hand');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('0');
   const download = page.waitForEvent('download');
   await press('Export');
@@ -57,6 +65,6 @@ test('a pasted build is judged in its own names, and only its verdicts are kept'
   const chooser = page.waitForEvent('filechooser');
   await press('Import');
   await (await chooser).setFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
-  await expect(tile).toContainText('13 of 16 goals');
+  await expect(tile).toContainText('13 of 14 goals');
   expect(complaints).toEqual([]);
 });

@@ -57,8 +57,10 @@ export interface PastedResult {
   readonly checkedAt: number;
   readonly met: readonly string[];
   readonly unmet: readonly string[];
-  /** The output does not show them. */
+  /** This output does not show them, but other output could. */
   readonly unseen: readonly string[];
+  /** No collected output shows them, so they are left to the learner. */
+  readonly byHand: readonly string[];
 }
 
 /** A value may have more fields than are named here. They are kept, and the code that reads them checks them. */
@@ -156,7 +158,13 @@ const CHECKS: Readonly<Record<Section, Check>> = {
   exams: isObject,
   grades: shape({ finishedAt: isCount, percent: isPercent, isPassed: isFlag }),
   measurements: shape({ downtimeS: isAmount, lostS: isAmount }),
-  pasted: shape({ checkedAt: isCount, met: isTextList, unmet: isTextList, unseen: isTextList }),
+  pasted: shape({
+    checkedAt: isCount,
+    met: isTextList,
+    unmet: isTextList,
+    unseen: isTextList,
+    byHand: isTextList,
+  }),
 };
 
 const isSection = (name: string): name is Section => Object.hasOwn(CHECKS, name);

@@ -71,8 +71,10 @@ function judgeGoals(task: Task, file: StepFile, step: Step | undefined, judge: J
       const advice = seenAdvice.filter((each) => each.goal === undefined || each.goal === written?.id);
       return { ...goal, verdict: 'unmet', advice: advice.map(({ text }) => text) };
     }
-    const evidence = namedLeaves(check).flatMap(({ definition }) => definition.evidence);
-    return { ...goal, verdict: 'unseen', blind: truth, evidence: [...new Set(evidence)] };
+    const leaves = namedLeaves(check);
+    const verdict = leaves.some(({ name }) => name in SHOWN_CHECKS) ? 'unseen' : 'byHand';
+    const evidence = leaves.flatMap(({ definition }) => definition.evidence);
+    return { ...goal, verdict, blind: truth, evidence: [...new Set(evidence)] };
   });
 }
 

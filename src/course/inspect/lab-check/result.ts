@@ -3,7 +3,7 @@ import type { Exercise } from '../../exercise/exercise.ts';
 import type { PastedResult } from '../../record/sections.ts';
 import type { Blind } from './sight.ts';
 
-export const VERDICTS = ['met', 'unmet', 'unseen'] as const;
+export const VERDICTS = ['met', 'unmet', 'unseen', 'byHand'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
 export interface TaskGoal {
@@ -32,7 +32,13 @@ export interface Task {
 export function storedResult(tasks: readonly Task[], checkedAt: number): PastedResult {
   const goals = tasks.flatMap((task) => task.goals);
   const keysOf = (wanted: Verdict) => goals.filter(({ verdict }) => verdict === wanted).map(({ key }) => key);
-  return { checkedAt, met: keysOf('met'), unmet: keysOf('unmet'), unseen: keysOf('unseen') };
+  return {
+    checkedAt,
+    met: keysOf('met'),
+    unmet: keysOf('unmet'),
+    unseen: keysOf('unseen'),
+    byHand: keysOf('byHand'),
+  };
 }
 
 export function withStoredVerdicts(tasks: readonly Task[], result: PastedResult): Task[] {

@@ -17,7 +17,8 @@ import '../my-cluster/my-cluster.css';
 import { PasteForm } from '../my-cluster/PasteForm.tsx';
 import { myClusterTexts } from '../my-cluster/texts.ts';
 import './lab-check.css';
-import { TaskList } from './TaskList.tsx';
+import { resultText } from './summary.ts';
+import { type ClickPaths, TaskList } from './TaskList.tsx';
 import { labCheckTexts } from './texts.ts';
 
 interface Props {
@@ -25,18 +26,13 @@ interface Props {
   readonly exercise: CompiledExercise;
   /** In the course's names. */
   readonly tasks: readonly Task[];
+  readonly paths: ClickPaths;
 }
-
-const countsOf = ({ met, unmet, unseen }: PastedResult) => ({
-  met: met.length,
-  unmet: unmet.length,
-  unseen: unseen.length,
-});
 
 /** Output that shows nothing does not replace an earlier result. */
 const showsAnything = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
 
-function LabCheck({ lang, exercise, tasks }: Props) {
+function LabCheck({ lang, exercise, tasks, paths }: Props) {
   const text = labCheckTexts(lang);
   const formText = myClusterTexts(lang);
   const box = useRef<HTMLTextAreaElement>(null);
@@ -79,10 +75,11 @@ function LabCheck({ lang, exercise, tasks }: Props) {
   const summaryText = () => {
     if (judged) {
       const result = storedResult(judged, 0);
-      return showsAnything(result) ? text('summary.fresh', countsOf(result)) : text('summary.nothing');
+      if (!showsAnything(result)) return text('summary.nothing');
+      return text('summary.fresh', { result: resultText(text, result) });
     }
     const date = stored && new Date(stored.checkedAt).toLocaleDateString(lang, { dateStyle: 'long' });
-    return stored && date ? text('summary.stored', { ...countsOf(stored), date }) : '';
+    return stored && date ? text('summary.stored', { result: resultText(text, stored), date }) : '';
   };
 
   return (
@@ -90,7 +87,11 @@ function LabCheck({ lang, exercise, tasks }: Props) {
       <p ref={summary} class="lc-summary" tabIndex={-1} hidden={!judged && !stored}>
         {summaryText()}
       </p>
-      <TaskList text={text} tasks={judged ?? (stored ? withStoredVerdicts(tasks, stored) : tasks)} />
+      <TaskList
+        text={text}
+        paths={paths}
+        tasks={judged ?? (stored ? withStoredVerdicts(tasks, stored) : tasks)}
+      />
       <div data-pagefind-ignore>
         <PasteForm
           text={formText}

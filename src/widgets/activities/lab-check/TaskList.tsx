@@ -3,9 +3,20 @@ import type { Task, TaskGoal } from '../../../course/inspect/lab-check/result.ts
 import type { Blind } from '../../../course/inspect/lab-check/sight.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { Words } from '../../ui/text/Words.tsx';
-import type { LabCheckTexts } from './texts.ts';
+import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
+import type { PathStep } from '../../workbench/click-path/step.ts';
+import { type LabCheckTexts, lookForText } from './texts.ts';
 
-const TONES = { met: 'healthy', unmet: 'failed', unseen: 'unknown' } as const;
+/** By task id, in the course's names. */
+export type ClickPaths = Readonly<Record<string, readonly PathStep[]>>;
+
+interface Props {
+  readonly text: LabCheckTexts;
+  readonly tasks: readonly Task[];
+  readonly paths: ClickPaths;
+}
+
+const TONES = { met: 'healthy', unmet: 'failed', unseen: 'unknown', byHand: 'unknown' } as const;
 
 function blindText(text: LabCheckTexts, blind: Blind, evidence: readonly string[]): string {
   if (blind.kind === 'output')
@@ -21,7 +32,10 @@ function blindText(text: LabCheckTexts, blind: Blind, evidence: readonly string[
 
 function Goal({ text, goal }: { readonly text: LabCheckTexts; readonly goal: TaskGoal }) {
   const { verdict, advice = [], blind = [], evidence = [] } = goal;
-  const notes = new Set([...advice, ...blind.map((each) => blindText(text, each, evidence))]);
+  const lookFor = verdict === 'byHand' ? lookForText(text, goal.key) : undefined;
+  const notes = new Set(
+    lookFor ? [lookFor] : [...advice, ...blind.map((each) => blindText(text, each, evidence))],
+  );
   return (
     <li data-goal={goal.key} data-verdict={verdict}>
       {verdict ? <Status tone={TONES[verdict]}>{text(`verdict.${verdict}`)}</Status> : null}{' '}
@@ -37,10 +51,35 @@ function Goal({ text, goal }: { readonly text: LabCheckTexts; readonly goal: Tas
   );
 }
 
-/** A goal that is not met and has no advice of its own gets the commands of its task. */
+/** A goal that is not met and has no advice of its own gets the instructions of its task. */
 const needsHint = ({ goals }: Task) => goals.some(({ advice }) => advice?.length === 0);
 
-export function TaskList({ text, tasks }: { readonly text: LabCheckTexts; readonly tasks: readonly Task[] }) {
+interface HowToProps {
+  readonly text: LabCheckTexts;
+  readonly hint: string;
+  readonly path: readonly PathStep[];
+}
+
+/** A path without any click would only repeat the hint, so just its reason is shown. */
+function HowTo({ text, hint, path }: HowToProps) {
+  if (path.every(({ command }) => command !== undefined))
+    return (
+      <p>
+        {path[0]?.note} <Words text={hint} />
+      </p>
+    );
+  return (
+    <>
+      <p>{text('hint.clicks')}</p>
+      <ClickPath steps={path} detail="all" />
+      <p>
+        {text('hint.commands')} <Words text={hint} />
+      </p>
+    </>
+  );
+}
+
+export function TaskList({ text, tasks, paths }: Props) {
   return (
     <ol class="lc-tasks">
       {tasks.map((task) => (
@@ -56,7 +95,7 @@ export function TaskList({ text, tasks }: { readonly text: LabCheckTexts; readon
           {task.hint ? (
             <details open={needsHint(task)}>
               <summary>{text('hint')}</summary>
-              <Words text={task.hint} />
+              <HowTo text={text} hint={task.hint} path={paths[task.id] ?? []} />
             </details>
           ) : null}
         </li>

@@ -8,3 +8,14 @@ export type LabCheckTexts = Texts<keyof typeof en>;
 export function labCheckTexts(lang: Lang): LabCheckTexts {
   return textsFor(lang, { de, en });
 }
+
+const LOOK_FOR: Readonly<Record<string, keyof typeof en>> = {
+  'cluster/connected': 'lookFor.links',
+  'failover/recovered': 'lookFor.failover',
+};
+
+/** How the learner judges a goal (`step/goal`) that no collected output shows. */
+export function lookForText(text: LabCheckTexts, goal: string): string | undefined {
+  const key = LOOK_FOR[goal];
+  return key && text(key);
+}

@@ -50,9 +50,11 @@ function drillTile({ lang, course, record }: Props) {
 /** Appears once the learner has had their own machines checked. */
 function hardwareTiles({ lang, record }: Props) {
   const text = progressTexts(lang);
-  return [...readSection(record, 'pasted').values()].slice(0, 1).map(({ met, unmet, unseen }) => {
-    const notes = [text('hardware.goals', { total: met.length + unmet.length + unseen.length })];
+  return [...readSection(record, 'pasted').values()].slice(0, 1).map(({ met, unmet, unseen, byHand }) => {
+    const total = met.length + unmet.length + unseen.length;
+    const notes = [text(met.length === total ? 'hardware.all' : 'hardware.goals', { total })];
     if (unseen.length > 0) notes.push(text('hardware.unseen', { count: unseen.length }));
+    if (byHand.length > 0) notes.push(text('hardware.byHand', { count: byHand.length }));
     return { slug: 'nested-lab', name: 'hardware', value: met.length, notes } as const;
   });
 }

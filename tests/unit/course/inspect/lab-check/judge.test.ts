@@ -46,9 +46,9 @@ it('has rules only for checks that exist', () => {
 
 describe('the solution', () => {
   it.each(STEP_IDS.slice(0, -1))('is judged as far as it has got after “%s”', (last) => {
-    const { met, unmet, unseen } = judgeTruly(build(last));
+    const { met, unmet, unseen, byHand } = judgeTruly(build(last));
     const isDone = (key: string) => STEP_IDS.indexOf(key.split('/')[0]) <= STEP_IDS.indexOf(last);
-    expect(unseen).toEqual(NEVER_SEEN);
+    expect([unseen, byHand]).toEqual([[], NEVER_SEEN]);
     expect([met.filter((key) => !isDone(key)), unmet.filter(isDone)]).toEqual([[], []]);
   });
 
@@ -69,8 +69,8 @@ describe('the solution', () => {
 
   it('is met after the failover, which the learner must confirm by hand', () => {
     const world = build('failover', '@ fault power-on PMX1\n@ advance 12m');
-    const { unmet, unseen, goals, names } = judgeTruly(world);
-    expect([unmet, unseen]).toEqual([[], NEVER_SEEN]);
+    const { unmet, unseen, byHand, goals, names } = judgeTruly(world);
+    expect([unmet, unseen, byHand]).toEqual([[], [], NEVER_SEEN]);
     expect(names).toMatchObject({ home: 'PMX2', target: 'PMX1' });
     expect(goals['failover/recovered'].evidence).toEqual(['journalctl -u pve-ha-crm']);
   });
@@ -106,7 +106,7 @@ describe('a wrong build', () => {
   ])('after “%s” and “%s” misses %s, with advice', (last, script, key, advice) => {
     const { goals, unseen } = judgeTruly(build(last, script));
     expect(goals[key]).toMatchObject({ verdict: 'unmet', advice: [expect.stringContaining(advice)] });
-    expect(unseen).toEqual(NEVER_SEEN);
+    expect(unseen).toEqual([]);
   });
 
   it('keeps its replication goal when the guest is stopped', () => {
@@ -142,7 +142,7 @@ PMX2# ha-manager add ct:4711
     const world = build('qdevice', OWN);
     expect(judgeTruly(world).unmet).toEqual([]);
     const { unmet, unseen, tasks } = judge(renamed(collect(world)));
-    expect([unmet, unseen]).toEqual([[], NEVER_SEEN]);
+    expect([unmet, unseen]).toEqual([[], []]);
     expect(JSON.stringify(tasks)).not.toMatch(/PMX|tank|vmdata|\{\w+\}/);
   });
 

@@ -1,0 +1,16 @@
+/** The sentences above the tasks that sum up a result. */
+import type { PastedResult } from '../../../course/record/sections.ts';
+import type { LabCheckTexts } from './texts.ts';
+
+/** Goals that are left to the learner count neither as met nor as missed. */
+export function resultText(text: LabCheckTexts, { met, unmet, unseen, byHand }: PastedResult): string {
+  const total = met.length + unmet.length + unseen.length;
+  return [
+    text(met.length === total ? 'summary.all' : 'summary.some', { met: met.length, total }),
+    unmet.length > 0 && text('summary.unmet', { count: unmet.length }),
+    unseen.length > 0 && text('summary.unseen', { count: unseen.length }),
+    byHand.length > 0 && text('summary.byHand', { count: byHand.length }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

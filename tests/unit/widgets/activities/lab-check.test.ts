@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import { DUAL_NODE_ID } from '../../../../labs/catalog.ts';
+import { loadExercise } from '../../../../labs/index.ts';
+import { judgeLab } from '../../../../src/course/inspect/lab-check/judge.ts';
+import { storedResult } from '../../../../src/course/inspect/lab-check/result.ts';
+import { stepPaths } from '../../../../src/site/labs/step-paths.ts';
+import { resultText } from '../../../../src/widgets/activities/lab-check/summary.ts';
+import { labCheckTexts, lookForText } from '../../../../src/widgets/activities/lab-check/texts.ts';
+import { build, collect, exercise } from '../../course/inspect/lab-check/builds.ts';
+import { imported } from '../../course/inspect/support.ts';
+
+const text = labCheckTexts('en');
+
+function resultOf(output: string) {
+  const part = judgeLab({ exercise, inventory: imported(output).inventory });
+  if (part.kind === 'error') throw new Error(part.message);
+  return storedResult(part.tasks, 0);
+}
+
+describe('the summary of a complete build', () => {
+  const output = collect(build('ha'));
+
+  it('says that all is met, and what is left to check by hand', () => {
+    const result = resultOf(output);
+    expect(resultText(text, result)).toBe(
+      'Your build meets all 14 goals that the output can show. 2 more goals are left to check by hand, as described below.',
+    );
+    expect(result.byHand.map((goal) => lookForText(text, goal))).toEqual([
+      expect.stringContaining('corosync-cfgtool -s'),
+      expect.stringContaining('journalctl -u pve-ha-crm'),
+    ]);
+  });
+
+  it('does not say so when output is missing', () => {
+    const sections = output.split(/^(?=root@\S+:~# )/m);
+    const result = resultOf(
+      sections.filter((each) => !each.startsWith('root@PMX2:~# pvesm status')).join(''),
+    );
+    expect(resultText(text, result)).toMatch(/meets 13 of the 14 goals.*Missing from your output: 1\./);
+  });
+});
+
+it('has a click path for every task but the QDevice and the failover', async () => {
+  const paths = await stepPaths(await loadExercise(DUAL_NODE_ID, 'de'), 'de');
+  const typed = Object.keys(paths).filter((id) => paths[id].every(({ command }) => command !== undefined));
+  expect(typed).toEqual(['qdevice', 'failover']);
+  expect(paths.pools.map(({ crumbs }) => crumbs[0].label)).toEqual(['PMX1', 'PMX2']);
+});
