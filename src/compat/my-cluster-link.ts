@@ -15,6 +15,9 @@ const guestSchema = z.looseObject({
 
 const linkSchema = z.looseObject({
   inventory: z.looseObject({
+    name: z.string(),
+    nodes: z.array(z.looseObject({ name: z.string(), addresses: z.array(z.string()) })),
+    pools: z.array(z.looseObject({ name: z.string() })),
     links: z.optional(z.number()),
     isHaUnknown: flag,
     isReplicationUnknown: flag,
@@ -39,6 +42,15 @@ function migrateGuest({ constraint, replicas, ...guest }: z.infer<typeof guestSc
   };
 }
 
+/** Version 1 did not record that it had replaced the names. */
+function hasNeutralNames({ name, nodes, pools }: z.infer<typeof linkSchema>['inventory']): boolean {
+  return (
+    name === 'cluster' &&
+    nodes.every((node) => /^node\d+$/.test(node.name) && node.addresses.length === 0) &&
+    pools.every((pool) => /^pool\d+$/.test(pool.name))
+  );
+}
+
 /**
  * The link's JSON in the current format; undefined if it is damaged. Version 1 held nothing about the state of HA,
  * networks, RAM or backups. They stay unread, so the verdict is never "ok".
@@ -52,5 +64,9 @@ export function migrateClusterLink(json: unknown): unknown {
   if (!isHaUnknown) read.push('haResources');
   if (!isReplicationUnknown) read.push('replication');
   const flaws = hasResourceAffinity ? [UNREAD_RULES] : [];
-  return { ...link, inventory: { ...inventory, read, flaws, guests: guests.map(migrateGuest) } };
+  const isAnonymised = hasNeutralNames(link.inventory) || undefined;
+  return {
+    ...link,
+    inventory: { ...inventory, isAnonymised, read, flaws, guests: guests.map(migrateGuest) },
+  };
 }

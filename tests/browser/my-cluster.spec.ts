@@ -36,6 +36,9 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
   await expect(page.locator('#mc-verdict')).toContainText(/Action needed.*critical risk/);
   await expect(page.locator('#mc-verdict')).toBeInViewport();
   await expect(page.getByText('The data is from 2 March 2026')).toBeInViewport();
+  await press(page, page.getByRole('button', { name: 'Copy link' }));
+  await expect(page.getByText('Names and addresses were replaced')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
 
   const risk = page.locator('#mc-risk-noReplica');
   await press(page, risk.getByRole('button', { name: 'Try this fix' }));
@@ -66,9 +69,6 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
   await expect(page.locator('.mc-lines').getByText('<img src=x> secret remark')).toBeVisible();
   await press(page, page.locator('summary', { hasText: 'Change assumptions' }));
   await expectNoViolations(page, { within: '.mc-folds' });
-  await press(page, page.getByRole('button', { name: 'Copy link' }));
-  await expect(page.getByText('Names and addresses were replaced')).toBeVisible();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(new URL(page.url()).hash).toBe('');
   await page.reload();
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(
@@ -78,6 +78,7 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
   await page.setViewportSize({ width: 320, height: 700 });
   await page.goto(link);
   await expect(finished).toBeVisible(PATIENT);
+  await expect(page.getByText('Its commands do not fit the real cluster')).toBeVisible();
   await expect(page.locator('#my-cluster')).toContainText('Back on node2');
   await expect(page.locator('#my-cluster')).not.toContainText(/atlas|192\.0/);
   await expectNoSidewaysScroll(page);

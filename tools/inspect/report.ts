@@ -12,6 +12,7 @@ import {
   isoDay,
   type TableRow,
   tableOf,
+  titleText,
 } from '../../src/course/inspect/sentences/report-text.ts';
 import { withAssumedStorage } from '../../src/course/inspect/twin/guests.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
@@ -34,7 +35,7 @@ function nodeLines(text: ClusterTexts, { inventory }: Cluster): string[] {
     [name, ...addresses, ...(isOffline ? [text('offlineMark')] : [])].join('  '),
     ...inventory.guests
       .filter(({ node }) => node === name)
-      .map((guest) => `  ${[guestLabel(guest), ...guestMarks(text, guest)].join('  ')}`),
+      .map((guest) => `  ${guestLabel(guest)}  ${guestMarks(text, guest)}`.trimEnd()),
     ...inventory.pools
       .filter(({ node }) => node === name)
       .map((pool) => `  ${pool.name}: ${poolText(text, pool)}`),
@@ -105,8 +106,8 @@ function* inputLines(text: ClusterTexts, cluster: Cluster, paste: Paste): Genera
 export async function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): AsyncGenerator<string> {
   const text = inspectTexts(lang);
   const cluster = withAssumedStorage(pasted);
-  const { name, date } = cluster.inventory;
-  yield* [text('title', { name }), dateText(text, lang, isoDay(new Date()), date), text('disclaimer')];
+  const { date } = cluster.inventory;
+  yield* [titleText(text, cluster), dateText(text, lang, isoDay(new Date()), date), text('disclaimer')];
   yield* ['', assess(text, cluster).summary];
   const rows = await simulateRows(text, cluster);
   const { summary, findings, notChecked } = assess(text, cluster, rows);
@@ -115,7 +116,9 @@ export async function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): A
     yield* ['', text('report.risks'), ...findings.flatMap((finding) => riskLines(lang, finding))];
   yield* section(text, text('report.notChecked'), notChecked);
   yield* section(text, text('assumed.title'), assumedSentences(text, pasted));
-  yield* ['', text('report.title'), `  ${text(rows.length === 0 ? 'report.nothing' : 'report.footnote')}`];
+  const lead =
+    rows.length === 0 ? text('report.nothing') : `${text('report.merged')} ${text('report.footnote')}`;
+  yield* ['', text('report.title'), `  ${lead}`];
   yield* tableOf(text, cluster, rows, findings).flatMap((row) => rowLines(text, row));
   yield* inputLines(text, cluster, paste);
 }

@@ -1,5 +1,13 @@
 /** Replaces every name and address with a neutral one and drops quoted text. VMIDs, sizes, dates and schedules stay. */
-import type { Ceph, Guest, Inventory, Node, Pool, Storage } from './inventory.ts';
+import {
+  type Ceph,
+  type Guest,
+  type Inventory,
+  type Node,
+  type Pool,
+  type Storage,
+  UNNAMED_CLUSTER,
+} from './inventory.ts';
 import { physicalName } from './resolve/names.ts';
 
 type Rename = (name: string) => string;
@@ -146,7 +154,8 @@ export function anonymise(inventory: Inventory): Inventory {
   const names = namesFor(inventory);
   return {
     ...inventory,
-    name: 'cluster',
+    name: UNNAMED_CLUSTER,
+    isAnonymised: true,
     renamed: undefined,
     nodes: inventory.nodes.map((node) => anonymousNode(names, node)),
     qdeviceAddress: undefined,

@@ -254,14 +254,20 @@ const ceph = z.object({
 
 /** Why a topic or a guest does not count as read, although the text has something on it. */
 const flaw = z.object({
-  /** `unclear`: a line that was not understood. `failed`: a command. `unreachable`: a node. `cutOff`: the text ends early. */
-  kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff']),
+  /**
+   * `unclear`: a line that was not understood. `failed`: a command. `unreachable`: a node. `cutOff`: the text ends early.
+   * `flat`: a pool has lost its indentation.
+   */
+  kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff', 'flat']),
   topic: z.optional(z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS])),
   node: z.optional(name),
   guest: z.optional(guestId),
   line: z.optional(integer(1, 2 ** 32)),
   text: z.optional(excerpt),
 });
+
+/** The name of a cluster whose own is unknown or was replaced. */
+export const UNNAMED_CLUSTER = 'cluster';
 
 export const inventorySchema = z.object({
   name,
@@ -282,7 +288,11 @@ export const inventorySchema = z.object({
   hasBonds: flag,
   /** What the text shows completely for the whole cluster. */
   read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
+  /** Topics that are not in `read`, although the text has some of their output. */
+  partlyRead: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
   flaws: z.optional(list(flaw, 200)),
+  /** All names were replaced for a share link. */
+  isAnonymised: flag,
   /** Names that were changed to make them safe. The real cluster does not know them. */
   renamed: z.optional(list(name, LIMITS.guests)),
   /** Lines that contradict others, or that were left out. */

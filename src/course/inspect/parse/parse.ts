@@ -194,11 +194,18 @@ function parseLines(lines: readonly Line[]): ParseResult {
   return { ok: false, refusal: lines.length > 0 ? 'unrecognised' : 'empty' };
 }
 
+/** The text has the collecting command, but not the first line that it prints. */
+function isOnlyCommand(text: string, lines: readonly Line[]): boolean {
+  const mark = '==== Quorate: start ====';
+  return text.includes(`echo '${mark}'`) && !lines.some((line) => line.text === mark);
+}
+
 /** Never throws, and takes time in proportion to the text. */
 export function parsePaste(text: string): ParseResult {
   if (text.length > LIMITS.bytes) return { ok: false, refusal: 'bytes' };
   const lines = splitLines(text);
   const result = parseLines(lines);
+  if (!result.ok && isOnlyCommand(text, lines)) return { ok: false, refusal: 'command' };
   if (result.ok || result.refusal !== 'unrecognised') return result;
   // Notes and scripts quote output as comments. Next to real output, a comment is a disabled setting.
   const comments = lines.filter((line) => line.text.startsWith('#')).length;

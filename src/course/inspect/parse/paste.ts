@@ -6,34 +6,31 @@ import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
 import type { LinkView, PastedNetwork } from './network-facts.ts';
 
-export const FORMATS = [
-  'pvecm status',
-  'corosync.conf',
-  'zpool status',
-  'zpool list -v',
-  'storage.cfg',
-  'replication.cfg',
-  'pvesr status',
-  'ha-manager status',
-  'resources.cfg',
-  'groups.cfg',
-  'rules.cfg',
-  'datacenter.cfg',
-  'jobs.cfg',
-  'vzdump.cron',
-  'pvesm status',
-  'qm list',
-  'pct list',
-  'qm config',
-  'pct config',
-  '/etc/network/interfaces',
-  'ceph status',
-  'ceph osd tree',
-  'ceph osd pool ls detail',
-] as const;
 /** `pvecm nodes` and `corosync-quorumtool` print the same tables as `pvecm status`. */
 export type Format =
-  | (typeof FORMATS)[number]
+  | 'pvecm status'
+  | 'corosync.conf'
+  | 'zpool status'
+  | 'zpool list -v'
+  | 'storage.cfg'
+  | 'replication.cfg'
+  | 'pvesr status'
+  | 'ha-manager status'
+  | 'resources.cfg'
+  | 'groups.cfg'
+  | 'rules.cfg'
+  | 'datacenter.cfg'
+  | 'jobs.cfg'
+  | 'vzdump.cron'
+  | 'pvesm status'
+  | 'qm list'
+  | 'pct list'
+  | 'qm config'
+  | 'pct config'
+  | '/etc/network/interfaces'
+  | 'ceph status'
+  | 'ceph osd tree'
+  | 'ceph osd pool ls detail'
   | 'pvecm nodes'
   | 'corosync-quorumtool'
   | 'corosync-cfgtool'
@@ -280,7 +277,7 @@ export interface PastedTopic {
 
 /** Overrides a `PastedTopic`. With a guest, it concerns only that guest. */
 export interface PastedFlaw {
-  readonly kind: 'unclear' | 'failed' | 'unreachable' | 'cutOff';
+  readonly kind: 'unclear' | 'failed' | 'unreachable' | 'cutOff' | 'flat';
   readonly line: number;
   readonly topic?: Topic;
   readonly host?: string;
@@ -337,7 +334,7 @@ export interface Paste {
   readonly notes: Note[];
 }
 
-export type Refusal = 'empty' | 'unrecognised' | 'json' | 'bytes' | 'nodes' | 'guests';
+export type Refusal = 'empty' | 'command' | 'unrecognised' | 'json' | 'bytes' | 'nodes' | 'guests';
 
 /** Stops the parser as soon as a limit is passed. */
 export class LimitError extends Error {

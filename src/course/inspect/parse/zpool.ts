@@ -34,7 +34,7 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
     addNote(paste, { code: 'flatPool', line: flatLine, values: { pool: head.name } });
     // Only `zpool list -v` tells a single disk from a member of the vdev above it.
     if (!rows.some(({ isTopLevel }) => isTopLevel))
-      addFlaw(context, { kind: 'unclear', topic: 'pools', line: flatLine, text: head.name });
+      addFlaw(context, { kind: 'flat', topic: 'pools', line: flatLine, text: head.name });
   }
   if (known && vdevs.length === 0) {
     known.state = head.state;

@@ -6,6 +6,18 @@ import type { Nodes } from './nodes.ts';
 
 const FLAWS_MAX = 200;
 
+const TOPIC_FORMATS: Record<ClusterTopic, RegExp> = {
+  corosync: /^corosync\.conf/,
+  quorum: /^pvecm status|^corosync-quorumtool/,
+  haResources: /^resources\.cfg/,
+  haStatus: /^ha-manager status/,
+  haRules: /^(?:rules|groups)\.cfg/,
+  storages: /^storage\.cfg/,
+  replication: /^replication\.cfg/,
+  backups: /^jobs\.cfg|^vzdump\.cron/,
+  ceph: /ceph/,
+};
+
 /** Whether the text has what the topic stands for. A missing `corosync.conf` fits only a node on its own. */
 function isPlausible(
   { settings, nodes: pasted }: Paste,
@@ -73,10 +85,14 @@ export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): 
     isPlausible(paste, nodes.list, topic);
 
   const read = CLUSTER_TOPICS.filter(isClusterRead);
+  const partlyRead = CLUSTER_TOPICS.filter(
+    (topic) => !read.includes(topic) && paste.read.some(({ format }) => TOPIC_FORMATS[topic].test(format)),
+  );
   return {
     ...inventory,
     hasQdevice: inventory.hasQdevice ?? (read.includes('corosync') ? false : undefined),
     read,
+    partlyRead: partlyRead.length > 0 ? partlyRead : undefined,
     flaws: flaws.length > 0 ? flaws.slice(0, FLAWS_MAX) : undefined,
     nodes: inventory.nodes.map((node) => ({
       ...node,

@@ -1,5 +1,5 @@
 /** From pasted text to an inventory. */
-import { hasOneServer, type Inventory } from '../inventory.ts';
+import { hasOneServer, type Inventory, UNNAMED_CLUSTER } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
 import { resolveCeph } from './ceph.ts';
@@ -44,7 +44,7 @@ function inventoryOf(paste: Paste): Inventory {
   const inventory: Inventory = {
     date: settings.date,
     renamed: renamedIn(paste),
-    name: safeName('host', (settings.clusterName ?? 'cluster').slice(0, 15)),
+    name: safeName('host', (settings.clusterName ?? UNNAMED_CLUSTER).slice(0, 15)),
     nodes: nodes.list,
     links: settings.links,
     hasQdevice: qdevice,

@@ -105,7 +105,8 @@ function storageCauses(lookup: Lookup, row: Row, id: string | undefined, guest?:
   const { failure } = row;
   const storage = lookup.storages.get(id ?? '');
   const place = { name: id, guest: guest?.id };
-  if (/cable|switch/i.test(failure.kind)) return [{ code: 'storageNetwork', ...place }];
+  // Without a guest that hangs, such as on a node that is fenced, the lost path does no harm of its own.
+  if (/cable|switch/i.test(failure.kind)) return guest ? [{ code: 'storageNetwork', ...place }] : [];
   if (storage?.kind === 'ceph') return cephStopCauses(lookup, row, storage.pool);
   if (storage?.kind !== 'external') return [{ code: 'outage', ...place, node: failure.node }];
   if (storage.serverNode !== undefined)

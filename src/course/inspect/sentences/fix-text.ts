@@ -15,6 +15,21 @@ export interface Change {
   readonly id: string;
   readonly before?: RowText;
   readonly after?: RowText;
+  /** The fix makes this failure worse. `unfenced`: because a node is no longer reset, its guests do not fail over. */
+  readonly harm?: 'unfenced' | 'other';
+}
+
+/** An unknown outcome cannot be compared. */
+const OUTAGE_RANKS = { runs: 0, paused: 1, back: 2, down: 3, unknown: Number.NaN } as const;
+
+function harmOf(old: Row, now: Row): Change['harm'] {
+  const oldKinds = new Map(old.guests.map(({ id, outcome }) => [id, outcome.kind]));
+  const hurtsGuest = now.guests.some(
+    ({ id, outcome }) => OUTAGE_RANKS[outcome.kind] > OUTAGE_RANKS[oldKinds.get(id) ?? 'runs'],
+  );
+  const isNetwork = /cable|switch/i.test(now.failure.kind);
+  if (hurtsGuest && isNetwork && now.impact.fenced.length < old.impact.fenced.length) return 'unfenced';
+  return hurtsGuest || (old.impact.quorum === 'holds' && now.impact.quorum === 'lost') ? 'other' : undefined;
 }
 
 function outcomeKey(outcome: Outcome): unknown[] {
@@ -44,12 +59,13 @@ export function changesOf(text: ClusterTexts, before: FailureTable, after: Failu
   const [oldRows, newRows] = [byId(before), byId(after)];
   const added = after.rows.filter(({ failure }) => !oldRows.has(failure.id));
   const ordered = [...before.rows, ...added.filter((row) => !isHarmless(row)), ...added.filter(isHarmless)];
-  const groups = new Map<string, { id: string; before: Row[]; after: Row[] }>();
+  const groups = new Map<string, { id: string; harm: Change['harm']; before: Row[]; after: Row[] }>();
   for (const { id } of ordered.map(({ failure }) => failure)) {
     const [old, now] = [oldRows.get(id), newRows.get(id)];
     if (old && now && resultKey(old) === resultKey(now)) continue;
-    const key = `${old && mergeKey(text, before.inventory, old)} ${now && mergeKey(text, after.inventory, now)}`;
-    const group = groups.get(key) ?? { id, before: [], after: [] };
+    const harm = old && now && harmOf(old, now);
+    const key = `${harm} ${old && mergeKey(text, before.inventory, old)} ${now && mergeKey(text, after.inventory, now)}`;
+    const group = groups.get(key) ?? { id, harm, before: [], after: [] };
     if (old) group.before.push(old);
     if (now) group.after.push(now);
     groups.set(key, group);
@@ -58,9 +74,22 @@ export function changesOf(text: ClusterTexts, before: FailureTable, after: Failu
     first && groupText(text, inventory, [first, ...rest]);
   return [...groups.values()].map((group) => ({
     id: group.id,
+    harm: group.harm,
     before: textOf(before, group.before),
     after: textOf(after, group.after),
   }));
+}
+
+/** Names the failures that the fix makes worse. Empty if there are none. */
+export function harmText(text: ClusterTexts, changes: readonly Change[]): string {
+  const titles = changes.flatMap(({ harm, before, after }) => {
+    if (!harm || !before || !after) return [];
+    const values = { title: before.title, before: before.downtime, after: after.downtime };
+    return text(before.downtime === after.downtime ? 'trial.quoted' : 'trial.downtimes', values);
+  });
+  if (titles.length === 0) return '';
+  const worse = text('trial.worse', { titles: nameList(text, [...new Set(titles)]) });
+  return changes.some(({ harm }) => harm === 'unfenced') ? `${worse} ${text('trial.unfenced')}` : worse;
 }
 
 /** Whether the fix removes its risk, and which others it removes or adds. */

@@ -1,9 +1,8 @@
-/** The verdict, and what was not checked, in words. */
-import type { Cluster, Flaw, Guest } from '../inventory.ts';
+/** What was not checked, in words. */
+import type { Cluster, Flaw, Guest, Inventory } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { Gap } from '../report/gaps.ts';
-import { verdictOf } from '../report/verdict.ts';
-import type { Risk } from '../risks/risks.ts';
+import type { ClusterTopic, NodeTopic, Topic } from '../topics.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
 
 function flawText(text: ClusterTexts, { inventory }: Cluster, flaw: Flaw): string {
@@ -17,14 +16,49 @@ function flawText(text: ClusterTexts, { inventory }: Cluster, flaw: Flaw): strin
   return place && flaw.kind !== 'unreachable' ? `${quoted} (${place})` : quoted;
 }
 
+function isFlawed({ flaws = [] }: Inventory, topic: Topic, node?: string): boolean {
+  return flaws.some(
+    (flaw) => flaw.topic === topic && flaw.guest === undefined && (flaw.node ?? node) === node,
+  );
+}
+
+/** Does not merely ask for output of which something was pasted. */
+function clusterTopicText(text: ClusterTexts, inventory: Inventory, topic: ClusterTopic): string {
+  const sentence = text(`gap.cluster.${topic}`);
+  if (isFlawed(inventory, topic)) return text('gap.cluster.flawed', { sentence });
+  return inventory.partlyRead?.includes(topic) ? text('gap.cluster.partial', { sentence }) : sentence;
+}
+
+function nodeTopicText(
+  text: ClusterTexts,
+  inventory: Inventory,
+  topic: NodeTopic,
+  nodes: readonly string[],
+): string {
+  const hasPool = (node: string) =>
+    inventory.pools.some(
+      (pool) =>
+        pool.node === node &&
+        !pool.assumed &&
+        (topic === 'pools' || (topic === 'poolUsage' && pool.usedPercent !== undefined)),
+    );
+  const flawed = nodes.filter((node) => isFlawed(inventory, topic, node));
+  const pasted = flawed.length > 0 ? flawed : nodes.filter(hasPool);
+  const values = { topic: text(`gap.node.${topic}`), nodes: nameList(text, pasted) };
+  if (pasted.length === 0) return values.topic;
+  return text(flawed.length > 0 ? 'gap.node.flawed' : 'gap.node.partial', values);
+}
+
 function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
   const guestList = (guests: readonly Guest[]) => nameList(text, guests.map(guestLabel));
   const nodeList = (nodes: readonly string[]) => nameList(text, nodes, LIMITS.nodes);
   switch (gap.kind) {
     case 'cluster':
-      return text(`gap.cluster.${gap.topic}`);
+      return clusterTopicText(text, cluster.inventory, gap.topic);
     case 'nodes': {
-      const topics = gap.topics.map((topic) => text(`gap.node.${topic}`)).join('; ');
+      const topics = gap.topics
+        .map((topic) => nodeTopicText(text, cluster.inventory, topic, gap.nodes))
+        .join('; ');
       return text('gap.nodes', { nodes: nodeList(gap.nodes), topics });
     }
     case 'ambiguous':
@@ -52,26 +86,4 @@ function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
 
 export function gapTexts(text: ClusterTexts, cluster: Cluster, gaps: readonly Gap[]): string[] {
   return [...new Set(gaps.map((gap) => gapText(text, cluster, gap)))];
-}
-
-interface Findings {
-  readonly risks: readonly Pick<Risk, 'severity'>[];
-  readonly gaps: readonly Gap[];
-  /** All failures have been simulated. */
-  readonly isFinished: boolean;
-}
-
-export function verdictText(text: ClusterTexts, { risks, gaps, isFinished }: Findings): string {
-  const verdict = verdictOf(risks, gaps);
-  if (verdict !== 'risks') {
-    if (!isFinished) return text('verdict.pending');
-    return text(verdict === 'ok' && risks.length > 0 ? 'verdict.okWithNotes' : `verdict.${verdict}`);
-  }
-  const found = (['critical', 'warning'] as const).flatMap((severity) => {
-    const count = risks.filter((risk) => risk.severity === severity).length;
-    return count === 0 ? [] : [text(`verdict.${severity}.${count === 1 ? 'one' : 'many'}`, { count })];
-  });
-  const values = { found: found.join(text('verdict.and')) };
-  if (!isFinished) return text('verdict.risksSoFar', values);
-  return text(gaps.length > 0 ? 'verdict.risksAndGaps' : 'verdict.risks', values);
 }

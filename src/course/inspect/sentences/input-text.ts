@@ -2,14 +2,11 @@
 
 import type { Pool, Vdev } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
-import { FORMATS, type LineRange, type Refusal } from '../parse/paste.ts';
+import type { LineRange, Refusal } from '../parse/paste.ts';
 import type { ClusterTexts } from './names.ts';
 
 export function refusalText(text: ClusterTexts, refusal: Refusal): string {
-  const formats = [...FORMATS, 'corosync-quorumtool', 'pvereport', 'pvesh get … --output-format json'].join(
-    ', ',
-  );
-  return text(`refusal.${refusal}`, { ...LIMITS, formats, megabytes: LIMITS.bytes / 2 ** 20 });
+  return text(`refusal.${refusal}`, { ...LIMITS, megabytes: LIMITS.bytes / 2 ** 20 });
 }
 
 export function rangeText(text: ClusterTexts, { from, to }: LineRange): string {

@@ -18,17 +18,15 @@ export function guestLabel({ id, type, name }: Guest): string {
   return name === `${type}${id}` ? `${type.toUpperCase()}\u00A0${id}` : `${name}\u00A0(${id})`;
 }
 
-/** `HA`, `vmdata`, `→ node2` */
-export function guestMarks(text: ClusterTexts, { isHa, isStopped, storages, replicas }: Guest): string[] {
-  const targets =
-    replicas.length > 0
-      ? [
-          `→\u00A0${nameList(
-            text,
-            replicas.map(({ node }) => node),
-            3,
-          )}`,
-        ]
-      : [];
-  return [...(isStopped ? [text('stoppedMark')] : []), ...(isHa ? ['HA'] : []), ...storages, ...targets];
+/** `managed by HA, stored on vmdata, replicated to node2` */
+export function guestMarks(text: ClusterTexts, { isHa, isStopped, storages, replicas }: Guest): string {
+  const targets = replicas.map(({ node }) => node);
+  return [
+    isStopped && text('stoppedMark'),
+    isHa && text('mark.ha'),
+    storages.length > 0 && text('mark.storages', { names: nameList(text, storages) }),
+    targets.length > 0 && text('mark.replicas', { names: nameList(text, targets, 3) }),
+  ]
+    .filter(Boolean)
+    .join(', ');
 }

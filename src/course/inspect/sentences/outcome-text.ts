@@ -36,6 +36,16 @@ export function fatesOf(inventory: Inventory, { guests, failure }: Row): Fate[] 
   });
 }
 
+/** The guest's pool is lost, but another node has its disks. */
+export function isSavedByReplica({ guest, outcome }: Pick<Fate, 'guest' | 'outcome'>): boolean {
+  return (
+    outcome.kind === 'down' &&
+    outcome.reason === 'poolLost' &&
+    !outcome.isOnlyCopy &&
+    guest.replicas.length > 0
+  );
+}
+
 /** Equal for guests that can share a statement. Times may differ. */
 export function fateKey({ guest, outcome }: Fate, isBrief: boolean): string {
   if (outcome.kind === 'paused') return outcome.kind;
@@ -47,7 +57,7 @@ export function fateKey({ guest, outcome }: Fate, isBrief: boolean): string {
   const { node, storage, bridge, tie } = outcome;
   const cause =
     outcome.kind === 'down'
-      ? `${outcome.reason} ${outcome.isOnlyCopy ?? false}`
+      ? `${outcome.reason} ${outcome.isOnlyCopy ?? false} ${isSavedByReplica({ guest, outcome })}`
       : `${outcome.doubt} ${typeof outcome.downtimeS}`;
   return `${outcome.kind} ${cause} ${isBrief ? '' : [node, storage, bridge, tie?.key, tie?.value]}`;
 }
@@ -83,28 +93,32 @@ function backText(text: ClusterTexts, group: Group, isBrief: boolean): string {
   });
 }
 
-function causeText(text: ClusterTexts, group: Group, isBrief: boolean): string {
-  const causes = group.flatMap(({ outcome }) => {
-    if (outcome.kind !== 'down' && outcome.kind !== 'unknown') return [];
-    const { node, storage, bridge, tie } = outcome;
-    if (isBrief) return [storage, bridge];
-    const hasTie = tie !== undefined && tie.kind !== 'other';
-    return [storage, bridge, hasTie && `${tie.key}: ${tie.value}`, node && text('effect.target', { node })];
-  });
-  const named = [...new Set(causes.filter((cause) => typeof cause === 'string'))];
-  return named.length > 0 ? ` (${nameList(text, named, 4)})` : '';
+/** Adds to an effect what the guests lack, and where. */
+function withCause(text: ClusterTexts, sentence: string, group: Group, isBrief: boolean): string {
+  const outcomes = group.flatMap(({ outcome }) =>
+    outcome.kind === 'down' || outcome.kind === 'unknown' ? [outcome] : [],
+  );
+  const causes = outcomes.flatMap(({ storage, bridge, tie }) => [
+    ...(storage ? [text('effect.storageName', { name: storage })] : []),
+    ...(bridge ? [text('effect.bridgeName', { name: bridge })] : []),
+    ...(tie && tie.kind !== 'other' && !isBrief ? [`${tie.key}: ${tie.value}`] : []),
+  ]);
+  const effect = causes.length > 0 ? `${sentence} (${nameList(text, [...new Set(causes)], 4)})` : sentence;
+  // Guests share a detailed statement only if they have the same target.
+  const node = isBrief ? undefined : outcomes[0]?.node;
+  return node ? text('effect.target', { effect, node }) : effect;
 }
 
 function groupText(text: ClusterTexts, group: Group, isBrief: boolean): string {
   const { outcome } = group[0];
   if (outcome.kind === 'paused') return text('effect.paused', { time: timeOf(text, group) });
   if (outcome.kind === 'back') return backText(text, group, isBrief);
-  const cause = causeText(text, group, isBrief);
   if (outcome.kind === 'down') {
-    const effect = text(`down.${outcome.reason}`) + cause;
-    return outcome.isOnlyCopy ? text('effect.onlyCopy', { effect }) : effect;
+    const effect = withCause(text, text(`down.${outcome.reason}`), group, isBrief);
+    if (outcome.isOnlyCopy) return text('effect.onlyCopy', { effect });
+    return isSavedByReplica(group[0]) ? text('effect.replica', { effect }) : effect;
   }
-  const doubt = text(`doubt.${outcome.doubt}`) + cause;
+  const doubt = withCause(text, text(`doubt.${outcome.doubt}`), group, isBrief);
   return outcome.downtimeS === undefined ? doubt : text('doubt.atBest', { doubt, time: timeOf(text, group) });
 }
 

@@ -1,13 +1,14 @@
 /** The parts of the report that the page and the command line share. */
-import type { Cluster } from '../inventory.ts';
+import { type Cluster, UNNAMED_CLUSTER } from '../inventory.ts';
 import { gapsOf } from '../report/gaps.ts';
 import type { Row } from '../report/types.ts';
 import { verdictOf } from '../report/verdict.ts';
 import { type Risk, risksOf } from '../risks/risks.ts';
-import { gapTexts, verdictText } from './gap-text.ts';
+import { gapTexts } from './gap-text.ts';
 import type { ClusterTexts } from './names.ts';
 import { riskText } from './risk-text.ts';
 import { groupRows, groupText, mergeKey, type RowGroup, type RowText } from './row-text.ts';
+import { verdictText } from './verdict-text.ts';
 
 export type Finding = ReturnType<typeof riskText> & { readonly risk: Risk };
 
@@ -29,10 +30,11 @@ export interface TableRow extends RowText {
 export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row[]): Assessment {
   const risks = risksOf(cluster, rows ?? []);
   const gaps = gapsOf(cluster, rows ?? []);
+  const findings = risks.map((risk) => ({ ...riskText(text, cluster, risk), risk }));
   return {
     verdict: rows ? verdictOf(risks, gaps) : 'provisional',
-    summary: verdictText(text, { risks, gaps, isFinished: rows !== undefined }),
-    findings: risks.map((risk) => ({ ...riskText(text, cluster, risk), risk })),
+    summary: verdictText(text, { findings, gaps, isFinished: rows !== undefined }),
+    findings,
     notChecked: gapTexts(text, cluster, gaps),
   };
 }
@@ -69,6 +71,10 @@ export function tableOf(
     rows: group,
     findings: findingsOf(group[0]),
   }));
+}
+
+export function titleText(text: ClusterTexts, { inventory: { name } }: Cluster): string {
+  return name === UNNAMED_CLUSTER ? text('title.unnamed') : text('title', { name });
 }
 
 /** The local day as `2026-03-02`. */

@@ -83,6 +83,7 @@ function valuesOf(
     placesDetail: detail(places),
     cephDetail: detail(nameList(text, [...(health ? [`HEALTH_${health}`] : []), ...messages])),
     age: ages.length > 0 ? ` ${text('why.age', { age: ageText(text, Math.max(...ages)) })}` : '',
+    rating: risk.severity === 'note' ? '' : ` ${text('why.rating')}`,
     affected:
       guests.length > 0 ? ` ${text('why.affected', { guests: nameList(text, guests.map(guestLabel)) })}` : '',
   };
@@ -115,6 +116,7 @@ export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): Risk
       ...(needsBootDisk ? [text('fix.bootDisk')] : []),
       ...(skipped.length > 0 ? [text('fix.leftOut', { guests: nameList(text, skipped) })] : []),
       ...(hasPlaceholder ? [text('fix.placeholder')] : []),
+      ...(inventory.isAnonymised && commands.length > 0 ? [text('fix.anonymised')] : []),
     ].join(' '),
     commands: commands.map(({ node, line, conditions }) => ({
       node,

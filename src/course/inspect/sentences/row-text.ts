@@ -9,6 +9,7 @@ import {
   fatesOf,
   guestLossText,
   guestStatements,
+  isSavedByReplica,
   mergedGuestStatements,
   type Statement,
 } from './outcome-text.ts';
@@ -128,7 +129,8 @@ function figuresOf(text: ClusterTexts, inventory: Inventory, row: Row, fates: re
     fates.some(({ outcome }) => outcome.kind === 'unknown');
   const isEmpty = !isUncertain && inventory.guests.every(({ isStopped }) => isStopped);
   const downtime = isEmpty ? NOT_APPLICABLE : downtimeText(text, fates, isUncertain);
-  if (impact.pools.some(({ state }) => isLost(state))) return { downtime, loss: text('wholePool') };
+  if (impact.pools.some(({ state }) => isLost(state)))
+    return { downtime, loss: text(fates.some(isSavedByReplica) ? 'loss.unreplicated' : 'wholePool') };
   if (impact.storages.some(({ state }) => state === 'lost')) return { downtime, loss: text('loss.storage') };
   const loss = guestLossText(text, fates);
   if (loss) return { downtime, loss: isUncertain ? text('loss.partly', { loss }) : loss };

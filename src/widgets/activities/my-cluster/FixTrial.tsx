@@ -2,13 +2,18 @@
 import { useMemo } from 'preact/hooks';
 import type { Cluster } from '../../../course/inspect/inventory.ts';
 import type { Row } from '../../../course/inspect/report/types.ts';
-import { type Change, changesOf, riskChangeText } from '../../../course/inspect/sentences/fix-text.ts';
+import {
+  type Change,
+  changesOf,
+  harmText,
+  riskChangeText,
+} from '../../../course/inspect/sentences/fix-text.ts';
 import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
 import { type Assessment, assess, type Finding } from '../../../course/inspect/sentences/report-text.ts';
 import type { RowText } from '../../../course/inspect/sentences/row-text.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { Progress } from './Progress.tsx';
-import { Verdict } from './Severity.tsx';
+import { Badge, Verdict } from './Severity.tsx';
 import { Statements } from './Statements.tsx';
 import { useSimulation } from './useSimulation.ts';
 
@@ -43,6 +48,7 @@ function ChangedRow({ text, change }: { readonly text: ClusterTexts; readonly ch
     <tr>
       <th scope="row">
         {title} <small>{detail}</small>
+        {change.harm ? <Badge tone="failed" word={text('trial.worseMark')} /> : null}
       </th>
       {SIDES.map((side) => (
         <td key={side} data-label={text(`trial.${side}`)}>
@@ -73,7 +79,7 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
     <div class="mc-trial">
       <Progress {...{ text, simulation }} />
       <p role="status">
-        {result ? <b>{result.summary}</b> : null}{' '}
+        {result ? <b>{result.summary}</b> : null} {result ? <b>{harmText(text, result.changes)}</b> : null}
         {result?.changes.length === 0 ? text('trial.unchanged') : null}
       </p>
       {result ? (

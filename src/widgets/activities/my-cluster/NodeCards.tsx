@@ -76,7 +76,7 @@ function Guests({
       {guests.slice(0, max).map((guest) => (
         <li key={guest.id}>
           <GuestPill>
-            {guestLabel(guest)} <small>{guestMarks(text, guest).join(' · ')}</small>
+            {guestLabel(guest)} <small>{guestMarks(text, guest)}</small>
           </GuestPill>
         </li>
       ))}

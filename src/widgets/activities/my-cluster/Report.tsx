@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assumptions, Cluster } from '../../../course/inspect/inventory.ts';
 import type { LineRange, Paste } from '../../../course/inspect/parse/paste.ts';
 import { assumedSentences } from '../../../course/inspect/sentences/assumed-text.ts';
-import { assess, dateText, isoDay } from '../../../course/inspect/sentences/report-text.ts';
+import { assess, dateText, isoDay, titleText } from '../../../course/inspect/sentences/report-text.ts';
 import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
@@ -45,7 +45,9 @@ function Actions({ lang, cluster }: Pick<Props, 'lang' | 'cluster'>) {
         refused={text('copyRefused')}
         content={async () => linkWith(WIDGET_ID, encodeCluster(cluster, keepsNames))}
       />
-      <Checkbox label={text('share.keepNames')} value={keepsNames} onChange={setKeepsNames} />
+      {cluster.inventory.isAnonymised ? null : (
+        <Checkbox label={text('share.keepNames')} value={keepsNames} onChange={setKeepsNames} />
+      )}
     </div>
   );
 }
@@ -68,7 +70,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
   const rows = simulation.phase === 'done' ? simulation.rows : undefined;
   const assessment = useMemo(() => assess(text, cluster, rows), [cluster, rows]);
   const { findings, notChecked } = assessment;
-  const { name, date } = cluster.inventory;
+  const { date, isAnonymised } = cluster.inventory;
   // Progress renders the report for every row. Unchanged elements are skipped.
   const risks = useMemo(() => <Risks {...{ lang, cluster, assessment, rows }} />, [assessment]);
   const nodes = useMemo(() => <NodeCards {...{ lang, cluster }} />, [cluster]);
@@ -81,11 +83,14 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
     // The button that cancels has gone, and may have had the focus.
     if (rows && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   }, [rows]);
-  const count = rows?.length === 0 ? text('report.nothing') : text('report.done', { total: simulation.done });
+  const count =
+    rows?.length === 0
+      ? text('report.nothing')
+      : `${text('report.done', { total: simulation.done })} ${text('report.merged')}`;
   return (
     <section class="mc-report" aria-labelledby="mc-title" data-phase={simulation.phase}>
       <h2 id="mc-title" ref={heading} tabIndex={-1} aria-describedby="mc-verdict">
-        {text('title', { name })}
+        {titleText(text, cluster)}
       </h2>
       <div id="mc-verdict" role="status">
         <Verdict {...{ text, assessment }} />
@@ -93,6 +98,12 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       <p class="mc-muted">
         {dateText(text, lang, isoDay(new Date()), date)} {text('disclaimer')}
       </p>
+      {isAnonymised ? (
+        <p>
+          <b>{text('anonymised')}</b>
+        </p>
+      ) : null}
+      <Actions lang={lang} cluster={pasted} />
       <Progress {...{ text, simulation }} />
       {findings.length > 0 ? (
         <>
@@ -106,7 +117,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       <h4>{text('assumed.title')}</h4>
       <Sentences sentences={assumed} />
       <h3>{text('report.title')}</h3>
-      <p class="mc-muted">{rows ? count : text('report.unfinished')}</p>
+      <p class="mc-muted mc-lead">{rows ? count : text('report.unfinished')}</p>
       {simulation.rows.length > 0 ? (
         <FailureTable {...{ lang, cluster, findings }} rows={simulation.rows} />
       ) : null}
@@ -121,7 +132,6 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
           <Verdict {...{ text, assessment }} />
         </details>
       </div>
-      <Actions lang={lang} cluster={pasted} />
     </section>
   );
 }

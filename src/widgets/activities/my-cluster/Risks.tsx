@@ -105,7 +105,7 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
       <div id={`${id}-fix`} class="mc-fix" data-open={isOpen}>
         <p>
           <b>{text('report.fix')}:</b> {fix}{' '}
-          <a href={pagePath(lang, page)} target="_blank" rel="noopener">
+          <a href={new URL(pagePath(lang, page), location.href).href} target="_blank" rel="noopener">
             {text(page.startsWith('how-to/') ? 'advice.guide' : 'advice.lesson')}
           </a>
         </p>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Inventory } from '../../../../src/course/inspect/inventory.ts';
 import type { Outcome, Row } from '../../../../src/course/inspect/report/types.ts';
-import { changesOf } from '../../../../src/course/inspect/sentences/fix-text.ts';
+import { changesOf, harmText } from '../../../../src/course/inspect/sentences/fix-text.ts';
 import {
   groupRows,
   groupText,
@@ -88,7 +88,26 @@ describe('a row', () => {
   it('names what a guest lacks', () => {
     const tie = { kind: 'pci', key: 'hostpci0', value: '01:00' } as const;
     const { effects } = words(rowOf('n0', { 100: { kind: 'down', reason: 'tie', tie, node: 'n2' } }));
-    expect(effects[0].text).toContain('(hostpci0: 01:00, HA picks n2)');
+    expect(effects[0].text).toContain('(hostpci0: 01:00). HA picks n2 as the target node');
+  });
+
+  it('says which guests of a lost pool have a replica', () => {
+    const guests = inventoryOf(1, 2).guests.map((guest, at) => ({
+      ...guest,
+      replicas: at ? [] : [{ node: 'n1' }],
+    }));
+    const lost = { kind: 'down', reason: 'poolLost' } as const;
+    const row = rowOf(
+      'n0',
+      { 100: lost, 101: lost },
+      { impact: { pools: [{ name: 'tank', state: 'UNAVAIL' }] } },
+    );
+    const { effects, loss } = plain(rowText(text, { ...TRIO, guests }, row));
+    expect(effects.filter((each) => each.text.includes('A replica')).map((each) => each.guests)).toEqual([
+      'g0 (100)',
+    ]);
+    expect(loss).toBe('whole pool, except what was replicated');
+    expect(words(row).loss).toBe('whole pool');
   });
 
   it('marks assumed hardware, and cannot tell for an unknown layout', () => {
@@ -163,4 +182,20 @@ it('lists the rows that a fix changes or adds, but not those with other times', 
     ['until repaired', '3 min'],
     [null, 'none'],
   ]);
+});
+
+it('says when a fix makes a failure worse, and not when it makes one better', () => {
+  const failure = { kind: 'cable' };
+  const fenced = {
+    inventory: TRIO,
+    rows: [rowOf('n0', { 100: BACK }, { failure, impact: { fenced: ['n0'] } })],
+  };
+  const cutOff = {
+    inventory: TRIO,
+    rows: [rowOf('n0', { 100: { kind: 'down', reason: 'unreachable' } }, { failure })],
+  };
+  expect(plain(harmText(text, changesOf(text, fenced, cutOff)))).toMatch(
+    /worse: “Network cable on n0” \(downtime before: 3 min; after: until repaired\).*bond/,
+  );
+  expect(harmText(text, changesOf(text, cutOff, fenced))).toBe('');
 });

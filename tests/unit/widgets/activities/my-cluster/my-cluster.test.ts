@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { FORMATS } from '../../../../../src/course/inspect/parse/paste.ts';
 import { gapsOf } from '../../../../../src/course/inspect/report/gaps.ts';
 import { risksOf } from '../../../../../src/course/inspect/risks/risks.ts';
 import { assumedSentences } from '../../../../../src/course/inspect/sentences/assumed-text.ts';
-import { refusalText } from '../../../../../src/course/inspect/sentences/input-text.ts';
 import { assess, dateText, tableOf } from '../../../../../src/course/inspect/sentences/report-text.ts';
 import { rowText } from '../../../../../src/course/inspect/sentences/row-text.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
@@ -148,8 +146,4 @@ it('says what it assumes', () => {
   expect(assumedSentences(text, oneNode).join()).toMatch(/copied from another node: .*tank on boreas/);
   expect(assumedSentences(text, cluster).join()).not.toMatch(/QDevice\.|corosync links/);
   expect(assumedSentences(text, clusterOf('lrm a (idle)\nlrm b (idle)'))).toContain('There is no QDevice.');
-});
-
-it('lists every format when nothing is recognised', () => {
-  for (const format of [...FORMATS, 'pvereport']) expect(refusalText(text, 'unrecognised')).toContain(format);
 });
