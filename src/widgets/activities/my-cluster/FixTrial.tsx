@@ -78,10 +78,13 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
   return (
     <div class="mc-trial">
       <Progress {...{ text, simulation }} />
-      <p role="status">
-        {result ? <b>{result.summary}</b> : null} {result ? <b>{harmText(text, result.changes)}</b> : null}
-        {result?.changes.length === 0 ? text('trial.unchanged') : null}
-      </p>
+      <div role="status">
+        <p>
+          {result ? <b>{result.summary}</b> : null}{' '}
+          {result?.changes.length === 0 ? text('trial.unchanged') : null}
+        </p>
+        <p class="mc-problem">{(result && harmText(text, result.changes)) || null}</p>
+      </div>
       {result ? (
         <Table
           class="mc-table"

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { anonymise } from '../../../../src/course/inspect/anonymise.ts';
 import { COLLECT_COMMAND } from '../../../../src/course/inspect/collect-command.ts';
+import { withFix } from '../../../../src/course/inspect/risks/fixed.ts';
+import { risksOf } from '../../../../src/course/inspect/risks/risks.ts';
 import { assess, titleText } from '../../../../src/course/inspect/sentences/report-text.ts';
 import { verdictText } from '../../../../src/course/inspect/sentences/verdict-text.ts';
 import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
@@ -76,14 +78,11 @@ it('warns of commands with replaced names, and titles such a report without a na
   ]);
 });
 
-it('links the note on the storage network only to rows in which a guest hangs', () => {
-  for (const cluster of [example, clusterOf(EXAMPLE, { links: 2 })]) {
-    const rows = rowsOf(cluster);
-    const hanging = rows.filter(
-      ({ failure, guests }) =>
-        /cable|switch/i.test(failure.kind) && guests.some(({ outcome }) => outcome.reason === 'storage'),
-    );
-    const note = assess(text, cluster, rows).findings.find(({ risk }) => risk.code === 'storageNetwork');
-    expect(note?.risk.rows ?? []).toEqual(hanging.map(({ failure }) => failure.id));
-  }
+it('raises the note on the storage network only for rows in which a guest hangs', () => {
+  const risk = (cluster, code) => risksOf(cluster, rowsOf(cluster)).find((each) => each.code === code);
+  // With one link, a node that loses its storage is fenced.
+  expect(risk(example, 'storageNetwork')).toBeUndefined();
+  const { rows } = risk(withFix(example, risk(example, 'oneLink')), 'storageNetwork');
+  expect(rows).toContain('cable:boreas:eno1');
+  expect(rows).not.toContain('cable:atlas:eno1');
 }, 60_000);
