@@ -7,6 +7,7 @@ import { PLACEHOLDER } from '../risks/remedies/plan.ts';
 import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+import { timeText } from './time-text.ts';
 
 interface CommandText {
   readonly node: string;
@@ -28,7 +29,7 @@ interface RiskText {
 const PLACES_MAX = 32;
 
 function ageText(text: ClusterTexts, seconds: number): string {
-  if (seconds >= 2 * 86_400) return text('why.days', { count: Math.floor(seconds / 86_400) });
+  if (seconds >= 2 * 86_400) return timeText(text, seconds);
   return seconds >= 2 * 3600 ? `${Math.floor(seconds / 3600)}\u00A0h` : `${Math.ceil(seconds / 60)}\u00A0min`;
 }
 
