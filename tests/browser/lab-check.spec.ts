@@ -28,13 +28,13 @@ test('a pasted build is judged in its own names, and only its verdicts are kept'
   await box.fill(output);
   await press('Check my build');
   await expect(page.locator('.lc-summary')).toContainText(
-    '13 of the 14 goals that the output can show. Not met: 1.',
+    '14 of the 15 goals that the output can show. Not met: 1.',
     PATIENT,
   );
   await expect(page.locator('.lc-summary')).toBeFocused();
   await expect(goal('cluster/members')).toHaveText('Met castor sees a 2-node cluster');
   await expect(goal('replication/replicates')).toContainText(/Not met.*pvesr enable 100-0/);
-  await expect(goal('cluster/connected')).toContainText(/Check by hand.*corosync-cfgtool -s/);
+  await expect(goal('failover/recovered')).toContainText(/Check by hand.*journalctl -u pve-ha-crm/);
   await expect(page.locator('.lc-tasks .click-path')).toHaveCount(6);
   await page.getByText('How to do it').first().press('Enter');
   await expect(page.locator('.lc-tasks .click-path b').first()).toBeVisible();
@@ -46,13 +46,13 @@ test('a pasted build is judged in its own names, and only its verdicts are kept'
   await page.locator('#lab-check').scrollIntoViewIfNeeded();
   await expect(page.locator('.lc-summary')).toContainText('This is the result of your check on');
   await expect(goal('replication/replicates')).toHaveAttribute('data-verdict', 'unmet');
-  await expect(goal('cluster/connected')).toContainText('LINK ID 1');
+  await expect(goal('failover/recovered')).toContainText('After the test');
   await expect(box).toHaveValue('');
 
   await page.goto('/en/progress/');
   const tile = page.locator('[data-total=hardware]');
-  await expect(tile).toContainText('13 of 14 goals that pasted output can show');
-  await expect(tile).toContainText('2 more are left to check by hand');
+  await expect(tile).toContainText('14 of 15 goals that pasted output can show');
+  await expect(tile).toContainText('Left to check by hand: 1.');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('0');
   const download = page.waitForEvent('download');
   await press('Export');
@@ -65,6 +65,6 @@ test('a pasted build is judged in its own names, and only its verdicts are kept'
   const chooser = page.waitForEvent('filechooser');
   await press('Import');
   await (await chooser).setFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
-  await expect(tile).toContainText('13 of 14 goals');
+  await expect(tile).toContainText('14 of 15 goals');
   expect(complaints).toEqual([]);
 });

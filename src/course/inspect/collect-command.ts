@@ -15,7 +15,7 @@ const COROSYNC_KEYS = [
 const SECTION_KEYS = [
   'content|pool|nodes|shared|disable|monhost|server|portal|base|path|vgname|is_mountpoint|fs-name',
   'target|source|schedule|remove_job|enabled|all|vmid|exclude|node|storage',
-  'state|group|(no)?failback|restricted|resources|strict|affinity',
+  'state|group|max_relocate|(no)?failback|restricted|resources|strict|affinity',
 ].join('|');
 
 const GUEST_KEYS = [
@@ -53,7 +53,7 @@ show_file vzdump.cron | keep_only '^[^#]* vzdump .*' | sed -E "s/ --(mailto|note
 show_file datacenter.cfg | keep_only '^(crs|ha): .*'
 guests='/etc/pve/nodes/*/{qemu-server,lxc}/*.conf'
 show_as "grep -H . $guests" "cd /etc/pve/nodes && for f in $guests; do [ ! -s \$f ] || grep -H . \$f || exit; done" |
-  keep_only '^[^:]+:(\[\S+\]|args:|lxc\.mount\.entry ?[:=] *\S+ \S+|(${GUEST_KEYS}):.*)' | mask_logins
+  keep_only '^[^:]+:(\[\S+\]|(args|lxc\.(hook|include)[a-z.-]*):|lxc\.mount\.entry ?[:=] *\S+ \S+|(${GUEST_KEYS}):.*)' | mask_logins
 show_cmd 'pvesh get /cluster/resources --output-format json'
 if [ -e /etc/pve/ceph.conf ]; then
   for words in status 'osd tree' 'osd pool ls detail' 'osd crush rule dump'; do show_cmd "ceph $words"; done

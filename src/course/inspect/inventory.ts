@@ -57,6 +57,8 @@ const node = z.object({
   uplinks: z.optional(list(uplink, 64)),
   /** Corosync links without a connection, by their place in `addresses`. */
   deadLinks: z.optional(list(integer(0, 7), 8)),
+  /** The links to the other node that `corosync-cfgtool` shows as connected. Only in a cluster of two. */
+  connectedLinks: z.optional(integer(0, 8)),
   /** Ports of bonds and corosync links that have no carrier. */
   deadPorts: z.optional(list(name, 64)),
   /** Storages of guests whose uplink the text does not show, such as Ceph without `ceph.conf`. */

@@ -98,6 +98,14 @@ export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
     withNode(inventory, node, ({ addresses }) =>
       inventory.nodes.length > 1 ? 'copy' : addresses.length >= Number(count),
     ),
+  'links-at-least': (inventory, { node = '', count }) =>
+    unread(inventory, 'corosync') ??
+    withNode(inventory, node, ({ connectedLinks }) => {
+      if (inventory.nodes.length > 2) return NEVER;
+      if (inventory.nodes.length === 1) return Number(count) === 0;
+      if (connectedLinks === undefined) return { kind: 'output', command: 'corosync-cfgtool -s' };
+      return connectedLinks >= Number(count);
+    }),
 
   'pool-exists': ofPool(() => 'copy'),
   'pool-redundant': ofPool(() => 'copy'),

@@ -27,7 +27,12 @@ function deadPortsOf({ deadPorts = [] }: Paste, nodes: Nodes, { name, uplinks = 
 
 /** Needs the nodes' uplinks. */
 export function addLinkStates(paste: Paste, nodes: Nodes): void {
-  const reported = [...(paste.linkViews?.values() ?? [])].flatMap(deadLinksIn);
+  const views = [...(paste.linkViews?.values() ?? [])];
+  const reported = views.flatMap(deadLinksIn);
+  // Between two nodes, either one's view holds for both.
+  const pair = nodes.list.length === 2 ? views.findLast(({ links }) => links.length > 0)?.links : undefined;
+  const connected = pair && new Set(pair.filter(({ isUp }) => isUp).map(({ link }) => link)).size;
+  for (const node of nodes.list) node.connectedLinks = connected;
   for (const node of nodes.list.filter(({ isOffline }) => !isOffline)) {
     const deadPorts = deadPortsOf(paste, nodes, node);
     const deadLinks = new Set([

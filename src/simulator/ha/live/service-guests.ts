@@ -50,7 +50,15 @@ export function moveFile<W extends HaWorld>(
 }
 
 /** Locks that an action leaves when its node is lost (`PVE::HA::Resources`, `remove_locks`). */
-export const LEFTOVER_LOCKS = ['backup', 'mounted', 'migrate', 'clone', 'rollback', 'snapshot', 'snapshot-delete'];
+export const LEFTOVER_LOCKS = [
+  'backup',
+  'mounted',
+  'migrate',
+  'clone',
+  'rollback',
+  'snapshot',
+  'snapshot-delete',
+];
 
 /** Takes the lock of an interrupted action from the guest of a service. Gives its name. */
 export function removeLeftoverLock<W extends HaWorld>(

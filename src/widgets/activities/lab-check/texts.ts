@@ -10,7 +10,6 @@ export function labCheckTexts(lang: Lang): LabCheckTexts {
 }
 
 const LOOK_FOR: Readonly<Record<string, keyof typeof en>> = {
-  'cluster/connected': 'lookFor.links',
   'failover/recovered': 'lookFor.failover',
 };
 

@@ -69,6 +69,8 @@ describe('the answers of the API', () => {
       nodes.map(({ read: _, usedMemoryMib: __, memoryMib, ...node }) => ({
         ...node,
         gib: Math.round((memoryMib ?? 0) / 1024),
+        // The API does not show the state of the links.
+        connectedLinks: undefined,
       }));
     expect(nodesOf(inventory)).toEqual(nodesOf(expected));
     const guestsOf = ({ guests }: Inventory) =>

@@ -23,10 +23,9 @@ describe('the summary of a complete build', () => {
   it('says that all is met, and what is left to check by hand', () => {
     const result = resultOf(output);
     expect(resultText(text, result)).toBe(
-      'Your build meets all 14 goals that the output can show. 2 more goals are left to check by hand, as described below.',
+      'Your build meets all 15 goals that the output can show. Goals left to check by hand, as described below: 1.',
     );
     expect(result.byHand.map((goal) => lookForText(text, goal))).toEqual([
-      expect.stringContaining('corosync-cfgtool -s'),
       expect.stringContaining('journalctl -u pve-ha-crm'),
     ]);
   });
@@ -36,7 +35,7 @@ describe('the summary of a complete build', () => {
     const result = resultOf(
       sections.filter((each) => !each.startsWith('root@PMX2:~# pvesm status')).join(''),
     );
-    expect(resultText(text, result)).toMatch(/meets 13 of the 14 goals.*Missing from your output: 1\./);
+    expect(resultText(text, result)).toMatch(/meets 14 of the 15 goals.*Missing from your output: 1\./);
   });
 });
 

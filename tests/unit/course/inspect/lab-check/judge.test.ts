@@ -12,7 +12,7 @@ import type { ShellWorld } from '../../../../../src/shell/types.ts';
 import { imported } from '../support.ts';
 import { build, collect, exercise, STEP_IDS } from './builds.ts';
 
-const NEVER_SEEN = ['cluster/connected', 'failover/recovered'];
+const NEVER_SEEN = ['failover/recovered'];
 
 function judge(text: string) {
   const { inventory } = imported(text);
@@ -62,7 +62,7 @@ describe('the solution', () => {
   it('leaves the guest unjudged while a node is off', () => {
     const world = build('failover');
     const { met, unmet, goals } = judgeTruly(world, collect(world, 'PMX2'));
-    expect(unmet).toEqual(['cluster/members']);
+    expect(unmet).toEqual(['cluster/members', 'cluster/connected']);
     expect(met).toContain('qdevice/vote');
     expect(goals['ha/started'].blind).toEqual([{ kind: 'failure' }]);
   });
@@ -107,6 +107,11 @@ describe('a wrong build', () => {
     const { goals, unseen } = judgeTruly(build(last, script));
     expect(goals[key]).toMatchObject({ verdict: 'unmet', advice: [expect.stringContaining(advice)] });
     expect(unseen).toEqual([]);
+  });
+
+  it('misses the connected links while a corosync cable is unplugged', () => {
+    const { unmet } = judgeTruly(build('ha', '@ fault unplug PMX2 eno3\n@ advance 1m'));
+    expect(unmet).toEqual(['cluster/connected']);
   });
 
   it('keeps its replication goal when the guest is stopped', () => {
