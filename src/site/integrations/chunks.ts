@@ -101,6 +101,7 @@ const ZFS_BASICS = [
 ].map((name) => `src/simulator/zfs/${name}.ts`);
 
 const SMALL_RULES = [
+  'ha/leftover-locks',
   'hardware/ipv4',
   'migration/memory',
   'quorum/qnetd-algorithms',

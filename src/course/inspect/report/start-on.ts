@@ -1,5 +1,5 @@
 /** Whether a guest starts and answers on another node. */
-import { LEFTOVER_LOCKS } from '../../../simulator/ha/live/service-guests.ts';
+import { LEFTOVER_LOCKS } from '../../../simulator/ha/leftover-locks.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';

@@ -1,5 +1,5 @@
 /** Traces each bad row of the failure table back to its causes. */
-import { LEFTOVER_LOCKS } from '../../../simulator/ha/live/service-guests.ts';
+import { LEFTOVER_LOCKS } from '../../../simulator/ha/leftover-locks.ts';
 import type { Guest, Tie } from '../inventory.ts';
 import type { DownReason, Outcome, Row, StorageImpact } from '../report/types.ts';
 import { isRead } from '../topics.ts';

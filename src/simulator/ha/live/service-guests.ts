@@ -1,4 +1,5 @@
 /** The guests behind HA resources: `ct:101` is the container with this number. */
+
 import { guestConfig, guestCores, guestMemoryBytes, guestPath, guestText } from '../../guests/config.ts';
 import { formatGuestText } from '../../guests/config-text.ts';
 import { CT, type GuestKind, VM } from '../../guests/kinds.ts';
@@ -6,6 +7,7 @@ import type { RunningGuest, Vmid } from '../../guests/types.ts';
 import type { Context } from '../../kernel/types.ts';
 import { commitFile, commitMove } from '../../pmxcfs/replicate.ts';
 import type { Usage } from '../environment.ts';
+import { LEFTOVER_LOCKS } from '../leftover-locks.ts';
 import type { Sid } from '../types.ts';
 import { serviceConfigs } from './resources.ts';
 import type { HaWorld } from './types.ts';
@@ -48,17 +50,6 @@ export function moveFile<W extends HaWorld>(
 ): void {
   commitMove(ctx, host, guestPath(from, kind.type, vmid), guestPath(to, kind.type, vmid));
 }
-
-/** Locks that an action leaves when its node is lost (`PVE::HA::Resources`, `remove_locks`). */
-export const LEFTOVER_LOCKS = [
-  'backup',
-  'mounted',
-  'migrate',
-  'clone',
-  'rollback',
-  'snapshot',
-  'snapshot-delete',
-];
 
 /** Takes the lock of an interrupted action from the guest of a service. Gives its name. */
 export function removeLeftoverLock<W extends HaWorld>(
