@@ -44,7 +44,12 @@ function FailureRow({ text, row, onOpen }: RowProps) {
       <td>
         <Statements statements={effects} />
         {findings.map((finding) => (
-          <button key={finding.risk.id} type="button" class="mc-link" onClick={() => showRisk(finding)}>
+          <button
+            key={finding.risk.id}
+            type="button"
+            class="button-link mc-link"
+            onClick={() => showRisk(finding)}
+          >
             {text(`severity.${finding.risk.severity}`)}: {finding.title}
           </button>
         ))}

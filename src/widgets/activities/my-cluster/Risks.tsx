@@ -79,7 +79,7 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
       <div class="mc-risk-actions mc-screen">
         <button
           type="button"
-          class="mc-link"
+          class="button-link mc-link"
           aria-expanded={isOpen}
           aria-controls={`${id}-fix`}
           aria-label={`${text('advice.fix')}: ${title}`}
@@ -90,7 +90,7 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
         {fixed ? (
           <button
             type="button"
-            class="mc-link"
+            class="button-link mc-link"
             aria-expanded={isTried}
             aria-label={`${text('trial.start')}: ${title}`}
             onClick={() => {
