@@ -8,12 +8,14 @@ const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('LAB-01 is done by clicking, with help that is counted', async ({ page }) => {
+test('LAB-01 is done by clicking, with help that is counted', async ({ page, network }) => {
   const complaints = complaintsOf(page);
   const guide = page.getByRole('region', { name: 'Guide' });
   const button = (name: string) => guide.getByRole('button', { name, exact: true });
   const sentence = guide.locator('.lab-help [role=status]');
   const marked = page.locator('[data-marked]');
+  // As on a slow connection, the web interface arrives after its page was asked for.
+  const releasePage = await network.hold('**/_astro/WebInterface.*.js');
   await page.goto('/en/labs/lab-01/');
   await expect(button('Type')).toHaveAttribute('aria-pressed', 'true', PATIENT);
   await button('Click').click();
@@ -23,6 +25,10 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page }) =
   await expect(sentence).toHaveText('Select “Cluster” in the menu.');
   await expect(button('Reset step')).toBeVisible();
   await button('Open page').press('Enter');
+  await expect(sentence).toContainText('Create Cluster');
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await expect(marked).toHaveCount(0);
+  releasePage();
   await expect(marked).toHaveText('Create Cluster');
   await expect(marked).toBeFocused();
   await button('Focus control').click();

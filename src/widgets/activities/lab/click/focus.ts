@@ -3,17 +3,31 @@
 const FOCUSABLE = ':is(button, input, select, textarea, [tabindex]):not(:disabled)';
 
 const FLASH_MS = 900;
+const WAIT_MS = 10_000;
 
-/** Waits for a pane that has only just come to the front. */
+let frame = 0;
+
+function tryFocus(selector: string): boolean {
+  for (const element of document.querySelectorAll<HTMLElement>(selector)) {
+    element.focus();
+    if (element !== document.activeElement) continue;
+    // After a mouse click, the browser draws no focus ring.
+    element.animate({ boxShadow: ['0 0 0 0.6rem #ffb300', '0 0 0 0.6rem transparent'] }, FLASH_MS);
+    return true;
+  }
+  return false;
+}
+
+/** Waits for a pane or page that is still loading, unless the learner moves the focus meanwhile. */
 function focusFirst(selector: string): void {
-  requestAnimationFrame(() => {
-    for (const element of document.querySelectorAll<HTMLElement>(selector)) {
-      element.focus();
-      if (element !== document.activeElement) continue;
-      // After a mouse click, the browser draws no focus ring.
-      element.animate({ boxShadow: ['0 0 0 0.6rem #ffb300', '0 0 0 0.6rem transparent'] }, FLASH_MS);
-      return;
-    }
+  cancelAnimationFrame(frame);
+  frame = requestAnimationFrame((startMs) => {
+    const origin = document.activeElement;
+    const attempt = (nowMs: number) => {
+      if (document.activeElement !== origin || nowMs - startMs > WAIT_MS) return;
+      if (!tryFocus(selector)) frame = requestAnimationFrame(attempt);
+    };
+    attempt(startMs);
   });
 }
 
