@@ -5,7 +5,7 @@ import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { expectStep, finishStep } from './support/demo.ts';
-import { chooseInMenu } from './support/workbench.ts';
+import { chooseInMenu, expectPictureReady } from './support/workbench.ts';
 
 const HOST = 'intranet.test';
 const MARKUP = '<img src=x onerror="document.title=1"><b>bold</b>';
@@ -34,7 +34,7 @@ async function recordFailover(page: Page) {
   await button(page, 'Record a demo').click();
   await page.getByRole('link', { name: 'Open the sandbox' }).click();
   const terminal = page.locator('[data-pane="terminal"]');
-  await button(page, 'Cut power: PMX1').waitFor();
+  await expectPictureReady(page);
   await terminal.getByRole('tab', { name: 'PMX2' }).click();
   await terminal.getByRole('textbox').fill('qm lsit');
   await page.keyboard.press('Enter');

@@ -79,6 +79,7 @@ test('one window can fill the screen and keeps it awake, and the slides name who
     Object.defineProperty(navigator, 'wakeLock', { value: { request } });
   });
   await page.goto('/en/presenter/');
+  await expect(page.locator('astro-island:has(.prep)')).not.toHaveAttribute('ssr');
   await page.getByLabel('Your name').fill('Ada Example');
   await page.getByLabel('Your contact').fill('ada@example.org');
   await openWindow(page, 'solo');

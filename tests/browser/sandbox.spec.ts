@@ -9,7 +9,7 @@ import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support
 import { complaintsOf } from './support/complaints.ts';
 import { type Network, test } from './support/network.ts';
 import { awakeWidget, openWidget, tabTo } from './support/widgets.ts';
-import { chooseInMenu } from './support/workbench.ts';
+import { chooseInMenu, expectPictureReady } from './support/workbench.ts';
 
 /** The simulator and the full terminal are larger, and what the page needs to listen is smaller. */
 const HEAVY_BYTES = 150_000;
@@ -93,6 +93,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     const panel = await openSandbox(page, `${root}sandbox/`);
     const truths = panel.locator('.pic-description');
 
+    await expectPictureReady(panel);
     // From the panel's first key on: before it, Tab belongs to the terminal.
     await panel.getByRole('button').first().focus();
     await tabTo(page, powerButton(panel, text.cut, 'PMX2'));
@@ -186,7 +187,7 @@ test('a cluster that is chosen in the moment in which the simulator arrives stay
 
 test('a window that was chosen before the page listened is opened', async ({ page, network }) => {
   const release = await network.hold('**/_astro/FreeWorkbench.*.js');
-  await page.goto('/en/sandbox/', { waitUntil: 'commit' });
+  await page.goto('/en/sandbox/', { waitUntil: 'domcontentloaded' });
   const terminal = page.locator('#sandbox');
   await terminal.getByRole('button', { name: 'https://pmx2:8006' }).click();
   release();

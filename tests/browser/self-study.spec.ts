@@ -110,6 +110,7 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/progress/');
   await importFile(page, Buffer.from(file), 'has been imported');
+  await expect(page.locator('.next-step-link')).toContainText('Resume the exam');
   await page.locator('.next-step-link').press('Enter');
   await expect(page.locator('.exam-count')).toHaveText('7 of 10 tasks complete', PATIENT);
   await page.locator('.term-entry input').fill(`ssh PMX2 pvesr enable ${vmid}-0`);

@@ -3,7 +3,7 @@ import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.t
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { tabTo } from './support/widgets.ts';
-import { chooseInMenu, expectPanesInViewport } from './support/workbench.ts';
+import { chooseInMenu, expectPanesInViewport, expectPictureReady } from './support/workbench.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 test.beforeEach(({ context }) =>
@@ -80,6 +80,7 @@ test('on a phone, zpool status keeps its columns in a sheet below its line', asy
 test('the sandbox shows a failover on one screen, by keyboard @main', async ({ page }) => {
   await page.goto('/en/sandbox/');
   const timeline = page.locator('[data-pane="timeline"]');
+  await expectPictureReady(page);
   await page.getByRole('button', { name: 'Cut power: PMX1' }).press('Enter');
   await expect(page.getByRole('tab', { name: 'PMX1' })).toHaveAccessibleDescription('powered off');
   await page.getByLabel('Speed').selectOption('60');

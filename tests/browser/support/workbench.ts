@@ -10,6 +10,11 @@ export async function chooseInMenu(within: Page | Locator, name: string | RegExp
   await within.locator('.wb-menu-items').getByRole('button', { name }).click();
 }
 
+/** The first picture is inert until the run has opened. `click` waits for that; `press` and `focus` do not. */
+export async function expectPictureReady(within: Page | Locator): Promise<void> {
+  await expect(within.locator('.wb-view')).toHaveJSProperty('inert', false);
+}
+
 export async function expectPanesInViewport(
   within: Page | Locator,
   panes = ['guide', 'cluster', 'terminal', 'timeline'],
