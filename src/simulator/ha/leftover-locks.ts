@@ -1,4 +1,4 @@
-/** Locks that an action leaves when its node is lost (`PVE::HA::Resources`, `remove_locks`). */
+/** Locks that HA removes when it recovers a guest from a fenced node (`PVE::HA::Manager`). */
 export const LEFTOVER_LOCKS = [
   'backup',
   'mounted',
@@ -7,4 +7,6 @@ export const LEFTOVER_LOCKS = [
   'rollback',
   'snapshot',
   'snapshot-delete',
+  'suspending',
+  'suspended',
 ];

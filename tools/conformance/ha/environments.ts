@@ -5,6 +5,7 @@ import type {
   LrmEnvironment,
   Usage,
 } from '../../../src/simulator/ha/environment.ts';
+import { LEFTOVER_LOCKS } from '../../../src/simulator/ha/leftover-locks.ts';
 import type { HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
 import type { Sid } from '../../../src/simulator/ha/types.ts';
 import {
@@ -19,18 +20,6 @@ import {
 import { optionsOf } from './inputs.ts';
 import { changeNode, moveService, startService, stopService } from './services.ts';
 
-/** Locks that an interrupted action leaves behind (specification 7.2, `recovery`). */
-const LEFTOVER_LOCKS = [
-  'backup',
-  'mounted',
-  'migrate',
-  'clone',
-  'rollback',
-  'snapshot',
-  'snapshot-delete',
-  'suspending',
-  'suspended',
-];
 /** What a service without figures of its own uses. */
 export const DEFAULT_STATIC = { maxcpu: 4, maxmem: 4096 * 2 ** 20 };
 export const DEFAULT_DYNAMIC = { cpu: 2, mem: 2048 * 2 ** 20 };

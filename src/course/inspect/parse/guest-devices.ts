@@ -9,7 +9,7 @@ const DEVICE_LIKE =
   /^(?:args$|rootfs|(?:scsi|virtio|sata|ide|mp|dev|usb|serial|parallel)\d|efidisk|tpmstate|host(?:pci|usb)|virtiofs|nvme|lxc\.(?:hook|include|mount\.fstab|rootfs|net))/;
 /** Settings that no version has had so far, and that name a volume or a host path. */
 const UNKNOWN_RESOURCE = /^(?:\w+=)?(?:\/(?:dev|mnt)\/|[\w.-]+:(?:\d+\/)?(?:vm|base|subvol)-\d+-)/;
-const UNUSED_AT_START = /^(?:unused\d+|vmstate|description|lxc\..*)$/;
+const UNUSED_AT_START = /^(?:unused\d+|description|lxc\..*)$/;
 /** Devices that every host has. */
 const COMMON_PATH = /^\/(?:dev\/(?:net|fuse|kmsg|u?random|null|zero)|proc|sys|lib\/modules)\b/;
 const COMMON_NUMBERS = /^(?:a\b|c (?:10:2(?:00|29)|1:\d+) )/;

@@ -72,6 +72,9 @@ describe('a failover', () => {
     ['ide2: local:iso/debian.iso,media=cdrom', { kind: 'unknown', doubt: 'tie' }],
     ['lock: create', { kind: 'down', reason: 'locked' }],
     ['lock: backup', { kind: 'back' }],
+    ['lock: suspending', { kind: 'back' }],
+    ['lock: suspended', { kind: 'back' }],
+    ['vmstate: local:100/vm-100-state-suspend.raw', { kind: 'unknown', doubt: 'config' }],
     ['args:', { kind: 'unknown', doubt: 'config' }],
   ])('with %s', (setting, outcome) => {
     expect(failover(withSetting(setting))).toMatchObject(outcome);

@@ -210,6 +210,7 @@ describe('a guest with several obstacles', () => {
 
   it.each([
     [{ ties, lock: 'create' }, ['noReplica', 'pciDevice', 'locked']],
+    [{ ties, lock: 'suspended' }, ['noReplica', 'pciDevice']],
     [{ isHa: undefined, haState: undefined, storages: ['local'] }, ['localStorage', 'notHa']],
     [{ rule, storages: ['local'] }, ['localStorage', 'rule']],
   ] as [Partial<Guest>, RiskCode[]][])('has a risk for each: %j', (more, expected) => {
@@ -245,11 +246,10 @@ describe('what is copied at once', () => {
     ]);
   });
 
-  it('shows the running tasks before it unlocks, and leaves a hibernated VM locked', () => {
-    const of = (lock: string) => blocks(pair({ lock }), [row(down('locked'))], 'locked');
-    expect([of('create'), of('suspended')]).toEqual([
-      [['pvenode task list --source active'], ['qm unlock 100']],
-      [],
+  it('shows the running tasks before it unlocks', () => {
+    expect(blocks(pair({ lock: 'create' }), [row(down('locked'))], 'locked')).toEqual([
+      ['pvenode task list --source active'],
+      ['qm unlock 100'],
     ]);
   });
 

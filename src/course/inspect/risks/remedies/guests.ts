@@ -33,9 +33,8 @@ export function ejectIso(plan: Plan): void {
   untie('iso')(plan);
 }
 
-/** The lock of a hibernated VM is no leftover: it protects the saved RAM. */
 export function unlock(plan: Plan): void {
-  const guests = guestsOf(plan).filter(({ lock }) => lock !== 'suspended');
+  const guests = guestsOf(plan);
   for (const node of distinct(guests.map((guest) => guest.node)))
     run(plan, node, 'pvenode task list --source active');
   onlyWhen(plan, 'noTask', () =>
@@ -43,7 +42,7 @@ export function unlock(plan: Plan): void {
       type === 'vm' ? sh`qm unlock ${id}` : sh`pct unlock ${id}`,
     ]),
   );
-  changeGuests(plan, guestsOf(plan), () => ({ lock: undefined }));
+  changeGuests(plan, guests, () => ({ lock: undefined }));
 }
 
 export function addBridges(plan: Plan): void {
