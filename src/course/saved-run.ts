@@ -1,6 +1,7 @@
 /** A run as a short text for a link or the browser's storage: what it started from, and its journal. */
 import * as z from 'zod/mini';
 import type { JournalEntry } from '../simulator/kernel/simulation.ts';
+import { fromBase64Url, toBase64Url } from './packing/base64-url.ts';
 import { knownEntries } from './packing/known-run.ts';
 import { KNOWN_STARTS } from './packing/known-starts.ts';
 import { packText, unpackPieces } from './packing/packed-text.ts';
@@ -64,17 +65,6 @@ const envelope = z.object({
   /** Kind and data of each entry. */
   j: z.array(z.tuple([z.string(), z.record(z.string(), z.unknown())])),
 });
-
-function toBase64Url(bytes: Uint8Array): string {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-}
-
-function fromBase64Url(text: string): Uint8Array {
-  const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-  return Uint8Array.from(binary, (character) => character.charCodeAt(0));
-}
 
 function journalFields(entries: UncheckedRun['entries'], startMs = 0) {
   return {

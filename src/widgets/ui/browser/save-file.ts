@@ -1,8 +1,12 @@
-/** Offers JSON text as a download. */
-export function saveJsonFile(name: string, json: string): void {
+/** Offers a text as a download. */
+export function saveFile(name: string, text: string, type: string): void {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([json], { type: 'application/json' }));
+  link.href = URL.createObjectURL(new Blob([text], { type }));
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}
+
+export function saveJsonFile(name: string, json: string): void {
+  saveFile(name, json, 'application/json');
 }

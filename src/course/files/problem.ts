@@ -1,0 +1,21 @@
+/** Why a file or link that people pass around cannot be used. */
+
+/** By the value of a file's `format` field. */
+export const FILE_KINDS = {
+  'quorate-exercise': 'exercise',
+  'quorate-assignment': 'assignment',
+  'quorate-hand-in': 'hand-in',
+  'quorate-deck': 'deck',
+  'quorate-record': 'record',
+} as const;
+
+export type FileKind = (typeof FILE_KINDS)[keyof typeof FILE_KINDS];
+
+export type FileProblem =
+  /** `damaged`: it is of the expected kind, but cut off or garbled. `foreign`: it is no file of this course. */
+  | { readonly problem: 'empty' | 'unreadable' | 'damaged' | 'damaged-link' | 'foreign' | 'newer' }
+  | { readonly problem: 'other-kind'; readonly found: FileKind }
+  | { readonly problem: 'too-large'; readonly bytesMax: number }
+  /** `field` is a path such as `tasks.2.case`. */
+  | { readonly problem: 'invalid'; readonly field: string }
+  | { readonly problem: 'over-limit'; readonly field: string; readonly limit: number };

@@ -1,0 +1,58 @@
+/** Reads and writes JSON files that begin with their format and version. */
+import type * as z from 'zod/mini';
+import { parseJson } from '../parse-json.ts';
+import { isObject } from '../record/sections.ts';
+import { FILE_KINDS, type FileKind, type FileProblem } from './problem.ts';
+
+const DEPTH_MAX = 40;
+
+export interface FileFormat {
+  readonly format: keyof typeof FILE_KINDS;
+  /** The version that is written. Earlier ones are read too. */
+  readonly version: number;
+  readonly bytesMax: number;
+}
+
+/** The kind that a text names in its `format` field, as JSON or YAML, even if the rest is damaged. */
+export function namedKind(text: string): FileKind | undefined {
+  const named = /\bformat["']?\s*:\s*["']?(quorate-[a-z-]+)/.exec(text)?.[1];
+  return Object.entries(FILE_KINDS).find(([format]) => format === named)?.[1];
+}
+
+/** `JSON.stringify` and schemas overflow the stack on values that `JSON.parse` still reads. */
+function isShallow(value: unknown, depth = 0): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  return depth < DEPTH_MAX && Object.values(value).every((inner) => isShallow(inner, depth + 1));
+}
+
+/** The file's data and version, before any schema has looked at them. */
+export function readVersioned(
+  text: string,
+  { format, version: newest, bytesMax }: FileFormat,
+): { readonly data: Readonly<Record<string, unknown>>; readonly version: number } | FileProblem {
+  if (text.length > bytesMax) return { problem: 'too-large', bytesMax };
+  if (text.trim() === '') return { problem: 'empty' };
+  const data = parseJson(text.trim());
+  const found = namedKind(
+    isObject(data) && typeof data.format === 'string' ? `format: ${data.format}` : text,
+  );
+  if (found === undefined) return { problem: 'foreign' };
+  if (found !== FILE_KINDS[format]) return { problem: 'other-kind', found };
+  if (!isObject(data) || data.format !== format || !isShallow(data)) return { problem: 'damaged' };
+  const { version } = data;
+  if (typeof version !== 'number' || !Number.isInteger(version) || version < 1)
+    return { problem: 'invalid', field: 'version' };
+  return version > newest ? { problem: 'newer' } : { data, version };
+}
+
+/** Names the first field that a schema has refused. */
+export function fieldProblem([issue]: readonly z.core.$ZodIssue[]): FileProblem {
+  const field = issue?.path.join('.') ?? '';
+  return issue?.code === 'too_big'
+    ? { problem: 'over-limit', field, limit: Number(issue.maximum) }
+    : { problem: 'invalid', field };
+}
+
+export function writeVersioned({ format, version }: FileFormat, data: object): string {
+  return JSON.stringify({ format, version, ...data });
+}

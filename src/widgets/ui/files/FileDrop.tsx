@@ -1,0 +1,61 @@
+/** A button that opens files. Files that are dropped anywhere on the page count too, so a page has only one. */
+import { Upload } from 'lucide-preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Lang } from '../frame/texts.ts';
+import './file-drop.css';
+import { fileTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly label: string;
+  readonly accept: string;
+  readonly isMultiple?: boolean;
+  readonly onFiles: (files: readonly File[]) => void;
+}
+
+export function FileDrop({ lang, label, accept, isMultiple = false, onFiles }: Props) {
+  const picker = useRef<HTMLInputElement>(null);
+  const latest = useRef(onFiles);
+  latest.current = onFiles;
+  const [state, setState] = useState<'loading' | 'ready' | 'dragging'>('loading');
+  useEffect(() => {
+    const onDrag = (event: DragEvent) => {
+      if (!event.dataTransfer?.types.includes('Files')) return;
+      // Otherwise the browser leaves the page to show the file.
+      event.preventDefault();
+      setState(event.type === 'dragover' ? 'dragging' : 'ready');
+      if (event.type === 'drop') latest.current([...event.dataTransfer.files]);
+    };
+    const listening = new AbortController();
+    for (const type of ['dragover', 'dragleave', 'drop'] as const)
+      addEventListener(type, onDrag, { signal: listening.signal });
+    setState('ready');
+    return () => listening.abort();
+  }, []);
+  return (
+    <div class="file-drop" data-state={state}>
+      <button
+        type="button"
+        class="button"
+        disabled={state === 'loading'}
+        onClick={() => picker.current?.click()}
+      >
+        <Upload /> {label}
+      </button>
+      <span>{fileTexts(lang)(isMultiple ? 'drop.many' : 'drop.one')}</span>
+      <input
+        ref={picker}
+        type="file"
+        accept={accept}
+        multiple={isMultiple}
+        hidden
+        onChange={({ currentTarget: input }) => {
+          const files = [...(input.files ?? [])];
+          // Choosing the same file again must fire another event.
+          input.value = '';
+          if (files.length > 0) onFiles(files);
+        }}
+      />
+    </div>
+  );
+}

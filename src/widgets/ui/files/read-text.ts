@@ -1,0 +1,15 @@
+import { decodeFile } from '../../../course/decode-file.ts';
+import type { FileProblem } from '../../../course/files/problem.ts';
+
+/** The text of a chosen file, in any usual encoding. An oversized file is refused unread. */
+export async function readText(
+  file: Blob,
+  bytesMax: number,
+): Promise<{ readonly text: string } | FileProblem> {
+  if (file.size > bytesMax) return { problem: 'too-large', bytesMax };
+  try {
+    return { text: decodeFile(new Uint8Array(await file.arrayBuffer())) };
+  } catch {
+    return { problem: 'unreadable' };
+  }
+}

@@ -1,0 +1,50 @@
+/** A trainer's documents of one kind in this browser. Each has its own key, so that damage to one spares the others. */
+import { parseJson } from '../../../course/parse-json.ts';
+import { forget, remembered } from '../browser/browser-memory.ts';
+import { refusedEntries, storeOrReport } from '../frame/unsaved.ts';
+
+export class Shelf {
+  readonly #key: string;
+
+  /** `key` holds the list of ids, and `key ID` the text of each document. */
+  constructor(key: string) {
+    this.#key = key;
+  }
+
+  /** Oldest first. */
+  ids(): readonly string[] {
+    const listed = parseJson(this.#text(this.#key) ?? '');
+    return Array.isArray(listed) ? listed.filter((id) => typeof id === 'string') : [];
+  }
+
+  read(id: string): string | undefined {
+    return this.#text(this.keyOf(id));
+  }
+
+  /** False if the browser refuses. The page's storage notice then offers the text as `fileName`. */
+  write(id: string, text: string, fileName: string): boolean {
+    const isStored = storeOrReport(this.keyOf(id), text, fileName);
+    const ids = this.ids();
+    return (ids.includes(id) || storeOrReport(this.#key, JSON.stringify([...ids, id]))) && isStored;
+  }
+
+  remove(id: string): void {
+    forget(this.keyOf(id));
+    refusedEntries.delete(this.keyOf(id));
+    storeOrReport(this.#key, JSON.stringify(this.ids().filter((other) => other !== id)));
+  }
+
+  keyOf(id: string): string {
+    return `${this.#key} ${id}`;
+  }
+
+  #text(key: string): string | undefined {
+    return refusedEntries.get(key)?.text ?? remembered(key) ?? undefined;
+  }
+}
+
+/** Exercise files in YAML, by the exercise's id. */
+export const ownExercises = new Shelf('quorate.presenter.exercises');
+
+/** Assignment files that the trainer has shared, by `assignmentId`. */
+export const ownAssignments = new Shelf('quorate.presenter.assignments');
