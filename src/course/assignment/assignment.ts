@@ -1,0 +1,72 @@
+/** A fixed set of tasks, as a trainer passes it around. */
+import * as z from 'zod/mini';
+import type { FileProblem } from '../files/problem.ts';
+import { type FileFormat, fieldProblem, readVersioned, writeVersioned } from '../files/versioned.ts';
+import { fingerprintOf } from '../fingerprint.ts';
+import { parseStart } from '../start/schema.ts';
+import type { Start } from '../start/start.ts';
+
+export const ASSIGNMENT_FILE: FileFormat = { format: 'quorate-assignment', version: 1, bytesMax: 2_000_000 };
+
+export const ASSIGNMENT_LIMITS = { tasks: 40, title: 200, note: 2000, questions: 200 } as const;
+
+const text = (max: number) => z.string().check(z.minLength(1), z.maxLength(max));
+
+export const taskId = z.string().check(z.regex(/^t\d{1,4}$/));
+
+/** The `title` is in the trainer's language. Pages prefer the course's own title, where it has one. */
+const common = { id: taskId, title: text(ASSIGNMENT_LIMITS.title) };
+
+/** Question keys fix the revision and variant of each question, and the seed the order of its options. */
+const draw = {
+  questions: z.array(text(60)).check(z.minLength(1), z.maxLength(ASSIGNMENT_LIMITS.questions)),
+  seed: z.int(),
+};
+
+const task = z.discriminatedUnion('kind', [
+  z.object({ ...common, kind: z.literal('lesson'), lesson: text(20) }),
+  z.object({
+    ...common,
+    kind: z.literal('lab'),
+    lab: text(64),
+    start: z.custom<Start>((start) => parseStart(start).ok),
+  }),
+  z.object({ ...common, kind: z.literal('drill'), case: z.int() }),
+  /** `file`: the text of an exercise file. */
+  z.object({ ...common, kind: z.literal('exercise'), file: text(1_000_000) }),
+  z.object({ ...common, ...draw, kind: z.literal('quiz') }),
+  /** The written part of the final exam. */
+  z.object({ ...common, ...draw, kind: z.literal('exam') }),
+]);
+
+const schema = z.object({
+  title: text(ASSIGNMENT_LIMITS.title),
+  note: z.string().check(z.maxLength(ASSIGNMENT_LIMITS.note)),
+  /** In milliseconds since 1970. It tells the same tasks for two classes apart. */
+  createdAt: z.int().check(z.gte(0), z.lte(8.64e15)),
+  tasks: z.array(task).check(
+    z.minLength(1),
+    z.maxLength(ASSIGNMENT_LIMITS.tasks),
+    z.refine((tasks) => new Set(tasks.map(({ id }) => id)).size === tasks.length),
+  ),
+});
+
+export type Assignment = z.infer<typeof schema>;
+export type AssignedTask = z.infer<typeof task>;
+export type TaskOf<Kind extends AssignedTask['kind']> = Extract<AssignedTask, { kind: Kind }>;
+
+/** Follows from the content, so a hand-in fits only the assignment that it was made for. */
+export function assignmentId({ title, note, createdAt, tasks }: Assignment): string {
+  return fingerprintOf({ title, note, createdAt, tasks });
+}
+
+export function writeAssignment(assignment: Assignment): string {
+  return writeVersioned(ASSIGNMENT_FILE, assignment);
+}
+
+export function readAssignment(file: string): Assignment | FileProblem {
+  const read = readVersioned(file, ASSIGNMENT_FILE);
+  if ('problem' in read) return read;
+  const parsed = schema.safeParse(read.data);
+  return parsed.success ? parsed.data : fieldProblem(parsed.error.issues);
+}

@@ -1,0 +1,71 @@
+/** A learner's work on one assignment. It holds inputs and answers, and neither a Start nor a grade. */
+import * as z from 'zod/mini';
+import { HELP_KINDS } from '../exercise/help.ts';
+import type { FileProblem } from '../files/problem.ts';
+import { type FileFormat, fieldProblem, readVersioned, writeVersioned } from '../files/versioned.ts';
+import { answerSchema } from '../quiz/saved-round.ts';
+import { RUN_LIMITS } from '../run-limits.ts';
+import { ASSIGNMENT_LIMITS, taskId } from './assignment.ts';
+
+export const HAND_IN_FILE: FileFormat = { format: 'quorate-hand-in', version: 1, bytesMax: 5_000_000 };
+
+export const NAME_MAX = 100;
+
+const count = z.int().check(z.gte(0), z.lte(8.64e15));
+
+/** Times are virtual milliseconds since the end of the Start's setup. */
+const journal = z.object({
+  entries: z
+    .array(z.object({ atMs: count, input: z.looseObject({ kind: z.string() }) }))
+    .check(z.maxLength(RUN_LIMITS.inputs)),
+  endMs: count,
+});
+
+/** A place in a journal: the number of entries before it, and the time. */
+const moment = z.object({ position: count, atMs: count });
+
+/** The right answer in a lab may depend on the cluster, so `at` says when it was given. */
+const given = z.object({ answer: answerSchema, at: z.optional(moment) });
+
+const work = z.partial(
+  z.object({
+    journal,
+    /** By question key in a quiz or exam (the first answer), and by `step/question` in a lab (the latest). */
+    answers: z.record(z.string(), given),
+    /** The id of the cause that the learner named in a drill. */
+    cause: z.string().check(z.maxLength(100)),
+    /** By step id: where the step began. This field and the following ones are self-reported. */
+    marks: z.record(z.string(), moment),
+    help: z.partialRecord(z.enum(HELP_KINDS), count),
+    isRead: z.boolean(),
+  }),
+);
+
+const schema = z.object({
+  /** The `assignmentId` and title of the assignment. */
+  assignment: z.object({
+    id: z.string().check(z.maxLength(20)),
+    title: z.string().check(z.maxLength(ASSIGNMENT_LIMITS.title)),
+  }),
+  name: z.string().check(z.trim(), z.minLength(1), z.maxLength(NAME_MAX)),
+  /** By the learner's clock, in milliseconds since 1970. */
+  handedInAt: count,
+  /** By task id. A task that was not begun is absent. */
+  work: z.record(taskId, work),
+});
+
+export type HandIn = z.infer<typeof schema>;
+export type TaskWork = z.infer<typeof work>;
+export type Journal = z.infer<typeof journal>;
+export type Moment = z.infer<typeof moment>;
+
+export function writeHandIn(handIn: HandIn): string {
+  return writeVersioned(HAND_IN_FILE, handIn);
+}
+
+export function readHandIn(file: string): HandIn | FileProblem {
+  const read = readVersioned(file, HAND_IN_FILE);
+  if ('problem' in read) return read;
+  const parsed = schema.safeParse(read.data);
+  return parsed.success ? parsed.data : fieldProblem(parsed.error.issues);
+}
