@@ -1,0 +1,33 @@
+/** The assignments that a learner has opened, and the work on them, in the record's `runs` section. */
+import { type LearnerRecord, readEntry, readSection, withEntry } from '../record/record.ts';
+import { type Assignment, assignmentId, readAssignment, writeAssignment } from './assignment.ts';
+
+const PREFIX = 'assignment:';
+
+/** Apart from the learner's own work on the same lab or drill, which neither counts nor is overwritten. */
+export const workKey = (id: string, taskId: string) => `${PREFIX}${id}/${taskId}`;
+
+export function keptAssignment(record: LearnerRecord, id: string): Assignment | undefined {
+  const file = readEntry(record, 'runs', `${PREFIX}${id}`)?.file;
+  const read = file === undefined ? undefined : readAssignment(file);
+  return read && 'problem' in read ? undefined : read;
+}
+
+/** Includes the ids of assignments that this version cannot read. */
+export function keptIds(record: LearnerRecord): readonly string[] {
+  return [...readSection(record, 'runs').keys()]
+    .filter((key) => key.startsWith(PREFIX) && !key.includes('/'))
+    .map((key) => key.slice(PREFIX.length));
+}
+
+export function withAssignment(record: LearnerRecord, assignment: Assignment, nowMs: number): LearnerRecord {
+  const key = `${PREFIX}${assignmentId(assignment)}`;
+  return withEntry(record, 'runs', key, { file: writeAssignment(assignment) }, nowMs);
+}
+
+/** Removes the work on its tasks too. */
+export function withoutAssignment(record: LearnerRecord, id: string, nowMs: number): LearnerRecord {
+  return [...readSection(record, 'runs').keys()]
+    .filter((key) => key === `${PREFIX}${id}` || key.startsWith(workKey(id, '')))
+    .reduce((rest, key) => withEntry(rest, 'runs', key, undefined, nowMs), record);
+}
