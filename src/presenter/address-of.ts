@@ -4,9 +4,9 @@ import type { Performer } from '../widgets/activities/demo/performer.ts';
 import { partsInAddress } from '../widgets/ui/frame/address.ts';
 import { fragmentTo } from '../widgets/ui/frame/fragment.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
+import { parsePublicAddress, toPublic } from '../widgets/ui/frame/public-address.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { storedPresenter } from './presenter.ts';
-import { parsePublicAddress, toPublic } from './public-address.ts';
 
 /** For a demo, the sandbox with the cluster as it is now. Otherwise the slide's lesson with the settings of its widgets. */
 export function addressOf(slide: string, lang: Lang, demo: Performer | 'loading' | undefined): string {

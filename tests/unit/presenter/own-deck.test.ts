@@ -6,8 +6,8 @@ import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
 import { LIMITS, parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
 import { textBlocks } from '../../../src/presenter/own/text-blocks.ts';
 import { deckTexts, problemText } from '../../../src/presenter/own/texts.ts';
-import { parsePublicAddress, toPublic } from '../../../src/presenter/public-address.ts';
 import { Show } from '../../../src/presenter/show.ts';
+import { parsePublicAddress, toPublic } from '../../../src/widgets/ui/frame/public-address.ts';
 
 const input = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } };
 const step = {
