@@ -29,7 +29,8 @@ const task = z.discriminatedUnion('kind', [
     ...common,
     kind: z.literal('lab'),
     lab: text(64),
-    start: z.custom<Start>((start) => parseStart(start).ok),
+    /** A lab without a cluster has none. */
+    start: z.optional(z.custom<Start>((start) => parseStart(start).ok)),
   }),
   z.object({ ...common, kind: z.literal('drill'), case: z.int() }),
   /** `file`: the text of an exercise file. */
