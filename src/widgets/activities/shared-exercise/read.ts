@@ -1,0 +1,22 @@
+/** Links to a passed-around exercise, and the messages about one that cannot be used. */
+import type { PassedProblem } from '../../../course/exercise/passed.ts';
+import { packFile } from '../../../course/files/packed.ts';
+import { fileProblemText } from '../../ui/files/texts.ts';
+import { fragmentTo } from '../../ui/frame/fragment.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { sharedTexts } from './texts.ts';
+
+export const EXERCISE_PART = 'exercise';
+
+/** Without the origin. `text` is that of the exercise file. */
+export function exerciseLink(lang: Lang, text: string): string {
+  return pagePath(lang, 'exercise') + fragmentTo(EXERCISE_PART, { file: packFile(text) });
+}
+
+export function exerciseProblemText(lang: Lang, refusal: PassedProblem): string {
+  if (refusal.problem !== 'exercise') return fileProblemText(lang, 'exercise', refusal);
+  const text = sharedTexts(lang);
+  const { cause, line, field, message } = refusal;
+  return `${text(`problem.${cause}`, { line, field })} ${text('problem.detail', { message })}`;
+}
