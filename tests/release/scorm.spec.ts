@@ -25,8 +25,8 @@ const STATUS = 'cmi.core.lesson_status';
 /** The activity's address in Moodle, which changes with each upload. */
 const folderOf = (upload: number) => `/my lms/pluginfile.php/7/mod_scorm/content/${upload}/`;
 
-async function startLms(serve, lang: string) {
-  const files = archive(`scorm-${lang}`);
+async function startLms(serve, lang: string, kind = `scorm-${lang}`) {
+  const files = archive(kind);
   const server = await serve((path: string) =>
     path === '/lms.html'
       ? '<!doctype html><link rel="icon" href="data:,">'
@@ -239,4 +239,18 @@ test('every link names a file of the package, and the manifest lists them all', 
     );
     expect([...listed, 'imsmanifest.xml'].sort()).toEqual([...files.keys()].sort());
   }
+});
+
+test("a module's package opens at the module and is passed by its quiz", async ({ context, serve }) => {
+  const lms = await startLms(serve, 'en', 'scorm-en-M11');
+  const first = await lms.launch(context, newLearner('learner-1'));
+  await expect(first.course.locator('h1')).toHaveText('Wrap-up');
+  await expect(first.page.frameLocator('iframe').locator('.rule')).toContainText('To pass module 11');
+  expect(await first.saved()).toMatchObject({ [STATUS]: 'incomplete' });
+  await first.course.evaluate(
+    (record) => localStorage.setItem(`quorate.record ${window.quorateRoot}/`, record),
+    formatRecord(withEntry(EMPTY_RECORD, 'scores', 'exam', { right: 8, total: 10 }, Date.now())),
+  );
+  expect(await first.close()).toMatchObject({ [STATUS]: 'passed', 'cmi.core.score.raw': '80' });
+  expect(lms.missing).toEqual([]);
 });

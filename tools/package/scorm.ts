@@ -1,14 +1,16 @@
-/** The files of one language's SCORM 1.2 package. */
+/** The files of a SCORM 1.2 package in one language, for the course or for one module. */
 
 import manifest from '../../package.json' with { type: 'json' };
 import { languageFolder, splitLanguage } from '../../src/availability/notation/language.ts';
-import { LESSONS } from '../../src/site/course-map.ts';
+import { PASS_PERCENT } from '../../src/course/progress.ts';
+import { COURSE, type CourseModule, LESSONS } from '../../src/site/course-map.ts';
 import { hostingTexts } from '../../src/site/hosting-texts.ts';
 import { bundleScript } from '../../src/site/integrations/bundle-script.ts';
 import { withPolicy } from '../../src/site/integrations/csp.ts';
 import { filesOfLanguage, type SiteFiles } from '../../src/site/integrations/site-files.ts';
 import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
 import { BASE_PLACEHOLDER } from '../../src/site/placeholder.ts';
+import { moduleOutline } from '../../src/site/progress-outline.ts';
 import type { HostingSettings } from '../../src/site/settings.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { escapeMarkup, rewriteSite, withOperatorLinks } from './portable.ts';
@@ -43,6 +45,52 @@ export function scormOptions(given: { readonly id?: string; readonly completion?
   return { id, completion };
 }
 
+/** The modules that `--module` names, by ID (`M7`), number or folder. */
+export function namedModules(names: readonly string[]): readonly CourseModule[] {
+  const found = names
+    .flatMap((name) => name.split(','))
+    .map((given) => {
+      const name = given
+        .trim()
+        .toLowerCase()
+        .replace(/^m?0*(?=\d+$)/, 'm');
+      const module = COURSE.find(({ id, slug }) => name === id.toLowerCase() || name === slug);
+      if (!module)
+        throw new Error(`--module must be ${COURSE[0]?.id} to ${COURSE.at(-1)?.id}, not '${given}'.`);
+      return module;
+    });
+  return COURSE.filter((module) => found.includes(module));
+}
+
+interface Package extends ScormOptions {
+  readonly lang: Lang;
+  /** Without one, the package is for the whole course. */
+  readonly module?: CourseModule | undefined;
+}
+
+function titleOf({ lang, module }: Package): string {
+  const text = hostingTexts(lang);
+  return escapeMarkup(
+    module
+      ? text('lms.moduleTitle', { number: module.id.slice(1), title: module.title[lang] })
+      : text('lms.title'),
+  );
+}
+
+function courseOf({ completion, module }: Package): Course {
+  const lessonIds = (module?.lessons ?? LESSONS).map(({ id }) => id);
+  return { completion, lessonIds, module: module && moduleOutline(module) };
+}
+
+/** Every package holds the whole site, so a module's package says what it counts. */
+function scoringRule({ lang, module }: Package): string {
+  if (!module) return '';
+  const hasLabs = moduleOutline(module).lessons.some(({ labs }) => labs.length > 0);
+  const values = { number: module.id.slice(1), percent: PASS_PERCENT };
+  const rule = hostingTexts(lang)(hasLabs ? 'lms.moduleRule' : 'lms.moduleQuizRule', values);
+  return `<div class="rule">${escapeMarkup(rule)}</div>`;
+}
+
 /** The launch page's messages, and the buttons of each. A refused save cannot be dismissed. */
 const NOTICES = [
   ['unsaved', ['export']],
@@ -51,7 +99,8 @@ const NOTICES = [
   ['notKept', ['export', 'dismiss']],
 ] as const;
 
-function launchPage(lang: Lang, pages: readonly string[], { id, completion }: ScormOptions): string {
+function launchPage(pages: readonly string[], scorm: Package): string {
+  const { id, lang, module } = scorm;
   const text = hostingTexts(lang);
   const notices = NOTICES.map(([notice, names]) => {
     const buttons = names.map(
@@ -60,29 +109,31 @@ function launchPage(lang: Lang, pages: readonly string[], { id, completion }: Sc
     const message = escapeMarkup(text(`lms.${notice}`));
     return `<div class="notice" id="${notice}" role="alert" hidden><p>${message}</p>${buttons.join('')}</div>`;
   });
-  const home = `${languageFolder(lang)}index.html`;
+  const home = `${languageFolder(lang)}${module ? `${module.slug}/` : ''}index.html`;
   return withPolicy(`<!doctype html>
 <html lang="${lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escapeMarkup(text('lms.title'))}</title><link rel="icon" href="favicon.svg">
+<title>${titleOf(scorm)}</title><link rel="icon" href="favicon.svg">
 <style>
 body{display:flex;flex-direction:column;height:100dvh;margin:0;font:.9375rem/1.4 system-ui,sans-serif}
 iframe{flex:1;min-height:0;border:0}
 .notice:not([hidden]){display:flex;flex-wrap:wrap;align-items:center;gap:.4rem .75rem;padding:.5rem 1.25rem;border-bottom:1px solid #865000;background:#fbf0dc;color:#141b24}
+.rule{padding:.25rem 1.25rem;background:#e8eef7;color:#141b24;font-size:.875rem}
 p{flex:1 1 20rem;margin:0}
 button{padding:.3rem .9rem;border:1px solid;border-radius:.4rem;background:none;color:inherit;font:inherit;cursor:pointer}
-@media (prefers-color-scheme:dark){.notice:not([hidden]){background:#2b210d;color:#f2f5f9}}
+@media (prefers-color-scheme:dark){.rule{background:#1b2636;color:#f2f5f9}.notice:not([hidden]){background:#2b210d;color:#f2f5f9}}
 </style></head>
-<body data-package-id="${id}-${lang}" data-completion="${completion}" data-home="${home}" data-lessons="${LESSONS.map(({ id }) => id).join(' ')}" data-pages="${pages.join(' ')}">
-${notices.join('\n')}
+<body data-package-id="${id}-${lang}" data-course="${escapeMarkup(JSON.stringify(courseOf(scorm)))}" data-home="${home}" data-pages="${pages.join(' ')}">
+${notices.join('\n')}${scoringRule(scorm)}
 <script src="lms/launch.js"></script>
 </body></html>
 `);
 }
 
-function scormManifest(lang: Lang, paths: readonly string[], { id }: ScormOptions): string {
-  const title = `<title>${escapeMarkup(hostingTexts(lang)('lms.title'))}</title>`;
+function scormManifest(paths: readonly string[], scorm: Package): string {
+  const { id, lang, module } = scorm;
+  const title = `<title>${titleOf(scorm)}</title>`;
   return `<?xml version="1.0" encoding="UTF-8"?>
-<manifest identifier="${id}-${lang}" version="${manifest.version}"
+<manifest identifier="${id}-${lang}${module ? `-${module.id}` : ''}" version="${manifest.version}"
   xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
   <metadata><schema>ADL SCORM</schema><schemaversion>1.2</schemaversion></metadata>
   <organizations default="course">
@@ -100,11 +151,11 @@ ${paths.map((path) => `      <file href="${escapeMarkup(encodeURI(path))}"/>`).j
 `;
 }
 
-export async function scormPackage(
+/** The files that all packages of one language share. */
+export async function scormSite(
   portable: SiteFiles,
   lang: Lang,
   settings: HostingSettings,
-  options: ScormOptions,
 ): Promise<SiteFiles> {
   const script = (name: string) =>
     bundleScript(new URL(`../../src/site/lms/${name}.ts`, import.meta.url), BASE_PLACEHOLDER);
@@ -122,8 +173,11 @@ export async function scormPackage(
     }),
   );
   // Added after the rewrite, because it needs the placeholder itself.
-  files.set('lms/page.js', await script('page'));
-  const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
-  files.set(LAUNCH_PAGE, Buffer.from(launchPage(lang, pages, options)));
-  return files.set('imsmanifest.xml', Buffer.from(scormManifest(lang, [...files.keys()], options)));
+  return files.set('lms/page.js', await script('page'));
+}
+
+export function scormPackage(site: SiteFiles, scorm: Package): SiteFiles {
+  const pages = [...site.keys()].filter((path) => path.endsWith('.html'));
+  const files = new Map(site).set(LAUNCH_PAGE, Buffer.from(launchPage(pages, scorm)));
+  return files.set('imsmanifest.xml', Buffer.from(scormManifest([...files.keys()], scorm)));
 }

@@ -48,7 +48,7 @@ const SUITES: Readonly<Record<string, (flags: readonly string[]) => readonly Ste
         env: { LEGAL_NOTICE_URL: 'https://example.org/impressum', PRIVACY_URL: '/datenschutz.html' },
       },
       { name: 'npm archive', command: 'npm pack --pack-destination build/release' },
-      { name: 'zip archives', command: 'npm run package -- --no-build' },
+      { name: 'zip archives', command: 'npm run package -- --no-build --module M11' },
       { name: 'release tests', command: 'npx playwright test --config playwright.release.config.ts' },
     ];
   },

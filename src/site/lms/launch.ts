@@ -9,6 +9,7 @@ import { RecordStore } from '../../widgets/ui/record/store.ts';
 import { browserStorage, installStorage, learnerScope, scopedStorage } from './learner-storage.ts';
 import { migrateOldKeys } from './old-keys.ts';
 import { sharePresenterKeys } from './presenter-keys.ts';
+import type { Course } from './result.ts';
 import { findApi, ScormSession } from './scorm.ts';
 
 const RETRY_MS = 30_000;
@@ -16,11 +17,10 @@ const RETRY_MS = 30_000;
 const root = new URL('.', location.href).pathname;
 window.quorateRoot = root.slice(0, -1);
 
-const { home = '', lessons = '', pages = '', packageId = '', completion } = document.body.dataset;
+const { home = '', course = '', pages = '', packageId = '' } = document.body.dataset;
 const isPage = (path: string) => pages.split(' ').includes(path);
 const api = findApi(window);
-const rule = completion === 'reading' ? 'reading' : 'exam';
-const session = api && ScormSession.start(api, { completion: rule, lessonIds: lessons.split(' ') }, Date.now);
+const session = api && ScormSession.start(api, JSON.parse(course) as Course, Date.now);
 const suspendData = session?.get('cmi.suspend_data') ?? '';
 let page = session && isPage(session.lastPage) ? session.lastPage : home;
 

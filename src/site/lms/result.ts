@@ -1,4 +1,5 @@
 /** The status and the score that a learner record earns in an LMS. */
+import { completionOf, isQuizPassed, type ModuleOutline, PASS_PERCENT } from '../../course/progress.ts';
 import type { LearnerRecord } from '../../course/record/record.ts';
 import { bestExam, completion } from '../../course/record/summary.ts';
 
@@ -8,6 +9,8 @@ export interface Course {
   /** With `reading`, a learner who has read every lesson has completed the course. */
   readonly completion: (typeof COMPLETION_RULES)[number];
   readonly lessonIds: readonly string[];
+  /** In the package of one module, its quiz and labs take the place of the exam. */
+  readonly module?: ModuleOutline | undefined;
 }
 
 export type CmiValues = Readonly<Record<string, string>>;
@@ -15,23 +18,41 @@ export type CmiValues = Readonly<Record<string, string>>;
 /** From low to high. An LMS may also hold `not attempted` or `browsed`, which rank below these. */
 const STATUSES = ['incomplete', 'failed', 'completed', 'passed'];
 
-function statusOf(record: LearnerRecord, course: Course): string {
-  const exam = bestExam(record);
-  if (exam?.isPassed) return 'passed';
-  if (course.completion === 'reading' && completion(record, course.lessonIds) === 1) return 'completed';
-  return exam ? 'failed' : 'incomplete';
+/** A gradebook shows the score whatever the status, so the score must never look like a pass that was not earned. */
+interface Result {
+  readonly status: 'incomplete' | 'failed' | 'passed';
+  readonly score?: number;
 }
 
-/** The values that improve on what the LMS holds. Only a pass has a score: a gradebook shows it whatever the status. */
+function examResult(record: LearnerRecord): Result {
+  const exam = bestExam(record);
+  if (exam?.isPassed) return { status: 'passed', score: exam.percent };
+  return { status: exam ? 'failed' : 'incomplete' };
+}
+
+/** Quiz and labs count equally. A module is never `failed`, because both can be repeated at any time. */
+function moduleResult(record: LearnerRecord, module: ModuleOutline): Result {
+  const { quiz, labs } = completionOf(record, module);
+  const quizShare = quiz ? quiz.right / quiz.total : 0;
+  const score = 100 * (labs.total > 0 ? (quizShare + labs.done / labs.total) / 2 : quizShare);
+  if (isQuizPassed(quiz) && labs.done === labs.total) return { status: 'passed', score };
+  return { status: 'incomplete', ...(score > 0 && { score: Math.min(score, PASS_PERCENT - 1) }) };
+}
+
+/** The values that improve on what the LMS holds. */
 export function betterResult(
   record: LearnerRecord,
   course: Course,
   held: (element: string) => string,
 ): CmiValues {
-  const status = statusOf(record, course);
+  const result = course.module ? moduleResult(record, course.module) : examResult(record);
+  const isPassed = result.status === 'passed';
+  const isRead = course.completion === 'reading' && completion(record, course.lessonIds) === 1;
+  const status = isRead && !isPassed ? 'completed' : result.status;
   const gain = STATUSES.indexOf(status) - STATUSES.indexOf(held('cmi.core.lesson_status'));
-  const score = Math.round((bestExam(record)?.percent ?? 0) * 100) / 100;
-  const hasScore = status === 'passed' && (gain > 0 || score > Number(held('cmi.core.score.raw')));
+  const score = result.score === undefined ? undefined : Math.round(result.score * 100) / 100;
+  const hasScore =
+    score !== undefined && ((isPassed && gain > 0) || score > Number(held('cmi.core.score.raw')));
   return {
     ...(hasScore && {
       'cmi.core.score.min': '0',
