@@ -24,7 +24,8 @@ export function DemoNotes({ lang, performer, notes }: Props) {
   const { steps } = performer;
   const step = steps[index];
   // Until a step has started, it is itself what the next press brings.
-  const next = steps[play.phase === 'ready' ? index : index + 1];
+  const nextIndex = play.phase === 'ready' ? index : performer.chosen.find((one) => one > index);
+  const next = nextIndex === undefined ? undefined : steps[nextIndex];
   const hasBegun = index !== performer.from || play.phase !== 'ready' || isOffScript(play);
   useEffect(() => {
     notes.scrollTop = 0;

@@ -1,9 +1,9 @@
 /** Opens the talk and takes its keys. The visible controls load after the first slide. */
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { download } from '../widgets/ui/frame/download.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
-import { addressOf } from './address-of.ts';
 import type { Dialog } from './Controls.tsx';
 import { carryOut } from './direct.ts';
 import { type Command, commandOf } from './keys.ts';
@@ -53,7 +53,10 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
       demo: () => demoOn(talk.show, demos),
       spot: () => spot.current,
       open,
-      address: () => addressOf(talk.show.state.peek().slide, lang, demoOn(talk.show, demos)),
+      address: async () => {
+        const { addressOf } = await download(() => import('./address-of.ts'));
+        return addressOf(talk.show.state.peek().slide, lang, demoOn(talk.show, demos));
+      },
       resizeNotes: (steps) => {
         size.current = Math.min(Math.max(0, size.current + steps), NOTES_SIZES.length - 1);
         document.documentElement.style.setProperty('--notes-size', String(NOTES_SIZES[size.current]));

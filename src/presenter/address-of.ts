@@ -1,12 +1,10 @@
 /** The page on which somebody in the audience finds what a slide shows. */
-import { ROOT_LANGUAGE } from '../availability/notation/language.ts';
 import type { Performer } from '../widgets/activities/demo/performer.ts';
 import { partsInAddress } from '../widgets/ui/frame/address.ts';
 import { fragmentTo } from '../widgets/ui/frame/fragment.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
-import { parsePublicAddress, toPublic } from '../widgets/ui/frame/public-address.ts';
+import { publicAddress } from '../widgets/ui/frame/public-address.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
-import { storedPresenter } from './presenter.ts';
 
 /** For a demo, the sandbox with the cluster as it is now. Otherwise the slide's lesson with the settings of its widgets. */
 export function addressOf(slide: string, lang: Lang, demo: Performer | 'loading' | undefined): string {
@@ -14,7 +12,5 @@ export function addressOf(slide: string, lang: Lang, demo: Performer | 'loading'
   const lesson = document.getElementById(slide)?.dataset.lesson;
   const path = run ? pagePath(lang, 'sandbox') : (lesson ?? pagePath(lang, ''));
   const fragment = run ? fragmentTo('sandbox', { run }) : lesson ? partsInAddress.peek() : '';
-  const ownRoot = new URL('.', new URL(pagePath(ROOT_LANGUAGE, ''), location.href)).href;
-  const address = `${new URL(path, location.href)}${fragment}`;
-  return toPublic(address, ownRoot, parsePublicAddress(storedPresenter().address));
+  return publicAddress(path + fragment);
 }

@@ -12,7 +12,7 @@ export interface Surroundings {
   readonly open: (dialog: 'overview' | 'help' | 'go-to') => void;
   readonly resizeNotes: (steps: number) => void;
   /** Leads to what the slide shows, on a page for the audience. */
-  readonly address: () => string;
+  readonly address: () => Promise<string>;
 }
 
 /** One key plays the demo step by step; behind its last step the talk goes on. */
@@ -60,7 +60,7 @@ export function carryOut(command: Command, show: Show, surroundings: Surrounding
     zoom: () => show.toggleZoom(spot()),
     larger: () => resizeNotes(1),
     smaller: () => resizeNotes(-1),
-    address: () => show.toggleAddress(address()),
+    address: () => void address().then((link) => show.toggleAddress(link)),
     panic: () => void demo?.returnToStep(),
   };
   acts[command]();

@@ -4,9 +4,11 @@ import { keySchema, lineSchema, requestSchema, typeSchema } from '../../shell/se
 import { faultSchema } from '../../simulator/hardware/faults.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { ScriptLine } from '../script/script.ts';
+import { LAYOUTS } from './plan.ts';
 
 export const STEPS_MAX = 100;
 export const ACTIONS_MAX = 2000;
+export const HIGHLIGHT_LENGTH_MAX = 200;
 export const WAIT_MS_MAX = 3_600_000;
 const TIMEOUT_MS = 600_000;
 
@@ -27,6 +29,11 @@ export const recordedStep = z.object({
   id: z.int(),
   title: z.string().check(z.maxLength(80)),
   caption: z.string().check(z.maxLength(200)),
+  /** Shown after the step. */
+  result: z.optional(z.string().check(z.maxLength(200))),
+  /** A line of the step's output, as text. */
+  highlight: z.optional(z.string().check(z.maxLength(HIGHLIGHT_LENGTH_MAX))),
+  layout: z.optional(z.enum(LAYOUTS)),
   actions: z
     .array(z.object({ afterMs: delay, input: recordedInput }))
     .check(z.minLength(1), z.maxLength(ACTIONS_MAX)),

@@ -31,7 +31,10 @@ function EmptyDeck({ editing: { text, change, courseSlides } }: Props) {
           type="button"
           class="button"
           onClick={() =>
-            change((deck) => ({ ...deck, slides: chosenSlides(courseSlides, choice).map(toDeckSlide) }))
+            change((deck) => ({
+              ...deck,
+              slides: chosenSlides(courseSlides, choice).map((slide) => toDeckSlide(slide, choice)),
+            }))
           }
         >
           {text(`startFrom.${choice}`)}

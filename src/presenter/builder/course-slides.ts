@@ -1,10 +1,15 @@
 /** The course's slides, read from the hidden deck on the builder's page. */
+import { planOfDeck } from '../../course/demo/plan.ts';
 import type { DeckSlide } from '../own/deck.ts';
+import { DEMO_SLIDE } from '../own/demo-plan.ts';
 import { listItems } from '../reveals.ts';
 import type { SlideInfo } from '../slides.ts';
 
-export function toDeckSlide({ id, seconds, reveals }: SlideInfo): DeckSlide {
-  return { kind: 'course', id, seconds, reveal: reveals > 0 };
+/** `deck` names the built-in deck that is copied: the live demo keeps its choice of steps. */
+export function toDeckSlide({ id, seconds, reveals }: SlideInfo, deck = 'talk'): DeckSlide {
+  const { steps, layouts } = planOfDeck(deck);
+  const demo = id === DEMO_SLIDE && steps ? { steps: [...steps], layouts } : undefined;
+  return { kind: 'course', id, seconds, reveal: reveals > 0, demo };
 }
 
 export function courseNotes(id: string): string {

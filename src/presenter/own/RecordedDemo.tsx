@@ -13,13 +13,6 @@ export function RecordedDemo({ lang, slide }: { readonly lang: Lang; readonly sl
   const name = useMemo(() => `${id}-${fingerprintOf({ start, steps })}`, [slide]);
   const outline = { title: steps[0]?.title ?? '', caption: steps[0]?.caption ?? '', count: steps.length };
   return (
-    <Demo
-      {...{ lang, recorded, hosts, outline }}
-      scene={name}
-      scenario={start}
-      from={0}
-      shortFrom={0}
-      onSlide
-    />
+    <Demo {...{ lang, recorded, hosts, outline }} scene={name} scenario={start} from={0} plan={{}} onSlide />
   );
 }

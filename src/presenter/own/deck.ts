@@ -1,5 +1,6 @@
 /** A presenter's own deck: its format, as saved in the browser and in a file. */
 import * as z from 'zod/mini';
+import { LAYOUTS } from '../../course/demo/plan.ts';
 import { recordedStep, STEPS_MAX } from '../../course/demo/recording.ts';
 import { parseJson } from '../../course/parse-json.ts';
 import { parseStart } from '../../course/start/schema.ts';
@@ -25,9 +26,21 @@ const seconds = z.int().check(z.gte(0), z.lte(LIMITS.seconds));
 const id = z.string().check(z.regex(/^slide-[a-z0-9-]{1,30}$/));
 const own = { id, seconds, notes: text(LIMITS.notes) };
 
+/** How the slide with the course's live demo shows it. */
+const demoPlan = z.object({
+  steps: z.optional(z.array(text(64)).check(z.minLength(1), z.maxLength(STEPS_MAX))),
+  layouts: z.optional(z.record(text(64), z.enum(LAYOUTS))),
+});
+
 const slide = z.discriminatedUnion('kind', [
   // Without `notes`, the slide keeps those of the course.
-  z.object({ ...own, kind: z.literal('course'), notes: z.optional(own.notes), reveal: z.boolean() }),
+  z.object({
+    ...own,
+    kind: z.literal('course'),
+    notes: z.optional(own.notes),
+    reveal: z.boolean(),
+    demo: z.optional(demoPlan),
+  }),
   z.object({
     ...own,
     kind: z.literal('text'),

@@ -1,4 +1,5 @@
 /** The live demo: a script that runs in the workbench and can be taken over at any moment. */
+import type { DemoPlan } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
@@ -9,7 +10,8 @@ import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { PlayButton } from './DemoControls.tsx';
 import { DemoGuide, type Outline } from './DemoGuide.tsx';
-import { ASLEEP, hasCommands, shownIndex, showsResult } from './model.ts';
+import { ASLEEP, hasCommands, layoutOf, shownIndex, showsResult } from './model.ts';
+import { planOnPage } from './page-plan.ts';
 import { demoTexts } from './texts.ts';
 import { usePerformer } from './usePerformer.ts';
 
@@ -19,11 +21,13 @@ interface DemoProps {
   readonly scenario: string | Start;
   /** Defaults to the course's live demo. */
   readonly recorded?: readonly Step[];
+  /** Defaults to that of the deck on a slide, and to all steps elsewhere. */
+  readonly plan?: DemoPlan;
   readonly hosts: readonly string[];
   readonly outline: Outline;
   /** Index of the first step, normally and in the short talk. */
   readonly from: number;
-  readonly shortFrom: number;
+  readonly shortFrom?: number | undefined;
   readonly onSlide: boolean;
 }
 
@@ -32,7 +36,8 @@ function Demo(props: DemoProps) {
   const scene = openScene(name, { scenario, lang, pace: 'paused' });
   // A talk saves its own state.
   const place = { scene, name, session: hosts[0] ?? '' };
-  const performer = usePerformer(place, props);
+  const plan = props.plan ?? (onSlide ? planOnPage() : {});
+  const performer = usePerformer(place, props, plan);
   const { link } = useExercise({
     ...place,
     store: onSlide ? undefined : 'page',
@@ -42,15 +47,18 @@ function Demo(props: DemoProps) {
   const step = performer?.steps[shownIndex(play)];
   const shared = { lang, play, performer };
   const isManual = play.state.kind === 'taken-over' || play.state.kind === 'finished';
+  const layout = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
+  // The first step of a choice is not known before the script has loaded.
+  const opening = plan?.steps ? { title: '', caption: '', count: plan.steps.length } : outline;
   return (
     <Workbench
       {...{ lang, name, scene, hosts, link }}
       title={demoTexts(lang)('title')}
       layout={onSlide ? 'slide' : 'embedded'}
-      guide={<DemoGuide {...shared} outline={outline} onSlide={onSlide} />}
+      guide={<DemoGuide {...shared} outline={opening} layout={layout} onSlide={onSlide} />}
       transport={isManual ? undefined : <PlayButton {...shared} />}
       view={step?.view}
-      pane={step && !hasCommands(step) ? 'cluster' : 'terminal'}
+      pane={layout === 'picture' || (step && !hasCommands(step)) ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
       outputFrom={play.outputFrom}
     />

@@ -49,8 +49,8 @@ export function StepSelect({ lang, play, performer }: ControlProps) {
       value={performer ? shownIndex(play) : undefined}
       onChange={({ currentTarget }) => void performer?.jump(Number(currentTarget.value))}
     >
-      {performer?.steps.map(({ id, title }, index) => (
-        <option key={id} value={index}>{`${index + 1}. ${title}`}</option>
+      {performer?.chosen.map((index, at) => (
+        <option key={index} value={index}>{`${at + 1}. ${performer.steps[index]?.title}`}</option>
       )) ?? <option>{text('jump')}</option>}
     </select>
   );

@@ -1,8 +1,9 @@
 /** The guide pane of the demo: what the step is going to do and, once it has run, its result. */
 import { useEffect, useRef } from 'preact/hooks';
+import type { DemoLayout } from '../../../course/demo/plan.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { type ControlProps, StepButtons, StepSelect } from './DemoControls.tsx';
-import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
+import { isLoading, noticeOf, shownIndex, showsResult, stepNumber } from './model.ts';
 import { OutageResult } from './OutageResult.tsx';
 import { FormSwitch, StepInput } from './StepInput.tsx';
 import { demoTexts } from './texts.ts';
@@ -18,6 +19,7 @@ interface Props extends ControlProps {
   readonly outline: Outline;
   /** The speaker has the controls and the explanation in the notes. */
   readonly onSlide: boolean;
+  readonly layout: DemoLayout | undefined;
 }
 
 function Details(controls: ControlProps) {
@@ -32,7 +34,7 @@ function Details(controls: ControlProps) {
   );
 }
 
-export function DemoGuide({ outline, onSlide, ...controls }: Props) {
+export function DemoGuide({ outline, onSlide, layout, ...controls }: Props) {
   const { lang, play, performer } = controls;
   const text = demoTexts(lang);
   const index = shownIndex(play);
@@ -41,6 +43,9 @@ export function DemoGuide({ outline, onSlide, ...controls }: Props) {
   const notice = noticeOf(text, lang, play);
   const powerCut = step?.showsOutage && play.phase === 'done' ? play.powerCut : undefined;
   const shellNote = play.shellReason && performer?.screen.clicks.value?.shellNote(play.shellReason, lang);
+  const progress = performer
+    ? { step: stepNumber(index, performer.chosen), steps: performer.chosen.length }
+    : { step: index + 1, steps: outline.count };
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     root.current?.parentElement?.scrollTo({ top: 0 });
@@ -50,12 +55,13 @@ export function DemoGuide({ outline, onSlide, ...controls }: Props) {
       class="demo"
       ref={root}
       data-step={step?.id}
+      data-panes={layout}
       data-form={play.form}
       data-phase={isLoading(play) ? 'loading' : play.phase}
     >
       <div class="demo-text" aria-live="polite">
         <p class="demo-head">
-          <span class="demo-progress">{text('progress', { step: index + 1, steps: outline.count })}</span>{' '}
+          <span class="demo-progress">{text('progress', progress)}</span>{' '}
           <span class="demo-title">{step?.title ?? outline.title}</span>
         </p>
         <p class="demo-caption">{step?.task ?? outline.caption}</p>

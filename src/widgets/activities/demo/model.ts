@@ -1,7 +1,9 @@
 /** What the demo shows for a state of its player. */
 import { inLanguage } from '../../../availability/notation/language.ts';
 import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
+import type { DemoLayout } from '../../../course/demo/plan.ts';
 import type { HandBack, PlayerState } from '../../../course/demo/player.ts';
+import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { Failure } from '../../../course/script/run.ts';
@@ -41,6 +43,22 @@ export function shownIndex({ stepIndex, phase }: Pick<Play, 'stepIndex' | 'phase
   return phase === 'done' ? stepIndex - 1 : stepIndex;
 }
 
+/** False for a position that was stored under another choice of steps. */
+export function fitsChoice(
+  play: Pick<Play, 'state' | 'stepIndex' | 'phase'>,
+  chosen: readonly number[],
+): boolean {
+  const { kind } = play.state;
+  const isAtEnd = chosen.every((index) => index < play.stepIndex);
+  if (kind === (isAtEnd ? 'paused' : 'finished')) return false;
+  return chosen.includes(shownIndex(play));
+}
+
+/** The number of a step among the shown ones. A skipped step that fails has that of the next shown one. */
+export function stepNumber(index: number, chosen: readonly number[]): number {
+  return chosen.filter((one) => one < index).length + 1;
+}
+
 export function isLoading({ state }: Play): boolean {
   return state.kind === 'asleep' || state.kind === 'seeking';
 }
@@ -57,6 +75,13 @@ export function showsResult(play: Play): boolean {
 /** A step without commands is watched in the picture. */
 export function hasCommands(step: Step | undefined): boolean {
   return step?.solution.some(({ kind }) => kind === 'command') ?? false;
+}
+
+/** Off the script, the presenter needs both panes. Without a choice, the picture is large while the terminal is empty. */
+export function layoutOf(step: Step | undefined, play: Play, chosen: DemoLayout | undefined): DemoLayout {
+  if (!step || isOffScript(play)) return 'both';
+  const hasOutput = play.phase === 'done' ? typedCommands(step).length > 0 : hasCommands(step);
+  return chosen ?? (hasOutput ? 'both' : 'picture');
 }
 
 /** The goals that are not met. A talk that 0.2.0 stored has sentences about what is wrong instead, in both languages. */

@@ -3,6 +3,7 @@
  * result does not depend on typing speed, pauses or jumps.
  */
 import { batch, effect, type Signal, signal } from '@preact/signals';
+import { chosenIndexes, stepsToPlay } from '../../../course/demo/plan.ts';
 import { DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
@@ -15,7 +16,7 @@ import { nextTurn, stageOf } from '../../workbench/scene/scene-stage.ts';
 import { speedOf } from '../../workbench/speed.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { inferPosition } from './infer-position.ts';
-import { ASLEEP, hasCommands, type Play, shownIndex } from './model.ts';
+import { ASLEEP, fitsChoice, hasCommands, type Play, shownIndex } from './model.ts';
 import { decodePosition, encodePosition } from './position-link.ts';
 import { DemoScreen, type ScreenOptions } from './screen.ts';
 
@@ -33,6 +34,8 @@ export interface ShownPlay {
 
 interface Options extends ScreenOptions {
   readonly from?: number;
+  /** Ids of the steps to show. Default: all. */
+  readonly chosen?: readonly string[] | undefined;
   /** Default: true. */
   readonly canClick?: boolean;
 }
@@ -43,6 +46,8 @@ const isSameMark = (one: StageMark, other: StageMark | undefined) =>
 export class Performer {
   readonly play: Signal<Play> = signal(ASLEEP);
   readonly steps: readonly Step[];
+  /** Indexes of the steps that are shown. The others are played at once. */
+  readonly chosen: readonly number[];
   /** The page's first step; what comes before it is played at once. */
   readonly from: number;
   readonly canClick: boolean;
@@ -61,8 +66,9 @@ export class Performer {
   #elsewhere: PlayerMemory | undefined;
 
   constructor(steps: readonly Step[], scene: ClusterScene, desk: Desk, options: Options) {
-    this.steps = steps;
-    this.from = options.from ?? 0;
+    this.chosen = chosenIndexes(steps, options.chosen);
+    this.steps = stepsToPlay(steps, this.chosen);
+    this.from = this.#chosenFrom(options.from ?? 0);
     this.canClick = options.canClick ?? true;
     this.screen = new DemoScreen(scene, desk, options);
     this.#scene = scene;
@@ -126,7 +132,8 @@ export class Performer {
       if (isInStep) this.#show('ready');
       else this.#phase = phase;
     });
-    if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
+    if (!fitsChoice({ state, stepIndex, phase }, this.chosen)) await this.jump(this.from);
+    else if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
   }
 
   /** Adopts the scene's current run: a fresh one, or one that came with these link fields. */
@@ -187,6 +194,7 @@ export class Performer {
     if (kind === 'taken-over') this.handBack();
     else if (kind === 'failed') void this.returnToStep();
     else if (this.#phase === 'running') this.#do(() => this.#completeStep());
+    else if (this.#isAtSkippedStep) void this.jump(this.#player.stepIndex);
     else
       this.#do(() => {
         this.#player.play(true);
@@ -197,12 +205,15 @@ export class Performer {
   /** Shows the result of the step before the one on the screen. */
   back(): Promise<void> {
     const index = shownIndex(this.play.peek());
-    return this.jump(index, index > 0 && (index !== this.from || this.#phase === 'ready'));
+    const previous = this.chosen.findLast((one) => one < index);
+    const restarts = previous === undefined || (index === this.from && this.#phase !== 'ready');
+    return restarts ? this.jump(index) : this.jump(previous + 1, true);
   }
 
   /** Goes to the start of a step, one step per task. `keepsResult` leaves the previous step on the screen. */
-  async jump(target: number, keepsResult = false): Promise<void> {
+  async jump(index: number, keepsResult = false): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
+    const target = keepsResult ? index : this.#chosenFrom(index);
     const seek = { target };
     const phase = keepsResult || target >= this.steps.length ? 'done' : 'ready';
     const isOver = () => this.#player.stepIndex >= target || this.#player.state.kind === 'failed';
@@ -246,6 +257,7 @@ export class Performer {
       if (result.kind === 'astray') this.#publish(result);
       else this.#do(() => this.#show(this.#player.step ? 'ready' : 'done'));
     });
+    if (this.#player.state.kind === 'paused' && this.#isAtSkippedStep) void this.jump(this.#player.stepIndex);
   }
 
   /** Discards the user's changes, or the step in progress. */
@@ -268,6 +280,14 @@ export class Performer {
 
   get #isBusy(): boolean {
     return this.#seek !== undefined || this.screen.loading !== undefined;
+  }
+
+  get #isAtSkippedStep(): boolean {
+    return !this.chosen.includes(this.#player.stepIndex);
+  }
+
+  #chosenFrom(index: number): number {
+    return this.chosen.find((one) => one >= index) ?? this.steps.length;
   }
 
   /** A scene that is loading or has crashed ignores inputs. */

@@ -1,6 +1,7 @@
 /** Loads the demo script and connects it to its scene. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import type { DemoPlan } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
@@ -12,6 +13,7 @@ import { runPageClock } from '../../workbench/scene/page-clock.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
 import { initialForm } from './demo-form.ts';
 import { pagePerformers } from './page-performers.ts';
+import { deckInAddress } from './page-plan.ts';
 import type { Performer } from './performer.ts';
 
 interface Options {
@@ -19,7 +21,7 @@ interface Options {
   readonly hosts: readonly string[];
   /** Index of the first step, normally and in the short talk. */
   readonly from: number;
-  readonly shortFrom: number;
+  readonly shortFrom?: number | undefined;
   readonly onSlide: boolean;
   /** Defaults to the course's live demo. */
   readonly recorded?: readonly Step[] | undefined;
@@ -55,22 +57,27 @@ function formOfRun(place: LinkedPlace, isFirst: boolean): InputMode | undefined 
   return part.fields.run === place.scene.source ? initialForm(part.fields) : undefined;
 }
 
-/** Undefined until script and simulator have loaded. */
-export function usePerformer(place: LinkedPlace, options: Options): Performer | undefined {
+/** Undefined until script, simulator and plan have loaded. */
+export function usePerformer(
+  place: LinkedPlace,
+  options: Options,
+  plan: DemoPlan | undefined,
+): Performer | undefined {
   const { scene } = place;
   const performer = useSignal<Performer | undefined>(undefined);
   const modules = useModule(() => load(options), true);
   const hasRun = scene.runs.value > 0;
 
   useEffect(() => {
-    if (!modules || !hasRun) return undefined;
+    if (!modules || !hasRun || !plan) return undefined;
     const [{ Performer: Player }, steps] = modules;
-    const isShort = new URLSearchParams(location.search).get('deck') === 'short';
+    const shortFrom = deckInAddress() === 'short' ? options.shortFrom : undefined;
     const player = new Player(steps, scene, deskOf(scene, options.hosts), {
       lang: options.lang,
       canClick: !options.recorded,
       isCalm: matchMedia('(prefers-reduced-motion: reduce)').matches,
-      from: isShort ? options.shortFrom : options.from,
+      from: shortFrom ?? options.from,
+      chosen: shortFrom === undefined ? plan.steps : undefined,
     });
     if (options.onSlide && player.canClick) player.screen.choose(initialForm());
     performer.value = player;
@@ -81,7 +88,7 @@ export function usePerformer(place: LinkedPlace, options: Options): Performer | 
     return scene.runs.subscribe(
       (run) => void player.begin(fieldsOfRun(place, run === first), formOfRun(place, run === first)),
     );
-  }, [modules, hasRun]);
+  }, [modules, hasRun, plan === undefined]);
 
   const current = performer.value;
   const isPlaying = current?.play.value.state.kind === 'playing';

@@ -1,18 +1,76 @@
 /** The address at which the audience can reach the course, which may differ from the presenter's. */
+import { ROOT_LANGUAGE } from '../../../availability/notation/language.ts';
+import { remembered } from '../browser/browser-memory.ts';
+import { pagePath } from './page-path.ts';
+
+/** Who can open an address, judging by its text alone. */
+export type Reach = 'computer' | 'network' | 'anyone';
+
+/** Loopback, unspecified and link-local addresses. */
+const OF_COMPUTER =
+  /(?:^|\.)localhost(?:\.localdomain)?$|^(?:0|127|169\.254)(?:\.\d+)+$|^\[(?:::1?|fe[89ab]\w:.*)\]$/;
+/** Private ranges, and names that only a local resolver knows. */
+const OF_NETWORK = [
+  /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))(?:\.\d+)+$/,
+  /^\[f[cd]\w\w:/,
+  /^[^.[]+$/,
+  /(?:^|\.)(?:local|localdomain|lan|home|corp|internal|intranet|test|home\.arpa|fritz\.box)$/,
+];
+const HOST = /^(?:\[.+\]|\w[\w-]*(?:\.\w[\w-]*)*)$/;
+
+/** Without a final dot, and with an IPv4 address that is mapped into IPv6 in its usual form. */
+function hostOf({ hostname }: URL): string {
+  const [, high, low = ''] = /^\[::ffff:(\w+):(\w+)\]$/.exec(hostname) ?? [];
+  if (high === undefined) return hostname.replace(/\.$/, '');
+  return new URL(`http://0x${high}${low.padStart(4, '0')}`).hostname;
+}
+
+export function reachOf(address: string): Reach {
+  const url = URL.canParse(address) ? new URL(address) : undefined;
+  if (!url || !/^https?:$/.test(url.protocol)) return 'computer';
+  const host = hostOf(url);
+  if (OF_COMPUTER.test(host)) return 'computer';
+  return OF_NETWORK.some((pattern) => pattern.test(host)) ? 'network' : 'anyone';
+}
+
+/** True if nobody on another computer can open the address. */
+export function isLocalAddress(address: string): boolean {
+  return reachOf(address) === 'computer';
+}
+
+/** A local server rarely has a certificate, so it gets http if no scheme is given. */
+function withScheme(typed: string): string {
+  const [, scheme, rest] = /^(https?):?\/+(.*)$/i.exec(typed) ?? [];
+  if (scheme) return `${scheme}://${rest}`;
+  if (/^\w+:\//.test(typed)) return typed;
+  return `${reachOf(`https://${typed}`) === 'anyone' ? 'https' : 'http'}://${typed}`;
+}
 
 /** The course's root with a trailing slash; undefined if the text is not a web address. */
 export function parsePublicAddress(text: string): string | undefined {
-  const trimmed = text.trim();
-  const written = trimmed.includes('://') ? trimmed : `https://${trimmed}`;
-  if (/\s/.test(trimmed) || !URL.canParse(written)) return undefined;
-  const { protocol, origin, pathname } = new URL(written);
-  if (protocol !== 'https:' && protocol !== 'http:') return undefined;
+  const typed = text.trim().replace(/\s*([/:])\s*/g, '$1');
+  const written = withScheme(typed);
+  if (/\s/.test(typed) || !URL.canParse(written)) return undefined;
+  const url = new URL(written);
+  if (!/^https?:$/.test(url.protocol) || url.username || !HOST.test(hostOf(url))) return undefined;
   // People paste the address of whichever start page they have open.
-  return `${origin}${pathname.replace(/(?:\/en)?(?:\/presenter)?(?:\/(?:index\.html)?)?$/, '')}/`;
+  const page = /(?:\/en)?(?:\/presenter(?:\/(?:deck|modules|builder))?|\/trainer)?\/*(?:\/index\.html)?$/;
+  return `${url.origin}${url.pathname.replace(page, '')}/`;
 }
 
 /** Moves an address below `ownRoot` to the public root, if there is one. */
 export function toPublic(address: string, ownRoot: string, publicRoot: string | undefined): string {
   if (!publicRoot || !address.startsWith(ownRoot)) return address;
   return publicRoot + address.slice(ownRoot.length).replace(/index\.html(?=$|#)/, '');
+}
+
+/** The root of the course as this window has opened it. */
+export function ownRoot(): string {
+  return new URL('.', new URL(pagePath(ROOT_LANGUAGE, ''), location.href)).href;
+}
+
+/** An address of this site as others should get it: below the public address, if one is set. */
+export function publicAddress(address: string): string {
+  const publicRoot = parsePublicAddress(remembered('quorate.presenter.address') ?? '');
+  return toPublic(new URL(address, location.href).href, ownRoot(), publicRoot);
 }

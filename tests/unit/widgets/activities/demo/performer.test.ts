@@ -19,12 +19,12 @@ const TICK_MS = 50;
 const opening = liveDemo.steps.slice(0, 5);
 const POWER_OFF = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } } as const;
 
-async function setUp(from = 0, run?: string, script = opening) {
+async function setUp(from = 0, run?: string, script = opening, chosen?: string[]) {
   const scene = openScene('demo', { scenario: 'empty-pair', lang: 'en', pace: 'paused' });
   const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
   if (run) await scene.open(run);
-  const performer = new Performer(script, scene, desk, { lang: 'en', isCalm: false, from });
+  const performer = new Performer(script, scene, desk, { lang: 'en', isCalm: false, from, chosen });
   const status = () => {
     const play = performer.play.value;
     return `${script[shownIndex(play)]?.id} ${play.phase} ${play.state.kind}`;
@@ -312,5 +312,52 @@ describe('the clicked form', () => {
     performer.next();
     until('create done paused');
     expect(fingerprint()).toBe(whole.fingerprint());
+  });
+});
+
+describe('a choice of steps', () => {
+  const chosen = ['join', 'create', 'removed-since'];
+
+  it('plays the other steps unseen, and ends with the last chosen one', async () => {
+    const [all, some] = [await setUp(), await setUp(0, undefined, opening, chosen)];
+    const { performer, status, output, until } = some;
+    await performer.takeUp();
+    expect(status()).toBe('create ready paused');
+    performer.next();
+    until('create done paused');
+    performer.next();
+    await expect.poll(status).toBe('join ready paused');
+    expect(output()).not.toContain('pvecm status');
+    performer.next();
+    until('join done finished');
+    await all.performer.jump(4);
+    expect(some.fingerprint()).toBe(all.fingerprint());
+  });
+
+  it('goes back to the result of the previous chosen step, then to its start', async () => {
+    const { performer, status, output } = await setUp(0, undefined, opening, chosen);
+    await performer.jump(3);
+    await performer.back();
+    expect(status()).toBe('create done paused');
+    expect(output()).toMatch(/^pvecm create/);
+    await performer.back();
+    expect(status()).toBe('create ready paused');
+  });
+
+  it('resumes at a chosen step after the presenter took over', async () => {
+    const { performer, status } = await setUp(0, undefined, opening, chosen);
+    await performer.jump(2, true);
+    performer.takeOver();
+    performer.next();
+    await expect.poll(status).toBe('join ready paused');
+  });
+
+  it.each([2, 5])('starts again if a reload restores step %i, which is no longer chosen', async (step) => {
+    const { performer: before, scene, desk } = await setUp();
+    await before.jump(step);
+    const performer = new Performer(opening, scene, desk, { lang: 'en', isCalm: false, chosen });
+    performer.follow(before.shown);
+    await performer.takeUp();
+    expect(performer.play.value).toMatchObject({ stepIndex: 1, phase: 'ready', state: { kind: 'paused' } });
   });
 });
