@@ -22,12 +22,23 @@ async function expectAccessible(page: Page): Promise<void> {
   await page.setViewportSize({ width: 1366, height: 768 });
 }
 
-async function importFile(page: Page, buffer: Buffer, said: string): Promise<void> {
+async function chooseFile(page: Page, buffer: Buffer): Promise<void> {
   const chooser = page.waitForEvent('filechooser');
   await expect(page.getByRole('button', { name: 'Import' })).toBeEnabled();
   await press(page, 'Import');
   await (await chooser).setFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
+}
+
+async function expectRefusal(page: Page, buffer: Buffer, said: string): Promise<void> {
+  await chooseFile(page, buffer);
   await expect(page.locator('.backup [role=status]')).toContainText(said);
+}
+
+async function importFile(page: Page, buffer: Buffer): Promise<void> {
+  await chooseFile(page, buffer);
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await press(page, 'Merge with my progress');
+  await expect(page.locator('.backup [role=status]')).toContainText('has been imported');
 }
 
 async function expectEverything(page: Page): Promise<void> {
@@ -83,9 +94,9 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   const file = readFileSync(await (await download).path());
   await press(page, 'Delete all');
   await press(page, 'Delete permanently');
-  await importFile(page, file.subarray(0, -20), 'incomplete or damaged');
-  await importFile(page, Buffer.from('{"name":"other"}'), 'not an export');
-  await importFile(page, Buffer.alloc(5_000_001, ' '), 'larger than');
+  await expectRefusal(page, file.subarray(0, -20), 'incomplete or damaged');
+  await expectRefusal(page, Buffer.from('{"name":"other"}'), 'not an export');
+  await expectRefusal(page, Buffer.alloc(5_000_001, ' '), 'larger than');
   await expect(page.locator('.next-step-link')).toContainText('The first hour');
 
   await page.goto(unsolved.replace('step:create', 'step:9'));
@@ -97,7 +108,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expect(page.getByRole('button', { name: 'Import' })).toBeEnabled();
   await expect(page.locator('[data-total=labs] strong')).toHaveText('0');
 
-  await importFile(page, file, 'has been imported');
+  await importFile(page, file);
   await expectEverything(page);
   await browser.close();
 });
@@ -109,7 +120,7 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   const { file, failover, vmid } = nearlyPassedExam();
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/progress/');
-  await importFile(page, Buffer.from(file), 'has been imported');
+  await importFile(page, Buffer.from(file));
   await expect(page.locator('.next-step-link')).toContainText('Resume the exam');
   await page.locator('.next-step-link').press('Enter');
   await expect(page.locator('.exam-count')).toHaveText('7 of 10 tasks complete', PATIENT);

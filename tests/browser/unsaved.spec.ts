@@ -10,6 +10,7 @@ async function importFile(page: Page, text: string): Promise<void> {
   await page
     .locator('astro-island:not([ssr]) .backup input[type=file]')
     .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+  await page.getByRole('button', { name: 'Merge with my progress' }).click();
   await expect(page.locator('.backup')).toContainText('has been imported');
 }
 

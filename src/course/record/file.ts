@@ -1,5 +1,7 @@
 /** Reads an exported record, also after an editor has saved it in another encoding. */
 import { decodeFile } from '../decode-file.ts';
+import type { FileKind } from '../files/problem.ts';
+import { namedKind } from '../files/versioned.ts';
 import { parseJson } from '../parse-json.ts';
 import { type ParsedRecord, parseRecord } from './format.ts';
 import { listEntries } from './record.ts';
@@ -8,8 +10,12 @@ import { isObject } from './sections.ts';
 export const FILE_MEGABYTES_MAX = 5;
 export const FILE_BYTES_MAX = FILE_MEGABYTES_MAX * 1_000_000;
 
+export type OtherKind = Exclude<FileKind, 'record'>;
+
 /** `seconds`: its times are not milliseconds. `blank`: it is a record, but one without any work. */
-type Refusal = { readonly kind: 'empty' | 'seconds' | 'blank' };
+type Refusal =
+  | { readonly kind: 'empty' | 'seconds' | 'blank' }
+  | { readonly kind: 'other-kind'; readonly found: OtherKind };
 
 /** As seconds, these are the years from 2001 on. As milliseconds, they would be before 1974. */
 const isInSeconds = (at: unknown) => typeof at === 'number' && at >= 1e9 && at < 1e11;
@@ -27,6 +33,8 @@ export function readRecordFile(bytes: Uint8Array): ParsedRecord | Refusal {
   const text = decodeFile(bytes);
   if (text.trim() === '') return { kind: 'empty' };
   const parsed = parseRecord(text);
+  const found = parsed.kind === 'foreign' ? namedKind(text) : undefined;
+  if (found && found !== 'record') return { kind: 'other-kind', found };
   if (parsed.kind !== 'found') return parsed;
   if (hasTimesInSeconds(text)) return { kind: 'seconds' };
   if (listEntries(parsed.record).some(([, , { value }]) => value !== null)) return parsed;

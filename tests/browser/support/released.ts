@@ -14,6 +14,7 @@ async function importFile(page: Page, { of, name, text }: NonNullable<Sample['fi
   await page
     .locator('[type=file][accept*=json]')
     .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
+  if (of === 'record') await page.getByRole('button', { name: 'Merge with my progress' }).click();
   await expect(page.getByRole('status').filter({ hasText: /imported/i })).toBeVisible();
 }
 

@@ -1,26 +1,57 @@
 /** Export, import and deletion of the learner record. */
-import { Download, Trash2, Upload } from 'lucide-preact';
-import { useRef, useState } from 'preact/hooks';
+import { Download, Trash2 } from 'lucide-preact';
+import { useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../course/record/file.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import './backup.css';
-import { deleteAll, exportRecord, importRecord, type Outcome } from './backup-actions.ts';
+import { FileDrop } from '../../ui/files/FileDrop.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import {
+  deleteAll,
+  exportRecord,
+  importRecord,
+  type Outcome,
+  type PendingImport,
+  readImport,
+} from './backup-actions.ts';
+import { ImportPreview } from './ImportPreview.tsx';
+import { importTexts } from './import-texts.ts';
 import { progressTexts } from './texts.ts';
+
+const PAGES = {
+  'hand-in': 'trainer/results',
+  assignment: 'assignment',
+  exercise: 'exercise',
+  deck: 'presenter/builder',
+} as const;
+
+function Message({ lang, outcome }: { readonly lang: Lang; readonly outcome: Outcome }) {
+  const text = importTexts(lang);
+  if (outcome.code === 'otherKind')
+    return (
+      <>
+        {text(`found.${outcome.found}`)}{' '}
+        <a href={pagePath(lang, PAGES[outcome.found])}>{text(`open.${outcome.found}`)}</a>
+      </>
+    );
+  const { code, count = 0 } = outcome;
+  if (code === 'cancelled' || code === 'several') return <>{text(code)}</>;
+  return <>{progressTexts(lang)(`said.${code}`, { limit: FILE_MEGABYTES_MAX, count })}</>;
+}
 
 function Backup({ lang }: { readonly lang: Lang }) {
   const text = progressTexts(lang);
-  const { isLoaded } = useRecord();
+  const { record, isLoaded } = useRecord();
   const [outcome, setOutcome] = useState<Outcome>();
   const [isAsking, setAsking] = useState(false);
-  const picker = useRef<HTMLInputElement>(null);
-  const onPick = async ({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }) => {
-    const file = input.files?.[0];
-    if (file) setOutcome(await importRecord(file));
-    // Choosing the same file again must fire another event.
-    input.value = '';
+  const [pending, setPending] = useState<PendingImport>();
+  const onFiles = async (files: readonly File[]) => {
+    const read = await readImport(files);
+    setOutcome('code' in read ? read : undefined);
+    setPending('code' in read ? undefined : read);
   };
   const answer = (isSure: boolean) => (event: { readonly currentTarget: HTMLElement }) => {
     if (isSure) setOutcome(deleteAll());
@@ -32,19 +63,28 @@ function Backup({ lang }: { readonly lang: Lang }) {
         <button type="button" class="button" onClick={() => setOutcome(exportRecord())}>
           <Download /> {text('export')}
         </button>
-        <button type="button" class="button" onClick={() => picker.current?.click()}>
-          <Upload /> {text('import')}
-        </button>
         <button type="button" class="button" onClick={() => setAsking(true)}>
           <Trash2 /> {text('delete')}
         </button>
       </fieldset>
-      <input ref={picker} type="file" accept=".json,application/json,text/plain" hidden onChange={onPick} />
+      <FileDrop
+        lang={lang}
+        label={text('import')}
+        accept=".json,application/json,text/plain"
+        onFiles={onFiles}
+      />
       <p role="status" data-error={outcome?.isError}>
-        {outcome
-          ? text(`said.${outcome.code}`, { limit: FILE_MEGABYTES_MAX, count: outcome.count ?? 0 })
-          : ''}
+        {outcome ? <Message {...{ lang, outcome }} /> : ''}
       </p>
+      {pending ? (
+        <ImportPreview
+          {...{ lang, pending, record }}
+          onClose={(isConfirmed) => {
+            setOutcome(isConfirmed ? importRecord(pending) : { code: 'cancelled' });
+            setPending(undefined);
+          }}
+        />
+      ) : null}
       {isAsking ? (
         <Dialog title={text('deleteTitle')} close={text('close')} onClose={() => setAsking(false)}>
           <div>

@@ -1,6 +1,7 @@
 /** What the buttons for export, import and deletion do. */
-import { FILE_BYTES_MAX, readRecordFile } from '../../../course/record/file.ts';
-import { isAhead, withImported } from '../../../course/record/record.ts';
+import { FILE_BYTES_MAX, type OtherKind, readRecordFile } from '../../../course/record/file.ts';
+import { importChanges } from '../../../course/record/import-changes.ts';
+import { type LearnerRecord, withImported } from '../../../course/record/record.ts';
 import { downloadRecord } from '../../ui/record/export.ts';
 import { recordStore } from '../../ui/record/store.ts';
 
@@ -17,9 +18,18 @@ type Failure =
   | 'locked';
 
 export type Outcome = { readonly count?: number } & (
-  | { readonly code: 'exported' | 'imported' | 'nothingNew' | 'deleted'; readonly isError?: false }
-  | { readonly code: Failure | 'partly' | 'notDeleted'; readonly isError: true }
+  | {
+      readonly code: 'exported' | 'imported' | 'nothingNew' | 'deleted' | 'cancelled';
+      readonly isError?: false;
+    }
+  | { readonly code: Failure | 'partly' | 'notDeleted' | 'several'; readonly isError: true }
+  | { readonly code: 'otherKind'; readonly isError: true; readonly found: OtherKind }
 );
+
+export interface PendingImport {
+  readonly record: LearnerRecord;
+  readonly damagedEntries: number;
+}
 
 const failure = (code: Failure): Outcome => ({ code, isError: true });
 
@@ -29,19 +39,26 @@ export function exportRecord(): Outcome {
   return { code: 'exported' };
 }
 
-export async function importRecord(file: File): Promise<Outcome> {
+/** Writes nothing. A file that would change something is returned for the learner to confirm. */
+export async function readImport(files: readonly File[]): Promise<PendingImport | Outcome> {
+  const [file] = files;
   if (recordStore.problem === 'newer') return failure('locked');
+  if (!file) return failure('unreadable');
   if (file.size > FILE_BYTES_MAX) return failure('oversized');
   const bytes = await file.arrayBuffer().catch(() => undefined);
   if (!bytes) return failure('unreadable');
   const read = readRecordFile(new Uint8Array(bytes));
+  if (read.kind === 'other-kind') return { code: 'otherKind', isError: true, found: read.found };
+  if (files.length > 1) return { code: 'several', isError: true };
   if (read.kind !== 'found') return failure(read.kind);
-  const before = recordStore.record;
-  if (!recordStore.update((record) => withImported(record, read.record))) return failure('unsaved');
-  const count = read.damagedEntries;
-  const hasChanged = isAhead(recordStore.record, before);
-  if (count > 0) return hasChanged ? { code: 'partly', isError: true, count } : failure('damaged');
-  return { code: hasChanged ? 'imported' : 'nothingNew' };
+  if (importChanges(recordStore.record, read.record).kinds.length > 0) return read;
+  return read.damagedEntries > 0 ? failure('damaged') : { code: 'nothingNew' };
+}
+
+export function importRecord({ record: imported, damagedEntries: count }: PendingImport): Outcome {
+  if (recordStore.problem === 'newer') return failure('locked');
+  if (!recordStore.update((record) => withImported(record, imported))) return failure('unsaved');
+  return count > 0 ? { code: 'partly', isError: true, count } : { code: 'imported' };
 }
 
 export function deleteAll(): Outcome {

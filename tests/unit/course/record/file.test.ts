@@ -43,3 +43,10 @@ it('skips an entry that is nested too deeply to be saved again', () => {
 it('finds no record in arbitrary bytes', () => {
   fc.assert(fc.property(fc.uint8Array(), (bytes) => readRecordFile(bytes).kind !== 'found'));
 });
+
+it.each([
+  ['hand-in', '{"format":"quorate-hand-in","version":1,"name":"A'],
+  ['assignment', '{"format":"quorate-assignment","tasks":[{"file":"format: quorate-exercise"}]}'],
+])('names a file that is of the kind %s', (found, content) => {
+  expect(readRecordFile(Buffer.from(content))).toEqual({ kind: 'other-kind', found });
+});

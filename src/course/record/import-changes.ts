@@ -1,0 +1,78 @@
+/** What importing a file would do to a record. */
+import { type LearnerRecord, listEntries, withImported } from './record.ts';
+import type { ExamResult, Section } from './sections.ts';
+import { bestExam } from './summary.ts';
+
+/** In the order of the preview. Several sections can be one kind to the learner. */
+const KINDS = {
+  grades: 'grades',
+  exams: 'exams',
+  lessons: 'lessons',
+  labs: 'labs',
+  drills: 'drills',
+  help: 'help',
+  scores: 'scores',
+  quizzes: 'quizzes',
+  answers: 'answers',
+  quizAnswers: 'answers',
+  cards: 'cards',
+  placement: 'placement',
+  bet: 'bet',
+  measurements: 'measurements',
+  pasted: 'pasted',
+  runs: 'runs',
+  visits: 'visits',
+  place: 'place',
+} as const satisfies Record<Section, string>;
+
+/** `other`: sections that a later version has added. */
+type Kind = (typeof KINDS)[Section] | 'other';
+
+export interface KindChange {
+  readonly kind: Kind;
+  /** Numbers of entries. */
+  readonly before: number;
+  readonly after: number;
+  readonly replaced: number;
+}
+
+export interface ImportChanges {
+  /** Only the kinds that change. Empty if the file has nothing new. */
+  readonly kinds: readonly KindChange[];
+  /** Set if the import changes whether the exam counts as passed, or the result on the certificate. */
+  readonly exam?: { readonly change: 'passed' | 'other-pass' | 'lost'; readonly result: ExamResult };
+}
+
+const kindOf = (section: string): Kind =>
+  Object.entries(KINDS).find(([name]) => name === section)?.[1] ?? 'other';
+
+/** The entries of one kind as comparable text, by section and id. */
+function valuesOf(record: LearnerRecord, kind: Kind): ReadonlyMap<string, string> {
+  const entries = listEntries(record).filter(
+    ([section, , { value }]) => value !== null && kindOf(section) === kind,
+  );
+  return new Map(entries.map(([section, id, { value }]) => [`${section} ${id}`, JSON.stringify(value)]));
+}
+
+function examChange(record: LearnerRecord, merged: LearnerRecord): Pick<ImportChanges, 'exam'> {
+  const before = bestExam(record);
+  const after = bestExam(merged);
+  if (!after?.isPassed) return before?.isPassed ? { exam: { change: 'lost', result: before } } : {};
+  if (!before?.isPassed) return { exam: { change: 'passed', result: after } };
+  const isSame = before.finishedAt === after.finishedAt && before.percent === after.percent;
+  return isSame ? {} : { exam: { change: 'other-pass', result: after } };
+}
+
+export function importChanges(record: LearnerRecord, imported: LearnerRecord): ImportChanges {
+  const merged = withImported(record, imported);
+  const kinds = [...new Set<Kind>([...Object.values(KINDS), 'other'])].map((kind) => {
+    const before = valuesOf(record, kind);
+    const after = valuesOf(merged, kind);
+    const replaced = [...before].filter(([id, value]) => after.get(id) !== value).length;
+    return { kind, before: before.size, after: after.size, replaced };
+  });
+  return {
+    kinds: kinds.filter(({ before, after, replaced }) => after !== before || replaced > 0),
+    ...examChange(record, merged),
+  };
+}

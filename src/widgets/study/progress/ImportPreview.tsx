@@ -1,0 +1,62 @@
+/** Shows what importing a record would change, and asks before anything is written. */
+import { useMemo, useRef } from 'preact/hooks';
+import { importChanges } from '../../../course/record/import-changes.ts';
+import type { LearnerRecord } from '../../../course/record/record.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Dialog } from '../../ui/frame/Dialog.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Table } from '../../ui/readouts/Table.tsx';
+import type { PendingImport } from './backup-actions.ts';
+import { importTexts } from './import-texts.ts';
+
+const COLUMNS = ['kind', 'before', 'after', 'replaced'] as const;
+
+interface Props {
+  readonly lang: Lang;
+  readonly pending: PendingImport;
+  readonly record: LearnerRecord;
+  readonly onClose: (isConfirmed: boolean) => void;
+}
+
+export function ImportPreview({ lang, pending, record, onClose }: Props) {
+  const text = importTexts(lang);
+  const { kinds, exam } = useMemo(() => importChanges(record, pending.record), [record, pending]);
+  const isConfirmed = useRef(false);
+  const answer = (isSure: boolean) => (event: { readonly currentTarget: HTMLElement }) => {
+    isConfirmed.current = isSure;
+    event.currentTarget.closest('dialog')?.close();
+  };
+  return (
+    <Dialog title={text('title')} close={text('close')} onClose={() => onClose(isConfirmed.current)}>
+      <div class="import-preview">
+        <p>{text('intro')}</p>
+        {exam ? (
+          <p class="import-exam">
+            {text(`exam.${exam.change}`, {
+              date: new Date(exam.result.finishedAt).toLocaleDateString(lang, { dateStyle: 'long' }),
+              percent: exam.result.percent.toLocaleString(lang),
+            })}
+          </p>
+        ) : null}
+        <Table label={text('changes')} headings={COLUMNS.map((column) => text(`column.${column}`))}>
+          {kinds.map(({ kind, before, after, replaced }) => (
+            <tr key={kind}>
+              <th scope="row">{text(`kind.${kind}`)}</th>
+              <td>{before}</td>
+              <td>{after}</td>
+              <td>{replaced > 0 ? <b>{replaced}</b> : 0}</td>
+            </tr>
+          ))}
+        </Table>
+        <p>{text(kinds.some(({ replaced }) => replaced > 0) ? 'replaces' : 'onlyAdds')}</p>
+        {pending.damagedEntries > 0 ? <p>{text('damaged', { count: pending.damagedEntries })}</p> : null}
+        <p class="button-row">
+          <Button isPrimary onClick={answer(true)}>
+            {text('confirm')}
+          </Button>
+          <Button onClick={answer(false)}>{text('cancel')}</Button>
+        </p>
+      </div>
+    </Dialog>
+  );
+}
