@@ -11,11 +11,11 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
+import { useCloseOnBack } from '../../workbench/useCloseOnBack.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { withGuestNames } from './named-guests.ts';
 import { Statements } from './Statements.tsx';
 import { myClusterTexts } from './texts.ts';
-import { useCloseOnBack } from './useCloseOnBack.ts';
 
 const NAME = 'my-cluster-workbench';
 
