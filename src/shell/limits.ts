@@ -36,6 +36,15 @@ export const COST = {
 
 let budget: { spent: number } | undefined;
 
+const total = { units: 0, steps: 0 };
+
+/** The work of all shells so far. It is no part of a World; the difference over a replay is the same everywhere. */
+export const totalWork: Readonly<typeof total> = total;
+
+export function countStep(): void {
+  total.steps++;
+}
+
 /** Identifies the running budget. A cache that saves counted work must not outlive it. */
 export function currentBudget(): object {
   return budget ?? {};
@@ -56,6 +65,7 @@ export function withWorkBudget(act: () => void): void {
 export function spend(units: number, cause = 'too much data for one command'): void {
   if (!budget) return;
   budget.spent += units;
+  total.units += Math.min(units, WORK_MAX);
   if (budget.spent <= WORK_MAX) return;
   // Leave room for cleanup and for other terminals.
   budget.spent = WORK_PER_SLICE;

@@ -1,7 +1,9 @@
 /** The entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there is only one. */
+import type { GradeRequest } from '../course/assignment/grade/material.ts';
 import type { Cluster } from '../course/inspect/inventory.ts';
 import { judgeLab, type LabRequest } from '../course/inspect/lab-check/judge.ts';
 import { simulateFailures } from '../course/inspect/report/simulate.ts';
+import { gradeHandIns } from './activities/results/grade-job.ts';
 import { playYears } from './explorables/availability/thousand-years/job.ts';
 import type { YearsRequest } from './explorables/availability/thousand-years/settings.ts';
 import { playArena } from './explorables/availability/three-worlds/job.ts';
@@ -10,11 +12,13 @@ import type { JobMessage, JobRequest } from './ui/job/messages.ts';
 
 type AnyRequest =
   | JobRequest<'arena', ArenaRequest>
+  | JobRequest<'grade', GradeRequest>
   | JobRequest<'lab-check', LabRequest>
   | JobRequest<'years', YearsRequest>
   | JobRequest<'my-cluster', Cluster>;
 
-function partsOf(job: AnyRequest): Iterable<unknown> {
+function partsOf(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown> {
+  if (job.name === 'grade') return gradeHandIns(job.request);
   if (job.name === 'my-cluster') return simulateFailures(job.request);
   if (job.name === 'lab-check') return [judgeLab(job.request)];
   return job.name === 'arena' ? playArena(job.request) : playYears(job.request);
@@ -22,7 +26,10 @@ function partsOf(job: AnyRequest): Iterable<unknown> {
 
 const send = (message: JobMessage<unknown>) => postMessage(message);
 
-addEventListener('message', ({ data }: MessageEvent<AnyRequest>) => {
-  for (const part of partsOf(data)) send({ isDone: false, part });
+async function runJob(job: AnyRequest): Promise<void> {
+  for await (const part of partsOf(job)) send({ isDone: false, part });
   send({ isDone: true });
-});
+}
+
+// The page hears of an error, but not of a rejected promise.
+addEventListener('message', ({ data }: MessageEvent<AnyRequest>) => runJob(data).catch(reportError));

@@ -7,6 +7,8 @@ export interface GradedItem {
   readonly id: string;
   readonly text: string;
   readonly isMet: boolean;
+  /** The work ended before it: a later step, or a question that was never asked. It is not met. */
+  readonly isUnreached?: boolean | undefined;
 }
 
 export type TaskStatus =
@@ -20,6 +22,8 @@ export type TaskStatus =
 /** Why a journal was not replayed to its end, or why a task could not be graded. */
 export type GradingNote =
   | { readonly reason: 'bad-input' | 'forbidden-input' | 'too-long'; readonly position: number }
+  /** So many questions of a quiz or exam are not in this version of the course, and were left out. */
+  | { readonly reason: 'unknown-questions'; readonly count: number }
   | { readonly reason: 'unknown-task' | 'error' };
 
 export interface TaskResult {

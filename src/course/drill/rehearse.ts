@@ -13,6 +13,7 @@ import { debriefOf } from './debrief.ts';
 import { type Incident, incidentOf, type Ticket } from './incident.ts';
 import { WARM_UP } from './layout.ts';
 import { ticketChecks } from './lint.ts';
+import { SETTLE_MS } from './standard-harms.ts';
 
 type Run = Simulation<ShellWorld>;
 
@@ -21,8 +22,6 @@ const SEEDS = [1000, 3267, 5534];
 const SEED_STEP = 101;
 const WAIT_MINUTES = 35;
 const MINUTE_MS = 60_000;
-/** Harm such as fencing shows only after a while. */
-const SETTLE_MS = 3 * MINUTE_MS;
 
 const listed = (items: readonly { readonly text: string }[]) => items.map(({ text }) => text).join('; ');
 

@@ -2,7 +2,7 @@
 
 import type { Frame } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
-import { isSliceUsedUp } from '../limits.ts';
+import { countStep, isSliceUsedUp } from '../limits.ts';
 import type { Run, ShellContext, StrandState, Wait } from '../types.ts';
 import { isResumable, newStrand, type Start, type Strand, strandOf, strandState } from './strand.ts';
 import { BrokenPipe } from './streams.ts';
@@ -169,6 +169,7 @@ export class Scheduler {
   }
 
   #step(ctx: ShellContext, strand: Strand): void {
+    countStep();
     const before = this.#current;
     this.#current = strand;
     const { signal, resume } = strand;

@@ -14,6 +14,11 @@ export function siteRoutes(): AstroIntegration {
           prerender: true,
         });
         injectRoute({
+          pattern: '/[...locale]/paper-labs.json',
+          entrypoint: './src/site/routes/paper-labs.ts',
+          prerender: true,
+        });
+        injectRoute({
           pattern: '/[...locale]/outline.json',
           entrypoint: './src/site/routes/outline.ts',
           prerender: true,

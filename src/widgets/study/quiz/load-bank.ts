@@ -10,7 +10,7 @@ const cache = new Map<string, Promise<readonly BankQuestion[]>>();
 async function download(url: string): Promise<readonly BankQuestion[]> {
   try {
     const response = await fetch(url);
-    if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
+    if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`, { cause: response.status });
     return await response.json();
   } catch (error) {
     cache.delete(url);

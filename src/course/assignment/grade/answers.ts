@@ -1,0 +1,42 @@
+/** Grades the tasks that have no cluster: quizzes, exam draws and paper labs. */
+import { scoreWritten } from '../../exam/blueprint.ts';
+import { isQuizPassed } from '../../progress.ts';
+import { isRightAnswer } from '../../quiz/grade.ts';
+import type { LocalQuestion } from '../../quiz/local-question.ts';
+import type { TaskWork } from '../hand-in.ts';
+import type { GradedItem } from '../result.ts';
+import type { MaterialOf, PaperStep, Verdict } from './material.ts';
+
+function itemOf(id: string, question: LocalQuestion, { answers = {} }: TaskWork): GradedItem {
+  const answer = answers[id]?.answer;
+  const item = { id, text: question.question, isMet: isRightAnswer(question, answer) };
+  return answer ? item : { ...item, isUnreached: true };
+}
+
+function statusOf(items: readonly GradedItem[], isPassed: boolean): Verdict['status'] {
+  if (items.every(({ isUnreached }) => isUnreached)) return 'not-begun';
+  return isPassed ? 'passed' : 'not-passed';
+}
+
+export function gradeDraw(
+  { kind, questions, unknown }: MaterialOf<'quiz' | 'exam'>,
+  work: TaskWork,
+): Verdict {
+  const items = questions.map((question) => itemOf(question.id, question, work));
+  const keys = items.map(({ id }) => id);
+  const missed = items.filter(({ isMet }) => !isMet).map(({ id }) => id);
+  const isPassed =
+    kind === 'exam'
+      ? scoreWritten(keys, missed).isPassed
+      : isQuizPassed({ right: keys.length - missed.length, total: keys.length });
+  const note = unknown > 0 ? ({ reason: 'unknown-questions', count: unknown } as const) : undefined;
+  return { status: statusOf(items, isPassed), items, note };
+}
+
+export function gradePaper(steps: readonly PaperStep[], work: TaskWork): Verdict {
+  const items = steps.flatMap(({ id, questions }) =>
+    questions.map((question) => itemOf(`${id}/${question.id}`, question, work)),
+  );
+  const isPassed = items.every(({ isMet }) => isMet);
+  return { status: statusOf(items, isPassed), items };
+}

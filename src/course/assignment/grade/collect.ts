@@ -1,0 +1,84 @@
+/** Collects the material for the tasks of an assignment. */
+import type { Lang } from '../../../availability/notation/language.ts';
+import { parseCase } from '../../drill/case-number.ts';
+import { incidentOf } from '../../drill/incident.ts';
+import type { TicketEntry } from '../../drill/tickets.ts';
+import type { CompiledExercise } from '../../exercise/compile.ts';
+import type { ExerciseCode } from '../../exercise/exercise.ts';
+import { bindPassed, readPassedExercise } from '../../exercise/passed.ts';
+import type { Wording } from '../../exercise/sentence.ts';
+import type { Questions } from '../../quiz/round.ts';
+import type { AssignedTask, Assignment, TaskOf } from '../assignment.ts';
+import type { Material, PaperStep, TaskMaterial } from './material.ts';
+
+/** The course in one language. A function gives undefined for what the course does not have as data. */
+export interface CourseSource {
+  readonly lang: Lang;
+  readonly sentences: Wording['sentences'];
+  readonly tickets: readonly TicketEntry[];
+  readonly exercise: (
+    id: string,
+  ) => Promise<{ readonly compiled: CompiledExercise; readonly code: ExerciseCode } | undefined>;
+  readonly paperLab: (id: string) => Promise<readonly PaperStep[] | undefined>;
+  readonly questions: (keys: readonly string[]) => Promise<Questions>;
+}
+
+type Found = TaskMaterial | undefined;
+
+async function labMaterial({ lab, start }: TaskOf<'lab'>, course: CourseSource): Promise<Found> {
+  if (!start) {
+    const steps = await course.paperLab(lab);
+    return steps && { kind: 'paper', steps };
+  }
+  const { compiled } = (await course.exercise(lab)) ?? {};
+  return compiled?.kind === 'lab' ? { kind: 'lab', start, compiled } : undefined;
+}
+
+async function drillMaterial(task: TaskOf<'drill'>, course: CourseSource): Promise<Found> {
+  const drillCase = parseCase(course.tickets, String(task.case));
+  const ticket = drillCase && (await course.exercise(drillCase.ticket.id));
+  if (!drillCase || !ticket) return undefined;
+  const { cause, seed } = drillCase;
+  const { start } = incidentOf(ticket, cause, seed);
+  return { kind: 'drill', start, compiled: ticket.compiled, cause, seed };
+}
+
+function ownMaterial(task: TaskOf<'exercise'>, { lang, sentences }: CourseSource): Found {
+  const read = readPassedExercise(task.file);
+  if ('problem' in read) return undefined;
+  const { file } = read;
+  return { kind: 'exercise', start: bindPassed(file, lang, sentences).start, file, lang, sentences };
+}
+
+async function drawMaterial(task: TaskOf<'quiz' | 'exam'>, course: CourseSource): Promise<Found> {
+  const keys = [...new Set(task.questions)];
+  const bank = await course.questions(keys);
+  const questions = keys.flatMap((key) => bank.get(key) ?? []);
+  const unknown = keys.length - questions.length;
+  return questions.length > 0 ? { kind: task.kind, questions, unknown } : undefined;
+}
+
+function materialOf(task: AssignedTask, course: CourseSource): Found | Promise<Found> {
+  switch (task.kind) {
+    case 'lesson':
+      return { kind: 'lesson' };
+    case 'lab':
+      return labMaterial(task, course);
+    case 'drill':
+      return drillMaterial(task, course);
+    case 'exercise':
+      return ownMaterial(task, course);
+    case 'quiz':
+    case 'exam':
+      return drawMaterial(task, course);
+  }
+}
+
+export function collectMaterial({ tasks }: Assignment, course: CourseSource): Promise<Material> {
+  return Promise.all(
+    tasks.map(async (task) => ({
+      id: task.id,
+      ...((await materialOf(task, course)) ?? ({ kind: 'unknown' } as const)),
+    })),
+  );
+}

@@ -1,0 +1,65 @@
+/** What grading needs of the course and of the trainer's assignment, as plain data that a page can post to the worker. */
+import type { Lang } from '../../../availability/notation/language.ts';
+import type { CompiledExercise } from '../../exercise/compile.ts';
+import type { Exercise } from '../../exercise/exercise.ts';
+import type { ExerciseFile } from '../../exercise/schema.ts';
+import type { Wording } from '../../exercise/sentence.ts';
+import type { LocalQuestion } from '../../quiz/local-question.ts';
+import type { Start } from '../../start/start.ts';
+import type { HandIn } from '../hand-in.ts';
+import type { TaskResult } from '../result.ts';
+
+export interface PaperStep {
+  readonly id: string;
+  readonly questions: readonly LocalQuestion[];
+}
+
+export function paperSteps({ steps }: Pick<Exercise, 'steps'>): readonly PaperStep[] {
+  return steps.map(({ id, questions }) => ({ id, questions: questions.map(({ ask }) => ask()) }));
+}
+
+export type TaskMaterial =
+  | { readonly kind: 'lesson' }
+  /** This version of the course cannot grade it. */
+  | { readonly kind: 'unknown' }
+  | { readonly kind: 'lab'; readonly start: Start; readonly compiled: CompiledExercise }
+  | { readonly kind: 'paper'; readonly steps: readonly PaperStep[] }
+  | {
+      readonly kind: 'drill';
+      readonly start: Start;
+      readonly compiled: CompiledExercise;
+      readonly cause: number;
+      readonly seed: number;
+    }
+  | {
+      readonly kind: 'exercise';
+      readonly start: Start | undefined;
+      readonly file: ExerciseFile;
+      readonly lang: Lang;
+      readonly sentences: Wording['sentences'];
+    }
+  /** `unknown` is the number of the drawn questions that the course does not have. */
+  | {
+      readonly kind: 'quiz' | 'exam';
+      readonly questions: readonly LocalQuestion[];
+      readonly unknown: number;
+    };
+
+export type MaterialOf<Kind extends TaskMaterial['kind']> = TaskMaterial & { readonly kind: Kind };
+
+/** In the order of the assignment. */
+export type Material = readonly (TaskMaterial & { readonly id: string })[];
+
+export interface GradeRequest {
+  readonly material: Material;
+  readonly handIns: readonly HandIn[];
+}
+
+export interface GradePart {
+  /** The index in the request. */
+  readonly handIn: number;
+  readonly result: TaskResult;
+}
+
+/** A result without what is only copied from the request. */
+export type Verdict = Omit<TaskResult, 'task' | 'help'>;

@@ -1,0 +1,64 @@
+/** Replays a learner's journal as far as it can be trusted, within a limit of work that is the same on every computer. */
+import { totalWork } from '../../../shell/limits.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import { checkEntries, replayRun } from '../../replay.ts';
+import type { Start } from '../../start/start.ts';
+import type { Journal } from '../hand-in.ts';
+import { runOf } from '../journal.ts';
+import type { GradingNote } from '../result.ts';
+import type { InputRule } from './allowed-inputs.ts';
+
+export type Run = Simulation<ShellWorld>;
+
+/** A moment is an input, or an instant with timers. An idle cluster with HA has about 2,200 in an hour. */
+const MOMENTS_MAX = 100_000;
+/** A shell loop that never waits takes 100 steps in a virtual second, and `ping` one. */
+const SHELL_STEPS_MAX = 25_000;
+/** See `shell/limits.ts`. */
+const SHELL_UNITS_MAX = 4_000_000_000;
+
+interface Replay {
+  readonly start: Start;
+  readonly journal: Journal;
+  readonly isAllowed: InputRule;
+  /** Called at the start, after every input and after every instant with timers. True ends the replay. */
+  readonly onMoment?: () => boolean;
+}
+
+/** The journal before its first entry that cannot be played. */
+function playablePart(run: Run, { start, journal, isAllowed }: Replay) {
+  const checked = checkEntries(run, runOf(start, journal));
+  const forbidden = checked.entries.find(({ input }) => !isAllowed(input));
+  const position = forbidden ? checked.entries.indexOf(forbidden) : checked.entries.length;
+  const note: GradingNote = { reason: forbidden ? 'forbidden-input' : 'bad-input', position };
+  return {
+    entries: checked.entries.slice(0, position),
+    endMs: forbidden?.atMs ?? checked.endMs,
+    note: position < journal.entries.length ? note : undefined,
+  };
+}
+
+/** `run` is a fresh one. Returns why the replay ended before the journal did, unless `onMoment` ended it. */
+export function replayJournal(run: Run, replay: Replay): GradingNote | undefined {
+  const { onMoment = () => false } = replay;
+  const { entries, endMs, note } = playablePart(run, replay);
+  const before = { ...totalWork };
+  const task = replayRun(run, { entries, endMs, startMs: 0 });
+  let reached = { position: 0, nowMs: 0 };
+  for (let moments = 0; ; moments++) {
+    const { done, value } = task.next();
+    // After a rule has thrown, the replay goes the way up to that point again.
+    if (run.position >= reached.position && run.nowMs >= reached.nowMs) {
+      if (onMoment()) return undefined;
+      reached = { position: run.position, nowMs: run.nowMs };
+    }
+    const { position } = run;
+    if (done) return value ? { reason: value.reason === 'error' ? 'bad-input' : 'too-long', position } : note;
+    const isOverLimit =
+      moments > MOMENTS_MAX ||
+      totalWork.steps - before.steps > SHELL_STEPS_MAX ||
+      totalWork.units - before.units > SHELL_UNITS_MAX;
+    if (isOverLimit) return { reason: 'too-long', position };
+  }
+}

@@ -1,0 +1,147 @@
+/** Follows a replay through the steps of an exercise, as the lab's page followed the learner. It reads no `marks`. */
+import { Attempt } from '../../exercise/attempt.ts';
+import type { Exercise, Goal, Question, Step } from '../../exercise/exercise.ts';
+import { isRightAnswer } from '../../quiz/grade.ts';
+import { type StageMark, simulationStage } from '../../script/stage.ts';
+import type { TaskWork } from '../hand-in.ts';
+import type { GradedItem } from '../result.ts';
+import type { Run } from './replay-journal.ts';
+import { endOfSetup } from './step-setup.ts';
+
+/** The goals and questions of a step. */
+function itemsOf(step: Step, verdictOf: (part: Goal | Question) => Omit<GradedItem, 'id' | 'text'>) {
+  return [...step.goals, ...step.questions].map(
+    (part): GradedItem => ({ id: `${step.id}/${part.id}`, text: part.text, ...verdictOf(part) }),
+  );
+}
+
+const UNREACHED = { isMet: false, isUnreached: true };
+
+export const unreachedItems = (step: Step): GradedItem[] => itemsOf(step, () => UNREACHED);
+
+export class StepJudge {
+  readonly #run: Run;
+  readonly #attempt: Attempt;
+  readonly #answers: NonNullable<TaskWork['answers']>;
+  /** From when the goals of the current step count. Undefined for a first step whose setup has not been found. */
+  #opensAt: StageMark | undefined;
+  /** The current step is done, but the setup of the next one has not followed. */
+  #isAwaitingSetup = false;
+  #hasAsked = false;
+  /** Questions of the current step whose answer was right at some moment of it. */
+  readonly #onceRight = new Set<Question>();
+  /** Those whose answer was wrong at the moment at which it was given. */
+  readonly #wrong = new Set<Question>();
+
+  constructor(exercise: Exercise, run: Run, { answers = {} }: TaskWork) {
+    this.#run = run;
+    this.#answers = answers;
+    this.#attempt = new Attempt(exercise, simulationStage(run));
+    this.#attempt.begin();
+  }
+
+  get isFinished(): boolean {
+    return this.#attempt.step === undefined;
+  }
+
+  /** Call it at every moment of the replay. It may let time pass up to an answer, but never as far as a timer. */
+  observe(): void {
+    while (this.#finishStep() || this.#goToAnswer());
+  }
+
+  /** In the step where the work ends, the goals are as the page showed them last. */
+  get items(): readonly GradedItem[] {
+    const { exercise, stepIndex } = this.#attempt;
+    return exercise.steps.flatMap((step, index) => {
+      if (index < stepIndex || (index === stepIndex && this.#isAwaitingSetup))
+        return itemsOf(step, () => ({ isMet: true }));
+      return index === stepIndex && this.#isOpen ? this.#openItems(step) : unreachedItems(step);
+    });
+  }
+
+  #openItems(step: Step): GradedItem[] {
+    const { goals, isReached } = this.#attempt.look();
+    const isBarredByGuard = !isReached && goals.every(({ isMet }) => isMet);
+    return itemsOf(step, (part) => {
+      if ('isMet' in part) return { isMet: !isBarredByGuard && part.isMet(this.#run.world) };
+      return this.#hasAsked ? { isMet: this.#attempt.settled.includes(part.id) } : UNREACHED;
+    });
+  }
+
+  get #now(): StageMark {
+    return { position: this.#run.position, atMs: this.#run.nowMs };
+  }
+
+  get #isOpen(): boolean {
+    return this.#opensAt !== undefined && this.#hasPassed(this.#opensAt);
+  }
+
+  #hasPassed({ position, atMs }: StageMark): boolean {
+    return this.#run.position >= position && this.#run.nowMs >= atMs;
+  }
+
+  #endOfSetup(step: Step | undefined): StageMark | undefined {
+    return endOfSetup(step?.setup ?? [], this.#run.journal.entries, this.#now);
+  }
+
+  #finishStep(): boolean {
+    const { step, stepIndex, exercise } = this.#attempt;
+    const { world, position } = this.#run;
+    if (position === 0) this.#opensAt ??= this.#endOfSetup(step);
+    if (!step || !this.#isOpen) return false;
+    const holds = ({ isMet }: Goal) => isMet(world);
+    if (!step.goals.every(holds) || !step.guards.every(holds)) return false;
+    this.#hasAsked = true;
+    for (const question of step.questions) this.#judgeAnswer(step, question);
+    if (this.#attempt.settled.length < step.questions.length) return false;
+    const next = this.#endOfSetup(exercise.steps[stepIndex + 1]);
+    this.#isAwaitingSetup = next === undefined;
+    if (!next) return false;
+    this.#opensAt = next;
+    this.#hasAsked = false;
+    return this.#attempt.advance();
+  }
+
+  /** When the answer was given; undefined if the journal has no such moment, because it was undone or cut off. */
+  #momentOf(step: Step, { id }: Question): StageMark | undefined {
+    const { at } = this.#answers[`${step.id}/${id}`] ?? {};
+    if (!at) return undefined;
+    const { entries, endMs } = this.#run.journal;
+    const atMs = this.#run.startMs + at.atMs;
+    const fromMs = at.position === 0 ? 0 : entries[at.position - 1]?.atMs;
+    const isInJournal =
+      fromMs !== undefined && fromMs <= atMs && atMs <= (entries[at.position]?.atMs ?? endMs);
+    return isInJournal ? { position: at.position, atMs } : undefined;
+  }
+
+  /** The goals hold now. If they did not at the answer's own moment, any moment of the step at which they do counts. */
+  #judgeAnswer(step: Step, question: Question): void {
+    const answer = this.#answers[`${step.id}/${question.id}`]?.answer;
+    if (!answer || this.#wrong.has(question) || this.#attempt.settled.includes(question.id)) return;
+    const moment = this.#momentOf(step, question);
+    const isRight = () => isRightAnswer(question.ask(this.#run.world), answer);
+    if (moment?.position === this.#run.position && moment.atMs === this.#run.nowMs) {
+      if (isRight()) this.#attempt.settle(question.id);
+      else this.#wrong.add(question);
+      return;
+    }
+    if (!this.#onceRight.has(question) && isRight()) this.#onceRight.add(question);
+    if (this.#onceRight.has(question) && (!moment || this.#hasPassed(moment)))
+      this.#attempt.settle(question.id);
+  }
+
+  /** An answer may depend on the clock, so the replay stops at its moment even if nothing happens then. */
+  #goToAnswer(): boolean {
+    const { step } = this.#attempt;
+    if (!step?.questions.length) return false;
+    const { position, nowMs, world } = this.#run;
+    const times = step.questions.flatMap((question) => {
+      const moment = this.#momentOf(step, question);
+      return moment?.position === position && moment.atMs > nowMs ? moment.atMs : [];
+    });
+    const atMs = Math.min(...times);
+    if (atMs >= (world.kernel.timers[0]?.atMs ?? Number.POSITIVE_INFINITY)) return false;
+    this.#run.replayStep(atMs - nowMs);
+    return true;
+  }
+}

@@ -1,0 +1,30 @@
+/** Finds the setup of a step in a journal. The page applies it as the step begins, so it is among the learner's inputs. */
+import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
+import { fingerprintOf } from '../../fingerprint.ts';
+import type { StageMark } from '../../script/stage.ts';
+
+const isHousekeeping = (entry: JournalEntry | undefined) =>
+  entry?.input.kind === 'shell.open' || entry?.input.kind === 'shell.resize';
+
+/** Where the setup is over, if it is the next thing that happens after `from`. */
+export function endOfSetup(
+  setup: readonly Input[],
+  entries: readonly JournalEntry[],
+  from: StageMark,
+): StageMark | undefined {
+  let { position, atMs } = from;
+  for (const input of setup) {
+    if (input.kind === 'advance') {
+      atMs += input.ms;
+      continue;
+    }
+    while (isHousekeeping(entries[position])) position++;
+    const entry = entries[position];
+    if (!entry || entry.atMs < atMs || fingerprintOf(entry.input) !== fingerprintOf(input)) return undefined;
+    position++;
+    atMs = entry.atMs;
+  }
+  // The learner may rewind into a wait at the end of the setup and act there.
+  return { position, atMs: Math.min(atMs, entries[position]?.atMs ?? atMs) };
+}

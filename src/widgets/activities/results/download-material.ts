@@ -1,0 +1,62 @@
+/** Downloads the exercises and questions that an assignment names. */
+import de from '../../../../content/i18n/checks.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
+import { inLanguage } from '../../../availability/notation/language.ts';
+import type { Assignment } from '../../../course/assignment/assignment.ts';
+import { collectMaterial } from '../../../course/assignment/grade/collect.ts';
+import type { Material, PaperStep } from '../../../course/assignment/grade/material.ts';
+import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import { moduleOfKey } from '../../../course/quiz/key.ts';
+import type { Questions } from '../../../course/quiz/round.ts';
+import { loadQuestions } from '../../study/quiz/load-bank.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { loadExerciseModule } from '../../workbench/exercises.ts';
+
+/** A lab or ticket that is written in TypeScript is code, which cannot be posted to the worker. */
+async function loadExercise(id: string, lang: Lang) {
+  try {
+    const module = await loadExerciseModule(id, lang);
+    return 'compiled' in module && module.compiled.folder !== undefined ? module : undefined;
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+async function loadPaperLab(id: string, lang: Lang): Promise<readonly PaperStep[] | undefined> {
+  const url = `${pagePath(lang, '')}paper-labs.json`;
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
+  return new Map(Object.entries<readonly PaperStep[]>(await response.json())).get(id);
+}
+
+/** A module that this version of the course does not have has no file. */
+async function loadKnownQuestions(keys: readonly string[], lang: Lang): Promise<Questions> {
+  const modules = [...new Set(keys.map(moduleOfKey))].filter((module) => /^M\d+$/.test(module));
+  const banks = modules.map(async (module) => {
+    const own = keys.filter((key) => moduleOfKey(key) === module);
+    try {
+      return [...(await loadQuestions(lang, [module], own))];
+    } catch (error) {
+      if (error instanceof Error && error.cause === 404) return [];
+      throw error;
+    }
+  });
+  return new Map((await Promise.all(banks)).flat());
+}
+
+export function downloadMaterial(
+  assignment: Assignment,
+  lang: Lang,
+  tickets: readonly TicketEntry[],
+): Promise<Material> {
+  return collectMaterial(assignment, {
+    lang,
+    tickets,
+    sentences: { ...en, ...inLanguage({ de, en }, lang) },
+    exercise: (id) => loadExercise(id, lang),
+    paperLab: (id) => loadPaperLab(id, lang),
+    questions: (keys) => loadKnownQuestions(keys, lang),
+  });
+}

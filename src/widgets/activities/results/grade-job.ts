@@ -1,0 +1,10 @@
+/** The worker's side of grading. Code cannot be posted, so the worker has the `checks.ts` of every built-in exercise. */
+import { gradeAll } from '../../../course/assignment/grade/grade.ts';
+import type { GradePart, GradeRequest } from '../../../course/assignment/grade/material.ts';
+import type { ExerciseCode } from '../../../course/exercise/exercise.ts';
+
+const CODE = import.meta.glob<ExerciseCode>('../../../../labs/**/checks.ts', { eager: true });
+
+export function gradeHandIns(request: GradeRequest): AsyncIterable<GradePart> {
+  return gradeAll(request, ({ folder }) => CODE[`../../../../labs/${folder}/checks.ts`] ?? {});
+}

@@ -1,0 +1,25 @@
+/** The page's side of grading: the material for the job `grade`. */
+import type { Assignment } from '../../../course/assignment/assignment.ts';
+import type { Material } from '../../../course/assignment/grade/material.ts';
+import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { download } from '../../ui/frame/download.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+
+export type { GradePart, GradeRequest, Material } from '../../../course/assignment/grade/material.ts';
+
+/** Rejects when questions cannot be downloaded; the next call tries again. An unknown task is no error. */
+export async function loadMaterial(
+  assignment: Assignment,
+  lang: Lang,
+  tickets: readonly TicketEntry[],
+): Promise<Material> {
+  const { downloadMaterial } = await download(() => import('./download-material.ts'));
+  return downloadMaterial(assignment, lang, tickets);
+}
+
+/** Where the journals of this task begin; undefined if it has no cluster. */
+export function startOf(material: Material, taskId: string): Start | undefined {
+  const task = material.find(({ id }) => id === taskId);
+  return task && 'start' in task ? task.start : undefined;
+}
