@@ -27,7 +27,7 @@ const moment = z.object({ position: count, atMs: count });
 /** The right answer in a lab may depend on the cluster, so `at` says when it was given. */
 const given = z.object({ answer: answerSchema, at: z.optional(moment) });
 
-const work = z.partial(
+export const workSchema = z.partial(
   z.object({
     journal,
     /** By question key in a quiz or exam (the first answer), and by `step/question` in a lab (the latest). */
@@ -51,11 +51,11 @@ const schema = z.object({
   /** By the learner's clock, in milliseconds since 1970. */
   handedInAt: count,
   /** By task id. A task that was not begun is absent. */
-  work: z.record(taskId, work),
+  work: z.record(taskId, workSchema),
 });
 
 export type HandIn = z.infer<typeof schema>;
-export type TaskWork = z.infer<typeof work>;
+export type TaskWork = z.infer<typeof workSchema>;
 export type Journal = z.infer<typeof journal>;
 export type Moment = z.infer<typeof moment>;
 

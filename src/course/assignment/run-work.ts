@@ -1,0 +1,47 @@
+/** The saved fields of a lab, drill or own exercise in an assignment, and what a hand-in takes from them. */
+import { type Help, NO_HELP } from '../exercise/help.ts';
+import { parseJson } from '../parse-json.ts';
+import { isObject } from '../record/sections.ts';
+import { readRun } from '../saved-run.ts';
+import type { Task } from '../task.ts';
+import { type Moment, type TaskWork, workSchema } from './hand-in.ts';
+import { journalOf } from './journal.ts';
+
+/** Those of a lab's link or of a drill's attempt, with `help` and `answers` as JSON. */
+type Fields = Readonly<Record<string, string>>;
+
+export type Answers = NonNullable<TaskWork['answers']>;
+
+/** A damaged field counts as a missing one, so that the rest can still be handed in. */
+function readField<Name extends 'help' | 'answers'>(fields: Fields, name: Name): TaskWork[Name] {
+  const value = parseJson(fields[name] ?? '');
+  return isObject(value) ? workSchema.safeParse({ [name]: value }).data?.[name] : undefined;
+}
+
+export const helpOf = (fields: Fields): Help => ({ ...NO_HELP, ...readField(fields, 'help') });
+
+export const answersOf = (fields: Fields): Answers => readField(fields, 'answers') ?? {};
+
+/** `_end` marks the end of the last step. */
+function marksOf({ marks = '' }: Fields): Readonly<Record<string, Moment>> {
+  const found = [...marks.matchAll(/([^~]+)\.(\d{1,15})-(\d{1,15})(?:~|$)/g)];
+  return Object.fromEntries(
+    found.map(([, step, position, atMs]) => [step, { position: Number(position), atMs: Number(atMs) }]),
+  );
+}
+
+/** `done`: a lab has reached its end, or a ticket its debrief. That does not say that the ticket was solved. */
+export function runStatusOf({ step, result }: Fields): 'started' | 'done' {
+  return step === '_end' || result === 'closed' ? 'done' : 'started';
+}
+
+/** A lab without a cluster has no journal, and neither has a run that cannot be read. */
+export function* runWorkOf(fields: Fields): Task<TaskWork> {
+  const read = fields.run === undefined ? undefined : yield* readRun(fields.run);
+  return {
+    ...(read?.ok && { journal: journalOf(read.run), marks: marksOf(fields) }),
+    ...(fields.answer !== undefined && { cause: fields.answer }),
+    answers: answersOf(fields),
+    help: helpOf(fields),
+  };
+}
