@@ -23,6 +23,9 @@ const labs = new Map<string, number>();
 for (const { id, lesson } of LESSON_LABS)
   labs.set(lesson.id, (labs.get(lesson.id) ?? 0) + (await minutesOf(id)));
 
+/** Without the lesson's labs. */
+export const lessonMinutes = (id: string): number => reading.get(id) ?? 0;
+
 export function moduleMinutes({ lessons }: CourseModule): number {
   return lessons.reduce((sum, { id }) => sum + (reading.get(id) ?? 0) + (labs.get(id) ?? 0), 0);
 }

@@ -8,14 +8,19 @@ import type { Start } from '../start/start.ts';
 
 export const ASSIGNMENT_FILE: FileFormat = { format: 'quorate-assignment', version: 1, bytesMax: 2_000_000 };
 
-export const ASSIGNMENT_LIMITS = { tasks: 40, title: 200, note: 2000, questions: 200 } as const;
+export const ASSIGNMENT_LIMITS = { tasks: 40, title: 200, note: 2000, questions: 200, exercise: 1_000_000 } as const;
 
 const text = (max: number) => z.string().check(z.minLength(1), z.maxLength(max));
 
 export const taskId = z.string().check(z.regex(/^t\d{1,4}$/));
 
 /** The `title` is in the trainer's language. Pages prefer the course's own title, where it has one. */
-const common = { id: taskId, title: text(ASSIGNMENT_LIMITS.title) };
+const common = {
+  id: taskId,
+  title: text(ASSIGNMENT_LIMITS.title),
+  /** An estimate. */
+  minutes: z.optional(z.int().check(z.gte(0))),
+};
 
 /** Question keys fix the revision and variant of each question, and the seed the order of its options. */
 const draw = {
@@ -23,7 +28,7 @@ const draw = {
   seed: z.int(),
 };
 
-const task = z.discriminatedUnion('kind', [
+export const taskSchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('lesson'), lesson: text(20) }),
   z.object({
     ...common,
@@ -34,7 +39,7 @@ const task = z.discriminatedUnion('kind', [
   }),
   z.object({ ...common, kind: z.literal('drill'), case: z.int() }),
   /** `file`: the text of an exercise file. */
-  z.object({ ...common, kind: z.literal('exercise'), file: text(1_000_000) }),
+  z.object({ ...common, kind: z.literal('exercise'), file: text(ASSIGNMENT_LIMITS.exercise) }),
   z.object({ ...common, ...draw, kind: z.literal('quiz') }),
   /** The written part of the final exam. */
   z.object({ ...common, ...draw, kind: z.literal('exam') }),
@@ -45,7 +50,7 @@ const schema = z.object({
   note: z.string().check(z.maxLength(ASSIGNMENT_LIMITS.note)),
   /** In milliseconds since 1970. It tells the same tasks for two classes apart. */
   createdAt: z.int().check(z.gte(0), z.lte(8.64e15)),
-  tasks: z.array(task).check(
+  tasks: z.array(taskSchema).check(
     z.minLength(1),
     z.maxLength(ASSIGNMENT_LIMITS.tasks),
     z.refine((tasks) => new Set(tasks.map(({ id }) => id)).size === tasks.length),
@@ -53,7 +58,7 @@ const schema = z.object({
 });
 
 export type Assignment = z.infer<typeof schema>;
-export type AssignedTask = z.infer<typeof task>;
+export type AssignedTask = z.infer<typeof taskSchema>;
 export type TaskOf<Kind extends AssignedTask['kind']> = Extract<AssignedTask, { kind: Kind }>;
 
 /** Follows from the content, so a hand-in fits only the assignment that it was made for. */

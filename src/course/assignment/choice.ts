@@ -1,0 +1,79 @@
+/** Turns a trainer's choice into a task. Cases and questions are drawn here, once, so that everybody gets the same. */
+import { caseNumberOf, parseCase } from '../drill/case-number.ts';
+import { EXAM_MODULES, INCIDENT_MINUTES, WRITTEN_MINUTES } from '../exam/blueprint.ts';
+import { drawExam } from '../exam/draw.ts';
+import { drawQuiz, MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../quiz/draw.ts';
+import type { BankQuestion } from '../quiz/local-bank.ts';
+import type { TaskContent, TrainerSyllabus } from './syllabus.ts';
+
+const MINUTES_PER_QUESTION = 1;
+
+export type TaskChoice =
+  | { readonly kind: 'lesson'; readonly lesson: string }
+  | { readonly kind: 'lab'; readonly lab: string }
+  /** `drill` fixes the cause, as in `join-2`. Without it, one is drawn. */
+  | { readonly kind: 'drill'; readonly ticket: string; readonly drill?: string | undefined }
+  /** A case number as it was typed. */
+  | { readonly kind: 'case'; readonly number: string }
+  /** Without a module, the quiz is mixed. */
+  | { readonly kind: 'quiz'; readonly module?: string | undefined }
+  | { readonly kind: 'exam' };
+
+interface Sources {
+  readonly syllabus: TrainerSyllabus;
+  readonly loadBank: (modules: readonly string[]) => Promise<readonly BankQuestion[]>;
+  /** Any non-negative integer. */
+  readonly seed: number;
+}
+
+const drillTask = (number: number): TaskContent => ({
+  kind: 'drill',
+  case: number,
+  minutes: INCIDENT_MINUTES,
+});
+
+function drawDrill(ticketId: string, drill: string | undefined, { syllabus, seed }: Sources) {
+  const drills = syllabus.tickets.find(({ id }) => id === ticketId)?.drills ?? [];
+  const chosen = drill ?? drills[seed % drills.length];
+  if (chosen === undefined || !drills.includes(chosen)) return undefined;
+  // The part of the seed that chose the cause must not show in the case number.
+  return drillTask(caseNumberOf(syllabus.tickets, chosen, Math.floor(seed / drills.length)));
+}
+
+async function drawQuizTask(
+  module: string | undefined,
+  { syllabus, loadBank, seed }: Sources,
+): Promise<TaskContent | undefined> {
+  const modules = syllabus.modules.map(({ id }) => id).filter((id) => module === undefined || id === module);
+  if (modules.length === 0) return undefined;
+  const size = module === undefined ? MIXED_QUIZ_SIZE : MODULE_QUIZ_SIZE;
+  const questions = [...drawQuiz(await loadBank(modules), seed, size)];
+  return { kind: 'quiz', questions, seed, minutes: questions.length * MINUTES_PER_QUESTION };
+}
+
+/** Undefined if the course has no such lesson, lab, case or module. */
+export async function resolveChoice(choice: TaskChoice, sources: Sources): Promise<TaskContent | undefined> {
+  const { syllabus, loadBank, seed } = sources;
+  switch (choice.kind) {
+    case 'lesson': {
+      const lesson = syllabus.lessons.find(({ id }) => id === choice.lesson);
+      return lesson && { kind: 'lesson', lesson: lesson.id, minutes: lesson.minutes };
+    }
+    case 'lab': {
+      const lab = syllabus.labs.find(({ id }) => id === choice.lab);
+      return lab && { kind: 'lab', lab: lab.id, minutes: lab.minutes, ...(lab.start && { start: lab.start }) };
+    }
+    case 'drill':
+      return drawDrill(choice.ticket, choice.drill, sources);
+    case 'case': {
+      const found = parseCase(syllabus.tickets, choice.number);
+      return found && drillTask(found.number);
+    }
+    case 'quiz':
+      return drawQuizTask(choice.module, sources);
+    case 'exam': {
+      const questions = [...drawExam(await loadBank(EXAM_MODULES), seed)];
+      return { kind: 'exam', questions, seed, minutes: WRITTEN_MINUTES };
+    }
+  }
+}

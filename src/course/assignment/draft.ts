@@ -1,0 +1,73 @@
+/** An assignment while the trainer puts it together. */
+import * as z from 'zod/mini';
+import type { FileProblem } from '../files/problem.ts';
+import { parseJson } from '../parse-json.ts';
+import {
+  ASSIGNMENT_FILE,
+  ASSIGNMENT_LIMITS,
+  type Assignment,
+  readAssignment,
+  taskSchema,
+  writeAssignment,
+} from './assignment.ts';
+import type { NewTask } from './syllabus.ts';
+
+const schema = z.object({ title: z.string(), note: z.string(), tasks: z.array(taskSchema) });
+
+export type Draft = z.infer<typeof schema>;
+
+export const EMPTY_DRAFT: Draft = { title: '', note: '', tasks: [] };
+
+export const isEmptyDraft = ({ title, note, tasks }: Draft) =>
+  tasks.length === 0 && `${title}${note}`.trim() === '';
+
+/** Undefined if the text is not a draft. */
+export function parseDraft(text: string): Draft | undefined {
+  return schema.safeParse(parseJson(text)).data;
+}
+
+/** Equal for tasks that would be the same work twice. */
+function subjectOf(task: NewTask): string {
+  switch (task.kind) {
+    case 'lesson':
+      return `lesson ${task.lesson}`;
+    case 'lab':
+      return `lab ${task.lab}`;
+    case 'drill':
+      return `drill ${task.case}`;
+    case 'exercise':
+      return `exercise ${task.file}`;
+    default:
+      return `questions ${task.questions.join()}`;
+  }
+}
+
+export function withTask(draft: Draft, task: NewTask): Draft | 'duplicate' | 'full' {
+  const { tasks } = draft;
+  if (tasks.some((other) => subjectOf(other) === subjectOf(task))) return 'duplicate';
+  if (tasks.length >= ASSIGNMENT_LIMITS.tasks) return 'full';
+  let number = 1;
+  while (tasks.some(({ id }) => id === `t${number}`)) number++;
+  const title = task.title.slice(0, ASSIGNMENT_LIMITS.title);
+  return { ...draft, tasks: [...tasks, { ...task, title, id: `t${number}` }] };
+}
+
+/** Nothing moves beyond either end. */
+export function withMovedTask(draft: Draft, from: number, to: number): Draft {
+  const task = draft.tasks[from];
+  if (!task || to < 0 || to >= draft.tasks.length) return draft;
+  return { ...draft, tasks: draft.tasks.toSpliced(from, 1).toSpliced(to, 0, task) };
+}
+
+/** The assignment as learners will read it, or the reason why they could not. */
+export function freezeDraft({ title, note, tasks }: Draft, nowMs: number): Assignment | FileProblem {
+  const file = writeAssignment({
+    title: title.trim(),
+    note: note.trim(),
+    createdAt: nowMs,
+    tasks: tasks.map((task, at) => ({ ...task, id: `t${at + 1}` })),
+  });
+  const { bytesMax } = ASSIGNMENT_FILE;
+  if (new TextEncoder().encode(file).length > bytesMax) return { problem: 'too-large', bytesMax };
+  return readAssignment(file);
+}

@@ -1,0 +1,67 @@
+/** What this version of the course offers for assignments, in one language. The build hands it to the pages. */
+import { parseCase } from '../drill/case-number.ts';
+import type { TicketEntry } from '../drill/tickets.ts';
+import { moduleOfKey } from '../quiz/key.ts';
+import type { Start } from '../start/start.ts';
+import type { AssignedTask } from './assignment.ts';
+
+interface Titled {
+  readonly id: string;
+  readonly title: string;
+}
+
+/** For learners: it names no causes. */
+export interface Syllabus {
+  /** Those that have questions. */
+  readonly modules: readonly Titled[];
+  readonly lessons: readonly (Titled & { readonly href: string })[];
+  readonly labs: readonly Titled[];
+  readonly tickets: readonly (Titled & TicketEntry)[];
+}
+
+export interface TrainerSyllabus extends Syllabus {
+  readonly lessons: readonly (Titled & { readonly href: string; readonly minutes: number })[];
+  /** `place`: the lesson or page that the lab belongs to. */
+  readonly labs: readonly (Titled & {
+    readonly place: string;
+    readonly minutes: number;
+    readonly start?: Start | undefined;
+  })[];
+  /** `causes`: a label for each of the `drills`. */
+  readonly tickets: readonly (Titled & TicketEntry & { readonly causes: readonly string[] })[];
+}
+
+type Without<Task, Key extends PropertyKey> = Task extends unknown ? Omit<Task, Key> : never;
+
+/** A task before it has a place in an assignment. */
+export type NewTask = Without<AssignedTask, 'id'>;
+export type TaskContent = Without<AssignedTask, 'id' | 'title'>;
+
+export type TitleTexts = (
+  key: 'title.drill' | 'title.quiz' | 'title.mixed' | 'title.exam',
+  values?: Readonly<Record<string, string | number>>,
+) => string;
+
+/** Undefined for an own exercise, and for a task that this version of the course does not know. */
+export function courseTitle(task: TaskContent, syllabus: Syllabus, text: TitleTexts): string | undefined {
+  switch (task.kind) {
+    case 'lesson':
+      return syllabus.lessons.find(({ id }) => id === task.lesson)?.title;
+    case 'lab':
+      return syllabus.labs.find(({ id }) => id === task.lab)?.title;
+    case 'drill': {
+      const ticket = syllabus.tickets.find((one) => parseCase([one], String(task.case)));
+      return ticket && text('title.drill', { ticket: ticket.title, number: task.case });
+    }
+    case 'quiz':
+    case 'exam': {
+      const asked = new Set(task.questions.map(moduleOfKey));
+      const known = syllabus.modules.find(({ id }) => asked.has(id));
+      if (!known) return undefined;
+      if (task.kind === 'exam') return text('title.exam');
+      return asked.size > 1 ? text('title.mixed') : text('title.quiz', { module: known.title });
+    }
+    case 'exercise':
+      return undefined;
+  }
+}
