@@ -8,6 +8,7 @@ const SLOW = [
   'conformance/hidden-values',
   'conformance/zfs-hidden-values',
   'unit/content/typed-lines',
+  'unit/course/assignment/grade-every-exercise',
   'unit/course/inspect/round-trip',
   'unit/course/worlds/years',
   'unit/labs/from-hints',

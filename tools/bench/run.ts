@@ -7,6 +7,7 @@ import { measureColdLoad } from './cold-load.ts';
 import { measureDeck } from './deck-speed.ts';
 import { measureDemoHeap } from './demo-heap.ts';
 import { measureFirstHour } from './first-hour-size.ts';
+import { measureGrading } from './grading-speed.ts';
 import { measureHa } from './ha-speed.ts';
 import { measureInspect } from './inspect-speed.ts';
 import { measureInteractions } from './interaction-speed.ts';
@@ -57,6 +58,8 @@ const GOALS = {
   reportMegabytes: 300,
   largeReportSeconds: 60,
   largeReportMegabytes: 400,
+  gradingSeconds: 60,
+  gradingMegabytes: 300,
   lessonBytes: 120_000,
   deckBytes: 120_000,
   deckLagP95Ms: 50,
@@ -107,6 +110,7 @@ const parts = new Map<string, () => unknown>([
   ['ha', measureHa],
   ['years', measureYears],
   ['inspect', measureInspect],
+  ['grading', measureGrading],
 ]);
 
 const unknown = positionals.find((name) => !parts.has(name));

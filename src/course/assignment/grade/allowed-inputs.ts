@@ -8,17 +8,19 @@ import { faultWords } from '../../script/directives.ts';
 
 export type InputRule = (input: Input) => boolean;
 
-const JOB_NAMES: readonly string[] = Object.values(JOBS).flat();
+/** Scripts write `reset` for switching a host off and on again, which every page can do. */
+const JOB_NAMES: readonly string[] = [...Object.values(JOBS).flat(), 'reset'];
 
 /** The menus of the picture offer every other kind. */
-const ONLY_BY_BUTTON: readonly Fault['kind'][] = ['reset', 'partition', 'heal'];
+const ONLY_BY_BUTTON: readonly Fault['kind'][] = ['partition', 'heal'];
 
 /** The terminals and the web interface, and the jobs of the technician. */
 export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule {
   return (input) => {
     if (input.kind !== 'hardware.fault') return input.kind.startsWith('shell.');
     const { fault } = input;
-    return JOB_NAMES.includes(fault.kind) && !(fault.kind === 'power-on' && fault.host === deadNode);
+    const startsDeadNode = (fault.kind === 'power-on' || fault.kind === 'reset') && fault.host === deadNode;
+    return JOB_NAMES.includes(fault.kind) && !startsDeadNode;
   };
 }
 

@@ -17,7 +17,7 @@ import { loadExerciseModule } from '../../workbench/exercises.ts';
 async function loadExercise(id: string, lang: Lang) {
   try {
     const module = await loadExerciseModule(id, lang);
-    return 'compiled' in module && module.compiled.folder !== undefined ? module : undefined;
+    return 'compiled' in module && typeof module.code !== 'function' ? module : undefined;
   } catch (error) {
     if (error instanceof RangeError) return undefined;
     throw error;

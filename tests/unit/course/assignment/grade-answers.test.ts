@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { BLOCKS, isInBlock } from '../../../../src/course/exam/blueprint.ts';
+import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
+import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { allLabs } from '../../labs/learner.ts';
+import { grade, labTask, statuses } from './grading.ts';
+
+const WRONG = { answer: { kind: 'choice', chosen: [99] } };
+
+const questionsOf = (module: string, count: number) =>
+  localBank('en', module)
+    .slice(0, count)
+    .map(({ variants }) => variants[0]);
+const taskOf = (kind: string, questions) => ({ kind, seed: 1, questions: questions.map(({ id }) => id) });
+const knowing = (questions) => ({
+  answers: Object.fromEntries(questions.map((one) => [one.id, { answer: rightAnswer(one, 'en') }])),
+});
+
+describe('a quiz', () => {
+  const questions = [...questionsOf('M0', 2), ...questionsOf('M4', 8)];
+  const quiz = taskOf('quiz', questions);
+
+  it('is passed from 70 %, and an open question earns nothing', async () => {
+    const wrong = { answers: { ...knowing(questions.slice(0, 6)).answers, [questions[6].id]: WRONG } };
+    const results = await grade(quiz, knowing(questions.slice(0, 7)), wrong, {});
+    expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-begun']);
+    expect(results[1].items.slice(5, 8)).toEqual([
+      { id: questions[5].id, text: questions[5].question, isMet: true },
+      { id: questions[6].id, text: questions[6].question, isMet: false },
+      { id: questions[7].id, text: questions[7].question, isMet: false, isUnreached: true },
+    ]);
+  });
+
+  it('leaves out unknown questions and says so', async () => {
+    const unknown = ['M4-Q999', 'M99-Q1', '../other'];
+    const [some] = await grade({ ...quiz, questions: [...quiz.questions, ...unknown] }, knowing(questions));
+    expect(some).toMatchObject({ status: 'passed', note: { reason: 'unknown-questions', count: 3 } });
+    expect(some.items).toHaveLength(10);
+    const [all] = await grade({ ...quiz, questions: unknown }, knowing(questions));
+    expect(all).toMatchObject({ status: 'cannot-tell', note: { reason: 'unknown-task' } });
+  });
+});
+
+it('fails an exam draw that misses a core block', async () => {
+  const questions = [...questionsOf('M1', 8), ...questionsOf('M6', 2)];
+  const outsideCore = questions.filter(
+    ({ id }) => !BLOCKS.some((block) => block.isCore && isInBlock(block, id)),
+  );
+  const results = await grade(taskOf('exam', questions), knowing(questions), knowing(outsideCore));
+  expect(statuses(results)).toEqual(['passed', 'not-passed']);
+});
+
+it.each(allLabs.filter(({ start }) => !start))(
+  'passes the paper lab $id only with all its answers',
+  async (lab) => {
+    const { answers } = knowing(
+      lab.steps.flatMap(({ id, questions }) =>
+        questions.map((one) => ({ ...one.ask(), id: `${id}/${one.id}` })),
+      ),
+    );
+    const oneWrong = { answers: { ...answers, [Object.keys(answers)[0]]: WRONG } };
+    const results = await grade(labTask(lab), { answers }, oneWrong, {});
+    expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-begun']);
+  },
+);
+
+it('only reports a lesson', async () => {
+  const results = await grade({ kind: 'lesson', lesson: 'L1.1' }, { isRead: true }, {});
+  expect(statuses(results)).toEqual(['reported', 'not-begun']);
+});

@@ -1,0 +1,73 @@
+/** Every built-in lab and drill: the verdict is what the learner's page showed. */
+import { describe, expect, it } from 'vitest';
+import { openClickLab } from '../../labs/click-learner.ts';
+import { clusterLabs, openLab } from '../../labs/learner.ts';
+import { cut, grade, labTask, openDrill, play, recorder, statuses, tickets } from './grading.ts';
+
+const isFinished = ({ guide, view }) => view().stepIndex === guide.lab.steps.length;
+
+/** Hands in after each step, and compares the finished steps with those of the page. */
+async function expectAgreement(learner, takeStep: () => void) {
+  const { lab } = learner.guide;
+  const { answer, work } = recorder(learner);
+  const handedIn = [{ work: work(), shown: learner.view().stepIndex }];
+  for (const [index] of lab.steps.entries()) {
+    if (learner.view().stepIndex > index) continue;
+    if (learner.guide.isPredicting) learner.guide.predict('');
+    takeStep();
+    answer();
+    handedIn.push({ work: work(), shown: learner.view().stepIndex });
+  }
+  expect(isFinished(learner)).toBe(true);
+  const chosen = [...new Set([0, handedIn.length >> 1, handedIn.length - 1])].map((index) => handedIn[index]);
+  const results = await grade(labTask(lab), ...chosen.map((one) => one.work));
+  const firstOpen = results.map(({ items }) => items.find(({ isMet }) => !isMet)?.id.split('/')[0]);
+  expect(firstOpen).toEqual(chosen.map(({ shown }) => lab.steps[shown]?.id));
+  expect(statuses(results)).toEqual(chosen.map(({ shown }) => (lab.steps[shown] ? 'not-passed' : 'passed')));
+  expect(results.flatMap(({ note }) => note ?? [])).toEqual([]);
+}
+
+describe.each(clusterLabs)('$id', (lab) => {
+  it('agrees with the page for typed work', async () => {
+    const learner = await openLab(lab);
+    await expectAgreement(learner, learner.solve);
+    const { journal } = recorder(learner).work();
+    expect(statuses(await grade(labTask(lab), { journal: cut(journal, 0) }))).toEqual(['not-passed']);
+  });
+});
+
+it.each(['first-hour', 'LAB-01', 'LAB-09', 'LAB-11'])(
+  '%s agrees with the page for clicked work',
+  async (id) => {
+    const learner = await openClickLab(id);
+    await expectAgreement(learner, learner.follow);
+  },
+);
+
+it.each(tickets.flatMap(({ drills }) => drills))(
+  '%s is passed by its solution, and its trap does harm',
+  async (id) => {
+    const { task, incident } = await openDrill(id);
+    const { start, step, trap } = incident;
+    const solution = await play(
+      start,
+      step.solution,
+      [{ kind: 'until', conditions: step.goals }],
+      '@ advance 3m',
+    );
+    const { entries } = solution.journal;
+    const logins = start.cluster.hosts.length;
+    const half = { journal: cut(solution.journal, logins + ((entries.length - logins) >> 1)) };
+    const [solved, ...others] = await grade(
+      task,
+      solution,
+      await play(start, trap.script, '@ advance 3m'),
+      half,
+      await play(start),
+    );
+    expect(solved).toMatchObject({ status: 'passed', harms: [], note: undefined });
+    expect(solved.items.filter(({ isMet, text }) => !isMet || /[{}]/.test(text))).toEqual([]);
+    expect(others[0].harms.map((harm) => harm.id)).toContain(trap.harm);
+    expect(statuses(others.slice(1))).toEqual(['not-passed', 'not-passed']);
+  },
+);

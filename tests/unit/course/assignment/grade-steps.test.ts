@@ -1,0 +1,269 @@
+import { describe, expect, it } from 'vitest';
+import { loadExercise } from '../../../../labs/index.ts';
+import { bindPassed, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
+import { openLab } from '../../labs/learner.ts';
+import { cut, grade, gradeClass, itemStates, labTask, play, recorder, statuses } from './grading.ts';
+
+const DAY_MS = 86_400_000;
+
+function own(steps: readonly object[], fields: object = {}) {
+  const textsOf = ({ id, questions = [], guards = [] }) => ({
+    ...{ title: id, task: 'Do it.' },
+    warnings: Object.fromEntries(guards.map((guard) => [guard.id, 'Not like that.'])),
+    questions: Object.fromEntries(
+      questions.map((one) => [one.id, { question: 'Is it?', why: 'So.', options: { yes: 'Yes', no: 'No' } }]),
+    ),
+  });
+  const file = JSON.stringify({
+    ...{ format: 'quorate-exercise', version: 1, id: 'own', kind: 'lab', start: { cluster: 'pair' }, steps },
+    texts: { en: { title: 'Own', steps: Object.fromEntries(steps.map((step) => [step.id, textsOf(step)])) } },
+    ...fields,
+  });
+  const read = readPassedExercise(file);
+  expect(read).toEqual({ file: expect.anything() });
+  const exercise = bindPassed(read.file, 'en', {});
+  return { task: { kind: 'exercise', file }, exercise, start: exercise.start };
+}
+
+const OFF = '@ fault power-off PMX2';
+const ON = '@ fault power-on PMX2\n@ advance 3m';
+const off = { id: 'off', solution: OFF, goals: [{ id: 'down', 'powered-off': 'PMX2' }] };
+const back = {
+  id: 'back',
+  solution: ON,
+  goals: [
+    { id: 'up', 'host-up': 'PMX2' },
+    { id: 'vm', 'guest-runs': { guest: 100 } },
+  ],
+};
+const START_VM = 'PMX1# qm create 100\nPMX1# qm start 100\n@ advance 1m';
+const outage = own([off, back]);
+
+describe('steps', () => {
+  it('count in their order, even if a goal held for no time at all', async () => {
+    const results = await grade(
+      outage.task,
+      await play(outage.start, OFF, ON, START_VM),
+      await play(outage.start, OFF, ON),
+      await play(outage.start, START_VM),
+      await play(outage.start, START_VM, OFF),
+    );
+    expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-passed', 'not-passed']);
+    expect(itemStates(results[1])).toEqual({ 'off/down': 'met', 'back/up': 'met', 'back/vm': 'missed' });
+    expect(itemStates(results[2])).toEqual({
+      'off/down': 'missed',
+      'back/up': 'unreached',
+      'back/vm': 'unreached',
+    });
+  });
+
+  it('stay finished, whatever follows', async () => {
+    const work = await play(outage.start, OFF, ON, START_VM, '@ fault power-off PMX1');
+    work.journal.endMs += 90 * DAY_MS;
+    expect(await grade(outage.task, work)).toMatchObject([{ status: 'passed', note: undefined }]);
+  });
+
+  it('see a goal that holds only in the middle of a long wait', async () => {
+    const { task, start } = own([{ ...off, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] }]);
+    const work = await play(start, '@ advance 1h\nPMX2# reboot\n@ advance 1h');
+    expect(statuses(await grade(task, work))).toEqual(['passed']);
+  });
+
+  it('do not count while a guard is broken', async () => {
+    const { task, start } = own([{ ...off, guards: [{ id: 'alive', 'host-up': 'PMX1' }] }]);
+    const [result] = await grade(task, await play(start, '@ fault power-off PMX1', OFF));
+    expect([result.status, itemStates(result)]).toEqual(['not-passed', { 'off/down': 'missed' }]);
+  });
+
+  it('are reopened by an undo, as on the page', async () => {
+    const learner = await openLab(outage.exercise);
+    const { work } = recorder(learner);
+    learner.solve();
+    const before = work();
+    learner.scene.undo();
+    expect(learner.view().stepIndex).toBe(0);
+    const results = await grade(outage.task, before, work());
+    expect(results.map((result) => itemStates(result)['off/down'])).toEqual(['met', 'missed']);
+  });
+
+  it('ignore marks, help and results that a hand-in claims', async () => {
+    const claims = {
+      marks: { back: { position: 0, atMs: 0 }, _end: { position: 999, atMs: 1 } },
+      ...{ isRead: true, status: 'passed', items: [] },
+    };
+    const works = [await play(outage.start, OFF, ON, START_VM), await play(outage.start, OFF)];
+    const edited = await grade(outage.task, ...works.map((work) => ({ ...work, ...claims })));
+    expect(edited).toEqual(await grade(outage.task, ...works));
+    expect(statuses(edited)).toEqual(['passed', 'not-passed']);
+  });
+});
+
+describe('the setup of a step', () => {
+  const corosync = { host: 'PMX1', unit: 'corosync' };
+  const repair = {
+    id: 'repair',
+    setup: '@ advance 5s\nPMX1# systemctl stop corosync\n@ advance 1m',
+    solution: 'PMX1# systemctl start corosync',
+    goals: [{ id: 'runs', 'service-runs': corosync }],
+  };
+
+  it.each([[[off, repair]], [[repair]]])(
+    'must be in the journal, and be over before goals count',
+    async (steps) => {
+      const { task, exercise } = own(steps);
+      const learner = await openLab(exercise);
+      const { work } = recorder(learner);
+      if (steps.length > 1) learner.solve();
+      const waiting = work();
+      learner.type('PMX1', 'true');
+      learner.guide.resetStep();
+      learner.solve();
+      expect(learner.view().stepIndex).toBe(steps.length);
+      const { entries, endMs } = work().journal;
+      const without = { entries: entries.filter(({ input }) => input.kind !== 'shell.request'), endMs };
+      const results = await grade(task, work(), waiting, { journal: without });
+      expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-passed']);
+      expect(results.map((result) => itemStates(result)['repair/runs'])).toEqual([
+        'met',
+        'missed',
+        'unreached',
+      ]);
+      expect(results[2].items.filter(({ isMet }) => isMet)).toHaveLength(steps.length - 1);
+    },
+  );
+});
+
+describe('a question', () => {
+  const options = { yes: { quorate: 'PMX1' }, no: { not: { quorate: 'PMX1' } } };
+  const up = { ...back, goals: back.goals.slice(0, 1) };
+  const { task, start } = own([{ ...off, questions: [{ id: 'quorum', options }] }, up]);
+  const answered = (option: number, atMs?: number, position = 4) => ({
+    answers: {
+      'off/quorum': { answer: { kind: 'choice', chosen: [option] }, at: atMs && { position, atMs } },
+    },
+  });
+
+  it('is graded against the cluster at the moment of its answer', async () => {
+    const work = await play(start, OFF, '@ advance 1m', ON);
+    const given = [answered(0, 7), answered(1, 7), answered(0, 50_001), answered(1, 50_001), {}];
+    const results = await grade(task, ...given.map((answer) => ({ ...work, ...answer })));
+    expect(statuses(results)).toEqual(['passed', 'not-passed', 'not-passed', 'passed', 'not-passed']);
+    expect(itemStates(results[1])).toMatchObject({ 'off/quorum': 'missed', 'back/up': 'unreached' });
+  });
+
+  it('counts at any moment of its step if its own was undone or cut off', async () => {
+    const work = await play(start, OFF, '@ advance 1m', ON);
+    const results = await grade(task, { ...work, ...answered(1) }, { ...work, ...answered(1, 9, 40) });
+    expect(statuses(results)).toEqual(['passed', 'passed']);
+  });
+
+  it('does not count before the goals of its step', async () => {
+    const [result] = await grade(task, { ...(await play(start, 'PMX1# true')), ...answered(0, 7) });
+    expect(itemStates(result)).toMatchObject({ 'off/down': 'missed', 'off/quorum': 'unreached' });
+  });
+});
+
+describe('a journal', async () => {
+  const { journal } = await play(outage.start, OFF, '@ advance 1m', ON, START_VM);
+  // Three logins and the power cut come before it.
+  const withPowerOn = (change: object) => ({
+    journal: { ...journal, entries: journal.entries.with(4, { ...journal.entries[4], ...change }) },
+  });
+
+  it('passes nothing if it is empty or missing', async () => {
+    const results = await grade(outage.task, { journal: cut(journal, 0) }, {});
+    expect(statuses(results)).toEqual(['not-passed', 'not-begun']);
+    expect(results.flatMap(({ items }) => items).map(({ isMet }) => isMet)).toEqual(Array(6).fill(false));
+  });
+
+  it.each([
+    [cut(journal, 4), undefined],
+    [
+      { ...journal, endMs: 1000 },
+      { reason: 'bad-input', position: 4 },
+    ],
+    [withPowerOn({ input: { kind: 'shell.line', text: 7 } }).journal, { reason: 'bad-input', position: 4 }],
+    [withPowerOn({ input: { kind: 'constructor' } }).journal, { reason: 'bad-input', position: 4 }],
+    [
+      withPowerOn({ input: { kind: 'hardware.fault', fault: { kind: 'heal' } } }).journal,
+      { reason: 'forbidden-input', position: 4 },
+    ],
+  ])('is graded as far as it goes (%#)', async (broken, note) => {
+    const [result] = await grade(outage.task, { journal: broken });
+    expect(result).toMatchObject({ status: 'not-passed', note });
+    expect(itemStates(result)).toEqual({ 'off/down': 'met', 'back/up': 'missed', 'back/vm': 'missed' });
+  });
+
+  it('ends where its times go backwards', async () => {
+    const entries = journal.entries.with(5, { ...journal.entries[5], atMs: 1 });
+    const [result] = await grade(outage.task, { journal: { ...journal, entries } });
+    expect(result).toMatchObject({ status: 'not-passed', note: { reason: 'bad-input', position: 5 } });
+  });
+
+  it.each(['true', 'while true; do :; done'])(
+    'cannot be judged if `%s` is followed by 90 days',
+    async (text) => {
+      const entries = [
+        ...cut(journal, 4).entries,
+        { atMs: 0, input: { kind: 'shell.line', session: 'PMX1', text } },
+      ];
+      const [result] = await grade(outage.task, { journal: { entries, endMs: 90 * DAY_MS } });
+      expect(result).toMatchObject({ status: 'cannot-tell', note: { reason: 'too-long', position: 5 } });
+      expect(itemStates(result)['off/down']).toBe('met');
+    },
+  );
+});
+
+describe('a built-in lab', () => {
+  it('is replayed from the Start of the assignment, and an error leaves the other tasks alone', async () => {
+    const lab = await loadExercise('LAB-02');
+    const learner = await openLab(lab);
+    const { answer, work } = recorder(learner);
+    for (const _ of lab.steps) {
+      learner.solve();
+      answer();
+    }
+    const tasks = [
+      { ...labTask(lab), start: { ...lab.start, setup: [{ lab: lab.id, revision: 99 }] } },
+      { ...labTask(lab), lab: 'LAB-99' },
+      labTask(lab),
+    ];
+    const parts = await gradeClass(tasks, [{ t1: work(), t2: work(), t3: work() }]);
+    expect(parts.map(({ result }) => [result.task, result.status, result.note?.reason])).toEqual([
+      ['t1', 'cannot-tell', 'error'],
+      ['t2', 'cannot-tell', 'unknown-task'],
+      ['t3', 'passed', undefined],
+    ]);
+  });
+});
+
+describe('an own drill', () => {
+  const setup = 'PMX1# qm create 100\nPMX1# qm start 100\nPMX2# systemctl stop corosync\n@ advance 1m';
+  const drill = (solution: string) =>
+    own([{ id: 'fix', solution, goals: [{ id: 'quorum', quorate: 'PMX1' }] }], {
+      kind: 'drill',
+      start: { cluster: 'pair', setup },
+    });
+  const FORCE = 'PMX1# pvecm expected 1\n@ advance 10s';
+  const RESTART = 'PMX2# systemctl start corosync\n@ advance 30s';
+
+  it('shows harm beside the verdict', async () => {
+    const { task, start } = drill(RESTART);
+    const results = await grade(
+      task,
+      await play(start, RESTART),
+      await play(start, FORCE),
+      await play(start),
+    );
+    expect(results.map(({ status, harms }) => [status, harms.map(({ id }) => id)])).toEqual([
+      ['passed', []],
+      ['passed', ['forced-quorum']],
+      ['not-passed', []],
+    ]);
+  });
+
+  it('does not count harm that its own solution causes', async () => {
+    const { task, start } = drill(FORCE);
+    expect(await grade(task, await play(start, FORCE))).toMatchObject([{ status: 'passed', harms: [] }]);
+  });
+});

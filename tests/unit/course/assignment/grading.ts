@@ -1,0 +1,108 @@
+/** Grades as the results page does: it loads the material and posts it to the worker's job. */
+import { vi } from 'vitest';
+import { loadSetup } from '../../../../labs/index.ts';
+import { ticketSummaries } from '../../../../labs/tickets.ts';
+import type { Journal, TaskWork } from '../../../../src/course/assignment/hand-in.ts';
+import { journalOf } from '../../../../src/course/assignment/journal.ts';
+import type { TaskResult } from '../../../../src/course/assignment/result.ts';
+import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
+import type { Exercise } from '../../../../src/course/exercise/exercise.ts';
+import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
+import { runAtOnce } from '../../../../src/course/script/run.ts';
+import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
+import { loadSimulation } from '../../../../src/course/start/simulation.ts';
+import type { Start } from '../../../../src/course/start/start.ts';
+import { localBank, retiredBank } from '../../../../src/site/quizzes/bank.ts';
+import { GET as paperLabs } from '../../../../src/site/routes/paper-labs.ts';
+import { loadIncident } from '../../../../src/widgets/activities/drill/load-incident.ts';
+import { gradeHandIns } from '../../../../src/widgets/activities/results/grade-job.ts';
+import { loadMaterial } from '../../../../src/widgets/activities/results/grading.ts';
+import type { Learner } from '../../labs/learner.ts';
+
+export const tickets = await ticketSummaries('en');
+
+function serve(url: string) {
+  if (url === '/en/paper-labs.json') return paperLabs({ params: { locale: 'en' } });
+  const file = /^\/en\/questions\/(\w+)\.json$/.exec(url)?.[1];
+  if (file === 'retired') return Response.json(retiredBank('en'));
+  const bank = file ? localBank('en', file) : [];
+  return bank.length > 0 ? Response.json(bank) : new Response('', { status: 404 });
+}
+
+export async function materialOf(tasks: readonly object[]) {
+  const numbered = tasks.map((task, index) => ({ id: `t${index + 1}`, title: 'Task', ...task }));
+  const fetch = vi.spyOn(globalThis, 'fetch').mockImplementation(async (url) => serve(String(url)));
+  try {
+    return await loadMaterial({ title: 'Test', note: '', createdAt: 0, tasks: numbered }, 'en', tickets);
+  } finally {
+    fetch.mockRestore();
+  }
+}
+
+export async function gradeClass(tasks: readonly object[], works: readonly Record<string, TaskWork>[]) {
+  const request = structuredClone({
+    material: await materialOf(tasks),
+    handIns: works.map((work) => ({ work })),
+  });
+  return Array.fromAsync(gradeHandIns(request));
+}
+
+/** One result for each learner's work on the task. */
+export async function grade(task: object, ...works: readonly TaskWork[]): Promise<TaskResult[]> {
+  const parts = await gradeClass(
+    [task],
+    works.map((work) => ({ t1: work })),
+  );
+  return parts.map(({ result }) => result);
+}
+
+export const statuses = (results: readonly TaskResult[]) => results.map(({ status }) => status);
+
+/** `met`, `missed` or `unreached` by id. */
+export const itemStates = ({ items }: TaskResult) =>
+  Object.fromEntries(
+    items.map(({ id, isMet, isUnreached }) => [id, isMet ? 'met' : isUnreached ? 'unreached' : 'missed']),
+  );
+
+export const labTask = ({ id, start }: Exercise) => ({ kind: 'lab', lab: id, start });
+
+export async function openDrill(drillId: string) {
+  const number = caseNumberOf(tickets, drillId, 0);
+  const incident = await loadIncident(parseCase(tickets, String(number)), 'en');
+  return { task: { kind: 'drill', case: number }, incident };
+}
+
+/** Plays the scripts one after the other. */
+export async function play(start: Start, ...scripts: readonly (string | readonly ScriptLine[])[]) {
+  const run = await loadSimulation(start, loadSetup);
+  for (const host of Object.keys(run.world.hardware.hosts))
+    run.apply({ kind: 'shell.open', session: host, host });
+  for (const script of scripts)
+    runAtOnce(typeof script === 'string' ? parseSolution(script, () => undefined) : script, run);
+  return { journal: journalOf({ ...run.journal, startMs: run.startMs }) };
+}
+
+/** The first `count` entries, ending with the last of them. */
+export function cut({ entries }: Journal, count: number): Journal {
+  return { entries: entries.slice(0, count), endMs: entries[count - 1]?.atMs ?? 0 };
+}
+
+/** Notes the answers that a learner gives on the lab's page, and hands in the run with them. */
+export function recorder({ scene, guide, view }: Learner) {
+  const answers = {};
+  return {
+    answer(): void {
+      const { stepIndex, questions } = view();
+      const { position, atMs } = scene.mark();
+      const at = { position, atMs: atMs - scene.startMs.peek() };
+      for (const question of questions) {
+        answers[`${guide.lab.steps[stepIndex].id}/${question.id}`] = {
+          answer: rightAnswer(question, 'en'),
+          at,
+        };
+        guide.settle(question.id);
+      }
+    },
+    work: (): TaskWork => ({ journal: journalOf(scene.run), answers: { ...answers } }),
+  };
+}
