@@ -10,8 +10,6 @@ import { journalOf } from './journal.ts';
 /** Those of a lab's link or of a drill's attempt, with `help` and `answers` as JSON. */
 type Fields = Readonly<Record<string, string>>;
 
-export type Answers = NonNullable<TaskWork['answers']>;
-
 /** A damaged field counts as a missing one, so that the rest can still be handed in. */
 function readField<Name extends 'help' | 'answers'>(fields: Fields, name: Name): TaskWork[Name] {
   const value = parseJson(fields[name] ?? '');
@@ -20,7 +18,8 @@ function readField<Name extends 'help' | 'answers'>(fields: Fields, name: Name):
 
 export const helpOf = (fields: Fields): Help => ({ ...NO_HELP, ...readField(fields, 'help') });
 
-export const answersOf = (fields: Fields): Answers => readField(fields, 'answers') ?? {};
+export const answersOf = (fields: Fields): NonNullable<TaskWork['answers']> =>
+  readField(fields, 'answers') ?? {};
 
 /** `_end` marks the end of the last step. */
 function marksOf({ marks = '' }: Fields): Readonly<Record<string, Moment>> {

@@ -35,7 +35,7 @@ export interface JobResult {
 }
 
 export function doJob(
-  { deadNode }: Incident,
+  { deadNode }: Pick<Incident, 'deadNode'>,
   world: Readonly<ShellWorld>,
   { host, name }: HardwarePart,
   job: Job,

@@ -1,12 +1,18 @@
 /** What a learner has done in a lab themselves. It is kept in the record and never in a link, so a link earns nothing. */
 
+import type { Answer } from '../quiz/grade.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
 import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from './help.ts';
 
 export type LabEvent =
   | { readonly kind: HelpKind | 'predicted' }
   /** A step was finished or, with `question`, one of its questions was answered correctly. */
-  | { readonly kind: 'done'; readonly step: string; readonly question?: string };
+  | {
+      readonly kind: 'done';
+      readonly step: string;
+      readonly question?: string;
+      readonly answer?: Answer | undefined;
+    };
 
 interface LabOutline {
   readonly id: string;

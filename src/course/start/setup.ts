@@ -50,7 +50,7 @@ export function* playSetup(
       const pause = next.value;
       if (pause.kind === 'typing') typed++;
       else if (pause.for === 'time' && simulation.nowMs + pause.maxMs > SETUP_MS_MAX)
-        throw new Error('A setup may take at most 24 hours.');
+        throw new Error('A setup may take at most 24 hours.', { cause: 'too-long' });
       else simulation.apply({ kind: 'advance', ms: timeToPass(pause, simulation.world, timing) });
       yield Math.min(1, typed / total);
     }

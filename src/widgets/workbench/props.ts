@@ -52,7 +52,7 @@ export interface WorkbenchProps {
   /** The terminal shows `world.output` from this index on. */
   readonly outputFrom?: number;
   /** Returns an address that restores the current run. */
-  readonly link?: () => string;
+  readonly link?: (() => string) | undefined;
   /** Replaces the default, which resets the scene. */
   readonly onReset?: () => void;
   /** Adds a close button. */

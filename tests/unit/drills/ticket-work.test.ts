@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parseCase } from '../../../src/course/drill/case-number.ts';
 import { helpVerdict } from '../../../src/course/exercise/help.ts';
 import { drawCase, openCase } from '../../../src/widgets/activities/drill/cases.ts';
-import { TicketWork } from '../../../src/widgets/activities/drill/ticket-work.ts';
+import { courseTicketStore, TicketWork } from '../../../src/widgets/activities/drill/ticket-work.ts';
 import { RecordStore } from '../../../src/widgets/ui/record/store.ts';
 import { openScene } from '../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../src/widgets/workbench/scene/quick-save.ts';
@@ -27,7 +27,7 @@ function browser() {
       subscribe: () => () => undefined,
     }));
     const scene = openScene('drill', { scenario: incident.start, lang: 'en' });
-    const work = new TicketWork(caseOf(ID, variant), incident, scene, store);
+    const work = new TicketWork(caseOf(ID, variant).number, incident, scene, courseTicketStore(store, ID));
     scene.onTakeBack((kind) => work.count(kind));
     const run = work.read()?.run;
     await (run === undefined ? scene.wake() : scene.open(run));

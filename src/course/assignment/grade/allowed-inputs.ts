@@ -24,13 +24,14 @@ export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule
   };
 }
 
-/** The terminals, the web interface and the picture, and the faults that the exercise names. */
-export function labInputs({ steps }: Exercise): InputRule {
+/** The terminals, the web interface and the picture, and the faults that the exercise names. A drill has `otherJobs`. */
+export function labInputs({ kind, steps }: Exercise): InputRule {
   const named = steps.flatMap(({ buttons, solution, setup = [] }) =>
     [...buttons, ...solution, ...setup].flatMap((one) => ('fault' in one ? faultWords(one.fault) : [])),
   );
   return (input) =>
     input.kind !== 'hardware.fault' ||
     !ONLY_BY_BUTTON.includes(input.fault.kind) ||
+    (kind !== 'lab' && input.fault.kind !== 'partition') ||
     named.includes(faultWords(input.fault));
 }

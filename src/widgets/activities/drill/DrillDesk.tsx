@@ -1,4 +1,5 @@
 /** The workbench of one drill. The picture and the timeline stay hidden until the debrief. */
+import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { DrillCase } from '../../../course/drill/case-number.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
@@ -6,6 +7,7 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { showTab } from '../../workbench/browser.ts';
+import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
@@ -16,25 +18,32 @@ import './drill.css';
 import { ServerRoom } from './ServerRoom.tsx';
 import { TicketView } from './TicketView.tsx';
 import { drillTexts } from './texts.ts';
-import { TicketWork } from './ticket-work.ts';
+import { courseTicketStore, type TicketStore, TicketWork } from './ticket-work.ts';
 
-interface Props {
+interface Case {
   readonly lang: Lang;
-  readonly drillCase: DrillCase;
   readonly incident: Incident;
   readonly lessons: LessonLinks;
 }
 
+interface Props extends Case {
+  readonly number: number;
+  readonly store: TicketStore;
+  readonly heading: Pick<WorkbenchProps, 'title' | 'back' | 'link'>;
+  /** Stands above the ticket. */
+  readonly note?: ComponentChildren;
+  /** The ways on from the debrief. */
+  readonly children: ComponentChildren;
+}
+
 let visits = 0;
 
-export function DrillDesk({ lang, drillCase, incident, lessons }: Props) {
-  const text = drillTexts(lang);
-  const { number } = drillCase;
+export function TicketDesk({ lang, number, incident, lessons, store, heading, note, children }: Props) {
   const name = `drill-${number}`;
   // Going back to a case within the page opens what the record holds, not the scene of the earlier visit.
   const visit = useMemo(() => visits++, [number]);
   const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
-  const work = useMemo(() => new TicketWork(drillCase, incident, scene, recordStore), [scene]);
+  const work = useMemo(() => new TicketWork(number, incident, scene, store), [scene]);
   const session = useExercise({
     ...{ scene, name, store: work },
     fields: () => work.fields(),
@@ -53,7 +62,6 @@ export function DrillDesk({ lang, drillCase, incident, lessons }: Props) {
   // The question and the debrief need the room, and the debrief refers to the timeline.
   useEffect(() => closing && showTab(scene, undefined), [scene, Boolean(closing)]);
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
-  const next = useMemo(() => drawCase(recordStore.record, [drillCase.ticket]), [closing]);
   const guide = !closing ? (
     <TicketView
       {...{ lang, incident, work, scene }}
@@ -61,28 +69,55 @@ export function DrillDesk({ lang, drillCase, incident, lessons }: Props) {
       onClose={andSave(() => work.close())}
     />
   ) : isDebrief ? (
-    <DebriefView {...{ lang, incident, closing, lessons }}>
-      <a class="button button-primary" href={casePath(lang, next)}>
-        {text('again')}
-      </a>
-      <a class="button" href={pagePath(lang, 'drills')}>
-        {text('queue')}
-      </a>
-    </DebriefView>
+    <DebriefView {...{ lang, incident, closing, lessons }}>{children}</DebriefView>
   ) : (
     <CauseQuestion {...{ lang, incident }} onAnswer={(id) => work.answer(id)} />
   );
   return (
     <Workbench
-      {...{ lang, name, scene, hosts, guide }}
+      {...{ lang, name, scene, hosts, ...heading }}
       layout="page"
-      title={text('case', { number })}
-      back={{ href: pagePath(lang, 'drills'), label: text('queue') }}
-      link={() => `${location.origin}${casePath(lang, number)}`}
+      guide={
+        <>
+          {note}
+          {guide}
+        </>
+      }
       conceal={!isDebrief}
       offersInputMode={!closing}
       picture={isDebrief ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
       onReset={() => void work.restart()}
     />
+  );
+}
+
+/** Draws the next case when the debrief appears, because the result changes the choice. */
+function NextCase({ lang, ticket }: { readonly lang: Lang; readonly ticket: DrillCase['ticket'] }) {
+  const next = useMemo(() => drawCase(recordStore.record, [ticket]), []);
+  return (
+    <a class="button button-primary" href={casePath(lang, next)}>
+      {drillTexts(lang)('again')}
+    </a>
+  );
+}
+
+export function DrillDesk({ drillCase, ...props }: Case & { readonly drillCase: DrillCase }) {
+  const { lang } = props;
+  const { number, drillId, ticket } = drillCase;
+  const text = drillTexts(lang);
+  const back = { href: pagePath(lang, 'drills'), label: text('queue') };
+  const link = () => `${location.origin}${casePath(lang, number)}`;
+  return (
+    <TicketDesk
+      {...props}
+      number={number}
+      store={courseTicketStore(recordStore, drillId)}
+      heading={{ title: text('case', { number }), back, link }}
+    >
+      <NextCase {...{ lang, ticket }} />
+      <a class="button" href={back.href}>
+        {back.label}
+      </a>
+    </TicketDesk>
   );
 }

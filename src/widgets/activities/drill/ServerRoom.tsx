@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../ui/drawings/disk.css';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, JOBS, type Job } from '../../../course/drill/remote-hands.ts';
-import type { HostSpec, NetworkSpec } from '../../../simulator/scenario.ts';
+import type { ClusterSpec, HostSpec, NetworkSpec } from '../../../simulator/scenario.ts';
 import { NodeBox, PowerButton } from '../../ui/drawings/Node.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
@@ -82,7 +82,7 @@ function HostCard({
 
 interface Props {
   readonly lang: Lang;
-  readonly incident: Incident;
+  readonly incident: Pick<Incident, 'deadNode'> & { readonly start: { readonly cluster: ClusterSpec } };
   readonly scene: ClusterScene;
 }
 

@@ -1,10 +1,10 @@
 /** The learner's work on one case: hints, closing the ticket, naming the cause, and its place in the learner record. */
 import { batch, signal } from '@preact/signals';
-import type { DrillCase } from '../../../course/drill/case-number.ts';
 import { type Debrief, debriefOf, isFixed } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { type Help, type HelpKind, readHelp, writeHelp } from '../../../course/exercise/help.ts';
 import { drillHelp, withDrillHelp, withDrillResult } from '../../../course/record/drills.ts';
+import type { DrillResult } from '../../../course/record/sections.ts';
 import { decodeRun } from '../../../course/saved-run.ts';
 import { isSameStart, toStart } from '../../../course/start/start.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
@@ -33,6 +33,29 @@ export function hasOtherSetup(saved: string, { start }: Incident): boolean {
   return read.ok && !isSameStart({ ...start, setup: toStart(read.run.scenario).setup }, start);
 }
 
+/** Where the attempt at a drill, the help taken for it and its result are kept. */
+export interface TicketStore {
+  saved(): Fields | undefined;
+  /** Undefined discards the attempt. The help stays. */
+  save(fields: Fields | undefined): void;
+  help(): Help;
+  count(kind: HelpKind): void;
+  /** `help` is what was taken before the ticket was closed. */
+  finish?(result: DrillResult, help: Help): void;
+}
+
+/** A drill's place in the learner's progress through the course. */
+export function courseTicketStore(store: RecordStore, drillId: string): TicketStore {
+  return {
+    saved: () => store.get('runs', attemptKey(drillId)),
+    save: (fields) => store.set('runs', attemptKey(drillId), fields),
+    help: () => drillHelp(store.record, drillId),
+    count: (kind) => store.update((record) => withDrillHelp(record, drillId, kind, Date.now())),
+    finish: (result, help) =>
+      store.update((record) => withDrillResult(record, drillId, result, help, Date.now())),
+  };
+}
+
 export class TicketWork implements AttemptStore {
   readonly hintsMax: number;
   readonly hints = signal(0);
@@ -42,24 +65,24 @@ export class TicketWork implements AttemptStore {
   /** The saved attempt at this case met a fault that the drill no longer has, so a new attempt has begun. */
   readonly outdated = signal<'unfinished' | 'finished' | undefined>(undefined);
 
-  readonly #case: DrillCase;
+  readonly #case: string;
   readonly #incident: Incident;
   readonly #scene: ClusterScene;
-  readonly #store: RecordStore;
+  readonly #store: TicketStore;
   #resumed: Fields | undefined;
   /** False for an attempt that began in a version that counted only hints. */
   #isCounted = true;
   #hasClaimed = false;
   #isClosingSaved = false;
 
-  constructor(drillCase: DrillCase, incident: Incident, scene: ClusterScene, store: RecordStore) {
-    this.#case = drillCase;
+  constructor(caseNumber: number, incident: Incident, scene: ClusterScene, store: TicketStore) {
+    this.#case = String(caseNumber);
     this.#incident = incident;
     this.#scene = scene;
     this.#store = store;
     this.hintsMax = incident.step.hints.length + GENERATED_HINTS;
     const saved = this.#saved;
-    if (saved?.case !== String(drillCase.number) || saved.run === undefined) return;
+    if (saved?.case !== this.#case || saved.run === undefined) return;
     if (hasOtherSetup(saved.run, incident)) {
       this.outdated.value = saved.result === CLOSED ? 'finished' : 'unfinished';
       return;
@@ -76,7 +99,7 @@ export class TicketWork implements AttemptStore {
   write(fields: Fields): void {
     this.#claim();
     this.#isClosingSaved = fields.result !== undefined;
-    this.#store.set('runs', attemptKey(this.#case.drillId), fields);
+    this.#store.save(fields);
   }
 
   /** What is saved beside the run; undefined once the run of the closed ticket is saved. */
@@ -84,7 +107,7 @@ export class TicketWork implements AttemptStore {
     if (this.#isClosingSaved) return undefined;
     const counted: Fields = this.#isCounted ? { counted: '1' } : {};
     return {
-      case: String(this.#case.number),
+      case: this.#case,
       hints: String(this.hints.peek()),
       ...counted,
       ...this.#closingFields(),
@@ -104,7 +127,7 @@ export class TicketWork implements AttemptStore {
   /** Trying things out after the debrief is no help for a result. */
   count(kind: HelpKind): void {
     if (this.closing.peek()) return;
-    this.#store.update((record) => withDrillHelp(record, this.#case.drillId, kind, Date.now()));
+    this.#store.count(kind);
   }
 
   showHint(): void {
@@ -116,7 +139,7 @@ export class TicketWork implements AttemptStore {
   /** Ends the attempt, solved or not. There is no way back, because the question shows the possible causes. */
   close(): void {
     this.#claim();
-    const counted = drillHelp(this.#store.record, this.#case.drillId);
+    const counted = this.#store.help();
     const hints = Math.max(counted.hints ?? 0, this.hints.peek());
     const known = Object.entries(counted).filter(([, count]) => this.#isCounted || count > 0);
     batch(() => {
@@ -136,9 +159,9 @@ export class TicketWork implements AttemptStore {
       isHarmless: debrief.harms.length === 0,
       ...(answer === undefined ? {} : { isCauseRight: answer === this.#incident.cause.id }),
     };
-    this.#store.update((record) => withDrillResult(record, this.#case.drillId, result, help, Date.now()));
+    this.#store.finish?.(result, help);
     const saved = this.#saved;
-    if (this.#isClosingSaved && saved?.case === String(this.#case.number))
+    if (this.#isClosingSaved && saved?.case === this.#case)
       this.write({ ...saved, ...this.#closingFields() });
   }
 
@@ -147,8 +170,7 @@ export class TicketWork implements AttemptStore {
     const isUnreported = !this.#scene.canUndo.peek() && (this.closing.peek()?.isAsking || !this.#isCounted);
     this.closing.value = undefined;
     if (isUnreported) this.count('resets');
-    if (this.#saved?.case === String(this.#case.number))
-      this.#store.set('runs', attemptKey(this.#case.drillId), undefined);
+    if (this.#saved?.case === this.#case) this.#store.save(undefined);
     this.#resumed = undefined;
     this.hints.value = 0;
     this.outdated.value = undefined;
@@ -158,7 +180,7 @@ export class TicketWork implements AttemptStore {
   }
 
   get #saved(): Fields | undefined {
-    return this.#store.get('runs', attemptKey(this.#case.drillId));
+    return this.#store.saved();
   }
 
   #closingFields(): Fields {
@@ -175,7 +197,7 @@ export class TicketWork implements AttemptStore {
   /** Leaving an unfinished case of the same drill for this one is a reset. */
   #claim(): void {
     const saved = this.#saved;
-    const isAbandoned = saved && saved.case !== String(this.#case.number) && saved.result !== CLOSED;
+    const isAbandoned = saved && saved.case !== this.#case && saved.result !== CLOSED;
     if (isAbandoned && !this.#hasClaimed) this.count('resets');
     this.#hasClaimed = true;
   }

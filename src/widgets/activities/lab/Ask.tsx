@@ -18,7 +18,7 @@ interface Props {
   /** Unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;
-  readonly onRight: () => void;
+  readonly onRight: (answer: Answer) => void;
   readonly onWrong: () => void;
 }
 
@@ -30,7 +30,7 @@ export function Ask({ lang, id, question, onRight, onWrong }: Props) {
   const check = () => {
     const graded = grade(question, draft, lang);
     setSaid(graded);
-    if (graded.verdict === 'right') onRight();
+    if (graded.verdict === 'right') onRight(draft);
     if (graded.verdict === 'wrong') onWrong();
   };
   return (

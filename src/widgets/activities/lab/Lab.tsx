@@ -8,10 +8,20 @@ import { Words } from '../../ui/text/Words.tsx';
 import { suggestInputMode } from '../../workbench/input-mode.ts';
 import type { WorkbenchProps, WorkbenchView } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
+import type { AttemptStore } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
+import type { Guide } from './guide.ts';
 import type { LessonLink, StepLessons } from './guide-props.ts';
 import { labTexts } from './texts.ts';
-import { loadLab, useGuide } from './useGuide.ts';
+import { type LoadedLab, loadLab, useGuide } from './useGuide.ts';
+
+/** What another page brings to play an exercise here. */
+export interface LabHost {
+  readonly load: () => Promise<LoadedLab>;
+  readonly store: AttemptStore;
+  /** Replaces properties of the workbench. */
+  readonly workbench: (guide: Guide | undefined) => Partial<WorkbenchProps>;
+}
 
 interface Props {
   readonly lang: Lang;
@@ -28,19 +38,20 @@ interface Props {
   readonly lesson: LessonLink;
   readonly lessons: StepLessons;
   readonly isGuided: boolean;
+  readonly host?: LabHost;
 }
 
-function Lab({ id, goal, start, lesson, lessons, isGuided, ...workbench }: Props) {
+function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }: Props) {
   useEffect(() => (isGuided ? suggestInputMode('click') : undefined), []);
   const { lang, name, hosts, canBeOlder } = workbench;
   const loading = useRef<ReturnType<typeof loadLab>>();
   const loadMore = () => {
-    loading.current ??= loadLab(id, lang);
+    loading.current ??= host?.load() ?? loadLab(id, lang);
     return loading.current;
   };
   const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand', loadMore });
   const place = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
-  const { guide, LabGuide, link } = useGuide(loadMore, place);
+  const { guide, LabGuide, link } = useGuide(loadMore, { ...place, store: host?.store });
   const step = guide?.lab.steps[guide.view.value.stepIndex];
   const pressed = guide?.pressed.value;
   const hasFault = pressed !== undefined && pressed.stepIndex === guide?.view.value.stepIndex;
@@ -58,6 +69,7 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, ...workbench }: Props
       pane={showsPicture ? 'cluster' : 'terminal'}
       paneKey={pressed?.count ?? 0}
       ownsClock
+      {...host?.workbench(guide)}
       guide={
         LabGuide && guide?.view.value.isReady ? (
           <LabGuide lang={lang} guide={guide} scene={scene} lesson={lesson} lessons={lessons} />

@@ -1,4 +1,5 @@
 /** The guide pane of a cluster lab. */
+import type { ComponentChildren } from 'preact';
 import { commandsOf } from '../../../course/script/script.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -78,7 +79,7 @@ function CurrentStep({ mode, ...props }: GuideProps & { readonly mode: ClickMode
         questions={guide.isPredicting ? [] : view.questions}
         answered={view.settled}
         isRevealed={view.aside === 'solution'}
-        onRight={(question) => guide.settle(question)}
+        onRight={(question, answer) => guide.settle(question, answer)}
         onWrong={() => guide.countHelp('retries')}
       />
       <Hints hints={hints} shown={view.aside ? 0 : view.hints} />
@@ -89,9 +90,11 @@ function CurrentStep({ mode, ...props }: GuideProps & { readonly mode: ClickMode
 interface Props extends GuideProps {
   readonly lesson: LessonLink;
   readonly lessons: StepLessons;
+  /** Replaces what follows the last step. */
+  readonly ending?: ComponentChildren;
 }
 
-export function LabGuide({ lesson, lessons, ...props }: Props) {
+export function LabGuide({ lesson, lessons, ending, ...props }: Props) {
   const { lang, guide, scene } = props;
   const mode = useClickMode(props);
   const choose = (chosen: InputMode) => {
@@ -115,7 +118,7 @@ export function LabGuide({ lesson, lessons, ...props }: Props) {
     <Steps
       {...{ lang, lesson, lessons, steps, stepIndex, resultOf }}
       verdict={previous && verdictOf(previous)}
-      ending={guided ? <div>{tour && <tour.TourEnd {...props} />}</div> : undefined}
+      ending={ending ?? (guided ? <div>{tour && <tour.TourEnd {...props} />}</div> : undefined)}
       task={mode?.clicks.task}
       id={guide.lab.id}
       goal={intro}

@@ -1,4 +1,5 @@
 /** A lab that needs no cluster: the same guide, with pen and paper. */
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -7,7 +8,7 @@ import { HintButton, Hints } from './Hints.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
 import { labTexts } from './texts.ts';
-import { type PaperSteps, usePaperProgress } from './usePaperProgress.ts';
+import { type PaperSteps, type PaperStore, usePaperProgress } from './usePaperProgress.ts';
 
 interface Props extends PaperSteps {
   readonly lang: Lang;
@@ -16,12 +17,20 @@ interface Props extends PaperSteps {
   readonly name: string;
   readonly goal: string;
   readonly lesson: LessonLink;
+  /** Another page keeps the work, and says what follows the last step. */
+  readonly store?: PaperStore;
+  readonly ending?: ComponentChildren;
 }
 
 function PaperLab({ name, ...props }: Props) {
   const { lang, steps } = props;
   const text = labTexts(lang);
-  const { progress, answer, showHint, countHelp, restart } = usePaperProgress(props.id, name, props);
+  const { progress, answer, showHint, countHelp, restart } = usePaperProgress(
+    props.id,
+    name,
+    props,
+    props.store,
+  );
   const [isRevealed, setRevealed] = useState(false);
   const step = steps[progress.step];
   const toggleSolution = () => {

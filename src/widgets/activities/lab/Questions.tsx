@@ -1,4 +1,5 @@
 /** The questions of the current step, asked one at a time. */
+import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Answered } from './Answered.tsx';
@@ -12,7 +13,7 @@ interface Props {
   readonly answered: readonly string[];
   /** Shows every answer instead of asking. */
   readonly isRevealed: boolean;
-  readonly onRight: (question: string) => void;
+  readonly onRight: (question: string, answer: Answer) => void;
   readonly onWrong: () => void;
 }
 
@@ -30,7 +31,7 @@ export function Questions({ lang, id, questions, answered, isRevealed, onRight, 
           lang={lang}
           id={`${id}-${open.id}`}
           question={open}
-          onRight={() => onRight(open.id)}
+          onRight={(answer) => onRight(open.id, answer)}
           onWrong={onWrong}
         />
       ) : null}

@@ -13,6 +13,7 @@ import {
   writeProgress,
 } from '../../../course/exercise/progress.ts';
 import { verifyProgress } from '../../../course/exercise/verify.ts';
+import type { Answer } from '../../../course/quiz/grade.ts';
 import type { SavedRun } from '../../../course/saved-run.ts';
 import { faultWords } from '../../../course/script/directives.ts';
 import type { Failure } from '../../../course/script/run.ts';
@@ -196,8 +197,8 @@ export class Guide {
   }
 
   /** A question has been answered correctly. */
-  settle(question: string): void {
-    this.#report({ kind: 'done', step: this.#run.step?.id ?? '', question });
+  settle(question: string, answer?: Answer): void {
+    this.#report({ kind: 'done', step: this.#run.step?.id ?? '', question, answer });
     this.#run.settle(question);
     this.#update();
   }

@@ -7,7 +7,7 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { followRelease } from '../../workbench/scene/release.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
-import { useExercise } from '../../workbench/useExercise.ts';
+import { type AttemptStore, useExercise } from '../../workbench/useExercise.ts';
 import type { Guide } from './guide.ts';
 import { moveLessonWork } from './kept-work.ts';
 
@@ -16,6 +16,8 @@ interface LabPlace extends LinkedPlace {
   /** May the nodes run an older Proxmox VE? */
   readonly canBeOlder: boolean;
   readonly lessonPath: string;
+  /** Keeps the attempt instead of the lab's own page. */
+  readonly store?: AttemptStore | undefined;
 }
 
 /** The guide's code and the exercise. The scene waits for them, so that both are there for the first input. */
@@ -24,17 +26,17 @@ export async function loadLab(id: string, lang: Lang) {
   return { ...parts, lab: await parts.loadExercise(id, lang) };
 }
 
-type LoadedLab = Awaited<ReturnType<typeof loadLab>>;
+export type LoadedLab = Awaited<ReturnType<typeof loadLab>>;
 
 /** The guide of a lab, undefined until it has loaded, and a link to the learner's attempt. */
 export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
-  const { scene, name, hosts, canBeOlder, lessonPath } = place;
+  const { scene, name, hosts, canBeOlder, lessonPath, store } = place;
   const guide = useSignal<Guide | undefined>(undefined);
   const pane = useRef<LoadedLab['LabGuide']>();
   useEffect(() => void moveLessonWork(name, lessonPath, location.pathname), [name]);
   const session = useExercise({
     ...place,
-    store: 'own',
+    store: store ?? 'own',
     fields: () => guide.peek()?.fields,
     onHelp: (kind) => guide.peek()?.countHelp(kind),
   });
@@ -55,7 +57,7 @@ export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
         record(event);
         session.save();
       });
-      stop = guide.value.begin(() => linkedFields(place));
+      stop = guide.value.begin(() => (store && scene.source ? store.read() : linkedFields(place)));
       release();
       void loadWhenIdle(lab);
     });

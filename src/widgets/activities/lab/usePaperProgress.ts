@@ -11,9 +11,11 @@ import {
   type StepOrder,
   writeProgress,
 } from '../../../course/exercise/progress.ts';
+import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { firstPart, keepPart } from '../../ui/frame/kept-part.ts';
 import { recordStore } from '../../ui/record/store.ts';
+import type { AttemptStore } from '../../workbench/useExercise.ts';
 
 /** A step with its answers, which the build has worked out. */
 export interface AskedStep extends Pick<Step, 'id' | 'title' | 'task' | 'done' | 'hints'> {
@@ -24,31 +26,51 @@ export interface PaperSteps extends StepOrder {
   readonly steps: readonly AskedStep[];
 }
 
+/** Keeps the progress, and hears what the learner does. */
+export interface PaperStore extends AttemptStore {
+  report(event: LabEvent): void;
+}
+
+function courseStore(id: string, name: string, { steps }: PaperSteps): PaperStore {
+  return {
+    read() {
+      const part = firstPart(name);
+      return part.kind === 'fields' ? part.fields : undefined;
+    },
+    write: (fields) => keepPart(name, fields, true),
+    report: (event) => recordStore.update((record) => withLabEvent(record, { id, steps }, event, Date.now())),
+  };
+}
+
 /** Moves on when every question of the current step is answered. */
 function advance(steps: readonly AskedStep[], progress: Progress): Progress {
   const isDone = steps[progress.step]?.questions.every(({ id }) => progress.answered.includes(id)) ?? true;
   return isDone ? { ...NO_PROGRESS, step: Math.min(progress.step + 1, steps.length) } : progress;
 }
 
-export function usePaperProgress(id: string, name: string, order: PaperSteps) {
+export function usePaperProgress(
+  id: string,
+  name: string,
+  order: PaperSteps,
+  store = courseStore(id, name, order),
+) {
   const { steps } = order;
   const [progress, setProgress] = useState(NO_PROGRESS);
   useLayoutEffect(() => {
-    const part = firstPart(name);
-    if (part.kind === 'fields') setProgress(advance(steps, readProgress(part.fields, order)));
+    const fields = store.read();
+    if (fields) setProgress(advance(steps, readProgress(fields, order)));
   }, [name]);
   const save = (next: Progress) => {
     setProgress(next);
-    keepPart(name, writeProgress(next, order), true);
+    store.write(writeProgress(next, order));
   };
-  const report = (event: LabEvent) =>
-    recordStore.update((record) => withLabEvent(record, { id, steps }, event, Date.now()));
+  const report = (event: LabEvent) => store.report(event);
   return {
     progress,
-    answer: (question: string) => {
+    answer: (question: string, answer: Answer) => {
       const step = steps[progress.step]?.id ?? '';
       const next = advance(steps, { ...progress, answered: [...progress.answered, question] });
-      report({ kind: 'done', step, question });
+      report({ kind: 'done', step, question, answer });
       if (next.step > progress.step) report({ kind: 'done', step });
       save(next);
     },

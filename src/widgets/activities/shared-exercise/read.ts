@@ -5,9 +5,7 @@ import { fileProblemText } from '../../ui/files/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { sharedTexts } from './texts.ts';
-
-export const EXERCISE_PART = 'exercise';
+import { EXERCISE_PART, sharedTexts } from './texts.ts';
 
 /** Without the origin. `text` is that of the exercise file. */
 export function exerciseLink(lang: Lang, text: string): string {

@@ -2,6 +2,9 @@ import de from '../../../../content/i18n/shared-exercise.de.json' with { type: '
 import en from '../../../../content/i18n/shared-exercise.en.json' with { type: 'json' };
 import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
 
+/** The page's part of the address. */
+export const EXERCISE_PART = 'exercise';
+
 export function sharedTexts(lang: Lang): Texts<keyof typeof en> {
   return textsFor(lang, { de, en });
 }

@@ -1,0 +1,41 @@
+/** The jobs that a recorded drill offers besides those on power, cables and disks in the server room. */
+import type { Fault } from '../../simulator/hardware/types.ts';
+import type { ClusterSpec } from '../../simulator/scenario.ts';
+import type { Exercise } from '../exercise/exercise.ts';
+import { faultWords } from '../script/directives.ts';
+import { JOBS } from './remote-hands.ts';
+
+const IN_SERVER_ROOM: readonly string[] = Object.values(JOBS).flat();
+
+function usualJobs({ hosts, networks }: ClusterSpec): Fault[] {
+  return [
+    { kind: 'heal' },
+    ...hosts.map(({ name }): Fault => ({ kind: 'reset', host: name })),
+    ...networks.flatMap(({ name }): Fault[] => [
+      { kind: 'switch-on', switch: name },
+      { kind: 'switch-off', switch: name },
+      { kind: 'latency', network: name, ms: 0 },
+    ]),
+  ];
+}
+
+/** The same job on every other part of its kind. */
+function lookalikes(job: Fault, { hosts, networks }: ClusterSpec): Fault[] {
+  if ('disk' in job)
+    return hosts.flatMap(({ name, disks = [] }) =>
+      disks.map(({ device }) => ({ ...job, host: name, disk: device })),
+    );
+  if ('host' in job) return hosts.map(({ name }) => ({ ...job, host: name }));
+  return 'network' in job ? networks.map(({ name }) => ({ ...job, network: name })) : [];
+}
+
+/** Those that the solution needs are hidden among others, in an order that says nothing about them. */
+export function otherJobs({ steps }: Exercise, cluster: ClusterSpec): readonly Fault[] {
+  const needed = steps
+    .flatMap(({ buttons, solution }) => [...buttons, ...solution])
+    .flatMap((one) => ('fault' in one && !IN_SERVER_ROOM.includes(one.fault.kind) ? [one.fault] : []));
+  const jobs = [...usualJobs(cluster), ...needed.flatMap((job) => [job, ...lookalikes(job, cluster)])];
+  return [...new Map(jobs.map((job) => [faultWords(job), job]))]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([, job]) => job);
+}

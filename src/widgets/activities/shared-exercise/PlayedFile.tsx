@@ -1,0 +1,73 @@
+/** Plays an exercise from a file in the way that its kind asks for, or says why it cannot be played. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { bindPassed, passedIncident } from '../../../course/exercise/passed.ts';
+import type { ExerciseFile } from '../../../course/exercise/schema.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
+import { TaskRunner } from '../../workbench/scene/task-runner.ts';
+import { foreignTexts, markForeignTexts } from './foreign-texts.ts';
+import { PlayedLab } from './PlayedLab.tsx';
+import { PlayedPaper } from './PlayedPaper.tsx';
+import { PlayedTicket } from './PlayedTicket.tsx';
+import { paperOf } from './paper.ts';
+import { checkSentences } from './sentences.ts';
+import type { Setting } from './setting.ts';
+import { sharedTexts } from './texts.ts';
+import { SETUP_SECONDS_MAX, type SetupProblem, trySetup } from './try-setup.ts';
+
+interface Props {
+  readonly setting: Setting;
+  readonly file: ExerciseFile;
+  /** Shows a message, and the way on from it. */
+  readonly refuse: (message: string) => ComponentChildren;
+}
+
+interface SetupProps extends Omit<Props, 'file'> {
+  readonly start: Start;
+  readonly children: ComponentChildren;
+}
+
+function AfterSetup({ setting: { lang, back }, start, refuse, children }: SetupProps) {
+  const text = sharedTexts(lang);
+  const runner = useMemo(() => new TaskRunner(), []);
+  const [tried, setTried] = useState<{ readonly problem: SetupProblem | undefined }>();
+  useEffect(() => {
+    void runner.run(trySetup(buildCluster(start, lang)), (problem) => setTried({ problem }));
+    return () => runner.abort();
+  }, []);
+  if (!tried) {
+    return (
+      <div class="played-page">
+        <p role="status">{text('preparing')}</p>
+        <progress value={runner.progress.value ?? 0} aria-label={text('preparing')} />
+        <a href={back.href}>{back.label}</a>
+      </div>
+    );
+  }
+  if (!tried.problem) return <>{children}</>;
+  const { cause, message } = tried.problem;
+  const detail = cause === 'command' || cause === 'start' ? ` ${text('problem.detail', { message })}` : '';
+  return <>{refuse(text(`setup.${cause}`, { seconds: SETUP_SECONDS_MAX }) + detail)}</>;
+}
+
+export function PlayedFile({ file, setting, refuse }: Props) {
+  const { lang } = setting;
+  const { incident, exercise } = useMemo(() => {
+    const sentences = checkSentences(lang);
+    return { incident: passedIncident(file, lang, sentences), exercise: bindPassed(file, lang, sentences) };
+  }, []);
+  useEffect(() => markForeignTexts(foreignTexts(file, lang, incident?.names), lang), []);
+  const { start } = exercise;
+  if (exercise.kind === 'demo') return <>{refuse(sharedTexts(lang)('demo'))}</>;
+  if (!start) return <PlayedPaper setting={setting} paper={paperOf(exercise)} />;
+  return (
+    <AfterSetup {...{ setting, start, refuse }}>
+      {incident ? (
+        <PlayedTicket {...{ setting, incident }} />
+      ) : (
+        <PlayedLab {...{ setting, start }} lab={exercise} />
+      )}
+    </AfterSetup>
+  );
+}

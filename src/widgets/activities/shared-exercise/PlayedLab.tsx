@@ -1,0 +1,87 @@
+/** An exercise with steps and a cluster, in the workbench of the course's labs. A drill hides the state until it is solved. */
+import { useEffect, useMemo } from 'preact/hooks';
+import type { Exercise } from '../../../course/exercise/exercise.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { specOf } from '../../../shell/on-demand.ts';
+import type { WorkbenchProps } from '../../workbench/props.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { ServerRoom } from '../drill/ServerRoom.tsx';
+import type { Guide } from '../lab/guide.ts';
+import * as parts from '../lab/guide-parts.ts';
+import Lab, { type LabHost } from '../lab/Lab.tsx';
+import type { LoadedLab } from '../lab/useGuide.ts';
+import { DrillGuide } from './DrillGuide.tsx';
+import { StepsStore } from './kept-attempt.ts';
+import { Ending, Note } from './Surroundings.tsx';
+import type { Setting } from './setting.ts';
+
+interface Props {
+  readonly setting: Setting;
+  readonly lab: Exercise;
+  readonly start: Start;
+}
+
+let visits = 0;
+
+function hostOf({ setting, lab, start }: Props) {
+  const { lang, attempt, link } = setting;
+  // Coming back to an exercise within the page opens what the record holds, not the scene of the earlier visit.
+  const name = `exercise-${++visits}`;
+  const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand' });
+  const store = new StepsStore(attempt, lab, scene);
+  const cluster = specOf(start.cluster);
+  const room = { start: { cluster }, deadNode: undefined };
+  const isDrill = lab.kind !== 'lab';
+  const LabGuide: LoadedLab['LabGuide'] = (props) => {
+    const ending = <Ending setting={setting} />;
+    return (
+      <>
+        <Note setting={setting} />
+        {isDrill ? (
+          <DrillGuide {...props} {...{ cluster, ending }} />
+        ) : (
+          <parts.LabGuide {...props} ending={ending} />
+        )}
+      </>
+    );
+  };
+  const hiding = (guide: Guide | undefined): Partial<WorkbenchProps> => {
+    const isOpen = guide?.view.value.stepIndex !== lab.steps.length;
+    return {
+      conceal: isOpen,
+      picture: isOpen ? (
+        <ServerRoom key={scene.runs.value} {...{ lang, scene }} incident={room} />
+      ) : undefined,
+      offersInputMode: isOpen,
+      ...{ pane: 'terminal', highlight: [] },
+    };
+  };
+  const host: LabHost = {
+    load: async () => ({ ...parts, lab, LabGuide, recordEvents: () => (event) => store.report(event) }),
+    store,
+    workbench: (guide) => ({ link, ...(isDrill && hiding(guide)) }),
+  };
+  return { name, scene, host, hosts: cluster.hosts.map((one) => one.name) };
+}
+
+export function PlayedLab(props: Props) {
+  const { setting, lab, start } = props;
+  const { scene, ...place } = useMemo(() => hostOf(props), []);
+  useEffect(() => () => scene.setPace('paused'), []);
+  return (
+    <Lab
+      {...place}
+      lang={setting.lang}
+      id={lab.id}
+      title={lab.title}
+      goal={lab.intro}
+      start={start}
+      view={lab.view ?? 'cluster'}
+      firstPicture={undefined}
+      canBeOlder={false}
+      lesson={{ ...setting.back, path: setting.back.href }}
+      lessons={setting.lessons}
+      isGuided={lab.kind === 'lab' && lab.guided === true}
+    />
+  );
+}

@@ -1,0 +1,26 @@
+/** An exercise without a cluster, in the guide of the course's paper labs. */
+import { useMemo } from 'preact/hooks';
+import PaperLab from '../lab/PaperLab.tsx';
+import { StepsStore } from './kept-attempt.ts';
+import type { Paper } from './paper.ts';
+import { Ending, Note } from './Surroundings.tsx';
+import type { Setting } from './setting.ts';
+
+export function PlayedPaper({ setting, paper }: { readonly setting: Setting; readonly paper: Paper }) {
+  const { lang, attempt, back } = setting;
+  const { title, tool, ...lab } = paper;
+  const store = useMemo(() => new StepsStore(attempt, paper), []);
+  return (
+    <div class="played-paper" data-tool={tool}>
+      <a href={back.href}>← {back.label}</a>
+      <h2>{title}</h2>
+      <Note setting={setting} />
+      <PaperLab
+        {...{ ...lab, lang, store }}
+        name="paper-exercise"
+        lesson={{ ...back, path: back.href }}
+        ending={<Ending setting={setting} />}
+      />
+    </div>
+  );
+}

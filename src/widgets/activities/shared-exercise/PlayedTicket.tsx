@@ -1,0 +1,27 @@
+/** One case of a ticket, on the desk of the course's drills. */
+import type { Incident } from '../../../course/drill/incident.ts';
+import { TicketDesk } from '../drill/DrillDesk.tsx';
+import { ticketStore } from './kept-attempt.ts';
+import { NextLink, Note } from './Surroundings.tsx';
+import type { Setting } from './setting.ts';
+
+interface Props {
+  readonly setting: Setting;
+  readonly incident: Incident;
+  /** A ticket from a file has none. */
+  readonly number?: number;
+}
+
+export function PlayedTicket({ setting, incident, number = 0 }: Props) {
+  const { lang, lessons, attempt, back, link } = setting;
+  return (
+    <TicketDesk
+      {...{ lang, lessons, incident, number }}
+      store={ticketStore(attempt)}
+      heading={{ title: incident.exercise.title, back, link }}
+      note={<Note setting={setting} />}
+    >
+      <NextLink setting={setting} />
+    </TicketDesk>
+  );
+}

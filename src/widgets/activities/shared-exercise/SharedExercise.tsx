@@ -1,0 +1,62 @@
+/** The page of a shared exercise: plays the one in the address, or asks for a file. */
+import { useEffect, useState } from 'preact/hooks';
+import { FileDrop } from '../../ui/files/FileDrop.tsx';
+import { download } from '../../ui/frame/download.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { fragmentTo } from '../../ui/frame/fragment.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import type { LessonLinks } from '../drill/DebriefView.tsx';
+import './played.css';
+import { EXERCISE_PART, sharedTexts } from './texts.ts';
+import { useAddressFields } from './useAddressFields.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly lessons: LessonLinks;
+}
+
+const loadPlayer = () => import('./open.tsx');
+
+/** A chosen file goes into the address, so that a reload and the language switch find it again. */
+function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?: string }) {
+  const text = sharedTexts(lang);
+  const [message, setMessage] = useState('');
+  // An alert is announced only if its text arrives after it.
+  useEffect(() => setMessage(problem), [problem]);
+  const open = async ([chosen]: readonly File[]) => {
+    if (!chosen) return;
+    setMessage('');
+    const packed = await (await download(loadPlayer)).packChosen(lang, chosen);
+    if ('message' in packed) return setMessage(packed.message);
+    // The address may hold this very exercise already, and then does not change.
+    setMessage(problem);
+    location.replace(fragmentTo(EXERCISE_PART, { file: packed.field }));
+  };
+  return (
+    <div class="played-page">
+      <p class="played-problem" role="alert">
+        {message}
+      </p>
+      <p>{text('intro')}</p>
+      <FileDrop lang={lang} label={text('choose')} accept=".yaml,.yml,.json,.txt" onFiles={open} />
+      <p>{text('privacy')}</p>
+      <p>
+        <a href={pagePath(lang, 'trainer/exercise')}>{text('make')}</a>
+      </p>
+    </div>
+  );
+}
+
+function SharedExercise({ lang, lessons }: Props) {
+  const fields = useAddressFields(EXERCISE_PART);
+  const player = useModule(loadPlayer, Boolean(fields));
+  if (!fields) return <Opener lang={lang} />;
+  if (!player) return <p role="status">{sharedTexts(lang)('loading')}</p>;
+  const field = fields.file ?? '';
+  const refuse = (problem: string) => <Opener {...{ lang, problem }} />;
+  return <player.LinkedExercise key={field} {...{ lang, lessons, field, refuse }} />;
+}
+
+export default guarded(SharedExercise);

@@ -1,0 +1,30 @@
+/** What stands before and after the guide of an exercise on a page that is not its own. */
+import { useEffect, useRef } from 'preact/hooks';
+import type { Setting } from './setting.ts';
+
+interface Props {
+  readonly setting: Setting;
+}
+
+export function Note({ setting }: Props) {
+  return <p class="played-note">{setting.note}</p>;
+}
+
+export function NextLink({ setting: { next } }: Props) {
+  return (
+    <a class="button button-primary" href={next.href}>
+      {next.label}
+    </a>
+  );
+}
+
+export function Ending({ setting }: Props) {
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => root.current?.scrollIntoView({ block: 'nearest' }), []);
+  return (
+    <div class="played-ending" ref={root}>
+      <p>{setting.ending}</p>
+      <NextLink setting={setting} />
+    </div>
+  );
+}

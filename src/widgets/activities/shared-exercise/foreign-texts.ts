@@ -1,0 +1,60 @@
+/** Marks the texts of an exercise that exist only in another language, so that a screen reader pronounces them right. */
+import type { Lang } from '../../../availability/notation/language.ts';
+import { filled } from '../../../course/exercise/bind.ts';
+import type { Values } from '../../../course/exercise/exercise.ts';
+import type { ExerciseFile } from '../../../course/exercise/schema.ts';
+
+/** Where the texts of an exercise appear. */
+const PLACES = '[data-pane="guide"], .wb-title, .played-paper';
+
+/** The same for a text as it is written in Markdown and as it is shown, also behind a step's number. */
+export const lettersOf = (text: string): string => text.replace(/\]\(https:[^)]*\)|\P{L}/gu, '');
+
+function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [lettersOf(value)];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];
+}
+
+/** The language of each text that the page's language lacks, by its `lettersOf`. */
+export function foreignTexts({ texts = {} }: ExerciseFile, lang: Lang, names: Values = {}) {
+  const named = filled(texts, names);
+  const own = new Set(['', ...stringsIn(named[lang])]);
+  return new Map(
+    Object.entries(named).flatMap(([other, written]) =>
+      stringsIn(written).flatMap((text) => (own.has(text) ? [] : [[text, other] as const])),
+    ),
+  );
+}
+
+/** Returns the text of the node that no part of it accounts for. */
+function mark(node: Node, foreign: ReadonlyMap<string, string>, pageLang: Lang): string {
+  if (!(node instanceof HTMLElement)) return node instanceof Text ? node.data : '';
+  const isPageText = node.classList.contains('sr-only');
+  const rest = [...node.childNodes].map((child) => mark(child, foreign, pageLang)).join('');
+  const lang = isPageText
+    ? pageLang
+    : (foreign.get(lettersOf(rest)) ?? foreign.get(lettersOf(node.textContent ?? '')));
+  if (lang) node.lang = lang;
+  else node.removeAttribute('lang');
+  return lang ? '' : rest;
+}
+
+/**
+ * The guides mix such texts with the page's own, and every lab would pay for knowing the language of each.
+ * So they are found in the page instead. Returns a function that stops it.
+ */
+export function markForeignTexts(foreign: ReadonlyMap<string, string>, pageLang: Lang): () => void {
+  const markAll = () => {
+    for (const place of document.querySelectorAll(PLACES)) mark(place, foreign, pageLang);
+  };
+  const matters = ({ target }: MutationRecord) => {
+    const element = target instanceof Element ? target : target.parentElement;
+    return element?.closest(PLACES) ?? element?.querySelector(PLACES);
+  };
+  const observer = new MutationObserver((changes) => changes.some(matters) && markAll());
+  if (foreign.size > 0) {
+    observer.observe(document.body, { subtree: true, childList: true, characterData: true });
+    markAll();
+  }
+  return () => observer.disconnect();
+}

@@ -1,0 +1,137 @@
+/** An attempt that is kept under a key of its own in the learner record, apart from the course's progress. */
+
+import type { Moment } from '../../../course/assignment/hand-in.ts';
+import { answersOf, helpOf, runStatusOf } from '../../../course/assignment/run-work.ts';
+import type { LabEvent } from '../../../course/exercise/credit.ts';
+import type { Exercise } from '../../../course/exercise/exercise.ts';
+import { type Help, type HelpKind, withHelp } from '../../../course/exercise/help.ts';
+import { readProgress, type StepOrder } from '../../../course/exercise/progress.ts';
+import type { Answer } from '../../../course/quiz/grade.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import type { RecordStore } from '../../ui/record/store.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import type { TicketStore } from '../drill/ticket-work.ts';
+import type { PaperStore } from '../lab/usePaperProgress.ts';
+
+type Answers = Readonly<Record<string, { readonly answer: Answer; readonly at?: Moment | undefined }>>;
+
+type Outline = StepOrder & Partial<Pick<Exercise, 'kind'>>;
+
+export class KeptAttempt {
+  readonly #store: RecordStore;
+  readonly #key: string;
+
+  constructor(store: RecordStore, key: string) {
+    this.#store = store;
+    this.#key = key;
+  }
+
+  /** Without the help. */
+  saved(): Fields | undefined {
+    const { help: _, ...fields } = this.#entry;
+    return Object.keys(fields).length > 0 ? fields : undefined;
+  }
+
+  /** The help outlasts the attempt. */
+  save(fields: Fields | undefined): void {
+    this.#write(fields, this.help());
+  }
+
+  help(): Help {
+    return helpOf(this.#entry);
+  }
+
+  count(kind: HelpKind): void {
+    this.#write(this.saved(), withHelp(this.help(), kind));
+  }
+
+  get #entry(): Fields {
+    return this.#store.get('runs', this.#key) ?? {};
+  }
+
+  #write(fields: Fields | undefined, help: Help): void {
+    this.#store.set('runs', this.#key, { ...fields, help: JSON.stringify(help) });
+  }
+}
+
+const isDone = (fields: Fields | undefined) => fields !== undefined && runStatusOf(fields) === 'done';
+
+/** A debrief shows the solution, so an attempt that follows one has had that help. */
+export function ticketStore(attempt: KeptAttempt): TicketStore {
+  return {
+    saved: () => attempt.saved(),
+    save(fields) {
+      if (isDone(attempt.saved()) && !isDone(fields)) attempt.count('solutions');
+      attempt.save(fields);
+    },
+    help: () => attempt.help(),
+    count: (kind) => attempt.count(kind),
+  };
+}
+
+/** The work on an exercise with steps. A paper lab has no scene. */
+export class StepsStore implements PaperStore {
+  readonly #attempt: KeptAttempt;
+  readonly #exercise: Outline;
+  readonly #scene: ClusterScene | undefined;
+  readonly #resumed: Fields | undefined;
+  #answers: Answers;
+  /** What this page has read or written last. Writing it again would overwrite newer work from another tab. */
+  #latest: Fields | undefined;
+  #hasActed = false;
+
+  constructor(attempt: KeptAttempt, exercise: Outline, scene?: ClusterScene) {
+    this.#attempt = attempt;
+    this.#exercise = exercise;
+    this.#scene = scene;
+    this.#resumed = attempt.saved();
+    this.#latest = this.#resumed;
+    this.#answers = answersOf(this.#resumed ?? {});
+  }
+
+  read(): Fields | undefined {
+    return this.#resumed;
+  }
+
+  report(event: LabEvent): void {
+    this.#hasActed = true;
+    if (event.kind === 'predicted') return;
+    if (event.kind !== 'done') this.#attempt.count(event.kind);
+    else if (event.answer) {
+      const given = { answer: event.answer, at: this.#now };
+      this.#answers = { ...this.#answers, [`${event.step}/${event.question}`]: given };
+    }
+  }
+
+  write(progress: Fields): void {
+    const fields = { ...progress, answers: JSON.stringify(this.#standingAnswers(progress)) };
+    if (!this.#isNews(fields)) return;
+    this.#latest = fields;
+    this.#attempt.save(fields);
+  }
+
+  #isNews(fields: Fields): boolean {
+    const latest = this.#latest;
+    if (!latest) return this.#hasActed || this.#scene?.canUndo.peek() === true;
+    // What the learner tries after a finished drill must not count as harm.
+    const isClosed = this.#exercise.kind === 'drill' && isDone(latest) && fields.marks === latest.marks;
+    return !isClosed && JSON.stringify(fields) !== JSON.stringify(latest);
+  }
+
+  /** An undo or a reset takes back the answers of the steps that it reopens. */
+  #standingAnswers(progress: Fields): Answers {
+    const { step, answered } = readProgress(progress, this.#exercise);
+    const ids = this.#exercise.steps.map(({ id }) => id);
+    const stands = (key: string) => {
+      const [id = '', question = ''] = key.split('/');
+      return ids.slice(0, step).includes(id) || (ids[step] === id && answered.includes(question));
+    };
+    return Object.fromEntries(Object.entries(this.#answers).filter(([key]) => stands(key)));
+  }
+
+  get #now(): Moment | undefined {
+    if (!this.#scene) return undefined;
+    const { position, atMs } = this.#scene.mark();
+    return { position, atMs: atMs - this.#scene.startMs.peek() };
+  }
+}

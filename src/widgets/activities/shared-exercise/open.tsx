@@ -1,0 +1,63 @@
+/** Everything that the page of a shared exercise needs once it has a link or a file. */
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { type PassedProblem, readPassedExercise } from '../../../course/exercise/passed.ts';
+import { BYTES_MAX } from '../../../course/exercise/read.ts';
+import { packFile, unpackFile } from '../../../course/files/packed.ts';
+import type { FileProblem } from '../../../course/files/problem.ts';
+import { fingerprintOf } from '../../../course/fingerprint.ts';
+import { readText } from '../../ui/files/read-text.ts';
+import { linkWith } from '../../ui/frame/address.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import type { LessonLinks } from '../drill/DebriefView.tsx';
+import { KeptAttempt } from './kept-attempt.ts';
+import { PlayedFile } from './PlayedFile.tsx';
+import { exerciseProblemText } from './read.ts';
+import type { Setting } from './setting.ts';
+import { EXERCISE_PART, sharedTexts } from './texts.ts';
+
+/** The file as the field of a link, or why it cannot be used. */
+export async function packChosen(
+  lang: Lang,
+  chosen: File,
+): Promise<{ readonly field: string } | { readonly message: string }> {
+  const refuse = (problem: PassedProblem) => ({
+    message: `${chosen.name}: ${exerciseProblemText(lang, problem)}`,
+  });
+  const read = await readText(chosen, BYTES_MAX);
+  if ('problem' in read) return refuse(read);
+  const passed = readPassedExercise(read.text);
+  return 'problem' in passed ? refuse(passed) : { field: packFile(read.text) };
+}
+
+function readLink(field: string) {
+  const damaged: FileProblem = { problem: 'damaged-link' };
+  const unpacked = field === '' ? damaged : unpackFile(field, BYTES_MAX);
+  return 'problem' in unpacked ? unpacked : readPassedExercise(unpacked.text);
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly lessons: LessonLinks;
+  readonly field: string;
+  readonly refuse: (message: string) => ComponentChildren;
+}
+
+export function LinkedExercise({ lang, lessons, field, refuse }: Props) {
+  const read = useMemo(() => readLink(field), []);
+  if ('problem' in read) return <>{refuse(exerciseProblemText(lang, read))}</>;
+  const text = sharedTexts(lang);
+  const other = { href: pagePath(lang, 'exercise'), label: text('other') };
+  // Anyone can choose an id, so the content names the work. A corrected text keeps it.
+  const { texts: _, ...logic } = read.file;
+  const setting: Setting = {
+    ...{ lang, lessons, back: { ...other, label: text('back') }, next: other },
+    attempt: new KeptAttempt(recordStore, `exercise:${fingerprintOf(logic)}`),
+    note: text('note'),
+    ending: text('ending'),
+    link: () => linkWith(EXERCISE_PART, { file: field }),
+  };
+  return <PlayedFile {...{ setting, refuse }} file={read.file} />;
+}

@@ -1,0 +1,18 @@
+import { useEffect, useState } from 'preact/hooks';
+import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+
+/** The fields of a part of the address: undefined until the page runs, null without the part, and none if it is damaged. */
+export function useAddressFields(name: string) {
+  const [fields, setFields] = useState<Fields | null>();
+  useEffect(() => {
+    const read = () => {
+      const part = partInAddress(name);
+      if (part.kind === 'absent') setFields(null);
+      else setFields(part.kind === 'fields' ? part.fields : {});
+    };
+    read();
+    return onAddressChange(read);
+  }, []);
+  return fields;
+}

@@ -1,0 +1,106 @@
+/** Plays one task of a kept assignment, and keeps the work under the assignment's keys. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import { keptAssignment, workKey } from '../../../course/assignment/kept.ts';
+import { parseCase } from '../../../course/drill/case-number.ts';
+import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import { download } from '../../ui/frame/download.ts';
+import { fragmentTo } from '../../ui/frame/fragment.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { loadExercise } from '../../workbench/exercises.ts';
+import type { LessonLinks } from '../drill/DebriefView.tsx';
+import { loadIncident } from '../drill/load-incident.ts';
+import { KeptAttempt } from '../shared-exercise/kept-attempt.ts';
+import { PlayedLab } from '../shared-exercise/PlayedLab.tsx';
+import { PlayedPaper } from '../shared-exercise/PlayedPaper.tsx';
+import { PlayedTicket } from '../shared-exercise/PlayedTicket.tsx';
+import type { Paper } from '../shared-exercise/paper.ts';
+import type { Link, Setting } from '../shared-exercise/setting.ts';
+import { taskTexts } from './texts.ts';
+
+/** What the build knows about the course. */
+export interface Course {
+  readonly lang: Lang;
+  readonly tickets: readonly TicketEntry[];
+  readonly lessons: LessonLinks;
+  readonly paperLabs: readonly Paper[];
+}
+
+function Refusal({ message, back }: { readonly message: string; readonly back: Link }) {
+  return (
+    <div class="played-page">
+      <p class="played-problem" role="alert">
+        {message}
+      </p>
+      <a class="button button-primary" href={back.href}>
+        {back.label}
+      </a>
+    </div>
+  );
+}
+
+/** A `RangeError` says that the course has no exercise of that id. */
+function unlessUnknown(error: unknown): undefined {
+  if (!(error instanceof RangeError)) throw error;
+  return undefined;
+}
+
+async function deskOf(task: AssignedTask, course: Course, setting: Setting): Promise<ComponentChildren> {
+  const { lang } = course;
+  const refuse = (message: string) => <Refusal message={message} back={setting.back} />;
+  const unknown = refuse(taskTexts(lang)('unknown', { title: task.title }));
+  if (task.kind === 'drill') {
+    const drillCase = parseCase(course.tickets, String(task.case));
+    if (!drillCase) return unknown;
+    return (
+      <PlayedTicket setting={setting} incident={await loadIncident(drillCase, lang)} number={task.case} />
+    );
+  }
+  if (task.kind === 'exercise') {
+    const { OwnExercise } = await download(() => import('./OwnExercise.tsx'));
+    return <OwnExercise {...{ setting, refuse }} text={task.file} />;
+  }
+  if (task.kind !== 'lab') return refuse(taskTexts(lang)('elsewhere', { title: task.title }));
+  if (!task.start) {
+    const paper = course.paperLabs.find(({ id }) => id === task.lab);
+    return paper ? <PlayedPaper {...{ setting, paper }} /> : unknown;
+  }
+  const lab = await loadExercise(task.lab, lang).catch(unlessUnknown);
+  return lab?.kind === 'lab' ? <PlayedLab {...{ setting, lab }} start={task.start} /> : unknown;
+}
+
+interface Props {
+  readonly course: Course;
+  readonly id: string;
+  readonly taskId: string;
+}
+
+export function TaskDesk({ course, id, taskId }: Props) {
+  const { lang, lessons } = course;
+  const text = taskTexts(lang);
+  const assignment = useMemo(() => keptAssignment(recordStore.record, id), []);
+  const task = assignment?.tasks.find((one) => one.id === taskId);
+  const href = pagePath(lang, 'assignment') + (assignment ? fragmentTo('assignment', { id }) : '');
+  const back = { href, label: text('back') };
+  const [desk, setDesk] = useState<ComponentChildren>();
+  useEffect(() => {
+    if (!assignment || !task) return;
+    const { title, tasks } = assignment;
+    const place = text('note', { title, number: tasks.indexOf(task) + 1, tasks: tasks.length });
+    const setting: Setting = {
+      ...{ lang, lessons, back },
+      attempt: new KeptAttempt(recordStore, workKey(id, taskId)),
+      note: task.kind === 'exercise' ? `${place} ${text('own')}` : place,
+      ending: text('ending'),
+      next: { href, label: text('next') },
+    };
+    deskOf(task, course, setting).then(setDesk, (error: unknown) =>
+      setDesk(<Refusal message={text('failed', { message: String(error) })} back={back} />),
+    );
+  }, []);
+  if (!task) return <Refusal message={text(assignment ? 'noTask' : 'noAssignment')} back={back} />;
+  return <>{desk ?? <p role="status">{text('loading')}</p>}</>;
+}
