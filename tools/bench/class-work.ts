@@ -15,6 +15,7 @@ import { nodesOf } from '../../src/course/exercise/facts/since-start.ts';
 import { bindPassed } from '../../src/course/exercise/passed.ts';
 import { playSetup, playStep } from '../../src/course/exercise/play.ts';
 import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
+import { answerSchema } from '../../src/course/quiz/saved-round.ts';
 import { runAtOnce } from '../../src/course/script/run.ts';
 import { parseSolution } from '../../src/course/script/script.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
@@ -99,7 +100,10 @@ async function workOn({ id, kind, start, steps }: Exercise, learner: number): Pr
     playStep({ ...step, setup: [] }, run);
     const at = { position: run.position, atMs: run.nowMs - run.startMs };
     for (const question of step.questions)
-      answers[`${step.id}/${question.id}`] = { answer: rightAnswer(question.ask(run.world), 'en'), at };
+      answers[`${step.id}/${question.id}`] = {
+        answer: answerSchema.parse(rightAnswer(question.ask(run.world), 'en')),
+        at,
+      };
   }
   return { journal: journalOf({ scenario: start, seed: 0, startMs: run.startMs, ...run.journal }), answers };
 }
