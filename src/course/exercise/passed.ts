@@ -66,7 +66,7 @@ function readData(text: string): YamlFile | PassedProblem {
   try {
     return readYaml(text);
   } catch (error) {
-    const isBrokenJson = text.trimStart().startsWith('{"') && parseJson(text.trim()) === null;
+    const isBrokenJson = /^\s*\{\s*"/.test(text) && parseJson(text.trim()) === null;
     if (isBrokenJson || !(error instanceof YamlError)) return kindProblem(text) ?? { problem: 'damaged' };
     const { message, line } = error;
     return kindProblem(text) ?? { problem: 'exercise', cause: 'syntax', message, line, field: '' };

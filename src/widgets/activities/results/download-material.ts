@@ -1,7 +1,4 @@
 /** Downloads the exercises and questions that an assignment names. */
-import de from '../../../../content/i18n/checks.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
-import { inLanguage } from '../../../availability/notation/language.ts';
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { collectMaterial } from '../../../course/assignment/grade/collect.ts';
 import type { Material, PaperStep } from '../../../course/assignment/grade/material.ts';
@@ -12,6 +9,7 @@ import { loadQuestions } from '../../study/quiz/load-bank.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { loadExerciseModule } from '../../workbench/exercises.ts';
+import { checkSentences } from '../shared-exercise/sentences.ts';
 
 /** A lab or ticket that is written in TypeScript is code, which cannot be posted to the worker. */
 async function loadExercise(id: string, lang: Lang) {
@@ -54,7 +52,7 @@ export function downloadMaterial(
   return collectMaterial(assignment, {
     lang,
     tickets,
-    sentences: { ...en, ...inLanguage({ de, en }, lang) },
+    sentences: checkSentences(lang),
     exercise: (id) => loadExercise(id, lang),
     paperLab: (id) => loadPaperLab(id, lang),
     questions: (keys) => loadKnownQuestions(keys, lang),

@@ -1,0 +1,100 @@
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { readExercise } from '../../../../labs/files.ts';
+import { otherJobs } from '../../../../src/course/drill/other-jobs.ts';
+import { bindPassed, passedIncident, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
+import { faultWords } from '../../../../src/course/script/directives.ts';
+import { runAsync, runSync } from '../../../../src/course/task.ts';
+import { specOf } from '../../../../src/shell/on-demand.ts';
+import { foreignTexts } from '../../../../src/widgets/activities/shared-exercise/foreign-texts.ts';
+import { exerciseProblemText } from '../../../../src/widgets/activities/shared-exercise/read.ts';
+import { checkSentences } from '../../../../src/widgets/activities/shared-exercise/sentences.ts';
+import { trySetup } from '../../../../src/widgets/activities/shared-exercise/try-setup.ts';
+import { buildCluster } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { PASSED_DRILL, PASSED_PAPER } from './passed-files.ts';
+
+const JSON_TEXT = JSON.stringify(parse(PASSED_DRILL), undefined, '\t');
+const changed = (from: string, to: string) => PASSED_DRILL.replace(from, to);
+const bound = (text: string, lang = 'en') =>
+  bindPassed(readPassedExercise(text).file, lang, checkSentences(lang));
+
+describe('reading a passed-around exercise', () => {
+  it('gives the same for YAML and JSON', () => {
+    expect(readPassedExercise(PASSED_DRILL).file.id).toBe('dark-node');
+    expect(readPassedExercise(JSON_TEXT)).toEqual(readPassedExercise(PASSED_DRILL));
+  });
+
+  it.each([
+    ['an empty file', ' \n', { problem: 'empty' }],
+    ['a large file', `${PASSED_DRILL}#${'x'.repeat(1e6)}`, { problem: 'too-large' }],
+    ['other YAML', 'services:\n  web: {}', { problem: 'foreign' }],
+    ['a page', '<html>: [', { problem: 'foreign' }],
+    ['a deck', '{"format":"quorate-deck","version":2}', { problem: 'other-kind', found: 'deck' }],
+    ['a newer file', changed('version: 1', 'version: 2\nextra: 1'), { problem: 'newer' }],
+    ['cut JSON', JSON_TEXT.slice(0, 200), { problem: 'damaged' }],
+    ['broken YAML', changed('kind: drill', 'kind: [drill'), { cause: 'syntax' }],
+    ['a wrong field', changed('kind: drill', 'kind: quiz'), { cause: 'field', field: 'kind', line: 4 }],
+    ['a missing text', changed('        title: Restore the quorum\n', ''), { cause: 'rule', line: 11 }],
+    ['code', changed('quorate: PMX1', 'own: mine'), { cause: 'rule' }],
+    ['a wrong script', changed('@ advance 30s', 'wait a little'), { cause: 'script', line: 9 }],
+  ])('names the cause for %s', (_, text, problem) => {
+    const read = readPassedExercise(text);
+    expect(read).toMatchObject(problem);
+    expect(exerciseProblemText('de', read)).toMatch(/^(Die|Das|Dies) [^{}]+$|Details \(englisch\)/);
+  });
+
+  it('plays the same case of a ticket in every language', () => {
+    const { file } = readPassedExercise(JSON.stringify(readExercise('labs/drills/reboot').file));
+    const [de, en] = ['de', 'en'].map((lang) => passedIncident(file, lang, checkSentences(lang)));
+    expect(de.start).toEqual(en.start);
+    expect(de.cause.id).toBe(en.cause.id);
+    expect(bindPassed(file, 'en', {}).start).toEqual(en.start);
+  });
+
+  it('knows which texts come from another language', () => {
+    const { file } = readPassedExercise(PASSED_PAPER);
+    expect(bound(PASSED_PAPER, 'de')).toMatchObject({
+      title: 'Stimmen zählen',
+      steps: [{ title: 'Find the majority' }],
+    });
+    expect(foreignTexts(file, 'de').get('Findthemajority')).toBe('en');
+    expect(foreignTexts(file, 'de').has('Stimmenzählen')).toBe(false);
+    expect(foreignTexts(file, 'en').has('Findthemajority')).toBe(false);
+  });
+});
+
+describe('the setup of a passed-around exercise', { timeout: 60_000 }, () => {
+  it.each([
+    ['@ advance 30s', undefined],
+    ['PMX1# qm start 999', 'command'],
+    ['@ advance 20h\n    @ advance 20h', 'too-long'],
+  ])('with %j', async (line, cause) => {
+    const text = changed('@ advance 30s', line).replace('cluster: pair', 'cluster: empty-pair');
+    expect((await runAsync(trySetup(buildCluster(bound(text).start))))?.cause).toBe(cause);
+  });
+
+  it('is given up when it computes for too long', () => {
+    let nowMs = 0;
+    function* endless() {
+      for (; ; nowMs += 1000) yield 0;
+    }
+    expect(runSync(trySetup(endless(), () => nowMs))?.cause).toBe('too-slow');
+  });
+});
+
+describe('the other jobs of a drill', () => {
+  const jobsFor = (fault: string) =>
+    otherJobs(bound(changed('power-on PMX2', fault)), specOf('pair')).map(faultWords);
+
+  it('are the same whichever usual repair is the solution', () => {
+    for (const fault of ['heal', 'switch-on lan', 'reset PMX2', 'latency corosync0 0']) {
+      expect(jobsFor(fault)).toContain(fault);
+      expect(jobsFor(fault)).toEqual(jobsFor('power-on PMX2'));
+    }
+  });
+
+  it('do not say which disk an unusual repair is for', () => {
+    expect(jobsFor('disk-slow PMX1 sda 0')).toContain('disk-slow PMX1 sda 0');
+    expect(jobsFor('disk-slow PMX1 sda 0')).toEqual(jobsFor('disk-slow PMX2 sdc 0'));
+  });
+});

@@ -1,0 +1,155 @@
+/** What the page of a task keeps is what the grader needs. */
+import { describe, expect, it } from 'vitest';
+import { loadExercise } from '../../../../../labs/index.ts';
+import { runStatusOf, runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
+import { NO_HELP } from '../../../../../src/course/exercise/help.ts';
+import { bindPassed, readPassedExercise } from '../../../../../src/course/exercise/passed.ts';
+import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
+import { runAtOnce } from '../../../../../src/course/script/run.ts';
+import { runSync } from '../../../../../src/course/task.ts';
+import { TicketWork } from '../../../../../src/widgets/activities/drill/ticket-work.ts';
+import {
+  KeptAttempt,
+  StepsStore,
+  ticketStore,
+} from '../../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
+import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
+import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
+import { stageOf } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { grade, labTask, openDrill } from '../../../course/assignment/grading.ts';
+import { PASSED_DRILL, PASSED_PAPER } from '../../../course/exercise/passed-files.ts';
+import { openLab } from '../../../labs/learner.ts';
+
+const KEY = 'assignment:a/t1';
+const bound = (text: string) => bindPassed(readPassedExercise(text).file, 'en', {});
+
+function browser() {
+  const store = new RecordStore(() => ({ load: () => null, save: () => true, subscribe: () => () => {} }));
+  const attempt = new KeptAttempt(store, KEY);
+  const fields = () => store.get('runs', KEY);
+
+  /** A visit to the page, which saves as `useExercise` does. */
+  async function visit(lab) {
+    let steps: StepsStore;
+    const learner = await openLab(lab, attempt.saved(), undefined, (event) => steps.report(event));
+    const { scene, guide, view } = learner;
+    steps = new StepsStore(attempt, lab, scene);
+    const save = () => steps.write({ run: quickSave(scene), ...guide.fields });
+    const finishStep = () => {
+      learner.solve();
+      for (const question of view().questions) guide.settle(question.id, rightAnswer(question, 'de'));
+      save();
+    };
+    return { ...learner, save, finishStep };
+  }
+  return { store, attempt, visit, fields, work: () => runSync(runWorkOf(fields())) };
+}
+
+describe('the work on a lab', { timeout: 120_000 }, () => {
+  it.each(['LAB-02', 'L0.1'])('passes for %s, with a reload after each step', async (id) => {
+    const lab = await loadExercise(id, 'de');
+    const { store, visit, fields, work } = browser();
+    for (const _ of lab.steps) (await visit(lab)).finishStep();
+    const asked = lab.steps.flatMap((step) => step.questions.map((one) => `${step.id}/${one.id}`));
+    expect(asked.length).toBeGreaterThan(1);
+    expect(Object.keys(work().answers)).toEqual(asked);
+    expect(Object.keys(work().marks)).toEqual([...lab.steps.slice(1).map((step) => step.id), '_end']);
+    expect(runStatusOf(fields())).toBe('done');
+    const [whole, unanswered] = await grade(labTask(lab), work(), { ...work(), answers: {} });
+    expect([whole.status, unanswered.status]).toEqual(['passed', 'not-passed']);
+    expect(Object.keys(store.record.sections)).toEqual(['runs']);
+    expect(Object.keys(store.record.sections.runs)).toEqual([KEY]);
+  });
+
+  it('keeps the help and drops the answers when the lab begins again', async () => {
+    const lab = await loadExercise('LAB-02');
+    const { visit, fields, work } = browser();
+    const page = await visit(lab);
+    while (Object.keys(fields() ? work().answers : {}).length === 0) page.finishStep();
+    page.guide.showHint();
+    page.guide.countHelp('retries');
+    await page.scene.reset();
+    page.save();
+    expect(work()).toMatchObject({ help: { ...NO_HELP, hints: 1, retries: 1, resets: 1 } });
+    expect(work().answers).toEqual({});
+    expect(runStatusOf(fields())).toBe('started');
+  });
+
+  it('is not overwritten by a tab that was only opened', async () => {
+    const drill = bound(PASSED_DRILL);
+    const { visit, fields } = browser();
+    const idle = await visit(drill);
+    idle.save();
+    expect(fields()).toBeUndefined();
+    (await visit(drill)).finishStep();
+    idle.save();
+    expect(runStatusOf(fields())).toBe('done');
+  });
+
+  it('passes on paper', async () => {
+    const paper = bound(PASSED_PAPER);
+    const { attempt, work } = browser();
+    const steps = new StepsStore(attempt, paper);
+    steps.report({
+      kind: 'done',
+      step: 'count',
+      question: 'majority',
+      answer: { kind: 'number', typed: '3' },
+    });
+    steps.write({ step: '_end' });
+    expect(await grade({ kind: 'exercise', file: PASSED_PAPER }, work())).toMatchObject([
+      { status: 'passed' },
+    ]);
+  });
+
+  it('is handed in as far as it can be read', () => {
+    expect(runSync(runWorkOf({ run: '2-cut', help: '{"hints":2}', answers: '{"a":1}' }))).toEqual({
+      answers: {},
+      help: { ...NO_HELP, hints: 2 },
+    });
+  });
+});
+
+describe('the work on a drill', { timeout: 120_000 }, () => {
+  it('ends where a recorded drill was solved, and may include any job on offer', async () => {
+    const { visit, work } = browser();
+    const page = await visit(bound(PASSED_DRILL));
+    page.scene.apply({ kind: 'hardware.fault', fault: { kind: 'heal' } });
+    page.finishStep();
+    const { journal } = work();
+    page.type('PMX1', 'pvecm expected 1');
+    page.save();
+    expect(work().journal).toEqual(journal);
+    expect(await grade({ kind: 'exercise', file: PASSED_DRILL }, work())).toMatchObject([
+      { status: 'passed', harms: [] },
+    ]);
+  });
+
+  it('ends at the closing of a ticket, and counts the debrief as help for the next attempt', async () => {
+    const { task, incident } = await openDrill('space-2');
+    const { store, attempt, fields, work } = browser();
+    const scene = openScene('drill', { scenario: incident.start, lang: 'en' });
+    const ticket = new TicketWork(task.case, incident, scene, ticketStore(attempt));
+    scene.onTakeBack((kind) => ticket.count(kind));
+    await scene.wake();
+    const save = () => ticket.fields() && ticket.write({ run: quickSave(scene), ...ticket.fields() });
+    ticket.showHint();
+    runAtOnce(incident.step.solution, stageOf(scene), { goals: incident.step.goals });
+    ticket.close();
+    save();
+    const { journal } = work();
+    expect(runStatusOf(fields())).toBe('started');
+    ticket.answer(incident.cause.id);
+    scene.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: incident.names.a } });
+    save();
+    expect(work().journal).toEqual(journal);
+    expect(runStatusOf(fields())).toBe('done');
+    expect(await grade(task, work())).toMatchObject([
+      { status: 'passed', isCauseRight: true, help: { ...NO_HELP, hints: 1 } },
+    ]);
+    expect(Object.keys(store.record.sections)).toEqual(['runs']);
+    await ticket.restart();
+    expect(work()).toEqual({ answers: {}, help: { ...NO_HELP, hints: 1, solutions: 1, resets: 1 } });
+  });
+});
