@@ -1,17 +1,25 @@
-/** Stepwise reveals. `data-reveal="items"` on a slide shows its list one item at a time; `answer` has one step. */
+/**
+ * Stepwise reveals. `data-reveal="items"` on a slide shows its list one item at a time; `answer` has one step.
+ * A picture in stages shows one stage at a time.
+ */
 
 export function listItems(slide: Element): readonly Element[] {
   return [...slide.querySelectorAll('.slide-body li:not(.not-content *, li li, .demo-titles *)')];
 }
 
+const stagesOf = (slide: Element) => [...slide.querySelectorAll('.slide-stage')];
+
 export function revealCount(slide: HTMLElement): number {
   const { reveal } = slide.dataset;
   if (reveal === 'answer') return 1;
-  // The first item is there from the start, so the slide is never empty.
-  return reveal === 'items' ? Math.max(0, listItems(slide).length - 1) : 0;
+  // The first item or stage is there from the start, so the slide is never empty.
+  return Math.max(1, reveal === 'items' ? listItems(slide).length : 0, stagesOf(slide).length) - 1;
 }
 
 export function showRevealed(slide: HTMLElement, revealed: number): void {
+  const stages = stagesOf(slide);
+  for (const [index, stage] of stages.entries())
+    stage.toggleAttribute('data-shown', index === Math.min(revealed, stages.length - 1));
   if (slide.dataset.reveal === undefined) return;
   slide.dataset.revealed = String(revealed);
   for (const [index, item] of listItems(slide).entries())

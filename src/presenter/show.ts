@@ -23,6 +23,8 @@ export interface ShowState {
   readonly slide: string;
   /** How many of its reveal steps are shown. */
   readonly revealed?: number;
+  /** The step of its widget that the clicker chose last. */
+  readonly step?: number;
   readonly isDark: boolean;
   /** Undefined until the talk has begun. */
   readonly startedAtMs?: number;
@@ -33,10 +35,21 @@ export interface ShowState {
   readonly address?: string;
 }
 
+/** The states that the clicker leads a slide's widget through. */
+export interface WidgetSteps {
+  readonly count: number;
+  /** The steps that match the widget's settings: none after changes by hand. */
+  readonly marked: readonly number[];
+  readonly show: (step: number) => void;
+}
+
+const noWidget = (_slide: string): WidgetSteps => ({ count: 0, marked: [], show: () => undefined });
+
 export class Show {
   readonly state: Signal<ShowState>;
   readonly pointer: Signal<Spot | undefined> = signal(undefined);
   readonly #nowMs: () => number;
+  readonly #widgetOn: (slide: string) => WidgetSteps;
 
   /** The slides of this talk. */
   readonly slides: readonly SlideInfo[];
@@ -48,9 +61,16 @@ export class Show {
     ),
   );
 
-  constructor(slides: readonly SlideInfo[], format: Format, nowMs: () => number, first = slides[0]) {
+  constructor(
+    slides: readonly SlideInfo[],
+    format: Format,
+    nowMs: () => number,
+    first = slides[0],
+    widgetOn = noWidget,
+  ) {
     this.slides = slides;
     this.#nowMs = nowMs;
+    this.#widgetOn = widgetOn;
     this.state = signal({ format, slide: first?.id ?? '', isDark: false });
   }
 
@@ -73,21 +93,46 @@ export class Show {
     this.goTo(this.index.peek() + by);
   }
 
-  /** Reveals the next part of the slide, or goes on to the next slide. */
+  /** Reveals the next part of the slide, then steps through its widget, then goes on to the next slide. */
   forward(): void {
     const { revealed = 0 } = this.state.peek();
     if (revealed < this.#reveals) this.#reveal(revealed + 1);
-    else if (this.index.peek() < this.slides.length - 1) this.move(1);
+    else if (!this.#stepWidget(1) && this.index.peek() < this.slides.length - 1) {
+      this.move(1);
+      // Settings from a link or by hand stay until the next press.
+      if (this.#widget.marked.length > 0) this.#showStep(0);
+    }
   }
 
-  /** Hides the last revealed part, or returns to the end of the previous slide. */
+  /** Undoes one press, or returns to the end of the previous slide. */
   backward(): void {
     const { revealed = 0 } = this.state.peek();
+    if (this.#stepWidget(-1)) return;
     if (revealed > 0) this.#reveal(revealed - 1);
     else if (this.index.peek() > 0) {
       this.move(-1);
       this.#reveal(this.#reveals);
+      this.#showStep(this.#widget.count - 1);
     }
+  }
+
+  get #widget(): WidgetSteps {
+    return this.#widgetOn(this.state.peek().slide);
+  }
+
+  /** Continues from the step that the widget shows, which may have been chosen by hand. False at either end. */
+  #stepWidget(by: number): boolean {
+    const { step = -1 } = this.state.peek();
+    const { marked } = this.#widget;
+    return this.#showStep((marked.includes(step) ? step : (marked[0] ?? step)) + by);
+  }
+
+  #showStep(step: number): boolean {
+    const { count, marked, show } = this.#widget;
+    if (step < 0 || step >= count) return false;
+    this.state.value = { ...this.state.peek(), step, isDark: false };
+    if (!marked.includes(step)) show(step);
+    return true;
   }
 
   get #reveals(): number {

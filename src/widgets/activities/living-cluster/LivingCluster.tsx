@@ -1,5 +1,6 @@
 /** The cluster picture on its own, for a lesson or a slide. The simulator loads when the reader approaches it. */
 
+import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { ClockControls } from '../../workbench/ClockControls.tsx';
@@ -13,7 +14,7 @@ interface Props {
   readonly lang: Lang;
   /** Name of the scene on this page. */
   readonly scene: string;
-  readonly scenario: string;
+  readonly scenario: string | Start;
   /** Rendered on the server. */
   readonly initial: ClusterView;
   readonly title: string;

@@ -26,7 +26,7 @@ export function Presets<Settings, Name extends string>(props: Props<Settings, Na
   return (
     <fieldset class="choice presets" aria-label={legend ? undefined : explorableTexts(lang)('examples')}>
       {legend && <legend class="field-label">{legend}</legend>}
-      <div class="button-row">
+      <div class="button-row" data-steps="presets">
         {names.map((name) => (
           <Button
             key={name}

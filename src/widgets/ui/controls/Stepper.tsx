@@ -32,7 +32,7 @@ export function Stepper({ lang, labels, at, onChange }: Props) {
         {text('next')}
         <ChevronRight size={16} aria-hidden="true" />
       </Button>
-      <span class="stepper-steps">
+      <span class="stepper-steps" data-steps>
         {labels.map((label, step) => (
           <button
             key={step}

@@ -18,7 +18,7 @@ export function Flags({ lang, availability, move }: Props) {
   return (
     <div>
       <p class="field-label">{text('flags')}</p>
-      <ul class="ruler-flags">
+      <ul class="ruler-flags" data-steps="presets">
         {slideClasses.map((row, index) => (
           <li key={row.id}>
             <button

@@ -4,6 +4,7 @@ import { masterSeats, presetNames } from '../../../../course/worlds/timeline.ts'
 import { usePlacedWager } from '../../../study/bet/usePlacedWager.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
+import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
@@ -28,6 +29,9 @@ interface ArenaProps {
   /** What F3 leads to, played while the page was built. */
   readonly initial: ArenaResult;
 }
+
+/** The scenarios of the slide, in the order of its notes. */
+const ON_SLIDE = ['F3', 'F9', 'F8'] as const;
 
 function Arena({ lang, id = 'arena', initial }: ArenaProps) {
   const text = arenaTexts(lang);
@@ -79,6 +83,7 @@ function Arena({ lang, id = 'arena', initial }: ArenaProps) {
           ).map((value) => ({ value, label: text(`preset.${value}`) }))}
           onChange={(name) => name !== 'own' && change(name === 'none' ? NO_FAULT : presetSettings(name))}
         />
+        <ClickerSteps values={ON_SLIDE} current={preset} onChange={(name) => change(presetSettings(name))} />
         <JobBar
           phase={isInitial ? 'idle' : job.phase}
           progress={job.parts.length / architectures.length}

@@ -2,6 +2,7 @@
 
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
@@ -17,8 +18,19 @@ import { ANSWERS, answerOf, causedAt } from './guess.ts';
 import { Lanes } from './Lanes.tsx';
 import { storyOf } from './model.ts';
 import { Nodes } from './Nodes.tsx';
-import { codecFor, PRESET_NAMES, presetsFor, RANGES, type Setup } from './settings.ts';
+import { codecFor, PRESET_NAMES, presetsFor, RANGES, type Settings, type Setup } from './settings.ts';
 import { describeFailover, failoverTexts } from './texts.ts';
+
+/** The clicker plays the usual case event by event, then shows the other presets. */
+function clickerSteps(setup: Setup): readonly Settings[] {
+  const presets = presetsFor(setup);
+  const { resetS, noticedS, startedS, answeredS } = storyOf(setup, presets.isolated);
+  const events = [0, setup.topic === 'fencing' ? resetS : noticedS, startedS, answeredS];
+  return [
+    ...events.map((atS) => ({ ...presets.isolated, at: Math.ceil(atS) })),
+    ...PRESET_NAMES[setup.topic].slice(1).map((name) => presets[name]),
+  ];
+}
 
 export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
   const { topic } = setup;
@@ -35,6 +47,7 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
       range={RANGES[key]}
     />
   );
+  const steps = clickerSteps(setup);
   const calculator =
     pagePath(lang, 'availability/mttr') + fragmentTo('calculator', { mttr: `${story.answeredS}s` });
   const options = Object.fromEntries(ANSWERS[topic].map((id) => [id, text(`guess.${id}`)]));
@@ -110,6 +123,7 @@ export default function FailoverExplorer({ lang, ...setup }: Setup & { readonly 
           </a>
         )}
       </div>
+      <ClickerSteps values={steps} current={steps.find(linked.holds)} onChange={linked.change} />
     </LinkedFrame>
   );
 }

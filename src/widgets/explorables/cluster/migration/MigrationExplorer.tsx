@@ -6,6 +6,7 @@ import { gibPerSecond } from '../../../../course/models/cluster/precopy.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
@@ -64,6 +65,12 @@ function Rounds({
     </>
   );
 }
+
+/** The clicker plays the first preset to its end, then shows the others. */
+const STEPS = [
+  ...[PRESETS.busy.at, 70, RANGES.at.max].map((at) => ({ ...PRESETS.busy, at })),
+  ...Object.values(PRESETS).slice(1),
+];
 
 export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
   const text = migrationTexts(lang);
@@ -144,6 +151,7 @@ export default function MigrationExplorer({ lang }: { readonly lang: Lang }) {
           </div>
         </div>
       </div>
+      <ClickerSteps values={STEPS} current={STEPS.find(linked.holds)} onChange={linked.change} />
     </LinkedFrame>
   );
 }

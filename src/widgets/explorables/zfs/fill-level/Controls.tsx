@@ -6,6 +6,7 @@ import { fileKindNames } from '../../../../course/models/fill-level/workload.ts'
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
+import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
@@ -31,6 +32,7 @@ export function Controls({ lang, linked }: Props) {
         range={{ min: 0, max: 100 }}
         valueText={text('levelValue', { level })}
       />
+      <ClickerSteps values={[60, 80, 90, 95]} current={level} onChange={field('level').onChange} />
       <MoreInColumn lang={lang} linked={linked}>
         <Slider
           {...field('deleted')}

@@ -1,4 +1,5 @@
 import { versions } from '../../../../course/models/pool-design/design.ts';
+import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
@@ -28,6 +29,9 @@ interface FromAToBProps {
 const twoDisks = { count: 2, disk: 'hdd4' } as const;
 const oneMirror = { kind: 'mirror', ...twoDisks } as const;
 
+/** Before and after RAIDZ expansion. */
+const VERSION_STEPS = ['2.1', '2.3'] as const;
+
 function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps) {
   const text = journeyTexts(lang);
   const linked = useLinkedSettings(journeyCodec(id, puzzles[puzzle]));
@@ -54,6 +58,11 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
       controls={
         <div class="widget-stack ab-controls">
           <Select {...field('version')} label={text('version')} options={versions} />
+          <ClickerSteps
+            values={VERSION_STEPS}
+            current={field('version').value}
+            onChange={field('version').onChange}
+          />
           <Fold title={text('edit')} note={text('usedNote', { used: journey.used })}>
             <div class="widget-stack">
               <RowsEditor lang={lang} legend="start" {...field('start')} added={oneMirror} />

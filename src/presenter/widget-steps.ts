@@ -1,0 +1,45 @@
+/**
+ * The clicker presses the buttons that a widget groups under `data-steps`. The widget keeps the result in its link, which
+ * the other window and a reload already follow. Presets count only in a widget without a sequence of its own.
+ */
+import type { WidgetSteps } from './show.ts';
+
+const GROUPS = ['[data-steps]:not([data-steps="presets"])', '[data-steps]'];
+const CURRENT = '[aria-current="true"], [aria-current="step"], [aria-pressed="true"]';
+
+/** Slides hide some controls. A group that is `hidden` exists only for the clicker. */
+const isOffered = (group: HTMLElement) =>
+  ((group.hidden ? group.parentElement : group)?.getClientRects().length ?? 0) > 0;
+
+function buttonsOn(slide: string): readonly HTMLButtonElement[] {
+  const groups = GROUPS.flatMap((kind) => [...document.querySelectorAll<HTMLElement>(`#${slide} ${kind}`)]);
+  return [...(groups.find(isOffered)?.querySelectorAll('button') ?? [])];
+}
+
+/** The step that each slide shows as soon as its widget has loaded. */
+const waiting = new Map<string, number>();
+
+function press(slide: string, step: number): void {
+  const button = buttonsOn(slide)[step];
+  const island = button?.closest('astro-island[ssr]');
+  if (!island) {
+    waiting.delete(slide);
+    button?.click();
+    return;
+  }
+  if (!waiting.has(slide))
+    island.addEventListener('astro:hydrate', () => press(slide, waiting.get(slide) ?? step), { once: true });
+  waiting.set(slide, step);
+}
+
+export function widgetStepsOn(slide: string): WidgetSteps {
+  const buttons = buttonsOn(slide);
+  const wanted = waiting.get(slide);
+  return {
+    count: buttons.length,
+    marked: buttons.flatMap((button, step) =>
+      (wanted === undefined ? button.matches(CURRENT) : step === wanted) ? step : [],
+    ),
+    show: (step) => press(slide, step),
+  };
+}

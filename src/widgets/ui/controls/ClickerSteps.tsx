@@ -1,0 +1,17 @@
+/** States of a widget that a presenter's clicker steps through, where no row of buttons offers them. */
+
+interface Props<Value> {
+  readonly values: readonly Value[];
+  readonly current: Value | undefined;
+  readonly onChange: (value: Value) => void;
+}
+
+export function ClickerSteps<Value>({ values, current, onChange }: Props<Value>) {
+  return (
+    <span data-steps hidden>
+      {values.map((value, at) => (
+        <button key={at} type="button" aria-current={value === current} onClick={() => onChange(value)} />
+      ))}
+    </span>
+  );
+}
