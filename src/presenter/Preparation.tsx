@@ -13,6 +13,7 @@ import { parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
 import type { Lang, Texts } from '../widgets/ui/frame/texts.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
+import { clockText } from '../widgets/workbench/scene/clock-text.ts';
 import { Check } from './Check.tsx';
 import type { View } from './place-slides.ts';
 import { toChoice } from './slides.ts';
@@ -24,9 +25,11 @@ import { type PresenterText, presenterTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** Addresses of the talk's deck and of that with the slides of all modules. */
-  readonly pages: { readonly talk: string; readonly modules: string };
+  /** Addresses of the webinar, of the talk's deck and of that with the slides of all modules. */
+  readonly pages: { readonly webinar: string; readonly talk: string; readonly modules: string };
   readonly modules: readonly { readonly id: string; readonly title: string }[];
+  /** The planned seconds of each built-in deck. */
+  readonly lengths: Readonly<Record<string, number>>;
 }
 
 interface CheckProps {
@@ -105,10 +108,10 @@ function Field({ label, value, hint, isInvalid, change }: FieldProps) {
 
 const loadDeckCheck = () => import('./own/DeckCheck.tsx');
 
-function Preparation({ lang, pages, modules }: Props) {
+function Preparation({ lang, pages, modules, lengths }: Props) {
   const text = presenterTexts(lang);
   const id = useId();
-  const [choice, setChoice] = useState('talk');
+  const [choice, setChoice] = useState('webinar');
   const [format, setFormat] = useState<Format>('16:9');
   const [form, setForm] = useState<InputMode>('type');
   const [presenter, setPresenter] = useState<Presenter>({ name: '', contact: '', address: '' });
@@ -118,7 +121,7 @@ function Preparation({ lang, pages, modules }: Props) {
   useLayoutEffect(() => {
     setPresenter(storedPresenter());
     setForm(initialForm());
-    setChoice(toChoice(new URLSearchParams(location.search).get('deck')));
+    setChoice(toChoice(new URLSearchParams(location.search).get('deck') ?? 'webinar'));
     setCan({ connect: 'BroadcastChannel' in window, stayAwake: 'wakeLock' in navigator });
   }, []);
   const change = (changed: Partial<Presenter>) => {
@@ -126,7 +129,12 @@ function Preparation({ lang, pages, modules }: Props) {
     setPresenter(next);
     setSaved(storePresenter(next));
   };
-  const deck = choice === 'talk' || choice === 'short' ? pages.talk : pages.modules;
+  const isTalk = choice === 'talk' || choice === 'short';
+  const deck = choice === 'webinar' ? pages.webinar : isTalk ? pages.talk : pages.modules;
+  const timed = (value: string, deck: string) => ({
+    value,
+    label: text('choice.length', { deck, length: clockText((lengths[value] ?? 0) * 1000) }),
+  });
   const own = useModule(loadDeckCheck, choice === 'own');
   const isAddressInvalid = presenter.address.trim() !== '' && !parsePublicAddress(presenter.address);
   const link = (view: View, name: PresenterText, isMain = false) => (
@@ -145,10 +153,11 @@ function Preparation({ lang, pages, modules }: Props) {
         id={id}
         label={text('prep.deck')}
         options={[
-          { value: 'talk', label: text('choice.talk') },
-          { value: 'short', label: text('choice.short') },
+          timed('webinar', text('choice.webinar')),
+          timed('talk', text('choice.talk')),
+          timed('short', text('choice.short')),
           { value: 'own', label: text('choice.own') },
-          ...modules.map((module) => ({ value: module.id, label: module.title })),
+          ...modules.map((module) => timed(module.id, module.title)),
         ]}
         value={choice}
         onChange={setChoice}

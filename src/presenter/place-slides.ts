@@ -33,6 +33,7 @@ export function slidesOnPage(): readonly SlideInfo[] {
       module: dataset.module ?? '',
       isOfTalk: dataset.ofTalk !== undefined,
       shortSeconds: dataset.shortSeconds === undefined ? undefined : Number(dataset.shortSeconds),
+      webinarSeconds: dataset.webinarSeconds === undefined ? undefined : Number(dataset.webinarSeconds),
       reveals: revealCount(slide),
     };
   });

@@ -8,7 +8,9 @@ export interface SlideInfo {
   readonly seconds: number;
   /** How long in the short talk; undefined when it is not part of it. */
   readonly shortSeconds: number | undefined;
-  /** `M2`. */
+  /** How long in the webinar, where that differs. */
+  readonly webinarSeconds?: number | undefined;
+  /** `M2`, or `webinar` for a slide that only the webinar has. */
   readonly module: string;
   /** Is it one of the talk's own slides? */
   readonly isOfTalk: boolean;
@@ -16,23 +18,56 @@ export interface SlideInfo {
   readonly reveals: number;
 }
 
-/** The whole talk, the short one, the presenter's own deck, or one module by its id. */
-export type Choice = 'talk' | 'short' | 'own' | `M${number}`;
+/** The webinar's slides in order. Those that no lesson has stand in `presenter/webinar.mdx`. */
+export const WEBINAR_SLIDES = [
+  '1',
+  '3',
+  'agenda',
+  'migration',
+  'nines',
+  'recovery',
+  '7',
+  '8',
+  'snapshots',
+  'limits',
+  'dual-node',
+  'quorum',
+  'third-vote',
+  'fencing',
+  'l7-3',
+  '12',
+  'result',
+  'reading',
+  'ceph',
+  'takeaways',
+].map((name) => `slide-${name}`);
+
+/** The webinar, the whole talk, the short one, the presenter's own deck, or one module by its id. */
+export type Choice = 'webinar' | 'talk' | 'short' | 'own' | `M${number}`;
 
 /** Reads a choice from outside; anything else is the whole talk. */
 export function toChoice(text: string | null): Choice {
   const module = /^M(\d{1,2})$/.exec(text ?? '')?.[1];
   if (module !== undefined) return `M${Number(module)}`;
-  return text === 'short' || text === 'own' ? text : 'talk';
+  return text === 'webinar' || text === 'short' || text === 'own' ? text : 'talk';
 }
 
-/** The slides of a choice in the order of the page; the whole talk where a choice has none. */
+/** The slides of a choice in the order of the page or of the webinar; the whole talk where a choice has none. */
 export function chosenSlides(slides: readonly SlideInfo[], choice: Choice): readonly SlideInfo[] {
   const talk = slides.filter(({ isOfTalk }) => isOfTalk);
   if (choice === 'talk') return talk;
+  if (choice === 'webinar') {
+    return WEBINAR_SLIDES.flatMap((id) => slides.find((slide) => slide.id === id) ?? []).map((slide) => ({
+      ...slide,
+      seconds: slide.webinarSeconds ?? slide.seconds,
+    }));
+  }
   const some =
     choice === 'short'
       ? slides.flatMap((slide) => (slide.shortSeconds ? { ...slide, seconds: slide.shortSeconds } : []))
       : slides.filter(({ module }) => module === choice);
   return some.length > 0 ? some : talk;
 }
+
+export const totalSeconds = (slides: readonly SlideInfo[]): number =>
+  slides.reduce((sum, { seconds }) => sum + seconds, 0);

@@ -2,6 +2,7 @@
 import { effect } from '@preact/signals';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
 import { download } from '../widgets/ui/frame/download.ts';
+import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { stayAwake } from './awake.ts';
 import { Lead } from './link/lead.ts';
@@ -10,6 +11,7 @@ import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts'
 import { introducePresenter } from './presenter.ts';
 import { Show, toFormat } from './show.ts';
 import { type Choice, chosenSlides, type SlideInfo, toChoice } from './slides.ts';
+import { widgetStepsOn } from './widget-steps.ts';
 
 /** A slide that has not been shown has not asked for its fonts yet; when it is, there may be no network. */
 function loadFonts(): void {
@@ -48,16 +50,33 @@ function linkToAddress(show: Show, lead: Lead): void {
   });
 }
 
-/** Opens the talk that the address asks for. Call it once. */
-export async function openTalk(lang: Lang): Promise<Talk> {
+/** The webinar has a page of its own, so that neither it nor the talk loads the other's slides. False if it is another. */
+function reachPage(lang: Lang): boolean {
+  const url = new URL(location.href);
+  const path = new URL(pagePath(lang, 'presenter/webinar'), url).pathname;
+  if (document.querySelector('.deck[data-webinar]')) {
+    url.searchParams.set('deck', 'webinar');
+    history.replaceState(history.state, '', url);
+  } else if (url.searchParams.get('deck') === 'webinar') {
+    location.replace(path + url.search + url.hash);
+    return false;
+  }
+  return true;
+}
+
+/** Opens the talk that the address asks for. Call it once. Undefined if the talk is on another page. */
+export async function openTalk(lang: Lang): Promise<Talk | undefined> {
+  if (!reachPage(lang)) return undefined;
   const query = new URLSearchParams(location.search);
   const view = toView(query.get('view'));
   const choice = toChoice(query.get('deck'));
   const slides = await slidesOf(choice, lang, view);
   const linked = slides.find(({ id }) => id === anchorInAddress());
-  const show = new Show(slides, toFormat(query.get('format')), () => Date.now(), linked);
+  const show = new Show(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
   placeSlides(show, view);
   introducePresenter();
+  if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
+    void download(() => import('./course-code.tsx')).then(({ showCourseCodes }) => showCourseCodes(lang));
   if (view === 'print') return { show, view };
   // Windows with other slides give another talk.
   const name = `quorate-talk/${choice}`;

@@ -1,6 +1,6 @@
 /** How a talk is in time. */
 import type { ShowState } from './show.ts';
-import type { SlideInfo } from './slides.ts';
+import { type SlideInfo, totalSeconds } from './slides.ts';
 
 export interface Timing {
   /** Since the talk began, in milliseconds. */
@@ -13,7 +13,7 @@ export interface Timing {
   readonly behindMs: number;
 }
 
-const sumMs = (slides: readonly SlideInfo[]) => slides.reduce((sum, { seconds }) => sum + seconds * 1000, 0);
+const sumMs = (slides: readonly SlideInfo[]) => totalSeconds(slides) * 1000;
 
 /** The times of a talk that shows the slide with that index at `nowMs`. */
 export function timingOf(

@@ -4,7 +4,7 @@
 declare module 'virtual:quorate-slides' {
   export const slides: readonly {
     readonly lang: import('../availability/notation/language.ts').Lang;
-    /** Does the webinar show one of them? */
+    /** Does the talk show one of them? */
     readonly isOfTalk: boolean;
     readonly Content: import('astro').MDXInstance<Record<string, unknown>>['Content'];
   }[];
@@ -13,4 +13,14 @@ declare module 'virtual:quorate-slides' {
 /** Only the lessons that have a slide of the talk. */
 declare module 'virtual:quorate-slides/talk' {
   export { slides } from 'virtual:quorate-slides';
+}
+
+/** The slides of the webinar in its order, as one entry per language. */
+declare module 'virtual:quorate-slides/webinar' {
+  export { slides } from 'virtual:quorate-slides';
+}
+
+/** The planned length of each built-in deck in seconds, by its name in addresses. */
+declare module 'virtual:quorate-slides/lengths' {
+  export const lengths: Readonly<Record<string, number>>;
 }

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { expectStep, finishStep } from './support/demo.ts';
 import { lettersIn } from './support/letters.ts';
@@ -54,6 +55,17 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     });
   }
 }
+
+test('every slide of the webinar can be read from the last row', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/presenter/webinar/');
+  await expect(page.locator('.stage')).toBeAttached(PATIENT);
+  for (const id of WEBINAR_SLIDES) {
+    await expect(page.locator('.slide[data-place="current"]')).toHaveId(id);
+    await expect.poll(() => tooSmall(page, 1), id).toEqual([]);
+    await page.keyboard.press('Shift+ArrowRight');
+  }
+});
 
 test('the failover and its result can be read from the last row', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

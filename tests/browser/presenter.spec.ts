@@ -86,7 +86,10 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
           await speaker.keyboard.press('PageDown');
           await expect(hidden).toHaveCount(left - 1);
         }
-        if (index < titles.length - 1) await speaker.keyboard.press('PageDown');
+        // The presses before the one that turns the slide step through its widget.
+        const id = await currentSlide(speaker).getAttribute('id');
+        while (index < titles.length - 1 && (await currentSlide(speaker).getAttribute('id')) === id)
+          await speaker.keyboard.press('PageDown');
       }
       expect(measured).toHaveLength(2);
       await audience.reload();

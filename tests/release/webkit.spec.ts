@@ -11,8 +11,10 @@ import { PAGE_DOWN, test, type WebKit } from './support/webkit.ts';
 test.describe.configure({ timeout: 600_000 });
 
 const CURRENT = '.slide[data-place=current]';
+const TO_COME = '[data-unrevealed], [data-shown] ~ .slide-stage';
 const DEMO = 'slide-12';
 const TALK = 'presenter/deck/';
+const WEBINAR = 'presenter/webinar/';
 const MODULES = 'presenter/modules/';
 
 /** Waits until the widgets of the current slide run and its fonts are there. */
@@ -29,7 +31,14 @@ async function slideIsReady(webkit: WebKit, id: string): Promise<void> {
 function decksOnPage(): Record<string, string[]> {
   const decks: Record<string, string[]> = {};
   for (const { id, dataset } of document.querySelectorAll<HTMLElement>('.slide')) {
-    const deck = location.pathname.includes('/modules/') ? String(dataset.module) : 'talk';
+    const isModule = location.pathname.includes('/modules/');
+    // The modules' page holds the webinar's own slides only for own decks.
+    if (isModule && dataset.module === 'webinar') continue;
+    const deck = isModule
+      ? String(dataset.module)
+      : location.pathname.includes('/webinar/')
+        ? 'webinar'
+        : 'talk';
     decks[deck] = [...(decks[deck] ?? []), id];
   }
   return decks;
@@ -39,9 +48,9 @@ async function showInFull(webkit: WebKit, id: string): Promise<void> {
   await webkit.evaluate((hash) => location.replace(hash), `#${id}`);
   await slideIsReady(webkit, id);
   const hidden = () =>
-    webkit.evaluate((all) => document.querySelectorAll(all).length, `${CURRENT} [data-unrevealed]`);
+    webkit.evaluate((all) => document.querySelectorAll(all).length, `${CURRENT} :is(${TO_COME})`);
   await webkit.type(PAGE_DOWN.repeat(await hidden()));
-  await webkit.waitFor(`${CURRENT}#${id}:not(:has([data-unrevealed]))`);
+  await webkit.waitFor(`${CURRENT}#${id}:not(:has(${TO_COME}))`);
 }
 
 /** Widgets adapt to their size a frame after they appear. */
@@ -69,7 +78,7 @@ async function layoutsAt(webkit: WebKit, width: number, ids: readonly string[]):
 }
 
 // The module decks also hold every slide of the full and the short talk.
-for (const page of [`en/${TALK}`, MODULES, `en/${MODULES}`]) {
+for (const page of [`en/${TALK}`, WEBINAR, `en/${WEBINAR}`, MODULES, `en/${MODULES}`]) {
   test(`every slide of ${page} fits the window in WebKit`, async ({ nginx, webkit }) => {
     await webkit.open(nginx + page);
     const decks = Object.entries(await webkit.evaluate(decksOnPage));
@@ -99,7 +108,8 @@ test('the speaker view shows the current and the next slide whole in WebKit', as
     }
     await webkit.expectText(`${CURRENT} .slide-notes`).toMatch(/\w{4}/);
   }
-  await webkit.type(PAGE_DOWN);
+  // Three more presets, then the next slide.
+  await webkit.type(PAGE_DOWN.repeat(4));
   await webkit.waitFor(`${CURRENT}#slide-9`);
 });
 

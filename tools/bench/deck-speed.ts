@@ -5,6 +5,7 @@ import { quantile } from './measure.ts';
 import { type PageWeight, weightOf } from './page-weights.ts';
 
 const DECK = '/presenter/deck/?deck=talk';
+const WEBINAR = '/presenter/webinar/?deck=webinar';
 const MOVES = 60;
 /** Between two moves: a hurried hand. */
 const REST_MS = 150;
@@ -12,6 +13,7 @@ const REST_MS = 150;
 export interface DeckSpeed {
   /** All that had arrived when the first slide was shown. */
   readonly beforeFirstSlide: PageWeight;
+  readonly webinarBeforeFirstSlide: PageWeight;
   /** From the speaker's key to the audience's next picture, in milliseconds. */
   readonly lag: { readonly moves: number; readonly medianMs: number; readonly p95Ms: number };
 }
@@ -87,12 +89,12 @@ async function measureLag(browser: Browser, base: string): Promise<DeckSpeed['la
   return { moves: lags.length, medianMs: quantile(lags, 0.5), p95Ms: quantile(lags, 0.95) };
 }
 
-async function weighStart(browser: Browser, base: string): Promise<PageWeight> {
+async function weighStart(browser: Browser, base: string, deck: string): Promise<PageWeight> {
   const page = await browser.newPage();
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
   await page.addInitScript(noteFirstSlide);
-  await page.goto(base + DECK, { waitUntil: 'commit' });
+  await page.goto(base + deck, { waitUntil: 'commit' });
   await page.locator('.slide[data-place="current"]').waitFor();
   // On a busy machine this hears of the slide late, when what loads after it has begun to arrive.
   const [shownAt = Number.POSITIVE_INFINITY] = await momentsOf(page);
@@ -100,7 +102,7 @@ async function weighStart(browser: Browser, base: string): Promise<PageWeight> {
     const { startTime, responseStart } = response.request().timing();
     return startTime + responseStart <= shownAt;
   });
-  const weight = await weightOf(DECK, arrived);
+  const weight = await weightOf(deck, arrived);
   await page.close();
   return weight;
 }
@@ -109,7 +111,11 @@ async function weighStart(browser: Browser, base: string): Promise<PageWeight> {
 export async function measureDeck(base: string): Promise<DeckSpeed> {
   const browser = await chromium.launch({ executablePath: ensureChromium(), args: CHROMIUM_FLAGS });
   try {
-    return { beforeFirstSlide: await weighStart(browser, base), lag: await measureLag(browser, base) };
+    return {
+      beforeFirstSlide: await weighStart(browser, base, DECK),
+      webinarBeforeFirstSlide: await weighStart(browser, base, WEBINAR),
+      lag: await measureLag(browser, base),
+    };
   } finally {
     await browser.close();
   }

@@ -1,12 +1,14 @@
 /** How long the presenter speaks on each slide of the deck, against the time the slide is meant to take. */
 import { readExercise } from '../../labs/files.ts';
 import { textsIn } from '../../src/course/exercise/compile.ts';
+import { webinarSources } from '../../src/site/integrations/slides.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import {
   type Element,
   elementsOf,
   isComponent,
   lessonSlugs,
+  parsePage,
   readPage,
   textOf,
   wordCount,
@@ -69,6 +71,17 @@ export function rehearsedSlides(lang: Lang): readonly RehearsedSlide[] {
   });
 }
 
+/** The slides of the webinar in its order, with what is played on them there. */
+export function rehearsedWebinar(lang: Lang): readonly RehearsedSlide[] {
+  return elementsOf(parsePage(lang, 'presenter/webinar', webinarSources(lang).join('\n\n')).tree)
+    .filter(({ name }) => name === 'Slide')
+    .map((slide) => {
+      const { lesson = '', module = '', webinar } = slide.attributes;
+      const rehearsed = rehearse(lang, slide, { lesson, module });
+      return { ...rehearsed, liveS: Number(webinar ?? rehearsed.liveS) };
+    });
+}
+
 /** Does the script fit the time of its slide? */
 export function isOnTime({ targetS, spokenS }: RehearsedSlide): boolean {
   return Math.abs(spokenS - targetS) <= TOLERANCE * targetS;
@@ -108,6 +121,7 @@ function row(slide: RehearsedSlide): string {
 /** The report for one language: a line for each slide, then the sums of the talk, of its short version and of each module. */
 export function rehearsalReport(lang: Lang): readonly string[] {
   const slides = rehearsedSlides(lang);
+  const webinar = rehearsedWebinar(lang);
   const talk = slides.filter(({ n }) => n !== undefined);
   const sum = (name: string, some: readonly RehearsedSlide[]) => {
     const { all, spoken } = talkTime(some);
@@ -120,8 +134,10 @@ export function rehearsalReport(lang: Lang): readonly string[] {
   return [
     `  n lesson meant spoken   cues  title (${lang}, ${WORDS_PER_MINUTE[lang]} words a minute)`,
     ...slides.map(row),
+    ...webinar.filter(({ module }) => module === 'webinar').map(row),
     '',
     `${''.padEnd(16)} spoken  in all`,
+    sum('webinar', webinar),
     sum('whole talk', talk),
     sum('short talk', shortTalk(talk)),
     `${'live demo'.padEnd(16)} ${clock(demo).padStart(6)}         ${steps.length} steps, spoken while they are typed`,

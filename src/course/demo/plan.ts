@@ -29,7 +29,18 @@ const DECK_PLANS: Readonly<Record<string, DemoPlan>> = {
     ],
   },
   webinar: {
-    steps: ['two-of-two', 'qdevice', 'replicate', 'arm', 'plug', 'recovery', 'boot', 'measure'],
+    steps: [
+      'two-of-two',
+      'qdevice',
+      'replicate',
+      'migrate-live',
+      'migrate-restart',
+      'arm',
+      'plug',
+      'recovery',
+      'boot',
+      'measure',
+    ],
   },
 };
 

@@ -1,26 +1,38 @@
 /**
  * The slides of the deck stand in the lessons, between `<Slide …>` and `</Slide>`. For the presenter's pages each
- * lesson with slides has a twin, `table.slides.mdx`, that holds nothing else; it exists only in the bundler.
+ * lesson with slides has a twin, `table.slides.mdx`, that holds nothing else; it exists only in the bundler. The
+ * webinar's page has a twin with its own slides, and a second one that adds those it takes from lessons.
  */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
-import { LANGUAGES, languageFolder } from '../../availability/notation/language.ts';
+import { LANGUAGES, languageFolder, ROOT_LANGUAGE } from '../../availability/notation/language.ts';
+import { chosenSlides, toChoice, totalSeconds, WEBINAR_SLIDES } from '../../presenter/slides.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { lessonSlug, readCourse } from '../course-map.ts';
 import { COURSE_FILE } from '../course-schema.ts';
+import { plannedSlide } from '../presenter/planned-slide.ts';
 import { withImports } from './lesson-imports.ts';
 
 const DOCS = new URL('../../../content/docs/', import.meta.url);
 const LIST = 'virtual:quorate-slides';
 const TALK_LIST = `${LIST}/talk`;
+const WEBINAR_LIST = `${LIST}/webinar`;
+const LENGTHS = `${LIST}/lengths`;
+const WEBINAR = 'presenter/webinar';
 const SLIDE = /^<Slide\b[\s\S]*?^<\/Slide>$/gm;
 const IMPORT = /^import\s.+$/gm;
 
 const part = (file: string) => fileURLToPath(new URL(`../presenter/${file}.astro`, import.meta.url));
-const PARTS = new Map(['Slide', 'Notes', 'Cue'].map((name) => [name, part(name)] as const));
+const PICTURES = readdirSync(new URL('../presenter/pictures/', import.meta.url))
+  .filter((file) => file.endsWith('.astro'))
+  .map((file) => file.slice(0, -'.astro'.length));
+const PARTS = new Map([
+  ...['Slide', 'Notes', 'Cue'].map((name) => [name, part(name)] as const),
+  ...PICTURES.map((name) => [name, part(`pictures/${name}`)] as const),
+]);
 
 /** A lesson as it is read: without its slides. */
 export function withoutSlides(lesson: string): string {
@@ -33,7 +45,11 @@ export function slidesIn(lesson: string, slug: string): string | undefined {
   const slides = text.match(SLIDE);
   if (!slides) return undefined;
   const { id, module } = parseFrontmatter(text).frontmatter;
-  const place = `<Slide lesson="${id}" module="${module}" slug="${slug}"`;
+  // A slide of the webinar names the `slug` of the lesson that its link leads to.
+  const place =
+    slug === WEBINAR
+      ? '<Slide lesson="" module="webinar"'
+      : `<Slide lesson="${id}" module="${module}" slug="${slug}"`;
   const body = slides
     .join('\n\n')
     .replace(/^<Slide\b/gm, place)
@@ -52,15 +68,19 @@ interface Twin {
   readonly lesson: string;
 }
 
-/** The twin of every lesson by its file, in the order of the course. */
+/** The bundler writes paths with slashes everywhere. */
+const placeOf = (lang: Lang, slug: string) =>
+  fileURLToPath(new URL(`${languageFolder(lang)}${slug}`, DOCS)).replaceAll('\\', '/');
+
+/** The twin of every lesson by its file, in the order of the course, and then the webinar's. */
 const readTwins = (): ReadonlyMap<string, Twin> =>
   new Map(
     LANGUAGES.flatMap((lang) =>
       readCourse()
         .flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson)))
+        .concat(WEBINAR)
         .map((slug) => {
-          // The bundler writes paths with slashes everywhere.
-          const place = fileURLToPath(new URL(`${languageFolder(lang)}${slug}`, DOCS)).replaceAll('\\', '/');
+          const place = placeOf(lang, slug);
           return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }] as const;
         }),
     ),
@@ -70,16 +90,50 @@ const readTwins = (): ReadonlyMap<string, Twin> =>
 const slidesOf = ({ lesson, slug }: Twin) =>
   existsSync(lesson) ? slidesIn(readFileSync(lesson, 'utf8'), slug) : undefined;
 
+const twinTexts = (lang: Lang) =>
+  [...readTwins().values()].flatMap((twin) => (twin.lang === lang ? (slidesOf(twin) ?? []) : []));
+
+/** Every slide of one language as MDX. */
+export const slideSources = (lang: Lang): readonly string[] =>
+  twinTexts(lang).flatMap((text) => text.match(SLIDE) ?? []);
+
+/** The slides of the webinar as MDX, in its order. */
+export function webinarSources(lang: Lang): readonly string[] {
+  const sources = new Map(slideSources(lang).map((source) => [plannedSlide(source).id, source]));
+  return WEBINAR_SLIDES.map((id) => {
+    const source = sources.get(id);
+    if (!source) throw new Error(`The webinar needs the slide '${id}', which no page has in '${lang}'.`);
+    return source;
+  });
+}
+
+/** The planned length of each built-in deck in seconds. Both languages plan the same times. */
+export function deckLengths(): Readonly<Record<string, number>> {
+  const slides = slideSources(ROOT_LANGUAGE).map(plannedSlide);
+  const choices = ['talk', 'short', ...new Set(slides.map(({ module }) => module))].map(toChoice);
+  return Object.fromEntries(choices.map((choice) => [choice, totalSeconds(chosenSlides(slides, choice))]));
+}
+
+const wholeWebinar = (lang: Lang) => `${placeOf(lang, WEBINAR)}.whole.slides.mdx`;
+
 /** Does a slide's tag name its number in the talk? */
 const isOfTalk = (slides: string) => /^<Slide\b[^>]*\sn=/m.test(slides);
 
-/** A module with all slides, or those of the talk: `slides`, one entry per lesson. */
-function listModule(isTalkOnly: boolean): string {
-  const twins = [...readTwins()].flatMap(([file, twin]) => {
+/** The twins that a list holds: all, those with a slide of the talk, or the whole webinar. */
+function twinsOf(list: string) {
+  if (list === WEBINAR_LIST)
+    return LANGUAGES.map((lang) => ({ file: wholeWebinar(lang), lang, isOfTalk: false }));
+  return [...readTwins()].flatMap(([file, twin]) => {
     const slides = slidesOf(twin);
-    if (slides === undefined || (isTalkOnly && !isOfTalk(slides))) return [];
+    if (slides === undefined || (list === TALK_LIST && !isOfTalk(slides))) return [];
     return { file, lang: twin.lang, isOfTalk: isOfTalk(slides) };
   });
+}
+
+/** The code of a virtual module: `slides` with one entry per twin, or `lengths`. */
+function listModule(list: string): string {
+  if (list === LENGTHS) return `export const lengths = ${JSON.stringify(deckLengths())};\n`;
+  const twins = twinsOf(list);
   const imports = twins.map(
     ({ file }, index) => `import { Content as S${index} } from ${JSON.stringify(file)};`,
   );
@@ -95,16 +149,20 @@ export function slidesPlugin() {
     name: 'quorate-slides',
     enforce: 'pre' as const,
     resolveId: {
-      filter: { id: /\.slides\.mdx$|^virtual:quorate-slides(\/talk)?$/ },
+      filter: { id: /\.slides\.mdx$|^virtual:quorate-slides(\/\w+)?$/ },
       handler: (id: string) => (id.startsWith(LIST) ? `\0${id}` : id),
     },
     load: {
-      filter: { id: /\.slides\.mdx$|virtual:quorate-slides(\/talk)?$/ },
+      filter: { id: /\.slides\.mdx$|virtual:quorate-slides(\/\w+)?$/ },
       handler(this: { addWatchFile(file: string): void }, id: string) {
-        if (id.startsWith(`\0${LIST}`)) {
+        const webinarLang = LANGUAGES.find((lang) => wholeWebinar(lang) === id);
+        if (webinarLang || id.startsWith(`\0${LIST}`)) {
           this.addWatchFile(resolve(COURSE_FILE));
           for (const { lesson } of readTwins().values()) this.addWatchFile(lesson);
-          return { code: listModule(id === `\0${TALK_LIST}`), map: null };
+          const code = webinarLang
+            ? withImports(webinarSources(webinarLang).join('\n\n'), PARTS)
+            : listModule(id.slice(1));
+          return { code, map: null };
         }
         const twin = readTwins().get(id);
         if (!twin) throw new Error(`${id} belongs to no lesson of the course.`);

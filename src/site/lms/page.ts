@@ -31,7 +31,7 @@ function tabStorage(): LearnerStorage {
   const scope = { root: root.pathname, packageId: root.pathname.slice(0, -1) };
   const inTab = (prefix: string) => scopedStorage(browserStorage('sessionStorage'), { ...scope, prefix });
   const local = inTab('quorate.tab ');
-  const isDeck = /\/presenter\/(deck|modules)\/index\.html$/.test(location.pathname);
+  const isDeck = /\/presenter\/(deck|modules|webinar)\/index\.html$/.test(location.pathname);
   return { localStorage: isDeck ? withPresenterKeys(local) : local, sessionStorage: inTab('') };
 }
 

@@ -2,5 +2,5 @@
 
 /** Is it the address of a deck? */
 export function isDeck(page: URL): boolean {
-  return /\/presenter\/(?:deck|modules)\/?$/.test(page.pathname);
+  return /\/presenter\/(?:deck|modules|webinar)\/?$/.test(page.pathname);
 }

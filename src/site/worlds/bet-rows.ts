@@ -1,0 +1,39 @@
+/** What settles the bet on a slide when the demo was not shown: on paper, or after a jump. */
+import { loadExercise } from '../../../labs/index.ts';
+import { DemoPlayer } from '../../course/demo/player.ts';
+import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
+import { DEMO_ID } from '../../course/exercise/play.ts';
+import { simulationStage } from '../../course/script/stage.ts';
+import { simulationOf } from '../../course/start/simulation.ts';
+import { architectures } from '../../course/worlds/architectures.ts';
+import { spanText } from '../../simulator/story/span-text.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { betAnswer } from './fault-runs.ts';
+
+async function playDemo(): Promise<PowerCut> {
+  const { start, steps } = await loadExercise(DEMO_ID);
+  if (!start) throw new Error('The live demo has no cluster.');
+  const stage = simulationStage(simulationOf(start));
+  const player = new DemoPlayer(steps, stage);
+  for (const step of steps.slice(0, steps.findIndex(({ showsOutage }) => showsOutage) + 1)) {
+    if (player.completeStep()) throw new Error(`The live demo stops at the step '${step.id}'.`);
+  }
+  const cut = measurePowerCut(stage.world);
+  if (!cut) throw new Error('The live demo measures no power cut.');
+  return cut;
+}
+
+let played: Promise<PowerCut> | undefined;
+
+/** The dual node's row is the live demo's own result, so that it agrees with the demo's slide. */
+export async function betRows(lang: Lang) {
+  played ??= playDemo();
+  const { downtimeMs, lostMs } = await played;
+  return architectures.map((architecture) => {
+    const { downtime, lostData } =
+      architecture === 'dual-node'
+        ? { downtime: spanText(downtimeMs, lang), lostData: spanText(lostMs, lang) }
+        : betAnswer(architecture, lang);
+    return { architecture, downtime, lostData };
+  });
+}

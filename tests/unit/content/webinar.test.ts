@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { loadExercise } from '../../../labs/index.ts';
+import { chosenIndexes, planOfDeck, stepsToPlay } from '../../../src/course/demo/plan.ts';
+import { DemoPlayer } from '../../../src/course/demo/player.ts';
+import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
+import { simulationStage } from '../../../src/course/script/stage.ts';
+import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
+import { chosenSlides, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
+import { startSimulation } from '../../../src/shell/simulation.ts';
+import { spanText } from '../../../src/simulator/story/span-text.ts';
+import { deckLengths, slideSources, webinarSources } from '../../../src/site/integrations/slides.ts';
+import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
+import { betRows } from '../../../src/site/worlds/bet-rows.ts';
+import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { lessonSlugs } from '../../../tools/content/lesson-page.ts';
+import { isOnTime, rehearsedWebinar } from '../../../tools/content/rehearsal.ts';
+
+const DEMO = 'slide-12';
+const SECONDS_PER_STEP = 60;
+const { steps } = await loadExercise('live-demo');
+const chosen = chosenIndexes(steps, planOfDeck('webinar').steps);
+
+/** Widgets that show how long a failover takes or how much it loses. */
+const SPOILERS = /<(?:BetResult|ThreeWorlds|FailoverExplorer|FailoverTimeline|ReplicationExplorer)\b/;
+const FAILOVER_FIGURES =
+  /\d\s(?:s|min|seconds|Sekunden)\b|(?:few|within) minutes (?:are lost|at)|back (?:with)?in|(?:wenigen|letzten) Minuten/;
+
+describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
+  const planned = slideSources(lang).map(plannedSlide);
+  const slides = chosenSlides(planned, 'webinar');
+  const rehearsed = rehearsedWebinar(lang);
+
+  it('is planned for 35 minutes, with a minute for each step of its demo', () => {
+    expect(totalSeconds(slides)).toBe(35 * 60);
+    expect(chosen.map((index) => steps[index].id)).toEqual(planOfDeck('webinar').steps);
+    expect(rehearsed[WEBINAR_SLIDES.indexOf(DEMO)].liveS).toBe(chosen.length * SECONDS_PER_STEP);
+  });
+
+  it('shows each of its own slides, and no id occurs twice', () => {
+    const ids = planned.map(({ id }) => id);
+    expect(new Set(ids).size).toBe(ids.length);
+    expect(planned.filter(({ id, module }) => module === 'webinar' && !WEBINAR_SLIDES.includes(id))).toEqual(
+      [],
+    );
+  });
+
+  it('keeps the order of the talk, with quorum, QDevice and fencing before the demo', () => {
+    const slugs = webinarSources(lang).map((source) => /\sslug="([^"]+)"/.exec(source)?.[1] ?? '');
+    for (const slug of slugs) expect(lessonSlugs()).toContain(slug);
+    const moduleOf = (slug: string) => slug.split('/')[0];
+    // Quorum is explained where the dual node needs it.
+    const parts = slugs.map((slug) => (slug === 'clustering/quorum' ? 'dual-node' : moduleOf(slug)));
+    expect(parts.filter((part, at) => part !== parts[at - 1])).toEqual([
+      ...new Set(lessonSlugs().map(moduleOf)),
+    ]);
+    expect(slugs.slice(0, WEBINAR_SLIDES.indexOf(DEMO))).toEqual(
+      expect.arrayContaining(['clustering/quorum', 'dual-node/qdevice', 'dual-node/fencing']),
+    );
+  });
+
+  it.each(rehearsed)('$title: the notes fit the time and say what to do', (slide) => {
+    expect(isOnTime(slide), `${slide.spokenS} s instead of ${slide.targetS} s`).toBe(true);
+    expect(slide.cues).not.toEqual([]);
+  });
+
+  it.each(['webinar', 'talk', 'short'] as const)(
+    'the deck %s keeps the bet open until the demo',
+    (choice) => {
+      const sources = new Map(slideSources(lang).map((source) => [plannedSlide(source).id, source]));
+      const ids = chosenSlides(planned, choice).map(({ id }) => id);
+      const before = ids.slice(0, ids.indexOf(DEMO));
+      expect(before).toContain('slide-3');
+      for (const id of before) {
+        expect(sources.get(id), id).not.toMatch(SPOILERS);
+        expect(sources.get(id), id).not.toMatch(FAILOVER_FIGURES);
+      }
+    },
+  );
+});
+
+it('the bet is settled with the figures that the webinar’s demo measures', async () => {
+  const simulation = startSimulation('empty-pair', DEFAULT_SEED);
+  openSessions(simulation, 'en');
+  const player = new DemoPlayer(stepsToPlay(steps, chosen), simulationStage(simulation));
+  player.play();
+  while (player.state.kind === 'playing') {
+    if (player.next().kind === 'wait') simulation.apply({ kind: 'advance', ms: 250 });
+  }
+  const { downtimeMs = 0, lostMs = 0 } = measurePowerCut(simulation.world) ?? {};
+  expect(await betRows('en')).toContainEqual({
+    architecture: 'dual-node',
+    downtime: spanText(downtimeMs, 'en'),
+    lostData: spanText(lostMs, 'en'),
+  });
+}, 60_000);
+
+it('the chooser gets the length of every built-in deck', () => {
+  const lengths = deckLengths();
+  expect(Object.keys(lengths)).toHaveLength(3 + 12);
+  expect(lengths).toMatchObject({ webinar: 2100, talk: 50 * 60 + 45, short: 21 * 60 + 35 });
+});
