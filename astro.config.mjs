@@ -22,6 +22,7 @@ import { slidesPlugin } from './src/site/integrations/slides.ts';
 import { tablePlugin } from './src/site/integrations/tables.ts';
 import { unbrokenPlugin } from './src/site/integrations/unbroken.ts';
 import { watchData } from './src/site/integrations/watch-data.ts';
+import { zodCopyPlugin } from './src/site/integrations/zod-copy.ts';
 import { buildSettings } from './src/site/settings.ts';
 import { starlightOptions } from './src/site/starlight-options.ts';
 
@@ -49,7 +50,14 @@ export default defineConfig({
     }),
   },
   vite: {
-    plugins: [slidesPlugin(), lessonImports(), chunksPlugin(), exercisesPlugin(), watchData()],
+    plugins: [
+      slidesPlugin(),
+      lessonImports(),
+      chunksPlugin(),
+      zodCopyPlugin(),
+      exercisesPlugin(),
+      watchData(),
+    ],
     // With the root as source folder, Astro would also scan tests, tools and built sites for dependencies.
     optimizeDeps: { entries: ['!{tests,tools,dist,build}/**'] },
     // Fonts stay files of their own: the policy allows none inside a style sheet.
