@@ -149,6 +149,7 @@ const LAYERS: readonly Layer[] = [
     onlyWith: [SCENES],
   },
   { name: 'exercises', roots: EXERCISES, onlyWith: [] },
+  { name: 'incidents', roots: ['src/widgets/activities/drill/load-incident.ts'], onlyWith: [] },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
