@@ -1,5 +1,6 @@
 /** Shows what importing a record would change, and asks before anything is written. */
 import { useMemo, useRef } from 'preact/hooks';
+import { LOCALES } from '../../../availability/notation/language.ts';
 import { importChanges } from '../../../course/record/import-changes.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -33,7 +34,7 @@ export function ImportPreview({ lang, pending, record, onClose }: Props) {
         {exam ? (
           <p class="import-exam">
             {text(`exam.${exam.change}`, {
-              date: new Date(exam.result.finishedAt).toLocaleDateString(lang, { dateStyle: 'long' }),
+              date: new Date(exam.result.finishedAt).toLocaleDateString(LOCALES[lang], { dateStyle: 'long' }),
               percent: exam.result.percent.toLocaleString(lang),
             })}
           </p>
