@@ -65,6 +65,7 @@ test('a pasted build is judged in its own names, and only its verdicts are kept'
   const chooser = page.waitForEvent('filechooser');
   await press('Import');
   await (await chooser).setFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
+  await press('Merge with my progress');
   await expect(tile).toContainText('14 of 15 goals');
   expect(complaints).toEqual([]);
 });
