@@ -11,8 +11,7 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
-import { useCloseOnBack } from '../../workbench/useCloseOnBack.ts';
-import { Workbench } from '../../workbench/Workbench.tsx';
+import { WorkbenchDialog } from '../../workbench/WorkbenchDialog.tsx';
 import { withGuestNames } from './named-guests.ts';
 import { Statements } from './Statements.tsx';
 import { myClusterTexts } from './texts.ts';
@@ -33,8 +32,7 @@ function hostToWatch({ failure: { kind, node } }: Row, hosts: readonly string[])
 
 export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   const text = myClusterTexts(lang);
-  const dialog = useRef<HTMLDialogElement>(null);
-  useCloseOnBack(() => dialog.current?.close());
+  const isClosed = useRef(false);
   const run = useMemo(() => failureRun(cluster, row.failure), [row]);
   const differences = useMemo(() => differencesOf(cluster, row), [row]);
   const scene = openScene(NAME, { scenario: run.scenario, lang, pace: '10' });
@@ -45,14 +43,15 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   );
   const play = async () => {
     await scene.play(run);
-    if (!dialog.current?.open) return;
+    if (isClosed.current) return;
     deskOf(scene, hosts).choose(hostToWatch(row, hosts));
     scene.setPace('10');
   };
   useEffect(() => {
-    dialog.current?.showModal();
+    isClosed.current = false;
     void play();
     return () => {
+      isClosed.current = true;
       scene.cancel();
       scene.setPace('paused');
     };
@@ -61,44 +60,31 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   const quorumStatement = quorum ? [{ ...quorum, text: `${text('column.quorum')}: ${quorum.text}` }] : [];
   const heading = text('bench.title', { failure: title });
   return (
-    <dialog
-      ref={dialog}
-      class="mc-bench"
-      aria-label={heading}
-      onClose={onClose}
-      // In the terminal, Escape belongs to the shell.
-      onCancel={(event) =>
-        document.activeElement?.closest('[data-pane="terminal"]') && event.preventDefault()
-      }
-    >
-      <Workbench
-        {...{ lang, scene, adaptPicture }}
-        name={NAME}
-        hosts={hosts}
-        title={heading}
-        layout="embedded"
-        pane="cluster"
-        onReset={play}
-        onClose={() => dialog.current?.close()}
-        guide={
-          <div class="wb-prose">
-            <p>
-              <b>{title}</b> {detail}
+    <WorkbenchDialog
+      {...{ lang, scene, adaptPicture, onClose }}
+      name={NAME}
+      hosts={hosts}
+      title={heading}
+      pane="cluster"
+      onReset={play}
+      guide={
+        <div class="wb-prose">
+          <p>
+            <b>{title}</b> {detail}
+          </p>
+          <p>{text('bench.expect')}</p>
+          <Statements statements={[...quorumStatement, ...effects]} />
+          {differences.map(({ code, guests }) => (
+            <p key={code}>
+              {text(`bench.differs.${code}`, {
+                guests: nameList(text, guests.map(guestLabel), 6),
+                max: SIMULATED_GUESTS_MAX,
+              })}
             </p>
-            <p>{text('bench.expect')}</p>
-            <Statements statements={[...quorumStatement, ...effects]} />
-            {differences.map(({ code, guests }) => (
-              <p key={code}>
-                {text(`bench.differs.${code}`, {
-                  guests: nameList(text, guests.map(guestLabel), 6),
-                  max: SIMULATED_GUESTS_MAX,
-                })}
-              </p>
-            ))}
-            <p>{text('bench.hint')}</p>
-          </div>
-        }
-      />
-    </dialog>
+          ))}
+          <p>{text('bench.hint')}</p>
+        </div>
+      }
+    />
   );
 }

@@ -1,0 +1,31 @@
+/** A workbench over the whole page, which keeps its state underneath. Back and Escape close it. */
+import { useEffect, useRef } from 'preact/hooks';
+import type { WorkbenchProps } from './props.ts';
+import { useCloseOnBack } from './useCloseOnBack.ts';
+import { Workbench } from './Workbench.tsx';
+import './workbench-dialog.css';
+
+interface Props extends Omit<WorkbenchProps, 'layout' | 'onClose'> {
+  readonly onClose: () => void;
+}
+
+export function WorkbenchDialog({ onClose, ...workbench }: Props) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const close = () => dialog.current?.close();
+  useCloseOnBack(close);
+  useEffect(() => dialog.current?.showModal(), []);
+  return (
+    <dialog
+      ref={dialog}
+      class="wb-dialog"
+      aria-label={workbench.title}
+      onClose={onClose}
+      // In the terminal, Escape belongs to the shell.
+      onCancel={(event) =>
+        document.activeElement?.closest('[data-pane="terminal"]') && event.preventDefault()
+      }
+    >
+      <Workbench {...workbench} layout="embedded" onClose={close} />
+    </dialog>
+  );
+}
