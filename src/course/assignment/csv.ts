@@ -1,0 +1,47 @@
+/** A table as a CSV file that a spreadsheet opens without changing its texts. */
+import Papa from 'papaparse';
+import { LANGUAGES, type Lang, separators } from '../../availability/notation/language.ts';
+
+export type CsvCell = string | number | Date | undefined;
+
+const BYTE_ORDER_MARK = '\ufeff';
+
+/** The library's own pattern misses leading spaces, full-width signs and cells of several lines. */
+const FORMULA = /^[\t\r]|^[\s\p{C}]*[=+\-@＝＋－＠]/u;
+
+const MONTHS = new Set(
+  LANGUAGES.flatMap((lang) =>
+    Array.from({ length: 12 }, (_, month) =>
+      new Date(2000, month).toLocaleString(lang, { month: 'long' }).toLowerCase(),
+    ).flatMap((name) => [name, name.slice(0, 3), name.slice(0, 4)]),
+  ),
+);
+
+/** Such as `3/5`, `1.2`, `007`, `1e3` or `Jan 2`, which a spreadsheet would convert. */
+function looksLikeValue(text: string): boolean {
+  const words = text.toLowerCase().match(/\p{L}+/gu) ?? [];
+  return /\d/.test(text) && words.every((word) => word === 'e' || MONTHS.has(word));
+}
+
+/** In local time, and in the one notation that spreadsheets read in every language. */
+function timeText(date: Date): string {
+  const two = (parts: readonly number[]) => parts.map((part) => String(part).padStart(2, '0'));
+  const day = two([date.getFullYear(), date.getMonth() + 1, date.getDate()]);
+  return `${day.join('-')} ${two([date.getHours(), date.getMinutes(), date.getSeconds()]).join(':')}`;
+}
+
+function fieldOf(cell: CsvCell): string | number | undefined {
+  if (cell instanceof Date) return timeText(cell);
+  if (typeof cell !== 'string') return cell;
+  return FORMULA.test(cell) || looksLikeValue(cell) ? `'${cell}` : cell;
+}
+
+export function writeCsv(rows: readonly (readonly CsvCell[])[], lang: Lang): string {
+  // Where the comma is the decimal mark, spreadsheets expect semicolons.
+  const delimiter = separators[lang].decimal === ',' ? ';' : ',';
+  const table = Papa.unparse(
+    rows.map((row) => row.map(fieldOf)),
+    { delimiter, newline: '\r\n', quotes: (field: unknown) => typeof field === 'string' },
+  );
+  return `${BYTE_ORDER_MARK}${table}\r\n`;
+}

@@ -1,0 +1,56 @@
+/** The results so far, and the hand-ins that the grader should get next. */
+import type { AssignedTask } from './assignment.ts';
+import type { HandIn } from './hand-in.ts';
+import { type Received, workOf } from './received.ts';
+import type { GradedItem, TaskResult } from './result.ts';
+import type { Grades } from './table.ts';
+
+/** Only one batch is unpacked at a time. */
+const BATCH_LIMITS = { handIns: 50, bytes: 5_000_000 } as const;
+
+const NO_GRADES: Grades = new Map();
+
+export class Gradebook {
+  /** The grades of a removed hand-in are collected with it. */
+  readonly #grades = new WeakMap<Received, Grades>();
+  /** Each result from the worker has its own copy of every text, so equal items are kept once. */
+  readonly #items = new Map<string, GradedItem>();
+
+  /** The same object until the hand-in gets another result. */
+  readonly gradesOf = (received: Received): Grades => this.#grades.get(received) ?? NO_GRADES;
+
+  /** The first result of a task stays. */
+  add(received: Received, result: TaskResult): void {
+    const grades = this.gradesOf(received);
+    if (grades.has(result.task)) return;
+    const items = result.items.map((item) => this.#shared(item));
+    this.#grades.set(received, new Map(grades).set(result.task, { ...result, items }));
+  }
+
+  ungraded(handIns: readonly Received[], tasks: readonly AssignedTask[]): readonly Received[] {
+    return handIns.filter((received) => tasks.some(({ id }) => !this.gradesOf(received).has(id)));
+  }
+
+  /** Without the work that has been graded, so that continuing does not replay it. */
+  remainingWork(received: Received): HandIn {
+    const { assignment, name, handedInAt } = received;
+    const work = Object.entries(workOf(received)).filter(([task]) => !this.gradesOf(received).has(task));
+    return { assignment, name, handedInAt, work: Object.fromEntries(work) };
+  }
+
+  #shared(item: GradedItem): GradedItem {
+    const key = JSON.stringify(item);
+    const known = this.#items.get(key) ?? item;
+    this.#items.set(key, known);
+    return known;
+  }
+}
+
+/** At least one, however large it is. */
+export function nextBatch(ungraded: readonly Received[]): readonly Received[] {
+  let bytes = 0;
+  return ungraded.slice(0, BATCH_LIMITS.handIns).filter(({ workBytes }, index) => {
+    bytes += workBytes;
+    return index === 0 || bytes <= BATCH_LIMITS.bytes;
+  });
+}

@@ -1,0 +1,77 @@
+/** The files on the results page, and the assignment whose table is shown. */
+import type { Assignment } from './assignment.ts';
+import type { DroppedFile, Received } from './received.ts';
+
+export const HAND_INS_MAX = 1000;
+
+export type Refusal = { readonly fileName: string } & (
+  | Extract<DroppedFile, { kind: 'refused' }>
+  /** `of`: the name of the file that was loaded first. */
+  | { readonly kind: 'duplicate'; readonly of: string }
+  | { readonly kind: 'too-many' }
+);
+
+interface KnownAssignment {
+  readonly assignment: Assignment;
+  /** Undefined if it comes from the trainer's own assignments in this browser. */
+  readonly fileName?: string;
+}
+
+export interface Inbox {
+  /** By id, in the order in which they became known. */
+  readonly assignments: ReadonlyMap<string, KnownAssignment>;
+  /** For any assignment, known or not. */
+  readonly handIns: readonly Received[];
+  readonly refusals: readonly Refusal[];
+  /** Once set, later files do not change which table is shown. */
+  readonly chosenId?: string | undefined;
+}
+
+export const EMPTY_INBOX: Inbox = { assignments: new Map(), handIns: [], refusals: [] };
+
+const withRefusal = (inbox: Inbox, refusal: Refusal): Inbox => ({
+  ...inbox,
+  refusals: [...inbox.refusals, refusal],
+});
+
+export function withKnownAssignment(inbox: Inbox, id: string, known: KnownAssignment): Inbox {
+  // The table keeps its object, so that nothing is loaded or graded again.
+  const { assignment } = inbox.assignments.get(id) ?? known;
+  return { ...inbox, assignments: new Map(inbox.assignments).set(id, { ...known, assignment }) };
+}
+
+export function withFile(inbox: Inbox, fileName: string, file: DroppedFile): Inbox {
+  if (file.kind === 'refused') return withRefusal(inbox, { ...file, fileName });
+  const first =
+    file.kind === 'assignment'
+      ? inbox.assignments.get(file.id)
+      : inbox.handIns.find(({ key }) => key === file.received.key);
+  if (first?.fileName !== undefined)
+    return withRefusal(inbox, { kind: 'duplicate', fileName, of: first.fileName });
+  if (file.kind === 'assignment')
+    return withKnownAssignment(inbox, file.id, { assignment: file.assignment, fileName });
+  if (inbox.handIns.length >= HAND_INS_MAX) return withRefusal(inbox, { kind: 'too-many', fileName });
+  return { ...inbox, handIns: [...inbox.handIns, file.received] };
+}
+
+export function withoutHandIn(inbox: Inbox, removed: Received): Inbox {
+  return { ...inbox, handIns: inbox.handIns.filter((one) => one !== removed) };
+}
+
+export function handInsFor({ handIns }: Pick<Inbox, 'handIns'>, id: string): readonly Received[] {
+  return handIns.filter(({ assignment }) => assignment.id === id);
+}
+
+/** The chosen assignment, or else the known one with the most hand-ins. */
+export function shownId(inbox: Inbox): string | undefined {
+  const { assignments, chosenId } = inbox;
+  if (chosenId !== undefined && assignments.has(chosenId)) return chosenId;
+  const count = (id: string) => handInsFor(inbox, id).length;
+  return [...assignments.keys()].toSorted((a, b) => count(b) - count(a))[0];
+}
+
+/** Fixes the choice as soon as the shown table has a row. */
+export function withFixedChoice(inbox: Inbox): Inbox {
+  const id = shownId(inbox);
+  return id !== undefined && handInsFor(inbox, id).length > 0 ? { ...inbox, chosenId: id } : inbox;
+}

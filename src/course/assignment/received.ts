@@ -1,0 +1,42 @@
+/** Reads a file that a trainer has dropped on the results page: a hand-in or an assignment. */
+import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import type { FileProblem } from '../files/problem.ts';
+import { fingerprintOf } from '../fingerprint.ts';
+import { type Assignment, assignmentId, readAssignment } from './assignment.ts';
+import { type HandIn, readHandIn } from './hand-in.ts';
+
+/** The work stays compressed until it is graded or opened, because a page may hold hundreds of journals. */
+export interface Received extends Omit<HandIn, 'work'> {
+  /** Equal for files with the same content, however they were saved. */
+  readonly key: string;
+  readonly fileName: string;
+  readonly packedWork: Uint8Array;
+  readonly workBytes: number;
+}
+
+export type DroppedFile =
+  | { readonly kind: 'hand-in'; readonly received: Received }
+  | { readonly kind: 'assignment'; readonly id: string; readonly assignment: Assignment }
+  | { readonly kind: 'refused'; readonly expected: 'hand-in' | 'assignment'; readonly cause: FileProblem };
+
+export function receive(fileName: string, handIn: HandIn): Received {
+  const { work, ...head } = handIn;
+  const bytes = strToU8(JSON.stringify(work));
+  const packedWork = deflateSync(bytes, { level: 1 });
+  return { ...head, key: fingerprintOf(handIn), fileName, packedWork, workBytes: bytes.length };
+}
+
+export function workOf({ packedWork }: Received): HandIn['work'] {
+  return JSON.parse(strFromU8(inflateSync(packedWork)));
+}
+
+export function readDropped(fileName: string, text: string): DroppedFile {
+  const handIn = readHandIn(text);
+  if (!('problem' in handIn)) return { kind: 'hand-in', received: receive(fileName, handIn) };
+  if (handIn.problem !== 'other-kind' || handIn.found !== 'assignment')
+    return { kind: 'refused', expected: 'hand-in', cause: handIn };
+  const assignment = readAssignment(text);
+  return 'problem' in assignment
+    ? { kind: 'refused', expected: 'assignment', cause: assignment }
+    : { kind: 'assignment', id: assignmentId(assignment), assignment };
+}
