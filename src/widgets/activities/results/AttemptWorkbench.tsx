@@ -1,0 +1,72 @@
+/** A learner's attempt in the workbench: the assignment's Start and the journal. Nothing done here is stored. */
+import { useEffect, useRef } from 'preact/hooks';
+import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import type { Journal } from '../../../course/assignment/hand-in.ts';
+import { runOf } from '../../../course/assignment/journal.ts';
+import type { TaskResult } from '../../../course/assignment/result.ts';
+import { gradedJournal } from '../../../course/assignment/table.ts';
+import { fingerprintOf } from '../../../course/fingerprint.ts';
+import { encodeRun } from '../../../course/saved-run.ts';
+import type { Start } from '../../../course/start/start.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { resetTabs } from '../../workbench/browser.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { deskOf } from '../../workbench/terminal/desk.ts';
+import { WorkbenchDialog } from '../../workbench/WorkbenchDialog.tsx';
+import { Findings } from './Findings.tsx';
+import { resultsTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly title: string;
+  readonly task: AssignedTask;
+  readonly result: TaskResult;
+  readonly start: Start;
+  readonly journal: Journal;
+  readonly onClose: () => void;
+}
+
+export function AttemptWorkbench({ lang, title, task, result, start, journal, onClose }: Props) {
+  const text = resultsTexts(lang);
+  // A page keeps its scenes, so all attempts at one task share one.
+  const name = `attempt-${fingerprintOf(start)}`;
+  const scene = openScene(name, { scenario: start, lang, pace: 'paused' });
+  const desk = deskOf(scene, []);
+  const isClosed = useRef(false);
+  const play = async () => {
+    const graded = gradedJournal(journal, result);
+    await scene.open(encodeRun(runOf(start, graded)), true);
+    if (isClosed.current) return;
+    const hosts = Object.keys(scene.world?.hardware.hosts ?? {});
+    const sessions = graded.entries.flatMap(
+      ({ input }) => hosts.find((host) => host === input.session) ?? [],
+    );
+    desk.choose(sessions.at(-1) ?? hosts[0] ?? '');
+    scene.setPace('paused');
+  };
+  useEffect(() => {
+    void play();
+    return () => {
+      isClosed.current = true;
+      // Frees the run, and keeps it from showing under the next person's name.
+      if (scene.world) void scene.begin(start);
+      else scene.cancel();
+      scene.setPace('paused');
+      desk.clear();
+      resetTabs(scene);
+    };
+  }, []);
+  return (
+    <WorkbenchDialog
+      {...{ lang, scene, name, title, onClose }}
+      hosts={[]}
+      onReset={play}
+      guide={
+        <div class="wb-prose">
+          <Findings {...{ text, task, result }} />
+          <p>{text('bench.hint')}</p>
+        </div>
+      }
+    />
+  );
+}

@@ -1,0 +1,62 @@
+/** One cell of the table in full, and the way to the workbench. */
+import { useMemo, useState } from 'preact/hooks';
+import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import { plainText } from '../../../course/assignment/plain-text.ts';
+import { type Received, workOf } from '../../../course/assignment/received.ts';
+import type { TaskResult } from '../../../course/assignment/result.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Dialog } from '../../ui/frame/Dialog.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { Findings } from './Findings.tsx';
+import { resultsTexts, taskTitle, timeText } from './texts.ts';
+
+export interface Attempt {
+  readonly received: Received;
+  readonly task: AssignedTask;
+  readonly result: TaskResult;
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly tasks: readonly AssignedTask[];
+  readonly attempt: Attempt;
+  /** Undefined if the task has no cluster. */
+  readonly start: Start | undefined;
+  readonly onClose: () => void;
+}
+
+export function Details({ lang, tasks, attempt: { received, task, result }, start, onClose }: Props) {
+  const text = resultsTexts(lang);
+  const journal = useMemo(() => workOf(received)[task.id]?.journal, [received, task]);
+  const [isOnBench, setOnBench] = useState(false);
+  const bench = useModule(() => import('./AttemptWorkbench.tsx'), isOnBench);
+  const title = `${plainText(received.name)}: ${taskTitle(tasks, task)}`;
+  return (
+    <>
+      <Dialog {...{ title, onClose }} close={text('close')} isWide>
+        <div class="results-details">
+          <p class="results-muted">
+            {text('details.file', { time: timeText(lang, received.handedInAt) })}{' '}
+            <bdi>{plainText(received.fileName)}</bdi>
+          </p>
+          {start && journal ? (
+            <p>
+              <Button isPrimary onClick={() => setOnBench(true)}>
+                {text('bench.open')}
+              </Button>
+            </p>
+          ) : null}
+          <Findings {...{ text, task, result }} />
+        </div>
+      </Dialog>
+      {isOnBench && bench && start && journal ? (
+        <bench.AttemptWorkbench
+          {...{ lang, title, task, result, start, journal }}
+          onClose={() => setOnBench(false)}
+        />
+      ) : null}
+    </>
+  );
+}

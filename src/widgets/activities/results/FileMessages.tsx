@@ -1,0 +1,54 @@
+/** A message for each file that is not in the table, with its name and the cause. */
+import { HAND_INS_MAX, type Inbox, type Refusal } from '../../../course/assignment/inbox.ts';
+import { plainText } from '../../../course/assignment/plain-text.ts';
+import { Sign } from '../../ui/drawings/Sign.tsx';
+import { fileProblemText } from '../../ui/files/texts.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
+import { resultsTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly inbox: Inbox;
+  readonly shownId: string | undefined;
+}
+
+function causeText(lang: Lang, refusal: Refusal): string {
+  const text = resultsTexts(lang);
+  if (refusal.kind === 'refused') return plainText(fileProblemText(lang, refusal.expected, refusal.cause));
+  return refusal.kind === 'duplicate'
+    ? text('file.duplicate', { file: plainText(refusal.of) })
+    : text('file.too-many', { count: HAND_INS_MAX.toLocaleString(lang) });
+}
+
+export function FileMessages({ lang, inbox, shownId }: Props) {
+  const text = resultsTexts(lang);
+  const { ref, tabIndex } = useScrollStop<HTMLElement>();
+  const shown = shownId === undefined ? undefined : inbox.assignments.get(shownId)?.assignment;
+  const refused = inbox.refusals.map((refusal) => ({
+    fileName: refusal.fileName,
+    tone: refusal.kind === 'duplicate' ? ('unknown' as const) : ('failed' as const),
+    cause: causeText(lang, refusal),
+  }));
+  const elsewhere = inbox.handIns
+    .filter(({ assignment }) => assignment.id !== shownId)
+    .map(({ fileName, assignment: { id, title } }) => {
+      const other = title === shown?.title ? 'file.other-version' : 'file.other-missing';
+      const missing = shown ? other : 'file.waiting';
+      const cause = text(inbox.assignments.has(id) ? 'file.other' : missing, { title: plainText(title) });
+      return { fileName, tone: 'degraded' as const, cause };
+    });
+  const messages = [...refused, ...elsewhere];
+  if (messages.length === 0) return null;
+  return (
+    <section class="results-messages" aria-label={text('files.messages')} ref={ref} tabIndex={tabIndex}>
+      <ul>
+        {messages.map(({ fileName, tone, cause }, index) => (
+          <li key={index}>
+            <Sign tone={tone} /> <bdi>{plainText(fileName)}</bdi>: {cause}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

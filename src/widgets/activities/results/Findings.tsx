@@ -1,0 +1,63 @@
+/** All that grading says about one attempt, for the details and the workbench's guide. */
+import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import { plainText } from '../../../course/assignment/plain-text.ts';
+import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
+import { isAttempt } from '../../../course/assignment/table.ts';
+import { Status } from '../../ui/drawings/Sign.tsx';
+import { Words } from '../../ui/text/Words.tsx';
+import { metText, StatusWord } from './Outcome.tsx';
+import { helpText, isQuestions, noteTexts, type ResultsTexts } from './texts.ts';
+
+interface Props {
+  readonly text: ResultsTexts;
+  readonly task: AssignedTask;
+  readonly result: TaskResult;
+}
+
+function ItemState({ text, task, item }: Omit<Props, 'result'> & { readonly item: GradedItem }) {
+  const kind = isQuestions(task) ? 'question' : 'goal';
+  if (item.isUnreached) return <Status tone="unknown">{text('item.unreached')}</Status>;
+  return (
+    <Status tone={item.isMet ? 'healthy' : 'failed'}>
+      {text(`item.${kind}.${item.isMet ? 'met' : 'missed'}`)}
+    </Status>
+  );
+}
+
+export function Findings({ text, task, result }: Props) {
+  const { status, items, harms, help } = result;
+  const met = metText(text, task, result);
+  return (
+    <div class="results-findings">
+      <p>
+        <StatusWord {...{ text, status }} />
+        {met ? `: ${met}` : null}
+      </p>
+      {status === 'reported' ? <p>{text('details.reported')}</p> : null}
+      {noteTexts(text, result).map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+      {isAttempt(result) ? (
+        <>
+          {harms?.length === 0 ? <p>{text('harms.none')}</p> : null}
+          {harms?.map((harm) => (
+            <p key={harm.id}>
+              <Status tone="degraded">{text('harm')}</Status>: <Words text={plainText(harm.text)} />
+            </p>
+          ))}
+          {isQuestions(task) ? null : <p>{text('help.reported', { help: helpText(text, help) })}</p>}
+          <ul>
+            {items.map((item) => (
+              <li key={item.id}>
+                <ItemState {...{ text, task, item }} />{' '}
+                <span>
+                  <Words text={plainText(item.text)} />
+                </span>
+              </li>
+            ))}
+          </ul>
+        </>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+/** One result in short, as a cell and the details show it. */
+import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import type { TaskResult, TaskStatus } from '../../../course/assignment/result.ts';
+import { isAttempt, metCount } from '../../../course/assignment/table.ts';
+import { Status, type Tone } from '../../ui/drawings/Sign.tsx';
+import { isQuestions, type ResultsTexts } from './texts.ts';
+
+const TONES: Readonly<Record<TaskStatus, Tone>> = {
+  passed: 'healthy',
+  'not-passed': 'failed',
+  'not-begun': 'unknown',
+  reported: 'unknown',
+  'cannot-tell': 'blocked',
+};
+
+export function StatusWord({ text, status }: { readonly text: ResultsTexts; readonly status: TaskStatus }) {
+  return <Status tone={TONES[status]}>{text(`status.${status}`)}</Status>;
+}
+
+export function metText(text: ResultsTexts, task: AssignedTask, result: TaskResult): string | undefined {
+  if (!isAttempt(result) || result.items.length === 0) return undefined;
+  return text(isQuestions(task) ? 'met.questions' : 'met', {
+    met: metCount(result),
+    total: result.items.length,
+  });
+}

@@ -1,0 +1,26 @@
+/** The part of the inbox that needs the schemas, and is downloaded with the first file. */
+import { readAssignment } from '../../../course/assignment/assignment.ts';
+import { HAND_IN_FILE } from '../../../course/assignment/hand-in.ts';
+import { type Inbox, withKnownAssignment } from '../../../course/assignment/inbox.ts';
+import { type DroppedFile, readDropped } from '../../../course/assignment/received.ts';
+import { readText } from '../../ui/files/read-text.ts';
+import { ownAssignments } from '../../ui/files/shelf.ts';
+
+export async function readFile(file: File): Promise<DroppedFile> {
+  const read = await readText(file, HAND_IN_FILE.bytesMax);
+  return 'problem' in read
+    ? { kind: 'refused', expected: 'hand-in', cause: read }
+    : readDropped(file.name, read.text);
+}
+
+/** Adds those of the trainer's assignments that a hand-in or the link names. */
+export function withOwnAssignments(inbox: Inbox): Inbox {
+  const named = new Set([inbox.chosenId, ...inbox.handIns.map(({ assignment }) => assignment.id)]);
+  return ownAssignments
+    .ids()
+    .filter((id) => named.has(id) && !inbox.assignments.has(id))
+    .reduce((some, id) => {
+      const assignment = readAssignment(ownAssignments.read(id) ?? '');
+      return 'problem' in assignment ? some : withKnownAssignment(some, id, { assignment });
+    }, inbox);
+}

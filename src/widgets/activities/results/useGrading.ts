@@ -1,0 +1,92 @@
+/** Grades whatever has no result yet, batch by batch in the worker. */
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Assignment } from '../../../course/assignment/assignment.ts';
+import { Gradebook, nextBatch } from '../../../course/assignment/gradebook.ts';
+import type { Received } from '../../../course/assignment/received.ts';
+import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { type Phase, useJob } from '../../ui/job/useJob.ts';
+import { type GradePart, type GradeRequest, loadMaterial, type Material } from './grading.ts';
+
+/** Laying out a table with hundreds of rows for every single result would block the page. */
+const REDRAW_MS = 300;
+
+/** `unloaded`: the course's exercises or questions could not be downloaded. */
+type Stop = 'cancelled' | 'broken' | 'unloaded';
+
+interface Input {
+  readonly lang: Lang;
+  readonly tickets: readonly TicketEntry[];
+  readonly assignment: Assignment;
+  readonly handIns: readonly Received[];
+}
+
+export function useGrading({ lang, tickets, assignment, handIns }: Input) {
+  const [book] = useState(() => new Gradebook());
+  /** Changes whenever the book does. */
+  const [revision, setRevision] = useState(0);
+  const [stop, setStop] = useState<Stop>();
+  const [batch, setBatch] = useState<readonly Received[]>();
+  const [loaded, setLoaded] = useState<{ readonly assignment: Assignment; readonly material: Material }>();
+  const material = loaded?.assignment === assignment ? loaded.material : undefined;
+  const job = useJob<GradeRequest, GradePart>('grade');
+  const parts = useRef(job.parts);
+  parts.current = job.parts;
+  const ungraded = useMemo(() => book.ungraded(handIns, assignment.tasks), [handIns, assignment, revision]);
+
+  useEffect(() => {
+    if (material || stop === 'unloaded') return undefined;
+    let isWanted = true;
+    loadMaterial(assignment, lang, tickets).then(
+      (arrived) => isWanted && setLoaded({ assignment, material: arrived }),
+      () => isWanted && setStop('unloaded'),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [assignment, material, stop === 'unloaded']);
+
+  useLayoutEffect(() => {
+    if (ungraded.length === 0 && stop !== 'unloaded') setStop(undefined);
+    if (!material || batch || stop || ungraded.length === 0) return;
+    const next = nextBatch(ungraded);
+    setBatch(next);
+    job.run({ material, handIns: next.map((received) => book.remainingWork(received)) });
+  }, [material, batch, stop, ungraded]);
+
+  useLayoutEffect(() => {
+    if (!batch) return undefined;
+    let taken = 0;
+    const take = () => {
+      const fresh = parts.current.slice(taken);
+      taken += fresh.length;
+      for (const { handIn, result } of fresh) if (batch[handIn]) book.add(batch[handIn], result);
+      if (fresh.length > 0) setRevision((before) => before + 1);
+    };
+    if (job.phase === 'running') {
+      const timer = setInterval(take, REDRAW_MS);
+      return () => clearInterval(timer);
+    }
+    take();
+    if (job.phase === 'broken') setStop('broken');
+    setBatch(undefined);
+    job.clear();
+    return undefined;
+  }, [batch, job.phase]);
+
+  const stoppedPhase: Phase = stop === 'cancelled' ? 'cancelled' : 'broken';
+  const activePhase: Phase = ungraded.length > 0 ? 'running' : 'done';
+  return {
+    material,
+    revision,
+    stop,
+    gradesOf: book.gradesOf,
+    graded: handIns.length - ungraded.length,
+    phase: stop ? stoppedPhase : activePhase,
+    resume: () => setStop(undefined),
+    cancel: () => {
+      setStop('cancelled');
+      job.cancel();
+    },
+  };
+}

@@ -1,0 +1,54 @@
+/** Reads dropped files one after the other, and finds their assignments among the trainer's own. It stores nothing. */
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { EMPTY_INBOX, type Inbox, withFile, withFixedChoice } from '../../../course/assignment/inbox.ts';
+import type { DroppedFile } from '../../../course/assignment/received.ts';
+import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
+import { download } from '../../ui/frame/download.ts';
+
+const loadReader = () => download(() => import('./read-files.ts'));
+
+function linkedId(): string | undefined {
+  const part = partInAddress('results');
+  return part.kind === 'fields' ? part.fields.assignment : undefined;
+}
+
+export function useInbox() {
+  const [inbox, setInbox] = useState<Inbox>(EMPTY_INBOX);
+  const [unread, setUnread] = useState(0);
+  const queue = useRef(Promise.resolve());
+
+  useEffect(() => {
+    const followLink = async () => {
+      const chosenId = linkedId();
+      if (chosenId === undefined) return;
+      const { withOwnAssignments } = await loadReader();
+      setInbox((before) => withOwnAssignments({ ...before, chosenId }));
+    };
+    let followed = linkedId();
+    void followLink();
+    // A link to a heading keeps the part, and must not undo the trainer's choice.
+    return onAddressChange(() => {
+      if (linkedId() !== followed) void followLink();
+      followed = linkedId();
+    });
+  }, []);
+
+  const read = async (files: readonly File[]) => {
+    const { readFile, withOwnAssignments } = await loadReader();
+    const dropped: [string, DroppedFile][] = [];
+    for (const file of files) dropped.push([file.name, await readFile(file)]);
+    setInbox((before) => {
+      const filled = dropped.reduce((some, [name, file]) => withFile(some, name, file), before);
+      return withFixedChoice(withOwnAssignments(filled));
+    });
+  };
+
+  const add = (files: readonly File[]) => {
+    setUnread((count) => count + files.length);
+    queue.current = queue.current
+      .then(() => read(files))
+      .catch(reportError)
+      .then(() => setUnread((count) => count - files.length));
+  };
+  return { inbox, setInbox, unread, add };
+}
