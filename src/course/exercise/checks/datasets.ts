@@ -110,6 +110,13 @@ export const DATASET_CHECKS = {
     evidence: ['zfs list -t snapshot -o name,guid,refer'],
     isLocal: true,
   }),
+  'snapshot-exists': defineCheck({
+    parameters: { node: 'host', dataset: 'text', name: 'text' },
+    holds: (world, { node, dataset, name }) =>
+      snapshotsOf(world, node, dataset).some((snapshot) => snapshot.name === name),
+    evidence: ['zfs list -t snapshot -o name,guid,refer'],
+    isLocal: true,
+  }),
   'snapshot-shared': defineCheck({
     parameters: { node: 'host', dataset: 'text', copy: 'text' },
     holds: (world, { node, dataset, copy }) => commonSnapshots(world, node, dataset, copy) > 0,
