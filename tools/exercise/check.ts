@@ -3,10 +3,8 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { codeOf, compileSource, type ExerciseSource, MAIN_FILE, readExercise } from '../../labs/files.ts';
 import { FALLBACK_LANGUAGE } from '../../src/availability/notation/language.ts';
-import { rehearseTicket } from '../../src/course/drill/rehearse.ts';
-import { bindExercise } from '../../src/course/exercise/bind.ts';
+import { playExercise } from '../../src/course/exercise/make/check-file.ts';
 import { type Problem, problemOf } from '../../src/course/exercise/problem.ts';
-import { rehearse } from '../../src/course/exercise/rehearse.ts';
 
 const DEPTH_MAX = 3;
 
@@ -26,11 +24,7 @@ export function exercisesAt(path: string, depth = 0): readonly string[] {
 
 async function play(source: ExerciseSource): Promise<readonly Problem[]> {
   try {
-    const code = await codeOf(source);
-    const compiled = compileSource(source, FALLBACK_LANGUAGE);
-    if (source.file.variants) return rehearseTicket({ compiled, code }, source.file);
-    const exercise = bindExercise(compiled, code);
-    return await rehearse(exercise, source.file, code.values?.(FALLBACK_LANGUAGE));
+    return await playExercise(source.file, compileSource(source, FALLBACK_LANGUAGE), await codeOf(source));
   } catch (error) {
     return [problemOf(error, [])];
   }

@@ -1,6 +1,6 @@
-/** Turns a run into the steps of a demo: one for each command, click and fault. */
-import type { ShellWorld } from '../../shell/types.ts';
-import type { Simulation } from '../../simulator/kernel/simulation.ts';
+/** Turns a run into steps, one for each command, click and fault. A demo plays them; an exercise writes them as scripts. */
+import type { SessionState, ShellWorld } from '../../shell/types.ts';
+import { cloneWorld, type JournalEntry, type Simulation } from '../../simulator/kernel/simulation.ts';
 import { isMilestone } from '../../simulator/story/milestones.ts';
 import type { Task } from '../task.ts';
 import { checkRecording, stepOutcome } from './check-recording.ts';
@@ -24,15 +24,48 @@ const RUN_MS_MAX = 6 * 3_600_000;
 export type RecordingProblem = 'empty' | 'too-many-steps' | 'too-long';
 
 /** The virtual time between two inputs, and how much of it had anything to show. */
-interface Gap {
+export interface Gap {
   readonly wholeMs: number;
   readonly activeMs: number;
 }
 
-interface Draft {
-  readonly inputs: { readonly input: RecordedInput; gap: Gap }[];
+export interface TimedInput {
+  readonly input: RecordedInput;
+  /** The terminal that it went to, as it was before. */
+  readonly terminal: Pick<SessionState, 'mode' | 'promptText' | 'pendingInput' | 'host'> | undefined;
+  /** That terminal did not take further input at once. */
+  readonly leftBusy: boolean;
+  readonly atMs: number;
+  gap: Gap;
+}
+
+export interface Draft {
+  readonly inputs: TimedInput[];
   readonly firstEvent: number;
+  /** A step without inputs that stands for a `markEntry`. */
+  readonly mark?: { readonly world: Readonly<ShellWorld>; gap: Gap };
   end?: Pick<RecordedStep, 'state' | 'exitCode' | 'keepsRunning'>;
+}
+
+const NO_GAP: Gap = { wholeMs: 0, activeMs: 0 };
+
+/** Marks a moment in a run's entries. A journal has no `advance` of its own. */
+export const markEntry = (atMs: number): JournalEntry => ({ atMs, input: { kind: 'advance', ms: 0 } });
+
+/** The part of a gap that is worth playing. */
+export const trimmedMs = ({ wholeMs, activeMs }: Gap): number => Math.min(wholeMs, activeMs + SETTLE_MS);
+
+/** The terminal of an input, which for a click is that of its host. */
+export function sessionOf(input: RecordedInput): string | undefined {
+  if (input.kind === 'shell.request') return input.host;
+  return 'session' in input ? input.session : undefined;
+}
+
+function terminalOf(world: Readonly<ShellWorld>, input: RecordedInput): TimedInput['terminal'] {
+  const state = world.shell.sessions[sessionOf(input) ?? ''];
+  if (!state) return undefined;
+  const { mode, promptText, pendingInput, host } = state;
+  return { mode, promptText, pendingInput, host };
 }
 
 /** Advances to `untilMs` and returns when the last noteworthy thing happened. */
@@ -77,7 +110,7 @@ function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]
   let inputAtMs = simulation.nowMs;
   function* passTime(untilMs: number, progress: number): Task<void> {
     const activeUntilMs = yield* advance(simulation, untilMs + shiftMs, progress);
-    const last = drafts.at(-1)?.inputs.at(-1);
+    const last = drafts.at(-1)?.inputs.at(-1) ?? drafts.at(-1)?.mark;
     if (!last) return;
     const activeMs = Math.max(last.gap.activeMs, activeUntilMs - inputAtMs);
     last.gap = { wholeMs: simulation.nowMs - inputAtMs, activeMs };
@@ -88,16 +121,22 @@ function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]
     const input = recordedInput.safeParse(entry.input).data;
     const isBlank =
       input?.kind === 'shell.line' && input.text.trim() === '' && isAtPrompt(world, input.session);
-    if (input && !isBlank) {
+    if (entry.input.kind === 'advance') {
+      const mark = { world: cloneWorld(world, ['events', 'output']), gap: NO_GAP };
+      drafts.push({ inputs: [], firstEvent: world.events.length, mark });
+      inputAtMs = simulation.nowMs;
+    } else if (input && !isBlank) {
       const draft = drafts.at(-1);
-      if (!draft || beginsStep(world, input, draft)) {
+      if (!draft || draft.mark || beginsStep(world, input, draft)) {
         endDraft(world, draft);
         drafts.push({ inputs: [], firstEvent: world.events.length });
       }
-      drafts.at(-1)?.inputs.push({ input, gap: { wholeMs: 0, activeMs: 0 } });
+      const terminal = terminalOf(world, input);
       inputAtMs = simulation.nowMs;
-    }
-    simulation.apply(entry.input);
+      simulation.apply(entry.input);
+      const leftBusy = terminalOf(simulation.world, input)?.mode === 'busy';
+      drafts.at(-1)?.inputs.push({ input, terminal, leftBusy, atMs: inputAtMs, gap: NO_GAP });
+    } else simulation.apply(entry.input);
   }
   yield* passTime(run.endMs, 0.5);
   endDraft(simulation.world, drafts.at(-1));
@@ -119,22 +158,28 @@ function toSteps(drafts: readonly Draft[], msOf: (gap: Gap) => number): Recorded
   }));
 }
 
-/**
- * Leaves out the time in which nothing happened, unless that changes the outcome of a step. Titles are left empty.
- * `begin` gives a fresh run of the same Start.
- */
-export function* recordSteps(
+/** The run's inputs by step, with its clicks as commands. `begin` gives a fresh run of the same Start. */
+export function* draftRun(
   begin: () => Task<Simulation<ShellWorld>>,
   run: Run,
-): Task<RecordedStep[] | RecordingProblem> {
+): Task<Draft[] | RecordingProblem> {
   if (run.endMs - run.startMs > RUN_MS_MAX) return 'too-long';
   if (run.entries.length > ACTIONS_MAX) return 'too-many-steps';
   const hasClicks = run.entries.some(({ input }) => input.kind === 'shell.request');
   const typed = hasClicks ? yield* clicksAsCommands(yield* begin(), run) : run;
   const drafts = yield* draftSteps(yield* begin(), typed);
-  if (drafts.length === 0) return 'empty';
+  return drafts.length === 0 ? 'empty' : drafts;
+}
+
+/** Leaves out the time in which nothing happened, unless that changes the outcome of a step. Titles are left empty. */
+export function* recordSteps(
+  begin: () => Task<Simulation<ShellWorld>>,
+  run: Run,
+): Task<RecordedStep[] | RecordingProblem> {
+  const drafts = yield* draftRun(begin, run);
+  if (typeof drafts === 'string') return drafts;
   if (drafts.length > STEPS_MAX) return 'too-many-steps';
-  const trimmed = toSteps(drafts, ({ wholeMs, activeMs }) => Math.min(wholeMs, activeMs + SETTLE_MS));
+  const trimmed = toSteps(drafts, trimmedMs);
   const changed = yield* checkRecording(yield* begin(), trimmed);
   return changed.length === 0 ? trimmed : toSteps(drafts, ({ wholeMs }) => wholeMs);
 }

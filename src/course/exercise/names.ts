@@ -90,12 +90,9 @@ export function whyNoFault(world: World, fault: Fault): string | undefined {
 /** Hosts, cards, switches and disks in a script. */
 export function unknownParts(lines: readonly ScriptLine[], world: World, path: Path): readonly Problem[] {
   return lines.flatMap((line) => {
-    const message =
-      line.kind === 'fault'
-        ? whyNoFault(world, line.fault)
-        : 'host' in line
-          ? whyNoHost(world, line.host)
-          : undefined;
+    const named = line.kind === 'input' ? line.input : line;
+    const host = 'session' in named ? named.session : 'host' in named ? named.host : undefined;
+    const message = line.kind === 'fault' ? whyNoFault(world, line.fault) : host && whyNoHost(world, host);
     return message ? [{ path, row: line.row, message }] : [];
   });
 }

@@ -9,6 +9,8 @@ export interface Problem {
   /** The line within a script, from 0. */
   readonly row?: number | undefined;
   readonly message: string;
+  /** The step's goals hold without its solution. */
+  readonly isTooEasy?: true;
 }
 
 class ExerciseError extends Error implements Problem {

@@ -171,7 +171,7 @@ function* stepProblems(exercise: Exercise, file: ExerciseFile, run: Run, values:
     }
     const onlyAsks = step.questions.length > 0 && solution === undefined;
     const message = exercise.kind === 'demo' ? undefined : whyTooEasy(step, run, waiting || onlyAsks);
-    if (message) yield { path, message };
+    if (message) yield { path, message, isTooEasy: true };
     for (const [number, { id, goal, isMet }] of step.advice.entries()) {
       const isOpen = step.goals.some((one) => one.id === (goal ?? one.id) && !one.isMet(run.world));
       if (isOpen && isMet(run.world))
@@ -244,7 +244,7 @@ export async function rehearse(
   values: Values = {},
 ): Promise<readonly Problem[]> {
   const { start, steps } = exercise;
-  const unfilled = unfilledTexts(exercise);
+  const unfilled = file.literalBraces ? [] : unfilledTexts(exercise);
   if (unfilled.length > 0) return unfilled;
   if (!start) return steps.flatMap((step, index) => [...questionProblems(step, undefined, ['steps', index])]);
   let place: Path = ['start', 'cluster'];

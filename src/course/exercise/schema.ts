@@ -99,6 +99,8 @@ export const exerciseSchema = fields({
   /** A tour, not a test: every step shows its whole way, and the end does not rate the help taken. */
   guided: z.boolean().optional(),
   tool: z.enum(['arena', 'block-builder']).optional(),
+  /** Words in braces are part of the texts, and no placeholders that lack a value. */
+  literalBraces: z.boolean().optional(),
   start: start.optional(),
   /** Raised when the setup of a released lab changes. The old script moves to `earlierSetups`. */
   revision: z.int().min(1).optional(),

@@ -1,6 +1,7 @@
 /** The lines of a script and their parser. Setups, solutions, transcripts and `npm run shell` share this syntax. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
+import { parseJson } from '../parse-json.ts';
 import type { SetupLine } from '../start/start.ts';
 import { type Directive, parseDirective } from './directives.ts';
 
@@ -35,7 +36,7 @@ export type ScriptLine = (
   | { readonly kind: 'node'; readonly host: string }
   /** `@ until NAME…`: time passes until all are true. */
   | { readonly kind: 'until'; readonly conditions: readonly Condition[] }
-  /** A recorded input that has no line of its own. */
+  /** `@ type PMX1 "keys"`, `@ fill-pool PMX1 tank`, `@ kill-guest PMX1 100`, or an input of a recording. */
   | { readonly kind: 'input'; readonly input: Input }
   /** `@ fault power-off PMX2`, `@ advance 10s`, `@ key ctrl-c`. */
   | Directive
@@ -55,6 +56,17 @@ export class ScriptError extends RangeError {
   }
 }
 
+function inputOf(directive: string): Input | undefined {
+  const [, name, host = '', rest = ''] = /^@\s*(\S+)\s+(\S+)\s+(.+)$/s.exec(directive.trim()) ?? [];
+  if (name === 'kill-guest') return { kind: 'guests.kill', host, vmid: rest };
+  if (name === 'fill-pool' || name === 'free-pool')
+    return { kind: 'zfs.fill', host, pool: rest, isFull: name === 'fill-pool' };
+  if (name !== 'type') return undefined;
+  const data = parseJson(rest);
+  if (typeof data !== 'string') throw new RangeError(`Write '@ type HOST "KEYS"' with a JSON string.`);
+  return { kind: 'shell.type', session: host, data };
+}
+
 /**
  * The meaning of one line; undefined for an empty one and for a remark (`// …`).
  * @throws RangeError when it is none of the kinds above.
@@ -62,6 +74,8 @@ export class ScriptError extends RangeError {
 export function parseScriptLine(line: string): ScriptLine | undefined {
   if (line.trim() === '' || line.startsWith('//')) return undefined;
   if (line.startsWith('@')) {
+    const input = inputOf(line);
+    if (input) return { kind: 'input', input };
     const [name, host] = line.slice(1).trim().split(/\s+/);
     return name === 'node' && host !== undefined ? { kind: 'node', host } : parseDirective(line.slice(1));
   }
