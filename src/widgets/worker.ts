@@ -1,5 +1,6 @@
 /** The entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there is only one. */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
+import { type CheckRequest, checkFiles } from '../course/exercise/make/check-file.ts';
 import type { Cluster } from '../course/inspect/inventory.ts';
 import { judgeLab, type LabRequest } from '../course/inspect/lab-check/judge.ts';
 import { simulateFailures } from '../course/inspect/report/simulate.ts';
@@ -12,12 +13,14 @@ import type { JobMessage, JobRequest } from './ui/job/messages.ts';
 
 type AnyRequest =
   | JobRequest<'arena', ArenaRequest>
+  | JobRequest<'exercise-check', CheckRequest>
   | JobRequest<'grade', GradeRequest>
   | JobRequest<'lab-check', LabRequest>
   | JobRequest<'years', YearsRequest>
   | JobRequest<'my-cluster', Cluster>;
 
 function partsOf(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown> {
+  if (job.name === 'exercise-check') return checkFiles(job.request);
   if (job.name === 'grade') return gradeHandIns(job.request);
   if (job.name === 'my-cluster') return simulateFailures(job.request);
   if (job.name === 'lab-check') return [judgeLab(job.request)];

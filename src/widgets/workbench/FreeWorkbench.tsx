@@ -12,7 +12,7 @@ import type { WorkbenchProps } from './props.ts';
 import { openScene } from './scene/page-scenes.ts';
 import { followRelease } from './scene/release.ts';
 import { deskOf } from './terminal/desk.ts';
-import { UseInTalk } from './UseInTalk.tsx';
+import { UseRun } from './UseRun.tsx';
 import { useExercise } from './useExercise.ts';
 import { Workbench } from './Workbench.tsx';
 
@@ -70,7 +70,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
         pane={isFree && requests === 0 ? 'cluster' : 'terminal'}
         paneKey={requests}
         offersInputMode={isFree}
-        menu={isFree ? <UseInTalk lang={lang} scene={scene} /> : undefined}
+        menu={isFree ? <UseRun lang={lang} scene={scene} /> : undefined}
         onClose={isDocked ? () => closeDock() : undefined}
       />
     </div>

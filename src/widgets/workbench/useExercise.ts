@@ -47,7 +47,7 @@ export interface ExerciseSession {
 function open({ store, ...place }: ExerciseOptions): Promise<void> {
   if (typeof store !== 'object') return wakeLinked(place);
   const run = store.read()?.[RUN_FIELD];
-  return place.scene.wake(run === undefined ? undefined : () => place.scene.open(run));
+  return place.scene.wake(run === undefined ? undefined : () => place.scene.open(run, place.isFree));
 }
 
 function write(

@@ -1,0 +1,71 @@
+/** The checks that changed in each step, to choose its goals from. */
+import type { Offer } from '../../../course/exercise/make/goals.ts';
+import type { RecordedExercise } from '../../../course/exercise/make/record.ts';
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import type { Draft } from './draft.ts';
+import { makerTexts } from './texts.ts';
+import type { Recorder } from './useRecording.ts';
+
+const keyOf = ({ check }: Offer) => JSON.stringify(check);
+
+/** By step. Until the trainer chooses, the most telling one stands, if it has no caveat. */
+export function chosenOffers(
+  { steps }: RecordedExercise,
+  goals: Draft['goals'],
+): readonly (readonly Offer[])[] {
+  return steps.map(({ offers }, index) => {
+    const keys = goals[index];
+    return offers.filter((offer, at) => (keys ? keys.includes(keyOf(offer)) : at === 0 && !offer.caveat));
+  });
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly recorder: Recorder;
+  readonly recorded: RecordedExercise;
+  readonly goals: Draft['goals'];
+  readonly onChange: (goals: Draft['goals']) => void;
+}
+
+export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props) {
+  const text = makerTexts(lang);
+  const chosen = chosenOffers(recorded, goals);
+  const toggle = (step: number, offer: Offer, isOn: boolean) => {
+    const others = (chosen[step] ?? []).filter((one) => one !== offer);
+    onChange(chosen.with(step, isOn ? [...others, offer] : others).map((offers) => offers.map(keyOf)));
+  };
+  return (
+    <>
+      {recorded.differs ? <p class="maker-warning">{text('goals.differs')}</p> : null}
+      {recorded.steps.map(({ offers }, step) => (
+        <fieldset key={step} class="choice maker-goals">
+          <legend class="field-label">
+            {recorded.steps.length > 1 ? text('goals.ofStep', { number: step + 1 }) : text('goals.legend')}
+          </legend>
+          {offers.map((offer) => (
+            <Checkbox
+              key={keyOf(offer)}
+              label={
+                <>
+                  <Words text={recorder.goalText(offer.check, lang)} />
+                  {offer.caveat ? <small> {text(`goals.${offer.caveat}`)}</small> : null}
+                </>
+              }
+              value={chosen[step]?.includes(offer) === true}
+              onChange={(isOn) => toggle(step, offer, isOn)}
+            />
+          ))}
+          {offers.every(({ caveat }) => caveat === 'waiting') ? (
+            <p class="maker-warning">{text(offers.length === 0 ? 'goals.none' : 'goals.onlyWaiting')}</p>
+          ) : (
+            <p class="field-hint" role="status">
+              {chosen[step]?.length ? null : text('goals.choose')}
+            </p>
+          )}
+        </fieldset>
+      ))}
+    </>
+  );
+}

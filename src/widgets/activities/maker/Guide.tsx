@@ -1,0 +1,112 @@
+/** Leads from an untouched cluster to a shared exercise. */
+import { useEffect, useRef } from 'preact/hooks';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Confirm } from '../../ui/frame/Confirm.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { resetTabs } from '../../workbench/browser.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { type Draft, EMPTY_DRAFT, withMarks } from './draft.ts';
+import { BuildStage, SolveStage } from './RecordStages.tsx';
+import type { Recording } from './recorder.ts';
+import { makerTexts } from './texts.ts';
+import { type DraftSession, useDraft } from './useDraft.ts';
+import { useRecording } from './useRecording.ts';
+import { CheckStage, GoalStage, ShareStage, TextStage } from './WriteStages.tsx';
+
+const STAGES: readonly Draft['stage'][] = ['build', 'solve', 'goals', 'texts', 'check', 'share'];
+
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+}
+
+function problemText(lang: Lang, refusal: Extract<Recording, { readonly problem: string }>): string {
+  const text = makerTexts(lang);
+  const sentence = text(`record.${refusal.problem}`, { ...refusal });
+  if (!('step' in refusal)) return sentence;
+  return `${refusal.step === 0 ? text('record.inSetup') : text('record.inStep', { step: refusal.step })} ${sentence}`;
+}
+
+function Stage({ lang, scene, ...session }: Props & DraftSession) {
+  const text = makerTexts(lang);
+  const { draft, update } = session;
+  const { stage, marks } = draft;
+  const recorder = useModule(() => import('./recorder.ts'), scene.status.value === 'ready');
+  const isRecording = stage === 'build' || stage === 'solve';
+  const recorded = useRecording(scene, recorder, isRecording ? undefined : marks, lang);
+  const shared = { lang, scene, ...session };
+  const reopen = () => {
+    update(withMarks(draft, marks.length - 1));
+    if (scene.pace.peek() === 'paused' && !scene.isInPast.peek()) scene.returnToPresent();
+  };
+  const begin = () => {
+    update({ ...EMPTY_DRAFT, id: undefined });
+    resetTabs(scene);
+    void scene.reset();
+  };
+
+  if (stage === 'build') return <BuildStage {...shared} recorder={recorder} />;
+  if (stage === 'solve') return <SolveStage {...shared} recorder={recorder} />;
+  if (stage === 'texts') return <TextStage {...shared} />;
+  if (stage === 'share') return <ShareStage {...shared} onNew={begin} />;
+  if (!recorded || !recorder || 'problem' in recorded) {
+    return (
+      <>
+        <p role="status" class={recorded ? 'maker-warning' : undefined}>
+          {recorded && 'problem' in recorded ? problemText(lang, recorded) : text('record.running')}
+        </p>
+        <div class="button-row">
+          <Button onClick={reopen}>{text(recorded ? 'back' : 'cancel')}</Button>
+        </div>
+      </>
+    );
+  }
+  return stage === 'goals' ? (
+    <GoalStage {...shared} {...{ recorded, recorder }} onBack={reopen} />
+  ) : (
+    <CheckStage {...shared} recorded={recorded} />
+  );
+}
+
+export function Guide({ lang, scene }: Props) {
+  const text = makerTexts(lang);
+  const session = useDraft(scene);
+  const { draft, hasLostMark, onOffer } = session;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const hasActed = useRef(false);
+  useEffect(() => {
+    // The button that led here is gone. An undo in the toolbar keeps its focus.
+    if (hasActed.current && !hasLostMark) heading.current?.focus();
+  }, [draft.stage]);
+  const update: DraftSession['update'] = (changes) => {
+    hasActed.current = true;
+    session.update(changes);
+  };
+  return (
+    <div class="maker-guide maker-stack">
+      <h2 ref={heading} tabIndex={-1}>
+        <small>{text('stageOf', { number: STAGES.indexOf(draft.stage) + 1, count: STAGES.length })}</small>{' '}
+        {text(`stage.${draft.stage}`)}
+      </h2>
+      <div role="status" class="maker-notice">
+        {hasLostMark ? (
+          <p class="maker-warning">{text(draft.stage === 'build' ? 'lostStart' : 'lostStep')}</p>
+        ) : null}
+      </div>
+      <Stage {...{ lang, scene, ...session, update }} />
+      <a class="maker-list-link" href="#own-exercises">
+        {text('list.title')}
+      </a>
+      {onOffer ? (
+        <Confirm
+          text={text}
+          title={text('offer.title')}
+          warning={text('offer.warning')}
+          action={text('offer.accept')}
+          onAnswer={onOffer}
+        />
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+/** Adds exercise files to the list once they have passed the check. */
+import { useState } from 'preact/hooks';
+import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
+import { Status } from '../../ui/drawings/Sign.tsx';
+import { FileDrop } from '../../ui/files/FileDrop.tsx';
+import { readText } from '../../ui/files/read-text.ts';
+import { ownExercises } from '../../ui/files/shelf.ts';
+import { download } from '../../ui/frame/download.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Check, hasPassed, Problems } from './Check.tsx';
+import { keep } from './kept.ts';
+import { makerTexts } from './texts.ts';
+
+type Tools = typeof import('./files.ts');
+
+interface Outcome {
+  readonly name: string;
+  readonly result: CheckResult | 'added' | 'known' | 'renamed';
+}
+
+interface Batch {
+  readonly tools: Tools;
+  readonly names: readonly string[];
+  readonly files: readonly string[];
+}
+
+/** Another exercise with the same id is never replaced. */
+function add({ readPassedExercise, freeId, rewriteId }: Tools, text: string): Outcome['result'] {
+  const read = readPassedExercise(text);
+  if ('problem' in read) return { refusal: read };
+  const ids = ownExercises.ids();
+  const isSame = (id: string) => {
+    const kept = readPassedExercise(ownExercises.read(id) ?? '');
+    return 'file' in kept && JSON.stringify({ ...kept.file, id }) === JSON.stringify({ ...read.file, id });
+  };
+  if (ids.some(isSame)) return 'known';
+  const isTaken = ids.includes(read.file.id);
+  const id = isTaken ? freeId(read.file.id, ids) : read.file.id;
+  keep(id, isTaken ? rewriteId(text, id) : text);
+  return isTaken ? 'renamed' : 'added';
+}
+
+export function Import({ lang }: { readonly lang: Lang }) {
+  const text = makerTexts(lang);
+  const [batch, setBatch] = useState<Batch>();
+  const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
+  const onFiles = async (chosen: readonly File[]) => {
+    const tools = await download(() => import('./files.ts'));
+    const all = await Promise.all(
+      chosen.map(async (file) => ({ name: file.name, read: await readText(file, tools.BYTES_MAX) })),
+    );
+    const readable = all.flatMap(({ name, read }) => ('text' in read ? [{ name, file: read.text }] : []));
+    setOutcomes(
+      all.flatMap(({ name, read }) => ('text' in read ? [] : [{ name, result: { refusal: read } }])),
+    );
+    setBatch({ tools, names: readable.map(({ name }) => name), files: readable.map(({ file }) => file) });
+  };
+  const onResult =
+    ({ tools, names, files }: Batch) =>
+    (checked: CheckResult, index: number) => {
+      const result = hasPassed(checked) ? add(tools, files[index] ?? '') : checked;
+      setOutcomes((before) => [...before, { name: names[index] ?? '', result }]);
+    };
+  return (
+    <>
+      <FileDrop lang={lang} label={text('import')} accept=".yaml,.yml,.json" isMultiple onFiles={onFiles} />
+      {batch?.files.length ? <Check lang={lang} files={batch.files} onResult={onResult(batch)} /> : null}
+      <div class="maker-stack maker-notice" aria-live="polite">
+        {outcomes.map(({ name, result }, index) => (
+          <div key={index}>
+            <p>
+              <Status tone={typeof result === 'string' ? 'healthy' : 'failed'}>
+                {text(`import.${typeof result === 'string' ? result : 'refused'}`, { name })}
+              </Status>
+            </p>
+            {typeof result === 'string' ? null : <Problems lang={lang} result={result} />}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}

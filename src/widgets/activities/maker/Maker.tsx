@@ -1,0 +1,31 @@
+/** The workbench on which a trainer records an exercise. */
+import type { Start } from '../../../course/start/start.ts';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { WorkbenchProps } from '../../workbench/props.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import { Guide } from './Guide.tsx';
+import './maker.css';
+import { MAKER } from './useDraft.ts';
+
+interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'back' | 'firstPicture'> {
+  readonly start: Start;
+}
+
+function Maker({ start, ...shared }: Props) {
+  const { lang } = shared;
+  const scene = openScene(MAKER, { scenario: start, lang, pace: '10' });
+  return (
+    <Workbench
+      {...shared}
+      name={MAKER}
+      scene={scene}
+      layout="page"
+      guide={<Guide lang={lang} scene={scene} />}
+      pane="cluster"
+      offersInputMode
+    />
+  );
+}
+
+export default guarded(Maker);

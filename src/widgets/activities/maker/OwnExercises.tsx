@@ -1,0 +1,141 @@
+/** The exercises that this browser keeps: share, edit, delete or import one. */
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
+import type { ExerciseFile } from '../../../course/exercise/schema.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { ownExercises } from '../../ui/files/shelf.ts';
+import { Confirm } from '../../ui/frame/Confirm.tsx';
+import { Dialog } from '../../ui/frame/Dialog.tsx';
+import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { exerciseProblemText } from '../shared-exercise/read.ts';
+import { Check, hasPassed, Problems } from './Check.tsx';
+import { Import } from './Import.tsx';
+import { discard, keep, keptVersion } from './kept.ts';
+import './maker.css';
+import { Share } from './Share.tsx';
+import { makerTexts } from './texts.ts';
+import { WordsForm } from './WordsForm.tsx';
+
+interface RowProps {
+  readonly lang: Lang;
+  readonly tools: typeof import('./files.ts');
+  readonly id: string;
+  readonly source: string;
+}
+
+/** The changed file is checked again before it replaces the kept one. */
+function EditTexts({ lang, tools, id, source, file }: RowProps & { readonly file: ExerciseFile }) {
+  const text = makerTexts(lang);
+  const root = useRef<HTMLDivElement>(null);
+  const [words, setWords] = useState(() => tools.wordsOf(file, lang));
+  const [files, setFiles] = useState<readonly [string]>();
+  const [failed, setFailed] = useState<CheckResult>();
+  const onResult = (result: CheckResult) => {
+    if (files && hasPassed(result)) {
+      keep(id, files[0]);
+      root.current?.closest('dialog')?.close();
+    } else setFailed(result);
+  };
+  const submit = () => {
+    setFailed(undefined);
+    setFiles([tools.rewriteWords(source, file, lang, words)]);
+  };
+  return (
+    <div ref={root}>
+      <WordsForm lang={lang} words={words} onChange={setWords} onSubmit={submit}>
+        <p class="field-hint">{text('list.editNote')}</p>
+        <div class="button-row">
+          <button type="submit" class="button button-primary">
+            {text('list.save')}
+          </button>
+        </div>
+        {files ? <Check {...{ lang, files, onResult }} /> : null}
+        <div role="alert" class="maker-notice">
+          {failed ? <Problems lang={lang} result={failed} /> : null}
+        </div>
+      </WordsForm>
+    </div>
+  );
+}
+
+function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void }) {
+  const { lang, tools, id, source } = props;
+  const text = makerTexts(lang);
+  const read = useMemo(() => tools.readPassedExercise(source), [source]);
+  const [open, setOpen] = useState<'share' | 'edit' | 'delete'>();
+  const file = 'file' in read ? read.file : undefined;
+  const title = file ? tools.wordsOf(file, lang).title : id;
+  const close = () => setOpen(undefined);
+  return (
+    <li>
+      <div>
+        <p class="maker-name">{title}</p>
+        <p class="field-hint">
+          {'problem' in read
+            ? exerciseProblemText(lang, read)
+            : `${text(read.file.kind === 'drill' ? 'kind.drill' : 'kind.lab')} · ${id}`}
+        </p>
+      </div>
+      <fieldset class="button-row" aria-label={title}>
+        {file ? <Button onClick={() => setOpen('share')}>{text('list.share')}</Button> : null}
+        {file ? <Button onClick={() => setOpen('edit')}>{text('list.edit')}</Button> : null}
+        <Button onClick={() => setOpen('delete')}>{text('list.delete')}</Button>
+      </fieldset>
+      {file && (open === 'share' || open === 'edit') ? (
+        <Dialog title={title} close={text('close')} onClose={close}>
+          {open === 'share' ? (
+            <Share lang={lang} id={id} file={source} />
+          ) : (
+            <EditTexts {...props} file={file} />
+          )}
+        </Dialog>
+      ) : null}
+      {open === 'delete' ? (
+        <Confirm
+          text={text}
+          title={text('list.deleteTitle')}
+          warning={text('list.deleteWarning', { title })}
+          action={text('list.delete')}
+          onAnswer={(isSure) => (isSure ? onDelete() : close())}
+        />
+      ) : null}
+    </li>
+  );
+}
+
+function OwnExercises({ lang }: { readonly lang: Lang }) {
+  const text = makerTexts(lang);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const [ids, setIds] = useState<readonly string[]>();
+  useEffect(() => setIds(ownExercises.ids()), [keptVersion.value]);
+  const tools = useModule(() => import('./files.ts'), Boolean(ids?.length));
+  const remove = (id: string) => {
+    discard(id);
+    heading.current?.focus();
+  };
+  return (
+    <section class="maker-list maker-stack not-content" aria-labelledby="own-exercises" data-pagefind-ignore>
+      <h2 id="own-exercises" ref={heading} tabIndex={-1}>
+        {text('list.title')}
+      </h2>
+      <p>{text(ids?.length ? 'list.kept' : 'list.empty')}</p>
+      {tools && ids?.length ? (
+        <ul>
+          {ids.toReversed().map((id) => (
+            <Row
+              key={id}
+              {...{ lang, tools, id }}
+              source={ownExercises.read(id) ?? ''}
+              onDelete={() => remove(id)}
+            />
+          ))}
+        </ul>
+      ) : null}
+      <Import lang={lang} />
+    </section>
+  );
+}
+
+export default guarded(OwnExercises);

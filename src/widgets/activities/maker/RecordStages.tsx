@@ -1,0 +1,170 @@
+/** The stages at the workbench: prepare the cluster and mark the start, then solve the task. */
+import { Flag } from 'lucide-preact';
+import { useMemo, useState } from 'preact/hooks';
+import { type Action, actionsOf, busyHost, type Mark } from '../../../course/exercise/make/marks.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Select } from '../../ui/controls/Select.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import Begin from '../../workbench/cluster-form/Begin.tsx';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { withMarks } from './draft.ts';
+import { makerTexts } from './texts.ts';
+import { type DraftSession, MAKER } from './useDraft.ts';
+import type { Recorder } from './useRecording.ts';
+
+const NOW = -1;
+const LABEL_LENGTH_MAX = 60;
+
+interface Props extends DraftSession {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly recorder: Recorder | undefined;
+}
+
+function presentMark(scene: ClusterScene): Mark {
+  const { position, atMs } = scene.mark();
+  return { position, afterMs: atMs - scene.startMs.peek() };
+}
+
+/** What was done up to the moment that is shown, and whether that moment can be marked. */
+function useRun(scene: ClusterScene) {
+  scene.version.value;
+  const { position } = scene.mark();
+  const busy = scene.world && busyHost(scene.world);
+  const actions = useMemo(() => {
+    const { run, world } = scene;
+    if (!run || !world) return [];
+    return actionsOf(
+      { ...run, entries: run.entries.slice(0, position), startMs: scene.startMs.peek() },
+      world,
+    );
+  }, [position, busy, scene.generation.value]);
+  return { actions, busy, isReady: scene.status.value === 'ready' };
+}
+
+function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly busy: string | undefined }) {
+  const text = makerTexts(lang);
+  return (
+    <>
+      {busy === undefined ? null : <p class="field-hint">{text('busy', { host: busy })}</p>}
+      {scene.isInPast.value ? <p class="field-hint">{text('inPast')}</p> : null}
+    </>
+  );
+}
+
+export function BuildStage({ lang, scene, recorder, update }: Props) {
+  const text = makerTexts(lang);
+  const { actions, busy, isReady } = useRun(scene);
+  const [chosen, setChosen] = useState(NOW);
+  const earlier = actions.find(({ mark }) => mark.position === chosen)?.mark;
+  const options = actions.map((action, index) => ({
+    value: action.mark.position,
+    label: text('build.before', {
+      number: index + 1,
+      action: recorder?.actionText(action, lang).slice(0, LABEL_LENGTH_MAX) ?? '',
+    }),
+  }));
+  return (
+    <>
+      <p>{text('build.how')}</p>
+      <p>{text('build.then')}</p>
+      {actions.length === 0 ? null : (
+        <Select
+          id="maker-start"
+          label={text('build.start')}
+          options={[{ value: NOW, label: text('build.now') }, ...options]}
+          value={earlier?.position ?? NOW}
+          onChange={setChosen}
+        />
+      )}
+      <div class="button-row">
+        <Button
+          isPrimary
+          disabled={!isReady || (!earlier && busy !== undefined)}
+          onClick={() => update({ stage: 'solve', marks: [earlier ?? presentMark(scene)] })}
+        >
+          <Flag /> {text('build.mark')}
+        </Button>
+      </div>
+      <Notes {...{ lang, scene, busy }} />
+      <Begin lang={lang} scene={MAKER} scenario="pair-qdevice" />
+    </>
+  );
+}
+
+function StepList({
+  lang,
+  recorder,
+  steps,
+}: Pick<Props, 'lang' | 'recorder'> & { readonly steps: readonly (readonly Action[])[] }) {
+  const text = makerTexts(lang);
+  return (
+    <div class="maker-actions">
+      {steps.map((actions, index) => (
+        <div key={index}>
+          <p class="field-label">
+            {steps.length > 1 ? text('step', { number: index + 1 }) : text('solve.recorded')}
+          </p>
+          {actions.length === 0 ? (
+            <p class="field-hint">{text('solve.nothing')}</p>
+          ) : (
+            <ol>
+              {actions.map((action) => (
+                <li key={action.mark.position} data-kind={action.input.kind}>
+                  {recorder?.actionText(action, lang)}
+                </li>
+              ))}
+            </ol>
+          )}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
+  const text = makerTexts(lang);
+  const { actions, busy, isReady } = useRun(scene);
+  const { marks } = draft;
+  const steps = marks.map(({ position }, index) =>
+    actions.filter(
+      ({ mark }) => mark.position >= position && mark.position < (marks[index + 1]?.position ?? Infinity),
+    ),
+  );
+  const hasOpenStep = Boolean(steps.at(-1)?.length);
+  const canMark = isReady && busy === undefined;
+  const ended = () => (hasOpenStep ? [...marks, presentMark(scene)] : marks);
+  const finish = () => {
+    update({ stage: 'goals', marks: ended() });
+    scene.setPace('paused');
+  };
+  const again = () => {
+    const [start] = marks;
+    if (start) scene.returnTo({ position: start.position, atMs: scene.startMs.peek() + start.afterMs });
+    update(withMarks(draft, 1));
+  };
+  return (
+    <>
+      <p>{text('solve.how')}</p>
+      <StepList {...{ lang, recorder, steps }} />
+      <div class="button-row">
+        <Button isPrimary disabled={!canMark || (!hasOpenStep && marks.length < 2)} onClick={finish}>
+          {text('solve.done')}
+        </Button>
+        <Button disabled={!canMark} aria-disabled={!hasOpenStep} onClick={() => update({ marks: ended() })}>
+          {text('solve.endStep')}
+        </Button>
+      </div>
+      <Notes {...{ lang, scene, busy }} />
+      <p class="field-hint">{text('solve.steps')}</p>
+      <div class="button-row">
+        <button type="button" class="button-link" onClick={() => update(withMarks(draft, marks.length - 1))}>
+          {text(marks.length > 1 ? 'solve.reopen' : 'solve.moveStart')}
+        </button>
+        <button type="button" class="button-link" disabled={!isReady} onClick={again}>
+          {text('solve.again')}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,127 @@
+/** The title of an exercise, and the task and hints of each step. */
+import type { ComponentChildren } from 'preact';
+import { useId } from 'preact/hooks';
+import type { StepWords, Words } from '../../../course/exercise/make/write-file.ts';
+import '../../ui/controls/fields.css';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { makerTexts } from './texts.ts';
+
+const TITLE_MAX = 120;
+const TEXT_MAX = 10_000;
+const HINTS_MAX = 20;
+
+interface FieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  /** Makes it a field of several lines. */
+  readonly rows?: number;
+  readonly hint?: string | undefined;
+  /** Why the form cannot be sent with this value. */
+  readonly refusal?: string | false;
+}
+
+function Field({ label, value, onChange, rows, hint, refusal }: FieldProps) {
+  const id = useId();
+  const shared = {
+    ...{ id, value, class: 'input' },
+    'aria-describedby': hint ? `${id}-hint` : undefined,
+    ref: (field: HTMLInputElement | HTMLTextAreaElement | null) => field?.setCustomValidity(refusal || ''),
+    onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
+      onChange(currentTarget.value),
+  };
+  return (
+    <div class="field">
+      <label class="field-label" for={id}>
+        {label}
+      </label>
+      {rows ? (
+        <textarea {...shared} rows={rows} maxLength={TEXT_MAX} />
+      ) : (
+        <input {...shared} maxLength={TITLE_MAX} />
+      )}
+      {hint ? (
+        <p class="field-hint" id={`${id}-hint`}>
+          {hint}
+        </p>
+      ) : null}
+    </div>
+  );
+}
+
+interface StepProps {
+  readonly lang: Lang;
+  readonly step: StepWords;
+  readonly hasTitle: boolean;
+  readonly isFirst: boolean;
+  readonly onChange: (step: StepWords) => void;
+}
+
+function StepFields({ lang, step, hasTitle, isFirst, onChange }: StepProps) {
+  const text = makerTexts(lang);
+  const field = (name: keyof StepWords) => ({
+    value: step[name],
+    onChange: (value: string) => onChange({ ...step, [name]: value }),
+  });
+  const hints = step.hints.split('\n').filter((line) => line.trim() !== '');
+  return (
+    <>
+      {hasTitle ? <Field {...field('title')} label={text('words.stepTitle')} /> : null}
+      <Field
+        {...field('task')}
+        label={text('words.task')}
+        rows={3}
+        hint={isFirst ? text('words.taskHint') : undefined}
+        refusal={step.task.trim() === '' && text('words.noTask')}
+      />
+      <Field
+        {...field('hints')}
+        label={text('words.hints')}
+        rows={2}
+        refusal={hints.length > HINTS_MAX && text('words.manyHints', { limit: HINTS_MAX })}
+      />
+    </>
+  );
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly words: Words;
+  readonly onChange: (words: Words) => void;
+  readonly onSubmit: () => void;
+  /** Further fields, and the buttons. */
+  readonly children: ComponentChildren;
+}
+
+export function WordsForm({ lang, words, onChange, onSubmit, children }: Props) {
+  const text = makerTexts(lang);
+  const hasSteps = words.steps.length > 1;
+  return (
+    <form
+      class="maker-stack"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onSubmit();
+      }}
+    >
+      <Field
+        label={text('words.title')}
+        value={words.title}
+        onChange={(title) => onChange({ ...words, title })}
+        refusal={words.title.trim() === '' && text('words.noTitle')}
+      />
+      {words.steps.map((step, index) => (
+        <fieldset key={index} class="choice maker-stack">
+          <legend class={hasSteps ? 'maker-step' : 'sr-only'}>{text('step', { number: index + 1 })}</legend>
+          <StepFields
+            {...{ lang, step }}
+            hasTitle={hasSteps}
+            isFirst={index === 0}
+            onChange={(changed) => onChange({ ...words, steps: words.steps.with(index, changed) })}
+          />
+        </fieldset>
+      ))}
+      {children}
+    </form>
+  );
+}

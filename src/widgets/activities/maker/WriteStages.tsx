@@ -1,0 +1,156 @@
+/** The stages after the recording: goals, texts, the check and sharing. */
+import { useMemo, useState } from 'preact/hooks';
+import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
+import type { RecordedExercise } from '../../../course/exercise/make/record.ts';
+import type { Words } from '../../../course/exercise/make/write-file.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Choice } from '../../ui/controls/Choice.tsx';
+import { Status } from '../../ui/drawings/Sign.tsx';
+import { ownExercises } from '../../ui/files/shelf.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { Check, hasPassed, Problems } from './Check.tsx';
+import type { Draft } from './draft.ts';
+import { chosenOffers, GoalChoice } from './GoalChoice.tsx';
+import { keep, keptVersion } from './kept.ts';
+import { Share } from './Share.tsx';
+import { makerTexts } from './texts.ts';
+import type { DraftSession } from './useDraft.ts';
+import type { Recorder } from './useRecording.ts';
+import { WordsForm } from './WordsForm.tsx';
+
+const KINDS = ['lab', 'drill'] as const;
+
+interface Props extends DraftSession {
+  readonly lang: Lang;
+  readonly recorded: RecordedExercise;
+}
+
+/** One entry for each step that is recorded now. */
+function wordsOf({ words, marks }: Draft): Words {
+  const steps = marks.slice(1).map((_, index) => words.steps[index] ?? { title: '', task: '', hints: '' });
+  return { ...words, steps };
+}
+
+export function GoalStage({
+  lang,
+  recorded,
+  recorder,
+  draft,
+  update,
+  onBack,
+}: Props & { readonly recorder: Recorder; readonly onBack: () => void }) {
+  const text = makerTexts(lang);
+  const isComplete = chosenOffers(recorded, draft.goals).every((offers) => offers.length > 0);
+  return (
+    <>
+      <p>{text('goals.how')}</p>
+      <GoalChoice
+        {...{ lang, recorder, recorded }}
+        goals={draft.goals}
+        onChange={(goals) => update({ goals })}
+      />
+      <div class="button-row">
+        <Button isPrimary disabled={!isComplete} onClick={() => update({ stage: 'texts' })}>
+          {text('goals.next')}
+        </Button>
+        <Button onClick={onBack}>{text('back')}</Button>
+      </div>
+    </>
+  );
+}
+
+export function TextStage({ lang, draft, update }: Omit<Props, 'recorded'>) {
+  const text = makerTexts(lang);
+  return (
+    <WordsForm
+      lang={lang}
+      words={wordsOf(draft)}
+      onChange={(words) => update({ words })}
+      onSubmit={() => update({ stage: 'check' })}
+    >
+      <div>
+        <Choice
+          id="maker-kind"
+          legend={text('kind')}
+          options={KINDS.map((value) => ({ value, label: text(`kind.${value}`) }))}
+          value={draft.kind}
+          onChange={(kind) => update({ kind })}
+        />
+        <p class="field-hint">{text(`kindHint.${draft.kind}`)}</p>
+      </div>
+      <div class="button-row">
+        <button type="submit" class="button button-primary">
+          {text('words.check')}
+        </button>
+        <Button onClick={() => update({ stage: 'goals' })}>{text('back')}</Button>
+      </div>
+    </WordsForm>
+  );
+}
+
+export function CheckStage({ lang, recorded, draft, update }: Props) {
+  const text = makerTexts(lang);
+  const tools = useModule(() => import('./files.ts'), true);
+  const [failed, setFailed] = useState<CheckResult>();
+  const written = useMemo(() => {
+    if (!tools) return undefined;
+    const id = draft.id ?? tools.freeId(draft.words.title, ownExercises.ids());
+    const goals = chosenOffers(recorded, draft.goals).map((offers) => offers.map(({ check }) => check));
+    const files = [
+      tools.writeExercise(recorded, { id, kind: draft.kind, lang, words: wordsOf(draft), goals }),
+    ] as const;
+    return { id, files };
+  }, [tools]);
+  const onResult = (result: CheckResult) => {
+    if (written && hasPassed(result)) {
+      keep(written.id, written.files[0]);
+      update({ stage: 'share', id: written.id });
+    } else setFailed(result);
+  };
+  return (
+    <>
+      <p>{text('check.how')}</p>
+      {written ? <Check lang={lang} files={written.files} onResult={onResult} /> : null}
+      <div class="maker-stack" role="alert">
+        {failed ? <Problems lang={lang} result={failed} isRecorded /> : null}
+      </div>
+      <div class="button-row">
+        <Button onClick={() => update({ stage: 'goals' })}>{text('check.toGoals')}</Button>
+        <Button onClick={() => update({ stage: 'texts' })}>{text('check.toTexts')}</Button>
+      </div>
+    </>
+  );
+}
+
+export function ShareStage({
+  lang,
+  draft: { id = '' },
+  update,
+  onNew,
+}: Omit<Props, 'recorded'> & { readonly onNew: () => void }) {
+  const text = makerTexts(lang);
+  const file = useMemo(() => ownExercises.read(id), [id, keptVersion.value]);
+  return (
+    <>
+      {file === undefined ? (
+        <p>{text('share.deleted')}</p>
+      ) : (
+        <>
+          <p>
+            <Status tone="healthy">{text('share.checked')}</Status>
+          </p>
+          <Share {...{ lang, id, file }} />
+        </>
+      )}
+      <div class="button-row">
+        <button type="button" class="button-link" onClick={() => update({ stage: 'texts' })}>
+          {text('share.change')}
+        </button>
+        <button type="button" class="button-link" onClick={onNew}>
+          {text('share.new')}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,20 @@
+/** The checked exercises in this browser, for the guide and the list below it. */
+import { signal } from '@preact/signals';
+import { fileNameOf } from '../../../course/files/file-name.ts';
+import { ownExercises } from '../../ui/files/shelf.ts';
+
+/** Rises with each change. */
+export const keptVersion = signal(0);
+
+/** `exercise check` finds files with this ending in a folder. */
+export const exerciseFileName = (id: string) => fileNameOf([id], 'exercise.yaml');
+
+export function keep(id: string, file: string): void {
+  ownExercises.write(id, file, exerciseFileName(id));
+  keptVersion.value++;
+}
+
+export function discard(id: string): void {
+  ownExercises.remove(id);
+  keptVersion.value++;
+}

@@ -1,0 +1,52 @@
+/** Records an exercise on the page. It needs the whole simulator, so it is imported on demand. */
+
+import type { Run } from '../../../course/demo/clicks-as-commands.ts';
+import { readCheck, type WrittenCheck } from '../../../course/exercise/check.ts';
+import type { Action, Mark } from '../../../course/exercise/make/marks.ts';
+import {
+  type RecordedExercise,
+  type RecordProblem,
+  recordExercise,
+} from '../../../course/exercise/make/record.ts';
+import { sentenceOf } from '../../../course/exercise/sentence.ts';
+import type { Start } from '../../../course/start/start.ts';
+import type { Task } from '../../../course/task.ts';
+import '../../../shell/programs/index.ts';
+import { requestText } from '../../../shell/requests.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { loadSetup } from '../../workbench/exercises.ts';
+import { faultSentence } from '../../workbench/fault-sentence.ts';
+import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
+import { makerTexts } from './texts.ts';
+import { wordingOf } from './wording.ts';
+
+export type Recording =
+  | RecordedExercise
+  | RecordProblem
+  | { readonly problem: 'error'; readonly detail: string };
+
+export function* record(start: Start, run: Run, marks: readonly Mark[], lang: Lang): Task<Recording> {
+  try {
+    return yield* recordExercise(start, run, marks, {
+      build: (one) => buildCluster(one, lang),
+      loadSetup: (reference) => loadSetup(reference, lang),
+    });
+  } catch (error) {
+    return { problem: 'error', detail: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+export function goalText(check: WrittenCheck, lang: Lang): string {
+  return sentenceOf(readCheck(check), wordingOf(lang));
+}
+
+export function actionText({ input }: Action, lang: Lang): string {
+  const text = makerTexts(lang);
+  if (input.kind === 'shell.line') return `${input.session}# ${input.text}`;
+  if (input.kind === 'shell.request') return requestText(input);
+  if (input.kind === 'hardware.fault') return faultSentence(lang, input.fault);
+  if (input.kind === 'guests.kill') return text('action.kill', input);
+  return input.kind === 'zfs.fill'
+    ? text(input.isFull ? 'action.fill' : 'action.free', { pool: input.pool })
+    : '';
+}

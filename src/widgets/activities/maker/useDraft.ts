@@ -1,0 +1,99 @@
+/** Keeps the draft in step with its run: opens and saves both, and drops the marks that an undo has taken away. */
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { marksWithin } from '../../../course/exercise/make/marks.ts';
+import { partInAddress, writePart } from '../../ui/frame/address.ts';
+import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
+import {
+  type Draft,
+  EMPTY_DRAFT,
+  readDraft,
+  readDraftRun,
+  storeDraft,
+  storeDraftRun,
+  withMarks,
+} from './draft.ts';
+
+export const MAKER = 'maker';
+
+export interface DraftSession {
+  readonly draft: Draft;
+  /** The last change has removed a mark, because the run no longer has it. */
+  readonly hasLostMark: boolean;
+  /** A run from the sandbox that would replace unfinished work, and the way to decide. */
+  readonly onOffer: ((isAccepted: boolean) => void) | undefined;
+  update(changes: Partial<Draft>): void;
+}
+
+function linkedRun(): string | undefined {
+  const part = partInAddress(MAKER);
+  return part.kind === 'absent' ? undefined : (part.kind === 'fields' && part.fields[RUN_FIELD]) || '';
+}
+
+const isUnfinished = ({ stage }: Draft) => stage !== 'build' && stage !== 'share';
+
+export function useDraft(scene: ClusterScene): DraftSession {
+  const [state, setState] = useState({ draft: EMPTY_DRAFT, hasLostMark: false });
+  const [offered, setOffered] = useState<string>();
+  const latest = useRef(state.draft);
+  /** `scene.runs` of the run that the marks belong to. */
+  const markedRun = useRef(1);
+  const replace = (draft: Draft, hasLostMark = false) => {
+    latest.current = draft;
+    setState({ draft, hasLostMark });
+    storeDraft(draft);
+  };
+  const session = useExercise({
+    ...{ scene, name: MAKER, isFree: true },
+    store: {
+      read() {
+        const run = readDraftRun();
+        return run === undefined ? undefined : { [RUN_FIELD]: run };
+      },
+      write: (fields) => storeDraftRun(fields[RUN_FIELD] ?? ''),
+    },
+  });
+  const adopt = async (run: string) => {
+    if (await scene.open(run, true)) {
+      markedRun.current = scene.runs.peek();
+      replace(EMPTY_DRAFT);
+      session.save();
+    }
+    writePart(MAKER, null);
+  };
+
+  useEffect(() => {
+    latest.current = readDraft();
+    setState({ draft: latest.current, hasLostMark: false });
+    const run = linkedRun();
+    if (run !== undefined && isUnfinished(latest.current)) setOffered(run);
+    else if (run !== undefined) void session.open().then(() => adopt(run));
+  }, []);
+
+  const generation = scene.generation.value;
+  useEffect(() => {
+    const { run } = scene;
+    const draft = latest.current;
+    if (!run) return;
+    const isSameRun = scene.runs.peek() === markedRun.current;
+    const count = isSameRun ? marksWithin(draft.marks, { ...run, startMs: scene.startMs.peek() }).length : 0;
+    markedRun.current = scene.runs.peek();
+    if (count < draft.marks.length) replace(withMarks(draft, count), true);
+    if (!isSameRun) session.save();
+  }, [generation]);
+
+  const decide = (run: string) => (isAccepted: boolean) => {
+    setOffered(undefined);
+    if (isAccepted) void adopt(run);
+    else writePart(MAKER, null);
+  };
+  return {
+    ...state,
+    onOffer: offered === undefined ? undefined : decide(offered),
+    update(changes) {
+      if (changes.marks) session.save();
+      replace({ ...latest.current, ...changes });
+    },
+  };
+}

@@ -1,0 +1,33 @@
+/** Writes the marked run as scripts and finds its goals, again whenever the marks change. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Mark } from '../../../course/exercise/make/marks.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { TaskRunner } from '../../workbench/scene/task-runner.ts';
+import type { Recording } from './recorder.ts';
+
+export type Recorder = typeof import('./recorder.ts');
+
+/** Undefined while it is being computed, and without `marks`. */
+export function useRecording(
+  scene: ClusterScene,
+  recorder: Recorder | undefined,
+  marks: readonly Mark[] | undefined,
+  lang: Lang,
+): Recording | undefined {
+  const runner = useMemo(() => new TaskRunner(), []);
+  const [result, setResult] = useState<{ readonly marks: readonly Mark[]; readonly recording: Recording }>();
+  const isReady = scene.status.value === 'ready';
+  useEffect(() => {
+    const { run } = scene;
+    if (!recorder || !marks || !run || !isReady) return undefined;
+    const task = recorder.record(scene.start, { ...run, startMs: scene.startMs.peek() }, marks, lang);
+    // The page shows first that the button was heard.
+    const timer = setTimeout(() => runner.run(task, (recording) => setResult({ marks, recording })));
+    return () => {
+      clearTimeout(timer);
+      runner.abort();
+    };
+  }, [recorder, marks, isReady]);
+  return marks && result?.marks === marks ? result.recording : undefined;
+}

@@ -1,0 +1,22 @@
+/** The menu entries that hand the current run to the deck builder or to the page that makes exercises. */
+import { fragmentTo } from '../ui/frame/fragment.ts';
+import { pagePath } from '../ui/frame/page-path.ts';
+import type { Lang } from '../ui/frame/texts.ts';
+import type { ClusterScene } from './scene/page-scenes.ts';
+import { workbenchTexts } from './texts.ts';
+
+export function UseRun({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+  const text = workbenchTexts(lang);
+  const open = (page: string, part: string) => () =>
+    location.assign(pagePath(lang, page) + fragmentTo(part, { run: scene.save() ?? '' }));
+  return (
+    <>
+      <button type="button" class="button" onClick={open('presenter/builder', 'deck-builder')}>
+        {text('useInTalk')}
+      </button>
+      <button type="button" class="button" onClick={open('trainer/exercise', 'maker')}>
+        {text('useInExercise')}
+      </button>
+    </>
+  );
+}
