@@ -11,12 +11,13 @@ import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { changeAttempt, TAB } from './actions.ts';
+import { changeAttempt, finishWritten, TAB } from './actions.ts';
 import type { Course } from './course.ts';
 import './exam.css';
 import './parts.css';
 import { Intro } from './Intro.tsx';
 import { Results } from './Results.tsx';
+import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
 import { WithQuestions } from './WithQuestions.tsx';
 import { Written } from './Written.tsx';
@@ -45,7 +46,18 @@ function Part({ lang, course }: Props) {
   if (!practical) {
     return (
       <WithQuestions key={open.startedAt} lang={lang} keys={open.questions}>
-        {(questions) => <Written lang={lang} attempt={open} questions={questions} />}
+        {(questions) => {
+          const finish = () => finishWritten(open, questions);
+          return (
+            <Written
+              {...{ lang, questions }}
+              attempt={open}
+              timer={<Timer lang={lang} attempt={open} onExpired={finish} />}
+              onChange={(change) => changeAttempt(open, change)}
+              onSubmit={finish}
+            />
+          );
+        }}
       </WithQuestions>
     );
   }

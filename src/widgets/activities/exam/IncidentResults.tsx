@@ -12,8 +12,8 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { beginIncident } from './actions.ts';
 import { type Course, ticketTitle } from './course.ts';
 import { RULES } from './Intro.tsx';
-import { Verdict } from './PartResults.tsx';
 import { examTexts } from './texts.ts';
+import { Verdict } from './WrittenResult.tsx';
 
 interface Props {
   readonly lang: Lang;

@@ -9,10 +9,11 @@ import { Certificate } from './Certificate.tsx';
 import type { Course } from './course.ts';
 import { IncidentResults } from './IncidentResults.tsx';
 import { StartButton } from './Intro.tsx';
-import { PracticalResult, WrittenResult } from './PartResults.tsx';
+import { PracticalResult } from './PartResults.tsx';
 import { Review } from './Review.tsx';
 import { StorageWarning } from './StorageWarning.tsx';
 import { dateText, examTexts } from './texts.ts';
+import { WrittenResult } from './WrittenResult.tsx';
 
 interface Props {
   readonly lang: Lang;

@@ -53,7 +53,7 @@ function Item({ lang, attempt, question }: Props & { readonly question: LocalQue
   );
 }
 
-export function Review({ lang, attempt }: Props) {
+export function Review({ lang, attempt, modules }: Props & { readonly modules?: readonly string[] }) {
   const text = examTexts(lang);
   const missed = attempt.written?.missed ?? [];
   const [showsAll, setShowsAll] = useState(missed.length === 0);
@@ -61,7 +61,7 @@ export function Review({ lang, attempt }: Props) {
     <section class="exam-review">
       <h2>{text('review')}</h2>
       <Checkbox label={text('showAll')} value={showsAll} onChange={setShowsAll} />
-      <WithQuestions lang={lang} keys={attempt.questions}>
+      <WithQuestions lang={lang} keys={attempt.questions} modules={modules}>
         {(questions) => (
           <ul>
             {(showsAll ? attempt.questions : missed)

@@ -10,14 +10,16 @@ import { examTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly keys: readonly string[];
+  /** The modules that the keys may come from. */
+  readonly modules?: readonly string[] | undefined;
   readonly children: (questions: Questions) => ComponentChildren;
 }
 
-export function WithQuestions({ lang, keys, children }: Props) {
+export function WithQuestions({ lang, keys, modules = EXAM_MODULES, children }: Props) {
   const text = examTexts(lang);
   const [state, setState] = useState<Questions | 'loading' | 'failed'>('loading');
   useEffect(() => {
-    if (state === 'loading') loadQuestions(lang, EXAM_MODULES, keys).then(setState, () => setState('failed'));
+    if (state === 'loading') loadQuestions(lang, modules, keys).then(setState, () => setState('failed'));
   }, [state]);
   if (state === 'loading') return <p role="status">{text('loading')}</p>;
   if (state !== 'failed') return <>{children(state)}</>;

@@ -1,4 +1,5 @@
 /** The written part: one question at a time, in any order, without feedback. */
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { type Answer, fits, grade } from '../../../course/quiz/grade.ts';
@@ -7,16 +8,17 @@ import { verdictSentence } from '../../study/quiz/model.ts';
 import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { changeAttempt, finishWritten } from './actions.ts';
 import { Navigator } from './Navigator.tsx';
 import { Submit } from './Submit.tsx';
-import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly attempt: Attempt;
   readonly questions: Questions;
+  readonly timer?: ComponentChildren;
+  readonly onChange: (change: (latest: Attempt) => Attempt) => void;
+  readonly onSubmit: () => void;
 }
 
 function answerTo({ lang, attempt, questions }: Props, key: string) {
@@ -27,14 +29,12 @@ function answerTo({ lang, attempt, questions }: Props, key: string) {
 }
 
 function Question(props: Props & { readonly questionKey: string }) {
-  const { lang, attempt, questionKey: key } = props;
+  const { lang, attempt, onChange, questionKey: key } = props;
   const text = examTexts(lang);
   const { question, answer, graded } = answerTo(props, key);
   if (!question) return <p>{text('removed')}</p>;
   const save = (next: Answer) =>
-    changeAttempt(attempt, (now) =>
-      now.written ? now : { ...now, answers: { ...now.answers, [key]: next } },
-    );
+    onChange((now) => (now.written ? now : { ...now, answers: { ...now.answers, [key]: next } }));
   const label = text('questionOf', {
     number: attempt.questions.indexOf(key) + 1,
     total: attempt.questions.length,
@@ -52,7 +52,7 @@ function Question(props: Props & { readonly questionKey: string }) {
 }
 
 export function Written(props: Props) {
-  const { lang, attempt, questions } = props;
+  const { lang, attempt, timer, onChange, onSubmit } = props;
   const text = examTexts(lang);
   const total = attempt.questions.length;
   const at = Math.min(attempt.at, total - 1);
@@ -62,13 +62,12 @@ export function Written(props: Props) {
   );
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => form.current?.querySelector('legend')?.focus(), [key]);
-  const go = (to: number) => changeAttempt(attempt, (now) => ({ ...now, at: Math.min(to, total - 1) }));
+  const go = (to: number) => onChange((now) => ({ ...now, at: Math.min(to, total - 1) }));
   const toggleFlag = () =>
-    changeAttempt(attempt, ({ flagged, ...now }) => ({
+    onChange(({ flagged, ...now }) => ({
       ...now,
       flagged: flagged.includes(key) ? flagged.filter((one) => one !== key) : [...flagged, key],
     }));
-  const finish = () => finishWritten(attempt, questions);
   const count = text('answeredOf', { answered: answered.length, total });
   const summary = text('writtenSummary', {
     answered: answered.length,
@@ -81,12 +80,12 @@ export function Written(props: Props) {
         <p>
           <strong>{text('written')}</strong> <span>{count}</span>
         </p>
-        <Timer lang={lang} attempt={attempt} onExpired={finish} />
+        {timer}
         <Submit
           lang={lang}
           summary={`${summary} ${text('submitFinal')}`}
           isReady={answered.length === total}
-          onSubmit={finish}
+          onSubmit={onSubmit}
         />
       </div>
       <form
