@@ -8,7 +8,13 @@ import type { Start } from '../start/start.ts';
 
 export const ASSIGNMENT_FILE: FileFormat = { format: 'quorate-assignment', version: 1, bytesMax: 2_000_000 };
 
-export const ASSIGNMENT_LIMITS = { tasks: 40, title: 200, note: 2000, questions: 200, exercise: 1_000_000 } as const;
+export const ASSIGNMENT_LIMITS = {
+  tasks: 40,
+  title: 200,
+  note: 2000,
+  questions: 200,
+  exercise: 1_000_000,
+} as const;
 
 const text = (max: number) => z.string().check(z.minLength(1), z.maxLength(max));
 

@@ -61,7 +61,9 @@ export async function resolveChoice(choice: TaskChoice, sources: Sources): Promi
     }
     case 'lab': {
       const lab = syllabus.labs.find(({ id }) => id === choice.lab);
-      return lab && { kind: 'lab', lab: lab.id, minutes: lab.minutes, ...(lab.start && { start: lab.start }) };
+      return (
+        lab && { kind: 'lab', lab: lab.id, minutes: lab.minutes, ...(lab.start && { start: lab.start }) }
+      );
     }
     case 'drill':
       return drawDrill(choice.ticket, choice.drill, sources);

@@ -1,7 +1,8 @@
 /** A learner's answers to the quiz or exam draw of an assignment, as the fields of a `runs` entry. */
 import * as z from 'zod/mini';
 import { parseJson } from '../parse-json.ts';
-import type { Answer } from '../quiz/grade.ts';
+import { type Answer, fits } from '../quiz/grade.ts';
+import type { LocalQuestion } from '../quiz/local-question.ts';
 import { answerSchema } from '../quiz/saved-round.ts';
 import type { Values } from '../record/sections.ts';
 
@@ -17,11 +18,14 @@ export interface QuestionWork {
 
 const answersSchema = z.record(z.string(), answerSchema);
 
+export const readAnswers = ({ answers = '' }: Values['runs']) =>
+  answersSchema.safeParse(parseJson(answers)).data ?? {};
+
 /** A field that cannot be read counts as empty. */
 export function readQuestionWork(fields: Values['runs'] = {}): QuestionWork {
-  const { answers = '', at = '', flagged = '', finished } = fields;
+  const { at = '', flagged = '', finished } = fields;
   return {
-    answers: answersSchema.safeParse(parseJson(answers)).data ?? {},
+    answers: readAnswers(fields),
     at: /^\d+$/.test(at) ? Number(at) : 0,
     flagged: flagged.split(' ').filter(Boolean),
     isFinished: finished === 'yes',
@@ -41,9 +45,10 @@ export function writeQuestionWork({ answers, at, flagged, isFinished }: Question
 export function withFirstAnswer(
   work: QuestionWork,
   keys: readonly string[],
-  key: string,
+  question: LocalQuestion,
   answer: Answer,
 ): QuestionWork {
-  const answers = { [key]: answer, ...work.answers };
+  const first = work.answers[question.id];
+  const answers = { ...work.answers, [question.id]: first && fits(question, first) ? first : answer };
   return { ...work, answers, isFinished: keys.every((one) => one in answers) };
 }

@@ -1,0 +1,40 @@
+/** Makes a hand-in from the work on one assignment. Nothing else of the record gets into it. */
+import { type LearnerRecord, readEntry } from '../record/record.ts';
+import type { Task } from '../task.ts';
+import { type AssignedTask, type Assignment, assignmentId } from './assignment.ts';
+import type { HandIn, TaskWork } from './hand-in.ts';
+import { workKey } from './kept.ts';
+import { readAnswers } from './question-work.ts';
+import { runWorkOf } from './run-work.ts';
+
+export interface Collected {
+  readonly handIn: HandIn;
+  /** The tasks whose saved run could not be read, so that the hand-in lacks their journal. */
+  readonly damaged: readonly AssignedTask[];
+}
+
+export function* collectHandIn(
+  record: LearnerRecord,
+  assignment: Assignment,
+  name: string,
+  nowMs: number,
+): Task<Collected> {
+  const id = assignmentId(assignment);
+  const work: Record<string, TaskWork> = {};
+  const damaged: AssignedTask[] = [];
+  for (const task of assignment.tasks) {
+    const fields = readEntry(record, 'runs', workKey(id, task.id));
+    if (task.kind === 'lesson') {
+      if (readEntry(record, 'lessons', task.lesson)) work[task.id] = { isRead: true };
+    } else if (fields && 'questions' in task) {
+      const given = Object.entries(readAnswers(fields)).map(([key, answer]) => [key, { answer }] as const);
+      work[task.id] = { answers: Object.fromEntries(given) };
+    } else if (fields) {
+      const played = yield* runWorkOf(fields);
+      work[task.id] = played;
+      if (fields.run !== undefined && !played.journal) damaged.push(task);
+    }
+  }
+  const handIn = { assignment: { id, title: assignment.title }, name: name.trim(), handedInAt: nowMs, work };
+  return { handIn, damaged };
+}

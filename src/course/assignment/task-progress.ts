@@ -1,0 +1,16 @@
+/** How far a learner is with a task. It says nothing about the grade, which only the trainer's replay gives. */
+import { type LearnerRecord, readEntry } from '../record/record.ts';
+import type { AssignedTask } from './assignment.ts';
+import { workKey } from './kept.ts';
+import { readQuestionWork } from './question-work.ts';
+import { runStatusOf } from './run-work.ts';
+
+export type TaskProgress = 'new' | 'started' | 'done';
+
+export function progressOf(record: LearnerRecord, id: string, task: AssignedTask): TaskProgress {
+  if (task.kind === 'lesson') return readEntry(record, 'lessons', task.lesson) ? 'done' : 'new';
+  const fields = readEntry(record, 'runs', workKey(id, task.id));
+  if (!fields) return 'new';
+  if (task.kind !== 'quiz' && task.kind !== 'exam') return runStatusOf(fields);
+  return readQuestionWork(fields).isFinished ? 'done' : 'started';
+}

@@ -1,0 +1,100 @@
+/** The learner's page: the list of kept assignments, one of them, or its quiz or exam draw. */
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { keptAssignment, keptIds, withoutAssignment } from '../../../../course/assignment/kept.ts';
+import type { Syllabus } from '../../../../course/assignment/syllabus.ts';
+import { FileDrop } from '../../../ui/files/FileDrop.tsx';
+import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
+import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { recordStore } from '../../../ui/record/store.ts';
+import { useRecord } from '../../../ui/record/useRecord.ts';
+import '../assignment.css';
+import { ASSIGNMENT_PART } from '../links.ts';
+import { type Notice, Notices } from '../Notices.tsx';
+import { assignmentTexts } from '../texts.ts';
+import { KeptList } from './KeptList.tsx';
+import './learner.css';
+import { Overview } from './Overview.tsx';
+import { openFile, openLink } from './open.ts';
+import { QuestionTask } from './QuestionTask.tsx';
+import { taskRows } from './task-rows.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly syllabus: Syllabus;
+}
+
+interface View {
+  readonly id?: string | undefined;
+  readonly task?: string | undefined;
+  readonly notices: readonly Notice[];
+}
+
+function viewInAddress(lang: Lang): View {
+  const part = partInAddress(ASSIGNMENT_PART);
+  if (part.kind === 'absent') return { notices: [] };
+  const { id, task, file = '' } = part.kind === 'fields' ? part.fields : {};
+  if (id !== undefined) return { id, task, notices: [] };
+  const opened = openLink(lang, file);
+  // Without storage, the address is the only copy that survives a reload.
+  if (opened.id !== undefined && opened.isStored) writePart(ASSIGNMENT_PART, { id: opened.id });
+  return opened;
+}
+
+function Assignments({ lang, syllabus }: Props) {
+  const text = assignmentTexts(lang);
+  const { record, isLoaded } = useRecord();
+  const [view, setView] = useState<View>({ notices: [] });
+  const root = useRef<HTMLDivElement>(null);
+  const hasMoved = useRef(false);
+  const move = (next: View) => {
+    hasMoved.current = true;
+    setView(next);
+  };
+  useLayoutEffect(() => {
+    setView(viewInAddress(lang));
+    return onAddressChange(() => move(viewInAddress(lang)));
+  }, []);
+  useLayoutEffect(() => {
+    if (hasMoved.current) root.current?.querySelector<HTMLElement>('h2')?.focus();
+  }, [view.id, view.task]);
+
+  const show = (id: string | undefined, notices: readonly Notice[] = []) => {
+    writePart(ASSIGNMENT_PART, id === undefined ? null : { id });
+    move({ id, notices });
+  };
+  const openFiles = async (files: readonly File[]) => {
+    const opened = await Promise.all(files.map((file) => openFile(lang, file)));
+    const notices = opened.flatMap((one) => one.notices);
+    show(opened.length === 1 ? opened[0]?.id : undefined, notices);
+  };
+  const remove = (id: string) => {
+    recordStore.update((latest) => withoutAssignment(latest, id, Date.now()));
+    show(undefined, [{ text: text('removed') }]);
+    root.current?.querySelector<HTMLElement>('h2')?.focus();
+  };
+
+  const { id } = view;
+  const isKept = id !== undefined && keptIds(record).includes(id);
+  // The id follows from the content, so other changes to the record need no new reading.
+  const assignment = useMemo(() => (isKept ? keptAssignment(record, id) : undefined), [view, isKept]);
+  const kept = id !== undefined && assignment ? { lang, syllabus, record, id, assignment } : undefined;
+  const row = kept && taskRows(kept).find(({ task, href }) => task.id === view.task && href);
+  const isMissing = isLoaded && id !== undefined && !kept;
+  return (
+    <div class="assignment assignment-stack learner not-content" ref={root}>
+      <Notices notices={isMissing ? [{ text: text('missing'), isProblem: true }] : view.notices} />
+      {!kept ? (
+        <KeptList {...{ lang, syllabus, record, isLoaded }} onOpen={show} onRemove={remove}>
+          <FileDrop lang={lang} label={text('openFile')} accept=".json,.txt" isMultiple onFiles={openFiles} />
+        </KeptList>
+      ) : row && 'questions' in row.task ? (
+        <QuestionTask key={`${id}/${view.task}`} kept={kept} title={row.title} task={row.task} />
+      ) : (
+        <Overview key={id} kept={kept} onList={() => show(undefined)} onRemove={remove} />
+      )}
+    </div>
+  );
+}
+
+export default guarded(Assignments);

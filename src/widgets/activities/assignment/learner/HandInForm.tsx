@@ -1,0 +1,73 @@
+/** Asks for the learner's name and saves the hand-in. */
+import { Download } from 'lucide-preact';
+import { useRef, useState } from 'preact/hooks';
+import { NAME_MAX } from '../../../../course/assignment/hand-in.ts';
+import { workKey } from '../../../../course/assignment/kept.ts';
+import { readEntry } from '../../../../course/record/record.ts';
+import '../../../ui/controls/fields.css';
+import { download } from '../../../ui/frame/download.ts';
+import { recordStore } from '../../../ui/record/store.ts';
+import { type Notice, Notices } from '../Notices.tsx';
+import { assignmentTexts } from '../texts.ts';
+import { isOpen, type Kept, type TaskRow } from './task-rows.ts';
+
+interface Props {
+  readonly kept: Kept;
+  readonly rows: readonly TaskRow[];
+}
+
+export function HandInForm({ kept, rows }: Props) {
+  const { lang, record, id } = kept;
+  const text = assignmentTexts(lang);
+  // The trainer's table matches a later hand-in by the name, so it is kept with the work.
+  const nameKey = workKey(id, 'hand-in');
+  const [name, setName] = useState(readEntry(record, 'runs', nameKey)?.name ?? '');
+  const [notices, setNotices] = useState<readonly Notice[]>([]);
+  const field = useRef<HTMLInputElement>(null);
+  const unfinished = rows.filter(({ status }) => status !== 'done');
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    if (name.trim() === '') {
+      field.current?.focus();
+      return setNotices([{ text: text('needsName'), isProblem: true }]);
+    }
+    setNotices([]);
+    recordStore.set('runs', nameKey, { name });
+    const { saveHandIn } = await download(() => import('./save-hand-in.ts'));
+    setNotices(await saveHandIn(kept, name));
+  };
+  return (
+    <form class="assignment-panel assignment-stack" aria-labelledby="hand-in" noValidate onSubmit={submit}>
+      <h3 id="hand-in">{text('handIn')}</h3>
+      {unfinished.length === 0 ? (
+        <p>{text('allDone')}</p>
+      ) : (
+        <p>
+          {text(unfinished.length === 1 ? 'unfinished.one' : 'unfinished.many', {
+            numbers: new Intl.ListFormat(lang).format(unfinished.map((row) => String(rows.indexOf(row) + 1))),
+          })}
+        </p>
+      )}
+      <label class="field">
+        <span class="field-label">{text('name')}</span>
+        <input
+          ref={field}
+          class="input"
+          autocomplete="name"
+          required
+          maxLength={NAME_MAX}
+          value={name}
+          onInput={(event) => setName(event.currentTarget.value)}
+        />
+      </label>
+      <div>
+        <button type="submit" class={rows.some(isOpen) ? 'button' : 'button button-primary'}>
+          <Download /> {text('save')}
+        </button>
+      </div>
+      <Notices notices={notices} />
+      <p class="assignment-facts">{text('contents')}</p>
+      <p class="assignment-facts">{text('nothingSent')}</p>
+    </form>
+  );
+}

@@ -1,0 +1,100 @@
+/** One assignment: its note, its tasks with their status, the next step and the hand-in. */
+import { Circle, CircleCheck, CircleDot, CircleSlash } from 'lucide-preact';
+import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { recordStore } from '../../../ui/record/store.ts';
+import { assignmentTexts, taskFacts, totalText } from '../texts.ts';
+import { HandInForm } from './HandInForm.tsx';
+import { RemoveButton } from './RemoveButton.tsx';
+import { doneText, isOpen, type Kept, type TaskRow, taskRows } from './task-rows.ts';
+
+const ICONS = { new: Circle, started: CircleDot, done: CircleCheck, unknown: CircleSlash };
+
+function Status({ lang, row: { task, title, status } }: { readonly lang: Lang; readonly row: TaskRow }) {
+  const text = assignmentTexts(lang);
+  if (task.kind === 'lesson' && status !== 'unknown')
+    return (
+      <Checkbox
+        label={
+          <>
+            {text('read')}
+            <span class="sr-only">: {title}</span>
+          </>
+        }
+        value={status === 'done'}
+        onChange={(isRead) => recordStore.set('lessons', task.lesson, isRead || undefined)}
+      />
+    );
+  const Icon = ICONS[status];
+  return (
+    <p class="assignment-status" data-status={status}>
+      <Icon /> {text(`status.${status}`)}
+    </p>
+  );
+}
+
+function Row({ lang, row }: { readonly lang: Lang; readonly row: TaskRow }) {
+  const text = assignmentTexts(lang);
+  const { task, title, href, status } = row;
+  return (
+    <li>
+      <div>
+        <p class="assignment-name">{href ? <a href={href}>{title}</a> : title}</p>
+        <p class="assignment-facts">
+          {taskFacts(lang, task)}
+          {task.kind === 'exercise' && ` · ${text('notOfCourse')}`}
+        </p>
+        {status === 'unknown' && <p class="assignment-facts">{text('unknownTask')}</p>}
+      </div>
+      <Status {...{ lang, row }} />
+    </li>
+  );
+}
+
+interface Props {
+  readonly kept: Kept;
+  readonly onList: () => void;
+  readonly onRemove: (id: string) => void;
+}
+
+export function Overview({ kept, onList, onRemove }: Props) {
+  const { lang, id, assignment } = kept;
+  const { title, note, tasks } = assignment;
+  const text = assignmentTexts(lang);
+  const rows = taskRows(kept);
+  const next = rows.find(isOpen);
+  return (
+    <>
+      <div class="learner-overview">
+        <div class="assignment-stack">
+          <div>
+            <h2 class="learner-title" tabIndex={-1}>
+              {title}
+            </h2>
+            <p class="assignment-facts">{`${totalText(lang, tasks)} · ${doneText(lang, rows)}`}</p>
+          </div>
+          {note && <p class="learner-note">{note}</p>}
+          {next && (
+            <p>
+              <a class="button button-primary" href={next.href}>
+                {text(next.status === 'new' ? 'start' : 'continue', { title: next.title })}
+              </a>
+            </p>
+          )}
+          <ol class="assignment-rows is-numbered" aria-label={text('tasks')}>
+            {rows.map((row) => (
+              <Row key={row.task.id} {...{ lang, row }} />
+            ))}
+          </ol>
+        </div>
+        <HandInForm {...{ kept, rows }} />
+      </div>
+      <div class="learner-foot">
+        <button type="button" class="button-link" onClick={onList}>
+          {text('all')}
+        </button>
+        <RemoveButton {...{ lang, title }} onRemove={() => onRemove(id)} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+/** Removes an assignment with its work, after asking. */
+import { useState } from 'preact/hooks';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { Confirm } from '../Confirm.tsx';
+import { assignmentTexts } from '../texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly title: string;
+  readonly onRemove: () => void;
+}
+
+export function RemoveButton({ lang, title, onRemove }: Props) {
+  const text = assignmentTexts(lang);
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <>
+      <button type="button" class="button-link" onClick={() => setAsking(true)}>
+        {text('remove')}
+      </button>
+      {isAsking && (
+        <Confirm
+          lang={lang}
+          title={text('removeTitle')}
+          warning={text('removeWarning', { title })}
+          action={text('removeNow')}
+          onAnswer={(isSure) => (isSure ? onRemove() : setAsking(false))}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+/** Reads an assignment from a link or a file and keeps it in the learner record. */
+import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../../course/assignment/assignment.ts';
+import { keptAssignment, withAssignment } from '../../../../course/assignment/kept.ts';
+import { unpackFile } from '../../../../course/files/packed.ts';
+import type { FileProblem } from '../../../../course/files/problem.ts';
+import { readText } from '../../../ui/files/read-text.ts';
+import { fileProblemText } from '../../../ui/files/texts.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { recordStore } from '../../../ui/record/store.ts';
+import type { Notice } from '../Notices.tsx';
+import { assignmentTexts } from '../texts.ts';
+
+export interface Opened {
+  /** Undefined if it could not be read. */
+  readonly id?: string;
+  /** False if it lasts only as long as the page. */
+  readonly isStored: boolean;
+  readonly notices: readonly Notice[];
+}
+
+function keep(lang: Lang, source: { readonly text: string } | FileProblem): Opened {
+  const text = assignmentTexts(lang);
+  const read = 'problem' in source ? source : readAssignment(source.text);
+  if ('problem' in read)
+    return {
+      isStored: false,
+      notices: [{ text: fileProblemText(lang, 'assignment', read), isProblem: true }],
+    };
+  const id = assignmentId(read);
+  const isKnown = keptAssignment(recordStore.record, id) !== undefined;
+  const isStored = recordStore.update((record) => withAssignment(record, read, Date.now()));
+  if (!isStored) return { id, isStored, notices: [{ text: text('notStored'), isProblem: true }] };
+  return { id, isStored, notices: isKnown ? [{ text: text('duplicate') }] : [] };
+}
+
+export function openLink(lang: Lang, packed: string): Opened {
+  return keep(lang, unpackFile(packed, ASSIGNMENT_FILE.bytesMax));
+}
+
+export async function openFile(lang: Lang, file: File): Promise<Opened> {
+  const opened = keep(lang, await readText(file, ASSIGNMENT_FILE.bytesMax));
+  const notices = opened.notices.map((notice) => ({ ...notice, text: `${file.name}: ${notice.text}` }));
+  return { ...opened, notices };
+}

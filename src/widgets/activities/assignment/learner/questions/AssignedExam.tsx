@@ -1,0 +1,28 @@
+/** The exam draw of an assignment: the written part without a clock. Feedback comes after it is submitted. */
+import { Written } from '../../../exam/Written.tsx';
+import { assignmentTexts } from '../../texts.ts';
+import { Outcome } from './Outcome.tsx';
+import { attemptOf, type Sheet } from './sheet.ts';
+import '../../../exam/parts.css';
+
+export function AssignedExam(sheet: Sheet) {
+  const { lang, questions, work, change } = sheet;
+  if (work.isFinished) return <Outcome {...sheet} isExam />;
+  return (
+    <div class="exam assignment-stack">
+      <p class="assignment-facts">{assignmentTexts(lang)('examRule')}</p>
+      <Written
+        {...{ lang, questions }}
+        attempt={attemptOf(sheet, work)}
+        onChange={(edit) =>
+          change((latest) => {
+            if (latest.isFinished) return latest;
+            const { answers, at, flagged } = edit(attemptOf(sheet, latest));
+            return { ...latest, answers, at, flagged };
+          })
+        }
+        onSubmit={() => change((latest) => ({ ...latest, isFinished: true }))}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+/** The quiz of an assignment: each question once, with feedback at once. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { withFirstAnswer } from '../../../../../course/assignment/question-work.ts';
+import { fits } from '../../../../../course/quiz/grade.ts';
+import { QuestionForm } from '../../../../study/quiz/QuestionForm.tsx';
+import { quizTexts } from '../../../../study/quiz/texts.ts';
+import { Button } from '../../../../ui/controls/Button.tsx';
+import { assignmentTexts } from '../../texts.ts';
+import { Outcome } from './Outcome.tsx';
+import type { Sheet } from './sheet.ts';
+
+export function AssignedQuiz(sheet: Sheet) {
+  const { lang, keys, questions, seed, work, change } = sheet;
+  const text = quizTexts(lang);
+  const firstOpen = keys.findIndex((key) => !(key in work.answers));
+  const at = firstOpen < 0 ? work.at : Math.min(work.at, firstOpen);
+  const question = questions.get(keys[at] ?? '');
+  const frame = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => frame.current?.querySelector('legend')?.focus(), [at]);
+  if (!question) return <Outcome {...sheet} isExam={false} />;
+  const given = work.answers[question.id];
+  return (
+    <div class="quiz" ref={frame}>
+      <progress value={at} max={keys.length} aria-hidden="true" />
+      <QuestionForm
+        key={question.id}
+        {...{ lang, question, seed }}
+        id={`quiz-${at}`}
+        label={text('progress', { at: at + 1, count: keys.length })}
+        settled={given && fits(question, given) ? given : undefined}
+        onSettle={(answer) => change((latest) => withFirstAnswer(latest, keys, question, answer))}
+      >
+        <Button isPrimary onClick={() => change((latest) => ({ ...latest, at: at + 1 }))}>
+          {text(at === keys.length - 1 ? 'finish' : 'next')}
+        </Button>
+      </QuestionForm>
+      <p class="quiz-foot">{assignmentTexts(lang)('quizRule')}</p>
+    </div>
+  );
+}

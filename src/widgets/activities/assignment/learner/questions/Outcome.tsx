@@ -1,0 +1,40 @@
+/** The score of a finished quiz or exam draw, and its questions with their explanations. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { scoreWritten } from '../../../../../course/exam/blueprint.ts';
+import { isRightAnswer } from '../../../../../course/quiz/grade.ts';
+import { moduleOfKey } from '../../../../../course/quiz/key.ts';
+import '../../../exam/exam.css';
+import { Review } from '../../../exam/Review.tsx';
+import { WrittenResult } from '../../../exam/WrittenResult.tsx';
+import { assignmentTexts } from '../../texts.ts';
+import { attemptOf, type Sheet } from './sheet.ts';
+
+export function Outcome(sheet: Sheet & { readonly isExam: boolean }) {
+  const { lang, keys, questions, work, backHref, isExam } = sheet;
+  const text = assignmentTexts(lang);
+  const missed = keys.filter((key) => {
+    const question = questions.get(key);
+    return !question || !isRightAnswer(question, work.answers[key]);
+  });
+  const attempt = { ...attemptOf(sheet, work), written: { finishedAt: 0, missed } };
+  const score = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => score.current?.focus(), []);
+  return (
+    <div class="exam exam-page learner-narrow">
+      <div ref={score} tabIndex={-1}>
+        {isExam ? (
+          <WrittenResult lang={lang} score={scoreWritten(keys, missed)} />
+        ) : (
+          <p class="exam-size">{text('score', { right: keys.length - missed.length, count: keys.length })}</p>
+        )}
+      </div>
+      <p>{text('answersKept')}</p>
+      <p>
+        <a class="button button-primary" href={backHref}>
+          {text('goOn')}
+        </a>
+      </p>
+      <Review {...{ lang, attempt }} modules={[...new Set(keys.map(moduleOfKey))]} />
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+/** Connects a quiz or an exam draw to its questions and to the learner record. */
+import type { TaskOf } from '../../../../../course/assignment/assignment.ts';
+import { workKey } from '../../../../../course/assignment/kept.ts';
+import { readQuestionWork, writeQuestionWork } from '../../../../../course/assignment/question-work.ts';
+import { readEntry, withEntry } from '../../../../../course/record/record.ts';
+import { recordStore } from '../../../../ui/record/store.ts';
+import { WithQuestions } from '../../../exam/WithQuestions.tsx';
+import { keptFragment } from '../../links.ts';
+import { assignmentTexts } from '../../texts.ts';
+import type { Kept } from '../task-rows.ts';
+import { AssignedExam } from './AssignedExam.tsx';
+import { AssignedQuiz } from './AssignedQuiz.tsx';
+import type { Sheet } from './sheet.ts';
+
+interface Props {
+  readonly kept: Kept;
+  readonly task: TaskOf<'quiz' | 'exam'>;
+}
+
+export function Questions({ kept: { lang, syllabus, record, id }, task }: Props) {
+  const text = assignmentTexts(lang);
+  const key = workKey(id, task.id);
+  const work = readQuestionWork(readEntry(record, 'runs', key));
+  const change: Sheet['change'] = (edit) =>
+    recordStore.update((latest) => {
+      const changed = edit(readQuestionWork(readEntry(latest, 'runs', key)));
+      return withEntry(latest, 'runs', key, writeQuestionWork(changed), Date.now());
+    });
+  const assigned = [...new Set(task.questions)];
+  const View = task.kind === 'quiz' ? AssignedQuiz : AssignedExam;
+  return (
+    <WithQuestions lang={lang} keys={assigned} modules={syllabus.modules.map((module) => module.id)}>
+      {(questions) => {
+        const keys = assigned.filter((one) => questions.has(one));
+        if (keys.length === 0) return <p class="assignment-warning">{text('unknownTask')}</p>;
+        return (
+          <>
+            {keys.length < assigned.length && (
+              <p class="assignment-warning">
+                {text('unknownQuestions', { known: keys.length, count: assigned.length })}
+              </p>
+            )}
+            <View {...{ lang, keys, questions, work, change }} seed={task.seed} backHref={keptFragment(id)} />
+          </>
+        );
+      }}
+    </WithQuestions>
+  );
+}

@@ -1,0 +1,35 @@
+/** Saves the hand-in as a file. It unpacks runs, so it is downloaded on demand. */
+import { collectHandIn } from '../../../../course/assignment/collect.ts';
+import { HAND_IN_FILE, readHandIn, writeHandIn } from '../../../../course/assignment/hand-in.ts';
+import { fileNameOf } from '../../../../course/files/file-name.ts';
+import type { FileProblem } from '../../../../course/files/problem.ts';
+import { runAsync } from '../../../../course/task.ts';
+import { saveJsonFile } from '../../../ui/browser/save-file.ts';
+import { fileProblemText } from '../../../ui/files/texts.ts';
+import { recordStore } from '../../../ui/record/store.ts';
+import type { Notice } from '../Notices.tsx';
+import { assignmentTexts } from '../texts.ts';
+import type { Kept } from './task-rows.ts';
+
+/** What the trainer's page would say, while the learner can still do something about it. */
+function problemOf(file: string): FileProblem | undefined {
+  const { bytesMax } = HAND_IN_FILE;
+  if (new Blob([file]).size > bytesMax) return { problem: 'too-large', bytesMax };
+  const read = readHandIn(file);
+  return 'problem' in read ? read : undefined;
+}
+
+export async function saveHandIn({ lang, assignment }: Kept, name: string): Promise<readonly Notice[]> {
+  const text = assignmentTexts(lang);
+  const { handIn, damaged } = await runAsync(collectHandIn(recordStore.record, assignment, name, Date.now()));
+  const file = writeHandIn(handIn);
+  const problem = problemOf(file);
+  if (problem)
+    return [{ text: `${text('notSaved')} ${fileProblemText(lang, 'hand-in', problem)}`, isProblem: true }];
+  const fileName = fileNameOf(['hand-in', assignment.title, handIn.name], 'json');
+  saveJsonFile(fileName, file);
+  return [
+    { text: text('saved', { file: fileName }) },
+    ...damaged.map(({ title }) => ({ text: text('damagedWork', { title }), isProblem: true })),
+  ];
+}

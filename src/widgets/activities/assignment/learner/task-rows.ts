@@ -1,0 +1,46 @@
+/** The tasks of an assignment as the learner sees them. */
+import type { AssignedTask, Assignment } from '../../../../course/assignment/assignment.ts';
+import { courseTitle, type Syllabus } from '../../../../course/assignment/syllabus.ts';
+import { progressOf, type TaskProgress } from '../../../../course/assignment/task-progress.ts';
+import type { LearnerRecord } from '../../../../course/record/record.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { keptFragment, taskPath } from '../links.ts';
+import { assignmentTexts } from '../texts.ts';
+
+export interface TaskRow {
+  readonly task: AssignedTask;
+  readonly title: string;
+  /** `unknown`: this version of the course does not have the task. */
+  readonly status: TaskProgress | 'unknown';
+  readonly href: string | undefined;
+}
+
+export interface Kept {
+  readonly lang: Lang;
+  readonly syllabus: Syllabus;
+  readonly record: LearnerRecord;
+  readonly id: string;
+  readonly assignment: Assignment;
+}
+
+function hrefOf(task: AssignedTask, { lang, syllabus, id }: Kept): string | undefined {
+  if (task.kind === 'lesson') return syllabus.lessons.find((lesson) => lesson.id === task.lesson)?.href;
+  return 'questions' in task ? keptFragment(id, task.id) : taskPath(lang, id, task.id);
+}
+
+export function taskRows(kept: Kept): readonly TaskRow[] {
+  const { lang, syllabus, record, id, assignment } = kept;
+  return assignment.tasks.map((task) => {
+    const title = task.kind === 'exercise' ? task.title : courseTitle(task, syllabus, assignmentTexts(lang));
+    return title === undefined
+      ? { task, title: task.title, status: 'unknown', href: undefined }
+      : { task, title, status: progressOf(record, id, task), href: hrefOf(task, kept) };
+  });
+}
+
+export const isOpen = ({ status }: TaskRow) => status === 'new' || status === 'started';
+
+export function doneText(lang: Lang, rows: readonly TaskRow[]): string {
+  const done = rows.filter(({ status }) => status === 'done').length;
+  return assignmentTexts(lang)('doneOf', { done, count: rows.length });
+}

@@ -1,0 +1,17 @@
+/** The addresses of an assignment and its tasks. */
+import { fragmentTo } from '../../ui/frame/fragment.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+
+export const ASSIGNMENT_PART = 'assignment';
+
+/** On the learner's page. With `task`, it shows that quiz or exam draw. */
+export const keptFragment = (id: string, task?: string) =>
+  fragmentTo(ASSIGNMENT_PART, task === undefined ? { id } : { id, task });
+
+/** The page on which a lab, a drill or an own exercise is played. */
+export const taskPath = (lang: Lang, assignment: string, task: string) =>
+  pagePath(lang, 'assignment/task') + fragmentTo('task', { assignment, task });
+
+export const resultsPath = (lang: Lang, assignment: string) =>
+  pagePath(lang, 'trainer/results') + fragmentTo('results', { assignment });

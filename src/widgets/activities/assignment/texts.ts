@@ -1,0 +1,34 @@
+/** The texts of the learner's page. The composer shares the names of tasks and the words of dialogs. */
+import de from '../../../../content/i18n/assignment.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/assignment.en.json' with { type: 'json' };
+import { LOCALES } from '../../../availability/notation/language.ts';
+import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+
+export function assignmentTexts(lang: Lang): Texts<keyof typeof en> {
+  return textsFor(lang, { de, en });
+}
+
+export function timeText(atMs: number, lang: Lang): string {
+  return new Date(atMs).toLocaleString(LOCALES[lang], { dateStyle: 'medium', timeStyle: 'short' });
+}
+
+/** "Quiz · 10 questions · 10 min" */
+export function taskFacts(lang: Lang, task: AssignedTask): string {
+  const text = assignmentTexts(lang);
+  return [
+    text(`kind.${task.kind}`),
+    'questions' in task && task.questions.length > 1 && text('questions', { count: task.questions.length }),
+    task.minutes && text('minutes', { minutes: task.minutes }),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+/** "3 tasks · about 45 min" */
+export function totalText(lang: Lang, tasks: readonly AssignedTask[]): string {
+  const text = assignmentTexts(lang);
+  const count = text(tasks.length === 1 ? 'tasks.one' : 'tasks.many', { count: tasks.length });
+  const minutes = tasks.reduce((sum, task) => sum + (task.minutes ?? 0), 0);
+  return minutes > 0 ? `${count} · ${text('aboutMinutes', { minutes })}` : count;
+}
