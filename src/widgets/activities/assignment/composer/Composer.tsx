@@ -1,0 +1,201 @@
+/** The trainer puts an assignment together and shares it. */
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { ASSIGNMENT_LIMITS, type Assignment } from '../../../../course/assignment/assignment.ts';
+import type { TaskChoice } from '../../../../course/assignment/choice.ts';
+import {
+  type Draft,
+  EMPTY_DRAFT,
+  freezeDraft,
+  isEmptyDraft,
+  withTask,
+} from '../../../../course/assignment/draft.ts';
+import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { ownAssignments } from '../../../ui/files/shelf.ts';
+import { fileProblemText } from '../../../ui/files/texts.ts';
+import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
+import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import '../assignment.css';
+import { Confirm } from '../Confirm.tsx';
+import { type Notice, Notices } from '../Notices.tsx';
+import './composer.css';
+import { DraftTasks } from './DraftTasks.tsx';
+import { chosenTask, ownExerciseTask } from './new-task.ts';
+import { ShareDialog } from './ShareDialog.tsx';
+import { SharedList } from './SharedList.tsx';
+import { keepShared, listShared, type SharedAssignment } from './shared-assignments.ts';
+import { TaskPicker } from './TaskPicker.tsx';
+import { composerTexts } from './texts.ts';
+import { useStoredDraft } from './useStoredDraft.ts';
+
+const PART = 'composer';
+
+export interface Preset {
+  readonly title: string;
+  readonly note?: string;
+  readonly tasks: readonly TaskChoice[];
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly syllabus: TrainerSyllabus;
+  /** By the name that the link's field `preset` gives. */
+  readonly presets: Readonly<Record<string, Preset>>;
+}
+
+const problem = (text: string): Notice => ({ text, isProblem: true });
+
+/** Adds what can be added, with one notice for each task. */
+function withTasks(lang: Lang, before: Draft, tasks: readonly (NewTask | string)[]) {
+  const text = composerTexts(lang);
+  let draft = before;
+  const notices = tasks.map((task): Notice => {
+    if (typeof task === 'string') return problem(task);
+    const next = withTask(draft, task);
+    if (typeof next === 'string')
+      return problem(text(next, { title: task.title, limit: ASSIGNMENT_LIMITS.tasks }));
+    draft = next;
+    return { text: text('added', { title: task.title }) };
+  });
+  return { draft, notices };
+}
+
+function Composer({ lang, syllabus, presets }: Props) {
+  const text = composerTexts(lang);
+  const { draft, isLoaded, isDamaged, current, save } = useStoredDraft();
+  const [notices, setNotices] = useState<readonly Notice[]>([]);
+  const [refusal, setRefusal] = useState<string>();
+  const [shared, setShared] = useState<readonly SharedAssignment[]>([]);
+  const [shown, setShown] = useState<Assignment>();
+  const [replacement, setReplacement] = useState<Draft>();
+  const titleField = useRef<HTMLInputElement>(null);
+
+  const change = (next: Draft) => {
+    setRefusal(undefined);
+    setNotices([]);
+    save(next);
+  };
+  const add = (tasks: readonly (NewTask | string)[]) => {
+    const added = withTasks(lang, current(), tasks);
+    change(added.draft);
+    setNotices(added.notices);
+  };
+  const replace = (next: Draft) => {
+    change(next);
+    titleField.current?.focus();
+  };
+  const offer = ({ title, note, tasks }: Draft) =>
+    (isEmptyDraft(current()) ? replace : setReplacement)({ title, note, tasks });
+  const openPreset = async (name: string) => {
+    const preset = Object.hasOwn(presets, name) ? presets[name] : undefined;
+    if (!preset) return setNotices([problem(text('unknownPreset'))]);
+    const tasks = await Promise.all(preset.tasks.map((choice) => chosenTask(lang, syllabus, choice)));
+    const built = withTasks(lang, { title: preset.title, note: preset.note ?? '', tasks: [] }, tasks);
+    offer(built.draft);
+    setNotices(built.notices.filter(({ isProblem }) => isProblem));
+  };
+  const followLink = async () => {
+    const part = partInAddress(PART);
+    if (part.kind === 'absent') return;
+    const { preset, exercise } = part.kind === 'fields' ? part.fields : {};
+    if (exercise !== undefined) add([await ownExerciseTask(lang, exercise)]);
+    else await openPreset(preset ?? '');
+    // A reload must not apply the link again.
+    writePart(PART, null);
+  };
+  useEffect(() => {
+    setShared(listShared());
+    void followLink();
+    return onAddressChange(followLink);
+  }, []);
+
+  const share = () => {
+    if (draft.title.trim() === '') {
+      titleField.current?.focus();
+      return setRefusal(text('needsTitle'));
+    }
+    if (draft.tasks.length === 0) return setRefusal(text('needsTask'));
+    const assignment = freezeDraft(draft, Date.now());
+    if ('problem' in assignment)
+      return setRefusal(`${text('cannotShare')} ${fileProblemText(lang, 'assignment', assignment)}`);
+    if (keepShared(assignment)) change(EMPTY_DRAFT);
+    setShared(listShared());
+    setShown(assignment);
+  };
+
+  return (
+    <div class="assignment composer not-content">
+      <fieldset class="composer-draft" disabled={!isLoaded} aria-label={text('draft')}>
+        <div class="assignment-stack">
+          <label class="field">
+            <span class="field-label">{text('title')}</span>
+            <input
+              ref={titleField}
+              class="input"
+              autocomplete="off"
+              maxLength={ASSIGNMENT_LIMITS.title}
+              value={draft.title}
+              onInput={(event) => change({ ...current(), title: event.currentTarget.value })}
+            />
+          </label>
+          <label class="field">
+            <span class="field-label">{text('note')}</span>
+            <textarea
+              class="input"
+              rows={2}
+              maxLength={ASSIGNMENT_LIMITS.note}
+              placeholder={text('notePlaceholder')}
+              value={draft.note}
+              onInput={(event) => change({ ...current(), note: event.currentTarget.value })}
+            />
+          </label>
+          <TaskPicker {...{ lang, syllabus }} onTasks={add}>
+            <Notices notices={isDamaged ? [problem(text('damagedDraft')), ...notices] : notices} />
+          </TaskPicker>
+        </div>
+        <div class="assignment-stack">
+          <DraftTasks {...{ lang, draft }} onChange={change} />
+          <div class="button-row">
+            <Button isPrimary onClick={share}>
+              {text('share')}
+            </Button>
+            {!isEmptyDraft(draft) && <Button onClick={() => offer(EMPTY_DRAFT)}>{text('discard')}</Button>}
+          </div>
+          <Notices notices={refusal ? [problem(refusal)] : []} />
+          <p class="assignment-facts">{text('shareHint')}</p>
+        </div>
+      </fieldset>
+      <SharedList
+        {...{ lang, shared }}
+        onShow={setShown}
+        onReuse={offer}
+        onDelete={(id) => {
+          ownAssignments.remove(id);
+          setShared(listShared());
+          setNotices([{ text: text('deleted') }]);
+          titleField.current?.focus();
+        }}
+      />
+      {shown && <ShareDialog lang={lang} assignment={shown} onClose={() => setShown(undefined)} />}
+      {replacement && (
+        <Confirm
+          lang={lang}
+          title={text('discardTitle')}
+          warning={
+            isEmptyDraft(replacement)
+              ? text('discardWarning')
+              : text('replaceWarning', { title: replacement.title })
+          }
+          action={text('discard')}
+          onAnswer={(isSure) => {
+            setReplacement(undefined);
+            if (isSure) replace(replacement);
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+export default guarded(Composer);

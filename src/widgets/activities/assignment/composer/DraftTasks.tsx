@@ -1,0 +1,87 @@
+/** The tasks of the draft, with buttons to order and remove them. */
+import { ArrowDown, ArrowUp, X } from 'lucide-preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { AssignedTask } from '../../../../course/assignment/assignment.ts';
+import { type Draft, withMovedTask } from '../../../../course/assignment/draft.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { taskFacts, totalText } from '../texts.ts';
+import { composerTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly draft: Draft;
+  readonly onChange: (draft: Draft) => void;
+}
+
+const MOVES = [
+  { name: 'up', by: -1, Icon: ArrowUp },
+  { name: 'down', by: 1, Icon: ArrowDown },
+] as const;
+
+export function DraftTasks({ lang, draft, onChange }: Props) {
+  const text = composerTexts(lang);
+  const { tasks } = draft;
+  const [done, setDone] = useState<{ readonly said: string; readonly focus: string }>();
+  const root = useRef<HTMLDivElement>(null);
+  // A row that the browser moves or removes loses the focus.
+  useLayoutEffect(() => {
+    if (done) root.current?.querySelector<HTMLElement>(done.focus)?.focus();
+  }, [done]);
+  const move = ({ id, title }: AssignedTask, from: number, { name, by }: (typeof MOVES)[number]) => {
+    const moved = withMovedTask(draft, from, from + by);
+    if (moved === draft) return;
+    onChange(moved);
+    setDone({ said: text('moved', { title, number: from + by + 1 }), focus: `#composer-${name}-${id}` });
+  };
+  const remove = ({ title }: AssignedTask, at: number) => {
+    const next = tasks[at + 1] ?? tasks[at - 1];
+    onChange({ ...draft, tasks: tasks.toSpliced(at, 1) });
+    setDone({ said: text('removed', { title }), focus: next ? `#composer-remove-${next.id}` : 'h2' });
+  };
+  return (
+    <div class="assignment-stack" ref={root}>
+      <div class="assignment-head">
+        <h2 tabIndex={-1}>{text('tasks')}</h2>
+        {tasks.length > 0 && <p class="assignment-facts">{totalText(lang, tasks)}</p>}
+      </div>
+      {tasks.length === 0 ? (
+        <p class="assignment-facts">{text('noTasks')}</p>
+      ) : (
+        <ol class="assignment-rows is-numbered" aria-label={text('tasks')}>
+          {tasks.map((task, at) => (
+            <li key={task.id}>
+              <div>
+                <p class="assignment-name">{task.title}</p>
+                <p class="assignment-facts">{taskFacts(lang, task)}</p>
+              </div>
+              <div class="composer-order">
+                {MOVES.map((step) => (
+                  <Button
+                    key={step.name}
+                    id={`composer-${step.name}-${task.id}`}
+                    aria-label={text(step.name, { title: task.title })}
+                    aria-disabled={tasks[at + step.by] === undefined}
+                    onClick={() => move(task, at, step)}
+                  >
+                    <step.Icon />
+                  </Button>
+                ))}
+                <Button
+                  id={`composer-remove-${task.id}`}
+                  aria-label={text('remove', { title: task.title })}
+                  onClick={() => remove(task, at)}
+                >
+                  <X />
+                </Button>
+              </div>
+            </li>
+          ))}
+        </ol>
+      )}
+      <p class="sr-only" role="status">
+        {done?.said}
+      </p>
+    </div>
+  );
+}

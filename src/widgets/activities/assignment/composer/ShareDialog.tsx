@@ -1,0 +1,79 @@
+/** The link and the file of a shared assignment. */
+import { Download } from 'lucide-preact';
+import { useMemo } from 'preact/hooks';
+import { type Assignment, assignmentId, writeAssignment } from '../../../../course/assignment/assignment.ts';
+import { packFile } from '../../../../course/files/packed.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
+import { Dialog } from '../../../ui/frame/Dialog.tsx';
+import { fragmentTo } from '../../../ui/frame/fragment.ts';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+import { publicAddress, reachOf } from '../../../ui/frame/public-address.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { ASSIGNMENT_PART, resultsPath } from '../links.ts';
+import { assignmentTexts } from '../texts.ts';
+import { saveAssignmentFile } from './shared-assignments.ts';
+import { composerTexts } from './texts.ts';
+
+/** Mail and chat programs may cut longer links. */
+const SAFE_LINK_LENGTH = 2000;
+
+interface Props {
+  readonly lang: Lang;
+  readonly assignment: Assignment;
+  readonly onClose: () => void;
+}
+
+export function ShareDialog({ lang, assignment, onClose }: Props) {
+  const text = composerTexts(lang);
+  const page = publicAddress(pagePath(lang, 'assignment'));
+  const link = useMemo(
+    () => page + fragmentTo(ASSIGNMENT_PART, { file: packFile(writeAssignment(assignment)) }),
+    [page, assignment],
+  );
+  const reach = reachOf(page);
+  return (
+    <Dialog title={assignment.title} close={assignmentTexts(lang)('close')} onClose={onClose}>
+      <div class="assignment-stack">
+        <label class="field">
+          <span class="field-label">{text('link')}</span>
+          <input
+            class="input"
+            readOnly
+            value={link}
+            onFocus={({ currentTarget }) => currentTarget.select()}
+          />
+        </label>
+        <div class="button-row">
+          <CopyButton
+            label={text('copy')}
+            copied={text('copied')}
+            refused={text('copyRefused')}
+            content={async () => link}
+          />
+        </div>
+        {reach !== 'anyone' && (
+          <p class="assignment-warning">
+            {text(`reach.${reach}`)} <a href={pagePath(lang, 'presenter')}>{text('setAddress')}</a>
+          </p>
+        )}
+        {link.length > SAFE_LINK_LENGTH && (
+          <p class="assignment-warning">{text('longLink', { count: link.length.toLocaleString(lang) })}</p>
+        )}
+      </div>
+      <div class="assignment-stack">
+        <p>
+          <strong>{text('keepFile')}</strong> {text('fileUse', { page })}
+        </p>
+        <div class="button-row">
+          <Button isPrimary onClick={() => saveAssignmentFile(assignment)}>
+            <Download /> {text('saveFile')}
+          </Button>
+          <a class="button" href={resultsPath(lang, assignmentId(assignment))}>
+            {text('results')}
+          </a>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,72 @@
+/** Earlier assignments: pass them on again, see their results, reuse or delete them. */
+import { useState } from 'preact/hooks';
+import type { Assignment } from '../../../../course/assignment/assignment.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { fileProblemText } from '../../../ui/files/texts.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { Confirm } from '../Confirm.tsx';
+import { resultsPath } from '../links.ts';
+import { timeText, totalText } from '../texts.ts';
+import type { SharedAssignment } from './shared-assignments.ts';
+import { composerTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly shared: readonly SharedAssignment[];
+  readonly onShow: (assignment: Assignment) => void;
+  readonly onReuse: (assignment: Assignment) => void;
+  readonly onDelete: (id: string) => void;
+}
+
+function Row({ lang, id, read, onShow, onReuse, onDelete }: Omit<Props, 'shared'> & SharedAssignment) {
+  const text = composerTexts(lang);
+  const [isAsking, setAsking] = useState(false);
+  const title = 'problem' in read ? text('unreadable') : read.title;
+  return (
+    <li>
+      <div>
+        <p class="assignment-name">{title}</p>
+        <p class="assignment-facts">
+          {'problem' in read
+            ? fileProblemText(lang, 'assignment', read)
+            : `${timeText(read.createdAt, lang)} · ${totalText(lang, read.tasks)}`}
+        </p>
+      </div>
+      <fieldset class="button-row" aria-label={title}>
+        {'problem' in read ? null : (
+          <>
+            <Button onClick={() => onShow(read)}>{text('linkAndFile')}</Button>
+            <a class="button" href={resultsPath(lang, id)}>
+              {text('results')}
+            </a>
+            <Button onClick={() => onReuse(read)}>{text('reuse')}</Button>
+          </>
+        )}
+        <Button onClick={() => setAsking(true)}>{text('delete')}</Button>
+      </fieldset>
+      {isAsking && (
+        <Confirm
+          lang={lang}
+          title={text('deleteTitle')}
+          warning={text('deleteWarning', { title })}
+          action={text('delete')}
+          onAnswer={(isSure) => (isSure ? onDelete(id) : setAsking(false))}
+        />
+      )}
+    </li>
+  );
+}
+
+export function SharedList({ shared, ...props }: Props) {
+  if (shared.length === 0) return null;
+  return (
+    <section class="assignment-stack composer-shared" aria-labelledby="composer-shared">
+      <h2 id="composer-shared">{composerTexts(props.lang)('shared')}</h2>
+      <ul class="assignment-rows">
+        {shared.map((one) => (
+          <Row key={one.id} {...props} {...one} />
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+/** Adds tasks to the draft: first the kind, then the fields of that kind. */
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { assignmentTexts } from '../texts.ts';
+import { ExercisePicker } from './ExercisePicker.tsx';
+import { chosenTask } from './new-task.ts';
+import { DrillPicker, ExamPicker, LabPicker, LessonPicker, QuizPicker } from './pickers.tsx';
+import { composerTexts } from './texts.ts';
+
+const KINDS = ['lesson', 'lab', 'drill', 'exercise', 'quiz', 'exam'] as const;
+
+const PICKERS = {
+  lesson: LessonPicker,
+  lab: LabPicker,
+  drill: DrillPicker,
+  quiz: QuizPicker,
+  exam: ExamPicker,
+};
+
+interface Props {
+  readonly lang: Lang;
+  readonly syllabus: TrainerSyllabus;
+  /** A string is the reason why a task could not be made. */
+  readonly onTasks: (tasks: readonly (NewTask | string)[]) => void;
+  readonly children: ComponentChildren;
+}
+
+export function TaskPicker({ lang, syllabus, onTasks, children }: Props) {
+  const [kind, setKind] = useState<(typeof KINDS)[number]>('lesson');
+  const Picker = kind === 'exercise' ? undefined : PICKERS[kind];
+  return (
+    <div class="assignment-panel assignment-stack">
+      <Choice
+        id="composer-kind"
+        legend={composerTexts(lang)('addTask')}
+        options={KINDS.map((value) => ({ value, label: assignmentTexts(lang)(`kind.${value}`) }))}
+        value={kind}
+        onChange={setKind}
+      />
+      {Picker ? (
+        <Picker
+          {...{ lang, syllabus }}
+          onChoose={async (choice) => onTasks([await chosenTask(lang, syllabus, choice)])}
+        />
+      ) : (
+        <ExercisePicker {...{ lang, onTasks }} />
+      )}
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,13 @@
+/** Reads an exercise file as a task. It needs YAML and the checks, so it is downloaded on demand. */
+import type { NewTask } from '../../../../course/assignment/syllabus.ts';
+import { labMinutes } from '../../../../course/exercise/minutes.ts';
+import { bindPassed, readPassedExercise } from '../../../../course/exercise/passed.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { exerciseProblemText } from '../../shared-exercise/read.ts';
+
+export function readExerciseTask(lang: Lang, file: string): NewTask | string {
+  const read = readPassedExercise(file);
+  if ('problem' in read) return exerciseProblemText(lang, read);
+  const exercise = bindPassed(read.file, lang, {});
+  return { kind: 'exercise', file, title: exercise.title || exercise.id, minutes: labMinutes(exercise) };
+}

@@ -1,0 +1,36 @@
+/** Makes a task from a choice or an exercise file. A string is the reason why there is none. */
+import { resolveChoice, type TaskChoice } from '../../../../course/assignment/choice.ts';
+import { courseTitle, type NewTask, type TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import { loadBank } from '../../../study/quiz/load-bank.ts';
+import { ownExercises } from '../../../ui/files/shelf.ts';
+import { download } from '../../../ui/frame/download.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { assignmentTexts } from '../texts.ts';
+import { composerTexts } from './texts.ts';
+
+export async function chosenTask(
+  lang: Lang,
+  syllabus: TrainerSyllabus,
+  choice: TaskChoice,
+): Promise<NewTask | string> {
+  const text = composerTexts(lang);
+  const seed = Math.floor(Math.random() * 2 ** 31);
+  try {
+    const task = await resolveChoice(choice, { syllabus, seed, loadBank: (ids) => loadBank(lang, ids) });
+    const title = task && courseTitle(task, syllabus, assignmentTexts(lang));
+    if (task && title) return { ...task, title };
+    return text(choice.kind === 'case' ? 'unknownCase' : 'unknownChoice');
+  } catch {
+    return text('notLoaded');
+  }
+}
+
+export async function exerciseTask(lang: Lang, file: string): Promise<NewTask | string> {
+  const { readExerciseTask } = await download(() => import('./exercise-task.ts'));
+  return readExerciseTask(lang, file);
+}
+
+export async function ownExerciseTask(lang: Lang, id: string): Promise<NewTask | string> {
+  const file = ownExercises.read(id);
+  return file === undefined ? composerTexts(lang)('unknownExercise') : exerciseTask(lang, file);
+}

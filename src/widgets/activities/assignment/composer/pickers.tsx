@@ -1,0 +1,164 @@
+/** The fields that choose a task of the course, one form for each kind. */
+import { Plus } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { TaskChoice } from '../../../../course/assignment/choice.ts';
+import type { TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import { EXAM_SIZE } from '../../../../course/exam/blueprint.ts';
+import { Select } from '../../../ui/controls/Select.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { assignmentTexts } from '../texts.ts';
+import { composerTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly syllabus: TrainerSyllabus;
+  readonly onChoose: (choice: TaskChoice) => void;
+}
+
+interface FormProps {
+  readonly lang: Lang;
+  readonly onAdd: () => void;
+  readonly children: ComponentChildren;
+}
+
+export function AddForm({ lang, onAdd, children }: FormProps) {
+  return (
+    <form
+      class="assignment-stack"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onAdd();
+      }}
+    >
+      {children}
+      <div>
+        <button type="submit" class="button">
+          <Plus /> {composerTexts(lang)('add')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+const withMinutes = (lang: Lang, title: string, minutes: number) =>
+  `${title} (${assignmentTexts(lang)('minutes', { minutes })})`;
+
+export function LessonPicker({ lang, syllabus: { lessons }, onChoose }: Props) {
+  const [lesson, setLesson] = useState(lessons[0]?.id ?? '');
+  return (
+    <AddForm lang={lang} onAdd={() => onChoose({ kind: 'lesson', lesson })}>
+      <Select
+        id="composer-lesson"
+        label={assignmentTexts(lang)('kind.lesson')}
+        hint={composerTexts(lang)('lessonHint')}
+        options={lessons.map(({ id, title, minutes }) => ({
+          value: id,
+          label: withMinutes(lang, title, minutes),
+        }))}
+        value={lesson}
+        onChange={setLesson}
+      />
+    </AddForm>
+  );
+}
+
+export function LabPicker({ lang, syllabus: { labs }, onChoose }: Props) {
+  const [lab, setLab] = useState(labs[0]?.id ?? '');
+  return (
+    <AddForm lang={lang} onAdd={() => onChoose({ kind: 'lab', lab })}>
+      <Select
+        id="composer-lab"
+        label={assignmentTexts(lang)('kind.lab')}
+        options={labs.map(({ id, place, title, minutes }) => ({
+          value: id,
+          label: withMinutes(lang, place ? `${place} · ${title}` : title, minutes),
+        }))}
+        value={lab}
+        onChange={setLab}
+      />
+    </AddForm>
+  );
+}
+
+const BY_NUMBER = '#';
+const ANY = '';
+
+export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
+  const text = composerTexts(lang);
+  const [{ ticket, drill }, setChosen] = useState({ ticket: tickets[0]?.id ?? BY_NUMBER, drill: ANY });
+  const [number, setNumber] = useState('');
+  const shown = tickets.find(({ id }) => id === ticket);
+  const choice: TaskChoice = shown
+    ? { kind: 'drill', ticket, drill: drill === ANY ? undefined : drill }
+    : { kind: 'case', number };
+  return (
+    <AddForm lang={lang} onAdd={() => onChoose(choice)}>
+      <Select
+        id="composer-ticket"
+        label={text('ticket')}
+        options={[
+          ...tickets.map(({ id, title }) => ({ value: id, label: title })),
+          { value: BY_NUMBER, label: text('byNumber') },
+        ]}
+        value={ticket}
+        onChange={(id) => setChosen({ ticket: id, drill: ANY })}
+      />
+      {shown ? (
+        <Select
+          id="composer-cause"
+          label={text('cause')}
+          hint={text('causeHint')}
+          options={[
+            { value: ANY, label: text('randomCause') },
+            ...shown.drills.map((id, at) => ({ value: id, label: shown.causes[at] ?? id })),
+          ]}
+          value={drill}
+          onChange={(id) => setChosen({ ticket, drill: id })}
+        />
+      ) : (
+        <label class="field">
+          <span class="field-label">{text('caseNumber')}</span>
+          <input
+            class="input"
+            inputMode="numeric"
+            autocomplete="off"
+            value={number}
+            onInput={(event) => setNumber(event.currentTarget.value)}
+          />
+        </label>
+      )}
+    </AddForm>
+  );
+}
+
+export function QuizPicker({ lang, syllabus: { modules }, onChoose }: Props) {
+  const text = composerTexts(lang);
+  const [module, setModule] = useState(ANY);
+  return (
+    <AddForm
+      lang={lang}
+      onAdd={() => onChoose({ kind: 'quiz', module: module === ANY ? undefined : module })}
+    >
+      <Select
+        id="composer-module"
+        label={text('module')}
+        hint={text('quizHint')}
+        options={[
+          { value: ANY, label: text('allModules') },
+          ...modules.map(({ id, title }) => ({ value: id, label: `${id.slice(1)} ${title}` })),
+        ]}
+        value={module}
+        onChange={setModule}
+      />
+    </AddForm>
+  );
+}
+
+export function ExamPicker({ lang, onChoose }: Props) {
+  return (
+    <AddForm lang={lang} onAdd={() => onChoose({ kind: 'exam' })}>
+      <p>{composerTexts(lang)('examHint', { count: EXAM_SIZE })}</p>
+    </AddForm>
+  );
+}

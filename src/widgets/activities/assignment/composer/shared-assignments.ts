@@ -1,0 +1,35 @@
+/** The assignments that the trainer has shared from this browser. */
+import {
+  type Assignment,
+  assignmentId,
+  readAssignment,
+  writeAssignment,
+} from '../../../../course/assignment/assignment.ts';
+import { fileNameOf } from '../../../../course/files/file-name.ts';
+import type { FileProblem } from '../../../../course/files/problem.ts';
+import { saveJsonFile } from '../../../ui/browser/save-file.ts';
+import { ownAssignments } from '../../../ui/files/shelf.ts';
+
+export interface SharedAssignment {
+  readonly id: string;
+  readonly read: Assignment | FileProblem;
+}
+
+const nameOf = ({ title }: Assignment) => fileNameOf(['assignment', title], 'json');
+
+/** Newest first. */
+export function listShared(): readonly SharedAssignment[] {
+  const listed = ownAssignments
+    .ids()
+    .map((id) => ({ id, read: readAssignment(ownAssignments.read(id) ?? '') }));
+  return listed.toReversed();
+}
+
+/** False if the browser refuses. */
+export function keepShared(assignment: Assignment): boolean {
+  return ownAssignments.write(assignmentId(assignment), writeAssignment(assignment), nameOf(assignment));
+}
+
+export function saveAssignmentFile(assignment: Assignment): void {
+  saveJsonFile(nameOf(assignment), writeAssignment(assignment));
+}
