@@ -1,9 +1,11 @@
 /** The live demo: a script that runs in the workbench and can be taken over at any moment. */
+import { useCallback } from 'preact/hooks';
 import type { DemoPlan } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterView } from '../../workbench/picture/view.ts';
 import { linkedFields } from '../../workbench/scene/linked-run.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
@@ -12,6 +14,7 @@ import { PlayButton } from './DemoControls.tsx';
 import { DemoGuide, type Outline } from './DemoGuide.tsx';
 import { ASLEEP, hasCommands, layoutOf, shownIndex, showsResult } from './model.ts';
 import { planOnPage } from './page-plan.ts';
+import { withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
 import { usePerformer } from './usePerformer.ts';
 
@@ -48,6 +51,8 @@ function Demo(props: DemoProps) {
   const shared = { lang, play, performer };
   const isManual = play.state.kind === 'taken-over' || play.state.kind === 'finished';
   const layout = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
+  const stepMs = performer?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
+  const slidePicture = useCallback((view: ClusterView) => withoutPastDowntime(view, stepMs), [stepMs]);
   // The first step of a choice is not known before the script has loaded.
   const opening = plan?.steps ? { title: '', caption: '', count: plan.steps.length } : outline;
   return (
@@ -58,6 +63,7 @@ function Demo(props: DemoProps) {
       guide={<DemoGuide {...shared} outline={opening} layout={layout} onSlide={onSlide} />}
       transport={isManual ? undefined : <PlayButton {...shared} />}
       view={step?.view}
+      adaptPicture={onSlide ? slidePicture : undefined}
       pane={layout === 'picture' || (step && !hasCommands(step)) ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
       outputFrom={play.outputFrom}

@@ -61,6 +61,8 @@ export interface Counter {
   readonly label: string;
   readonly ms: number;
   readonly tone?: Tone;
+  /** When the downtime ended, in virtual time. */
+  readonly untilAtMs?: number | undefined;
 }
 
 export interface Summary {

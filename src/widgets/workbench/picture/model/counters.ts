@@ -101,6 +101,7 @@ export function counters(context: GuestContext, nodes: readonly HostUnit[]): rea
     id: 'downtime',
     label: text('counter.downtime', { guest: guest.label }),
     ms: outage ? downtimeMs(world, outage) : 0,
+    untilAtMs: outage?.untilAtMs,
     ...(outage?.obstacle ? { tone: 'failed' } : {}),
   };
   // Whole seconds: the view then changes, and is rendered, only once per second.

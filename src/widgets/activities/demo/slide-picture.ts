@@ -1,0 +1,10 @@
+import type { ClusterView, Counter } from '../../workbench/picture/view.ts';
+
+/** Beside a healthy cluster, a slide shows no downtime unless it lasts or belongs to the step that began at `stepMs`. */
+export function withoutPastDowntime(view: ClusterView, stepMs: number): ClusterView {
+  const { summary, nodes } = view;
+  if (!summary || nodes.some(({ tone }) => tone !== 'healthy')) return view;
+  const isCurrent = ({ id, tone, ms, untilAtMs }: Counter) =>
+    id !== 'downtime' || tone !== undefined || (ms > 0 && untilAtMs !== undefined && untilAtMs > stepMs);
+  return { ...view, summary: { ...summary, counters: summary.counters.filter(isCurrent) } };
+}
