@@ -1,20 +1,24 @@
 /** An address as a code that a phone in the audience can read. */
 import { encode } from 'uqr';
-import type { Texts } from '../widgets/ui/frame/texts.ts';
-import type { PresenterText } from './texts.ts';
+import { reachOf } from '../widgets/ui/frame/public-address.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
+import { addressTexts, readableAddress } from './audience-address.ts';
+import { presenterTexts } from './texts.ts';
 
 interface Props {
-  readonly text: Texts<PresenterText>;
+  readonly lang: Lang;
+  /** The audience's window leaves out the warning of a local address. */
+  readonly warns: boolean;
   readonly address: string;
 }
-
-/** Longer ones are read by no phone from the last row; they are not written out either. */
-const READABLE_LENGTH = 90;
 
 /** The most that a QR code holds. */
 const ENCODABLE_LENGTH = 2900;
 
-export function AddressCode({ text, address }: Props) {
+export function AddressCode({ lang, address, warns }: Props) {
+  const text = presenterTexts(lang);
+  const caption = addressTexts(lang);
+  const reach = reachOf(address);
   if (address.length > ENCODABLE_LENGTH) return <p class="stage-code">{text('qrTooLong')}</p>;
   const { data, size } = encode(address, { ecc: 'L', border: 4 });
   const squares = data.flatMap((row, y) =>
@@ -26,9 +30,11 @@ export function AddressCode({ text, address }: Props) {
         <rect width={size} height={size} fill="#fff" />
         <path d={squares.join('')} fill="#000" />
       </svg>
-      {address.length <= READABLE_LENGTH ? (
-        <figcaption>{address.replace(/^https?:\/\//, '')}</figcaption>
-      ) : null}
+      <figcaption>
+        {readableAddress(address)}
+        {address.includes('#') ? <small>{caption('caption.state')}</small> : null}
+        {warns && reach !== 'anyone' ? <small>{caption(`caption.${reach}`)}</small> : null}
+      </figcaption>
     </figure>
   );
 }

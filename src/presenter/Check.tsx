@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import type { Texts } from '../widgets/ui/frame/texts.ts';
 import type { PresenterText } from './texts.ts';
 
-type Mark = 'yes' | 'no' | 'open';
-const SIGNS: Readonly<Record<Mark, string>> = { yes: '✓', no: '✕', open: '○' };
+export type Mark = 'yes' | 'no' | 'warning' | 'open';
+const SIGNS: Readonly<Record<Mark, string>> = { yes: '✓', no: '✕', warning: '!', open: '○' };
 
 interface Props {
   readonly text: Texts<PresenterText>;

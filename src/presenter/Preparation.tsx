@@ -1,6 +1,7 @@
 /** Where a talk begins: choose the slides, say who speaks, check what can go wrong, open the windows. */
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
+import { planOfDeck } from '../course/demo/plan.ts';
 import { initialForm, rememberForm } from '../widgets/activities/demo/demo-form.ts';
 import { download } from '../widgets/ui/frame/download.ts';
 import '../widgets/ui/controls/fields.css';
@@ -9,11 +10,12 @@ import { useOffline } from '../widgets/study/offline/useOffline.ts';
 import { Select } from '../widgets/ui/controls/Select.tsx';
 import { guarded } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
-import { parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
+import { ownRoot, parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
 import type { Lang, Texts } from '../widgets/ui/frame/texts.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { clockText } from '../widgets/workbench/scene/clock-text.ts';
+import { checkAddress } from './audience-address.ts';
 import { Check } from './Check.tsx';
 import type { View } from './place-slides.ts';
 import { toChoice } from './slides.ts';
@@ -37,11 +39,16 @@ interface CheckProps {
   readonly text: Texts<PresenterText>;
 }
 
-function DemoCheck({ lang, text, form }: CheckProps & { readonly form: InputMode }) {
+function DemoCheck({
+  lang,
+  text,
+  form,
+  deck,
+}: CheckProps & { readonly form: InputMode; readonly deck: string }) {
   const [rehearsal, setRehearsal] = useState<Rehearsal | undefined>(undefined);
   const rehearse = async () => {
     const { rehearseDemo } = await download(() => import('./rehearse-demo.ts'));
-    await rehearseDemo(lang, form, setRehearsal);
+    await rehearseDemo(lang, form, planOfDeck(deck), setRehearsal);
   };
   const sentence = () => {
     if (!rehearsal) return text('prep.demo.open');
@@ -115,11 +122,13 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   const [format, setFormat] = useState<Format>('16:9');
   const [form, setForm] = useState<InputMode>('type');
   const [presenter, setPresenter] = useState<Presenter>({ name: '', contact: '', address: '' });
+  const [root, setRoot] = useState<string>();
   const [isSaved, setSaved] = useState(true);
   const [can, setCan] = useState({ connect: true, stayAwake: true });
   // Before anything can be entered: it would be written over.
   useLayoutEffect(() => {
     setPresenter(storedPresenter());
+    setRoot(ownRoot());
     setForm(initialForm());
     setChoice(toChoice(new URLSearchParams(location.search).get('deck') ?? 'webinar'));
     setCan({ connect: 'BroadcastChannel' in window, stayAwake: 'wakeLock' in navigator });
@@ -137,6 +146,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   });
   const own = useModule(loadDeckCheck, choice === 'own');
   const isAddressInvalid = presenter.address.trim() !== '' && !parsePublicAddress(presenter.address);
+  const address = root ? checkAddress(presenter.address, root, lang) : undefined;
   const link = (view: View, name: PresenterText, isMain = false) => (
     <a
       class={isMain ? 'button button-primary' : 'button'}
@@ -210,6 +220,11 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
       </p>
       <h2>{text('prep.checks')}</h2>
       <ul class="prep-checks">
+        {address ? (
+          <Check text={text} mark={address.mark}>
+            {address.sentence}
+          </Check>
+        ) : null}
         <Check text={text} mark={can.connect ? 'yes' : 'no'}>
           {text(can.connect ? 'prep.windows.yes' : 'prep.windows.no')}
         </Check>
@@ -217,7 +232,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
           {text(can.stayAwake ? 'prep.awake.yes' : 'prep.awake.no')}
         </Check>
         {own && choice === 'own' ? <own.DeckCheck lang={lang} /> : null}
-        <DemoCheck key={form} lang={lang} text={text} form={form} />
+        <DemoCheck key={`${form} ${choice}`} lang={lang} text={text} form={form} deck={choice} />
         <OfflineCheck lang={lang} text={text} />
       </ul>
     </section>

@@ -4,14 +4,13 @@ import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { AddressCode } from './AddressCode.tsx';
-import { presenterTexts } from './texts.ts';
 
 /** Fills the places for it, and again when another window changes the public address. */
 export function showCourseCodes(lang: Lang): void {
   const show = () => {
     const address = publicAddress(pagePath(lang, ''));
     for (const place of document.querySelectorAll('.slide .course-code'))
-      render(<AddressCode text={presenterTexts(lang)} address={address} />, place);
+      render(<AddressCode lang={lang} address={address} warns={false} />, place);
   };
   show();
   addEventListener('storage', show);

@@ -1,5 +1,6 @@
-/** Plays the whole demo on a cluster of its own, so that the presenter knows that it runs on this machine. */
+/** Plays the demo on a cluster of its own, so that the presenter knows that it runs on this machine. */
 import { NEW_BROWSER } from '../course/clicks/browser.ts';
+import { chosenIndexes, type DemoPlan, stepsToPlay } from '../course/demo/plan.ts';
 import { type ClickedForm, DemoPlayer } from '../course/demo/player.ts';
 import { typedCommands } from '../course/demo/typed-commands.ts';
 import type { Step } from '../course/exercise/exercise.ts';
@@ -7,6 +8,7 @@ import { DEMO_ID } from '../course/exercise/play.ts';
 import { type Stage, simulationStage } from '../course/script/stage.ts';
 import { simulationOf } from '../course/start/simulation.ts';
 import type { OutputChunk } from '../shell/types.ts';
+import { stepNumber } from '../widgets/activities/demo/model.ts';
 import { download } from '../widgets/ui/frame/download.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { loadExercise } from '../widgets/workbench/exercises.ts';
@@ -44,6 +46,7 @@ async function loadClickedForm(stage: Stage, lang: Lang): Promise<ClickedForm> {
 export async function rehearseDemo(
   lang: Lang,
   form: InputMode,
+  plan: DemoPlan,
   tell: (rehearsal: Rehearsal) => void,
 ): Promise<void> {
   const demo = await loadExercise(DEMO_ID, lang);
@@ -51,9 +54,10 @@ export async function rehearseDemo(
   const stage = simulationStage(simulationOf(demo.start));
   const player = new DemoPlayer(demo.steps, stage);
   if (form === 'click') player.clickedForm = await loadClickedForm(stage, lang);
-  const steps = demo.steps.length;
-  for (const [index, step] of demo.steps.entries()) {
-    tell({ kind: 'running', step: index + 1, steps });
+  const chosen = chosenIndexes(demo.steps, plan.steps);
+  const steps = chosen.length;
+  for (const [index, step] of stepsToPlay(demo.steps, chosen).entries()) {
+    tell({ kind: 'running', step: stepNumber(index, chosen), steps });
     await new Promise((resolve) => setTimeout(resolve));
     const from = stage.world.output.length;
     if (
