@@ -1,4 +1,6 @@
 /** What stands around the slides: the speaker's bar, dialogs, the dark screen, the pointer. */
+import { useLayoutEffect } from 'preact/hooks';
+import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { AddressCode } from './AddressCode.tsx';
 import { addressOf } from './address-of.ts';
@@ -24,10 +26,18 @@ interface Props {
   readonly onClose: () => void;
 }
 
+/** The overview and the print view show the demo slide as a list of its steps. */
+function listChosenSteps(): void {
+  const chosen = planOnPage()?.steps;
+  for (const item of document.querySelectorAll<HTMLElement>('.demo-titles > li'))
+    item.hidden = chosen?.includes(item.dataset.id ?? '') === false;
+}
+
 export function Controls({ lang, talk, demos, dialog, command, onClose }: Props) {
   const text = presenterTexts(lang);
   const { show, view } = talk;
-  if (view === 'print') return <PrintBar text={text} />;
+  useLayoutEffect(listChosenSteps, []);
+  if (view === 'print') return <PrintBar lang={lang} slides={show.slides} />;
   const slides = show.slides;
   const index = show.index.value;
   const slide = slides[index]?.id ?? '';
@@ -48,7 +58,7 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
         <DemoNotes key={slide} lang={lang} performer={demo} notes={notes} />
       ) : null}
       {isDark && view !== 'speaker' ? <div class="stage-dark" /> : null}
-      {address ? <AddressCode text={text} address={address} /> : null}
+      {address ? <AddressCode lang={lang} address={address} warns={view !== 'audience'} /> : null}
       {pointer ? <Pointer spot={pointer} /> : null}
       {dialog === 'overview' || dialog === 'go-to' ? (
         <Overview text={text} show={show} wantsNumber={dialog === 'go-to'} onClose={onClose} />

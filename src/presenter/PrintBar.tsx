@@ -1,24 +1,36 @@
 /** The controls above a deck that is laid out for printing. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Texts } from '../widgets/ui/frame/texts.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
+import { useModule } from '../widgets/ui/frame/useModule.ts';
 import './print-view.css';
-import type { PresenterText } from './texts.ts';
+import type { SlideInfo } from './slides.ts';
+import { presenterTexts } from './texts.ts';
 
-export function PrintBar({ text }: { readonly text: Texts<PresenterText> }) {
+interface Props {
+  readonly lang: Lang;
+  readonly slides: readonly SlideInfo[];
+}
+
+export function PrintBar({ lang, slides }: Props) {
+  const text = presenterTexts(lang);
+  const DemoScripts = useModule(() => import('./demo/DemoScripts.tsx'), true)?.DemoScripts;
   const [hasNotes, setNotes] = useState(false);
   useEffect(() => {
     document.documentElement.dataset.print = hasNotes ? 'notes' : 'slides';
   }, [hasNotes]);
+  if (!DemoScripts) return null;
   return (
-    <div class="print-bar not-content">
-      <button type="button" class="button button-primary" onClick={() => print()}>
-        {text('print.now')}
-      </button>
-      <label>
-        <input type="checkbox" checked={hasNotes} onChange={() => setNotes(!hasNotes)} />{' '}
-        {text('print.notes')}
-      </label>
-      <span>{text('print.hint')}</span>
-    </div>
+    <DemoScripts lang={lang} slides={slides}>
+      <div class="print-bar not-content">
+        <button type="button" class="button button-primary" onClick={() => print()}>
+          {text('print.now')}
+        </button>
+        <label>
+          <input type="checkbox" checked={hasNotes} onChange={() => setNotes(!hasNotes)} />{' '}
+          {text('print.notes')}
+        </label>
+        <span>{text('print.hint')}</span>
+      </div>
+    </DemoScripts>
   );
 }

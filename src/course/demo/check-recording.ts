@@ -7,6 +7,7 @@ import { fingerprintOf } from '../fingerprint.ts';
 import { hostStates } from '../outcome.ts';
 import { simulationStage } from '../script/stage.ts';
 import type { Task } from '../task.ts';
+import { highlightPattern, markableLines } from './highlight.ts';
 import { DemoPlayer } from './player.ts';
 import { commandOf, playableSteps, type RecordedStep } from './recording.ts';
 
@@ -16,6 +17,14 @@ export interface ChangedStep {
   readonly index: number;
   /** Undefined if the step cannot be played. The replay ends there. */
   readonly outcome: StepOutcome | undefined;
+  /** The step no longer prints its highlighted line. */
+  readonly isHighlightLost?: true;
+}
+
+export interface ReplayedStep {
+  readonly outcome: StepOutcome;
+  /** The lines of its output that can be highlighted. */
+  readonly lines: readonly string[];
 }
 
 /** `firstEvent` is the number of events before the step. */
@@ -44,19 +53,38 @@ function completes(player: DemoPlayer): boolean {
   }
 }
 
-/** `simulation` is a fresh run of the demo's Start. */
+/** `simulation` is a fresh run of the demo's Start. The list ends before a step that cannot be played. */
+export function* replayRecording(
+  simulation: Simulation<ShellWorld>,
+  steps: readonly RecordedStep[],
+): Task<ReplayedStep[]> {
+  const player = new DemoPlayer(playableSteps(steps), simulationStage(simulation));
+  const replayed: ReplayedStep[] = [];
+  for (const [index, step] of steps.entries()) {
+    yield index / steps.length;
+    const [firstEvent, firstChunk] = [simulation.world.events.length, simulation.world.output.length];
+    if (!completes(player)) break;
+    const { world } = simulation;
+    const lines = markableLines(world.output.slice(firstChunk), commandOf(step)?.on);
+    replayed.push({ outcome: stepOutcome(world, step, firstEvent), lines });
+  }
+  return replayed;
+}
+
+function lacksHighlight({ highlight }: RecordedStep, lines: readonly string[]): boolean {
+  if (!highlight?.trim()) return false;
+  const pattern = highlightPattern(highlight);
+  return !lines.some((line) => pattern.test(line));
+}
+
 export function* checkRecording(
   simulation: Simulation<ShellWorld>,
   steps: readonly RecordedStep[],
 ): Task<ChangedStep[]> {
-  const player = new DemoPlayer(playableSteps(steps), simulationStage(simulation));
-  const changed: ChangedStep[] = [];
-  for (const [index, step] of steps.entries()) {
-    yield index / steps.length;
-    const firstEvent = simulation.world.events.length;
-    if (!completes(player)) return [...changed, { index, outcome: undefined }];
-    const outcome = stepOutcome(simulation.world, step, firstEvent);
-    if (outcome.state !== step.state || outcome.exitCode !== step.exitCode) changed.push({ index, outcome });
-  }
-  return changed;
+  const replayed = yield* replayRecording(simulation, steps);
+  return steps.slice(0, replayed.length + 1).flatMap((step, index): ChangedStep[] => {
+    const { outcome, lines = [] } = replayed[index] ?? {};
+    if (outcome && lacksHighlight(step, lines)) return [{ index, outcome, isHighlightLost: true }];
+    return outcome?.state === step.state && outcome.exitCode === step.exitCode ? [] : [{ index, outcome }];
+  });
 }

@@ -4,11 +4,11 @@ import { keySchema, lineSchema, requestSchema, typeSchema } from '../../shell/se
 import { faultSchema } from '../../simulator/hardware/faults.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { ScriptLine } from '../script/script.ts';
-import { LAYOUTS } from './plan.ts';
+import { HIGHLIGHT_LENGTH_MAX, highlightPattern } from './highlight.ts';
+import { type DemoPlan, LAYOUTS } from './plan.ts';
 
 export const STEPS_MAX = 100;
 export const ACTIONS_MAX = 2000;
-export const HIGHLIGHT_LENGTH_MAX = 200;
 export const WAIT_MS_MAX = 3_600_000;
 const TIMEOUT_MS = 600_000;
 
@@ -72,14 +72,22 @@ function linesOf({ actions, waitMs, keepsRunning }: RecordedStep): readonly Scri
   ];
 }
 
+const idOf = ({ id }: RecordedStep) => `step-${id}`;
+
+export function planOfRecording(steps: readonly RecordedStep[]): DemoPlan {
+  return {
+    layouts: Object.fromEntries(steps.flatMap((step) => (step.layout ? [[idOf(step), step.layout]] : []))),
+  };
+}
+
 export function playableSteps(steps: readonly RecordedStep[]): readonly Step[] {
   return steps.map((step) => ({
-    id: `step-${step.id}`,
+    id: idOf(step),
     title: step.title,
     task: step.caption,
     solution: linesOf(step),
     timeoutMs: TIMEOUT_MS,
-    done: '',
+    done: step.result ?? '',
     notes: '',
     hints: [],
     goals: [],
@@ -87,6 +95,6 @@ export function playableSteps(steps: readonly RecordedStep[]): readonly Step[] {
     advice: [],
     buttons: [],
     questions: [],
-    show: [],
+    show: step.highlight?.trim() ? [highlightPattern(step.highlight)] : [],
   }));
 }

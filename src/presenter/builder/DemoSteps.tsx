@@ -1,24 +1,30 @@
 /** Edits the steps of a recorded demo and checks that they still play as recorded. */
 import { X } from 'lucide-preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { ChangedStep } from '../../course/demo/check-recording.ts';
+import type { ChangedStep, ReplayedStep } from '../../course/demo/check-recording.ts';
 import { commandOf, type RecordedStep, WAIT_MS_MAX } from '../../course/demo/recording.ts';
+import { HighlightSelect } from '../demo/HighlightSelect.tsx';
+import { LayoutSelect } from '../demo/LayoutSelect.tsx';
+import { demoStepTexts } from '../demo/texts.ts';
 import { changedText } from '../own/changed-text.ts';
 import type { SlideOf } from '../own/deck.ts';
 import { TaskStatus } from '../own/TaskStatus.tsx';
 import { useDemoTask } from '../own/useDemoTask.ts';
 import type { Props } from './context.ts';
+import './demo-steps.css';
 import { withSlide } from './edit.ts';
 import { IconButton, TextInput, TimeInput } from './fields.tsx';
 
 interface StepProps extends Props {
   readonly step: RecordedStep;
   readonly number: number;
+  /** Its output; undefined while it is being replayed. */
+  readonly lines: readonly string[] | undefined;
   readonly onEdit: (changes: Partial<RecordedStep>) => void;
   readonly onRemove: (() => void) | undefined;
 }
 
-function Step({ editing: { lang, text }, step, number, onEdit, onRemove }: StepProps) {
+function Step({ editing: { lang, text }, step, number, lines, onEdit, onRemove }: StepProps) {
   const command = commandOf(step);
   const name = text('demo.stepName', { number, title: step.title });
   return (
@@ -52,17 +58,46 @@ function Step({ editing: { lang, text }, step, number, onEdit, onRemove }: StepP
       <IconButton label={text('remove', { title: name })} isDisabled={!onRemove} onClick={() => onRemove?.()}>
         <X />
       </IconButton>
+      <div class="builder-outcome">
+        <TextInput
+          label={demoStepTexts(lang)('result')}
+          value={step.result ?? ''}
+          maxLength={200}
+          onChange={(result) => onEdit({ result: result || undefined })}
+        />
+        {command || step.highlight ? (
+          <HighlightSelect
+            lang={lang}
+            lines={lines}
+            value={step.highlight}
+            onChange={(highlight) => onEdit({ highlight })}
+          />
+        ) : null}
+        <LayoutSelect lang={lang} value={step.layout} onChange={(layout) => onEdit({ layout })} />
+      </div>
     </fieldset>
   );
+}
+
+/** Replays the demo whenever its steps or waits change, to offer the lines that each step really prints. */
+function useOutput({ lang }: Props['editing'], slide: SlideOf<'demo'>) {
+  const task = useDemoTask();
+  const [replayed, setReplayed] = useState<readonly ReplayedStep[]>();
+  useLayoutEffect(() => {
+    setReplayed(undefined);
+    task.run(({ replayDemo }) => replayDemo(slide, lang), setReplayed);
+  }, [slide.id, JSON.stringify(slide.steps.map(({ id, waitMs }) => [id, waitMs]))]);
+  return (index: number) => (replayed || task.error ? (replayed?.[index]?.lines ?? []) : undefined);
 }
 
 export function DemoSteps({ editing, slide }: Props & { readonly slide: SlideOf<'demo'> }) {
   const { lang, text, change } = editing;
   const { steps } = slide;
   const task = useDemoTask();
+  const linesOf = useOutput(editing, slide);
   const [changed, setChanged] = useState<readonly ChangedStep[]>();
   const played = JSON.stringify(
-    steps.map(({ id, waitMs, state, exitCode }) => [id, waitMs, state, exitCode]),
+    steps.map(({ id, waitMs, state, exitCode, highlight }) => [id, waitMs, state, exitCode, highlight]),
   );
   useLayoutEffect(() => {
     setChanged(undefined);
@@ -71,7 +106,12 @@ export function DemoSteps({ editing, slide }: Props & { readonly slide: SlideOf<
   const setSteps = (next: RecordedStep[], group?: string) =>
     change((deck) => withSlide(deck, { ...slide, steps: next }), group);
   const accept = () =>
-    setSteps(steps.map((step, at) => ({ ...step, ...changed?.find(({ index }) => index === at)?.outcome })));
+    setSteps(
+      steps.map((step, at) => {
+        const { outcome, isHighlightLost } = changed?.find(({ index }) => index === at) ?? {};
+        return { ...step, ...outcome, highlight: isHighlightLost ? undefined : step.highlight };
+      }),
+    );
   return (
     <>
       <div class="builder-check">
@@ -83,7 +123,7 @@ export function DemoSteps({ editing, slide }: Props & { readonly slide: SlideOf<
           {text('demo.check')}
         </button>
         <TaskStatus text={text} task={task}>
-          {changed ? changedText(text, steps, changed) || text('demo.unchanged') : text('demo.checkHint')}
+          {changed ? changedText(lang, steps, changed) || text('demo.unchanged') : text('demo.checkHint')}
         </TaskStatus>
         {changed?.length && changed.every(({ outcome }) => outcome) ? (
           <button type="button" class="button" onClick={accept}>
@@ -97,6 +137,7 @@ export function DemoSteps({ editing, slide }: Props & { readonly slide: SlideOf<
           editing={editing}
           step={step}
           number={index + 1}
+          lines={linesOf(index)}
           onEdit={(changes) => setSteps(steps.with(index, { ...step, ...changes }), `${slide.id} ${step.id}`)}
           onRemove={steps.length > 1 ? () => setSteps(steps.toSpliced(index, 1)) : undefined}
         />

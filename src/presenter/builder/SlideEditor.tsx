@@ -1,10 +1,12 @@
 /** The fields of the selected slide, beside its preview. */
 import { type DeckSlide, LIMITS } from '../own/deck.ts';
+import { DEMO_SLIDE } from '../own/demo-plan.ts';
 import type { Props } from './context.ts';
 import { courseNotes, hasList } from './course-slides.ts';
 import { DemoSteps } from './DemoSteps.tsx';
 import { withSlide } from './edit.ts';
 import { TextInput, TimeInput } from './fields.tsx';
+import { LiveDemoSteps } from './LiveDemoSteps.tsx';
 import { SlidePicture } from './SlideList.tsx';
 
 export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSlide }) {
@@ -12,6 +14,7 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
   const edit = (next: DeckSlide, field: string) =>
     change((deck) => withSlide(deck, next), `${slide.id} ${field}`);
   const isDemo = slide.kind === 'demo';
+  const isLiveDemo = slide.kind === 'course' && slide.id === DEMO_SLIDE;
   return (
     <div class="builder-form">
       <div class="builder-editor">
@@ -36,7 +39,7 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
           ) : null}
           <TextInput
             label={text('notes')}
-            rows={slide.kind === 'course' ? 13 : 3}
+            rows={slide.kind === 'course' && !isLiveDemo ? 13 : 3}
             value={slide.notes ?? courseNotes(slide.id)}
             maxLength={LIMITS.notes}
             onChange={(notes) => edit({ ...slide, notes }, 'notes')}
@@ -52,7 +55,7 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
           ) : null}
         </div>
         <div class="builder-form">
-          {isDemo ? null : <SlidePicture editing={editing} slide={slide} />}
+          {isDemo || isLiveDemo ? null : <SlidePicture editing={editing} slide={slide} />}
           <TimeInput
             lang={lang}
             label={text('time')}
@@ -73,6 +76,7 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
         </div>
       </div>
       {isDemo ? <DemoSteps editing={editing} slide={slide} /> : null}
+      {isLiveDemo ? <LiveDemoSteps editing={editing} slide={slide} /> : null}
     </div>
   );
 }

@@ -28,7 +28,7 @@ export function DeckCheck({ lang }: { readonly lang: Lang }) {
       const found: string[] = [];
       for (const demo of demos) {
         const changed = yield* checkDemo(demo, lang);
-        if (changed.length > 0) found.push(`${demo.title}: ${changedText(text, demo.steps, changed)}`);
+        if (changed.length > 0) found.push(`${demo.title}: ${changedText(lang, demo.steps, changed)}`);
       }
       return found.join(' ');
     }, setProblems);

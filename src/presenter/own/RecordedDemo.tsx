@@ -1,6 +1,6 @@
 /** A recorded demo in the same player as the course's live demo. */
 import { useMemo } from 'preact/hooks';
-import { playableSteps } from '../../course/demo/recording.ts';
+import { planOfRecording, playableSteps } from '../../course/demo/recording.ts';
 import { fingerprintOf } from '../../course/fingerprint.ts';
 import Demo from '../../widgets/activities/demo/Demo.tsx';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
@@ -13,6 +13,13 @@ export function RecordedDemo({ lang, slide }: { readonly lang: Lang; readonly sl
   const name = useMemo(() => `${id}-${fingerprintOf({ start, steps })}`, [slide]);
   const outline = { title: steps[0]?.title ?? '', caption: steps[0]?.caption ?? '', count: steps.length };
   return (
-    <Demo {...{ lang, recorded, hosts, outline }} scene={name} scenario={start} from={0} plan={{}} onSlide />
+    <Demo
+      {...{ lang, recorded, hosts, outline }}
+      scene={name}
+      scenario={start}
+      from={0}
+      plan={planOfRecording(steps)}
+      onSlide
+    />
   );
 }

@@ -1,20 +1,28 @@
 import type { ChangedStep } from '../../course/demo/check-recording.ts';
 import type { RecordedStep } from '../../course/demo/recording.ts';
-import type { DeckTexts } from './texts.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { demoStepTexts } from '../demo/texts.ts';
+import { deckTexts } from './texts.ts';
 
-/** One sentence for each step whose outcome differs from the recording. */
+/** One sentence for each outcome that differs from the recording, and for each lost highlight. */
 export function changedText(
-  text: DeckTexts,
+  lang: Lang,
   steps: readonly RecordedStep[],
   changed: readonly ChangedStep[],
 ): string {
+  const text = deckTexts(lang);
   return changed
-    .map(({ index, outcome }) => {
-      const { title = '', exitCode } = steps[index] ?? {};
+    .flatMap(({ index, outcome, isHighlightLost }) => {
+      const { title = '', exitCode, state, highlight = '' } = steps[index] ?? {};
       const step = text('demo.stepName', { number: index + 1, title });
       if (!outcome) return text('demo.unplayable', { step });
-      if (outcome.exitCode === exitCode) return text('demo.otherState', { step });
-      return text('demo.otherExit', { step, now: outcome.exitCode ?? '–', before: exitCode ?? '–' });
+      const lost = isHighlightLost ? [demoStepTexts(lang)('highlightLost', { step, line: highlight })] : [];
+      if (outcome.exitCode !== exitCode)
+        return [
+          text('demo.otherExit', { step, now: outcome.exitCode ?? '–', before: exitCode ?? '–' }),
+          ...lost,
+        ];
+      return outcome.state === state ? lost : [text('demo.otherState', { step }), ...lost];
     })
     .join(' ');
 }

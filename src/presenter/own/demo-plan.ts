@@ -1,11 +1,23 @@
+/** The demos of an own deck, for the parts of the page that play, check or print them. */
+import { signal } from '@preact/signals';
 import type { DemoPlan } from '../../course/demo/plan.ts';
-import type { DeckSlide } from './deck.ts';
+import { ownDemoPlan } from '../../widgets/activities/demo/page-plan.ts';
+import type { DeckSlide, SlideOf } from './deck.ts';
 
 /** The course's slide with the live demo. */
 export const DEMO_SLIDE = 'slide-12';
+
+/** Those of the deck in this window. */
+export const recordedDemos = signal<readonly SlideOf<'demo'>[]>([]);
 
 /** How an own deck shows the course's live demo; undefined if it does not have that slide. */
 export function demoPlanOf(slides: readonly DeckSlide[]): DemoPlan | undefined {
   const slide = slides.find(({ id }) => id === DEMO_SLIDE);
   return slide?.kind === 'course' ? (slide.demo ?? {}) : undefined;
+}
+
+/** Call it with the slides of the deck that this window shows. The live demo waits for it. */
+export function announceDemos(slides: readonly DeckSlide[]): void {
+  ownDemoPlan.value = demoPlanOf(slides) ?? {};
+  recordedDemos.value = slides.filter((slide) => slide.kind === 'demo');
 }

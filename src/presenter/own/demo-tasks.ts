@@ -1,18 +1,22 @@
 /** Records and checks demos. It needs the whole simulator, so pages import it on demand. */
-import { type ChangedStep, checkRecording } from '../../course/demo/check-recording.ts';
+import {
+  type ChangedStep,
+  checkRecording,
+  type ReplayedStep,
+  replayRecording,
+} from '../../course/demo/check-recording.ts';
 import { recordSteps } from '../../course/demo/record-steps.ts';
-import { commandOf, type RecordedStep } from '../../course/demo/recording.ts';
 import { checkEntries } from '../../course/replay.ts';
 import { readRun } from '../../course/saved-run.ts';
 import { type Start, toStart } from '../../course/start/start.ts';
 import type { Task } from '../../course/task.ts';
 import '../../shell/programs/index.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
-import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { buildCluster, openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
 import { isLimit, limitText } from '../../widgets/workbench/scene/notice-text.ts';
 import { sceneTexts } from '../../widgets/workbench/scene/texts.ts';
 import type { SlideOf } from './deck.ts';
+import { actionText } from './step-action.ts';
 import { deckTexts } from './texts.ts';
 
 export type Demo = Pick<SlideOf<'demo'>, 'start' | 'hosts' | 'steps'>;
@@ -23,15 +27,6 @@ function* begin(start: Start, lang: Lang) {
   const simulation = yield* buildCluster(start);
   openSessions(simulation, lang);
   return simulation;
-}
-
-function defaultTitle(step: RecordedStep, lang: Lang): string {
-  const input = step.actions[0]?.input;
-  if (input?.kind === 'hardware.fault') return faultSentence(lang, input.fault).replace(/\.$/, '');
-  if (input?.kind === 'guests.kill') return deckTexts(lang)('step.kill', input);
-  if (input?.kind === 'zfs.fill')
-    return deckTexts(lang)(input.isFull ? 'step.fill' : 'step.free', { pool: input.pool });
-  return commandOf(step)?.line ?? '';
 }
 
 const shorten = (title: string) =>
@@ -56,10 +51,14 @@ export function* recordDemo(saved: string, lang: Lang): Task<Demo | string> {
   return {
     start,
     hosts,
-    steps: steps.map((step) => ({ ...step, title: shorten(defaultTitle(step, lang)) })),
+    steps: steps.map((step) => ({ ...step, title: shorten(actionText(step, lang)) })),
   };
 }
 
 export function* checkDemo({ start, steps }: Demo, lang: Lang): Task<ChangedStep[]> {
   return yield* checkRecording(yield* begin(start, lang), steps);
+}
+
+export function* replayDemo({ start, steps }: Demo, lang: Lang): Task<ReplayedStep[]> {
+  return yield* replayRecording(yield* begin(start, lang), steps);
 }

@@ -1,11 +1,10 @@
 /** Adds the presenter's own slides, notes and logo to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ownDemoPlan } from '../../widgets/activities/demo/page-plan.ts';
 import { download } from '../../widgets/ui/frame/download.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
-import { demoPlanOf } from './demo-plan.ts';
+import { announceDemos } from './demo-plan.ts';
 import { OwnSheet, type OwnSlide, titleOf } from './OwnSheet.tsx';
 import { Answer } from './QuestionBody.tsx';
 import { loadDeck } from './storage.ts';
@@ -97,7 +96,7 @@ function deckToShow(lang: Lang): OwnDeck {
 /** Returns the ids of the deck's slides in order. On paper, demos only list their steps. */
 export async function mountOwnDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
   const { slides, logo } = deckToShow(lang);
-  ownDemoPlan.value = demoPlanOf(slides) ?? {};
+  announceDemos(slides);
   const hasDemo = !isPrint && slides.some(({ kind }) => kind === 'demo');
   const Player = hasDemo ? (await download(() => import('./RecordedDemo.tsx'))).RecordedDemo : undefined;
   return slides.flatMap((slide) => {

@@ -1,0 +1,37 @@
+import { useId } from 'preact/hooks';
+import { Select } from '../../widgets/ui/controls/Select.tsx';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { demoStepTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** The step's output; undefined while it is being replayed. */
+  readonly lines: readonly string[] | undefined;
+  readonly value: string | undefined;
+  readonly onChange: (line: string | undefined) => void;
+}
+
+/** Chooses the line of a recorded step's output that is marked afterwards. */
+export function HighlightSelect({ lang, lines, value, onChange }: Props) {
+  const text = demoStepTexts(lang);
+  const none = text(
+    !lines ? 'highlight.loading' : lines.length > 0 ? 'highlight.none' : 'highlight.noOutput',
+  );
+  const unlisted = value && !lines?.includes(value) ? [value] : [];
+  return (
+    <Select
+      id={useId()}
+      label={text('highlight')}
+      options={[
+        { value: '', label: none },
+        ...unlisted.map((line) => ({
+          value: line,
+          label: lines ? text('highlight.missing', { line }) : line,
+        })),
+        ...(lines ?? []).map((line) => ({ value: line, label: line })),
+      ]}
+      value={value ?? ''}
+      onChange={(line) => onChange(line || undefined)}
+    />
+  );
+}

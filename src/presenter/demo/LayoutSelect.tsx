@@ -1,0 +1,25 @@
+import { useId } from 'preact/hooks';
+import { type DemoLayout, LAYOUTS } from '../../course/demo/plan.ts';
+import { Select, SelectInput } from '../../widgets/ui/controls/Select.tsx';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { demoStepTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** Replaces the visible label, in a row that names the step itself. */
+  readonly name?: string;
+  readonly value: DemoLayout | undefined;
+  readonly onChange: (layout: DemoLayout | undefined) => void;
+}
+
+/** Chooses how a step divides the slide between picture and terminal. */
+export function LayoutSelect({ lang, name, value, onChange }: Props) {
+  const text = demoStepTexts(lang);
+  const select = {
+    id: useId(),
+    options: (['auto', ...LAYOUTS] as const).map((one) => ({ value: one, label: text(`layout.${one}`) })),
+    value: value ?? ('auto' as const),
+    onChange: (layout: DemoLayout | 'auto') => onChange(layout === 'auto' ? undefined : layout),
+  };
+  return name ? <SelectInput {...select} aria-label={name} /> : <Select {...select} label={text('layout')} />;
+}

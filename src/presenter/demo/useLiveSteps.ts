@@ -1,0 +1,12 @@
+import type { Step } from '../../course/exercise/exercise.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { useModule } from '../../widgets/ui/frame/useModule.ts';
+
+/** The steps of the course's live demo; undefined until they have loaded. */
+export function useLiveSteps(lang: Lang, isNeeded = true): readonly Step[] | undefined {
+  const load = async () => {
+    const { loadExercise } = await import('../../widgets/workbench/exercises.ts');
+    return loadExercise('live-demo', lang);
+  };
+  return useModule(load, isNeeded)?.steps;
+}
