@@ -1,8 +1,8 @@
 /** An address as a code that a phone in the audience can read. */
-import { encode } from 'uqr';
 import { reachOf } from '../widgets/ui/frame/public-address.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { addressTexts, readableAddress } from './audience-address.ts';
+import { QrCode } from './QrCode.tsx';
 import { presenterTexts } from './texts.ts';
 
 interface Props {
@@ -20,16 +20,9 @@ export function AddressCode({ lang, address, warns }: Props) {
   const caption = addressTexts(lang);
   const reach = reachOf(address);
   if (address.length > ENCODABLE_LENGTH) return <p class="stage-code">{text('qrTooLong')}</p>;
-  const { data, size } = encode(address, { ecc: 'L', border: 4 });
-  const squares = data.flatMap((row, y) =>
-    row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])),
-  );
   return (
     <figure class="stage-code">
-      <svg viewBox={`0 0 ${size} ${size}`} role="img" aria-label={text('qr')} shape-rendering="crispEdges">
-        <rect width={size} height={size} fill="#fff" />
-        <path d={squares.join('')} fill="#000" />
-      </svg>
+      <QrCode address={address} label={text('qr')} />
       <figcaption>
         {readableAddress(address)}
         {address.includes('#') ? <small>{caption('caption.state')}</small> : null}
