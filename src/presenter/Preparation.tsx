@@ -17,6 +17,7 @@ import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { clockText } from '../widgets/workbench/scene/clock-text.ts';
 import { checkAddress } from './audience-address.ts';
 import { Check } from './Check.tsx';
+import { useOwnDecks } from './own/useOwnDecks.ts';
 import type { View } from './place-slides.ts';
 import { toChoice } from './slides.ts';
 import './preparation.css';
@@ -119,6 +120,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   const text = presenterTexts(lang);
   const id = useId();
   const [choice, setChoice] = useState('webinar');
+  const ownDecks = useOwnDecks(text('choice.own'));
   const [format, setFormat] = useState<Format>('16:9');
   const [form, setForm] = useState<InputMode>('type');
   const [presenter, setPresenter] = useState<Presenter>({ name: '', contact: '', address: '' });
@@ -150,7 +152,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   const link = (view: View, name: PresenterText, isMain = false) => (
     <a
       class={isMain ? 'button button-primary' : 'button'}
-      href={`${deck}?view=${view}&deck=${choice}&format=${format}`}
+      href={`${deck}?view=${view}&${choice === 'own' ? ownDecks.query : `deck=${choice}`}&format=${format}`}
       target="_blank"
       rel="noopener"
     >
@@ -166,11 +168,11 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
           timed('webinar', text('choice.webinar')),
           timed('talk', text('choice.talk')),
           timed('short', text('choice.short')),
-          { value: 'own', label: text('choice.own') },
+          ...ownDecks.options,
           ...modules.map((module) => timed(module.id, module.title)),
         ]}
-        value={choice}
-        onChange={setChoice}
+        value={choice === 'own' ? ownDecks.value : choice}
+        onChange={(value) => setChoice(ownDecks.choose(value) ? 'own' : value)}
       />
       <Select
         id={`${id}-format`}
@@ -198,7 +200,10 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
       <p class="prep-go">
         {link('speaker', 'prep.speaker', true)} {link('audience', 'prep.audience')}{' '}
         {link('solo', 'prep.solo')} {link('print', 'print.open')}{' '}
-        <a class="button" href={pagePath(lang, 'presenter/builder')}>
+        <a
+          class="button"
+          href={pagePath(lang, 'presenter/builder') + (choice === 'own' ? `?${ownDecks.query}` : '')}
+        >
           {text('prep.builder')}
         </a>
       </p>
@@ -231,7 +236,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
         <Check text={text} mark={can.stayAwake ? 'yes' : 'no'}>
           {text(can.stayAwake ? 'prep.awake.yes' : 'prep.awake.no')}
         </Check>
-        {own && choice === 'own' ? <own.DeckCheck lang={lang} /> : null}
+        {own && choice === 'own' ? <own.DeckCheck key={ownDecks.id} lang={lang} id={ownDecks.id} /> : null}
         <DemoCheck key={`${form} ${choice}`} lang={lang} text={text} form={form} deck={choice} />
         <OfflineCheck lang={lang} text={text} />
       </ul>

@@ -8,6 +8,8 @@ import type { Lang } from '../widgets/ui/frame/texts.ts';
 
 /** For a demo, the sandbox with the cluster as it is now. Otherwise the slide's lesson with the settings of its widgets. */
 export function addressOf(slide: string, lang: Lang, demo: Performer | 'loading' | undefined): string {
+  const exercise = document.getElementById(slide)?.dataset.exercise;
+  if (exercise) return publicAddress(exercise);
   const run = demo === 'loading' ? undefined : demo?.savedRun;
   const lesson = document.getElementById(slide)?.dataset.lesson;
   const path = run ? pagePath(lang, 'sandbox') : (lesson ?? pagePath(lang, ''));

@@ -25,12 +25,13 @@ export interface Talk {
   readonly view: View;
 }
 
-async function slidesOf(choice: Choice, lang: Lang, view: View): Promise<readonly SlideInfo[]> {
-  if (choice !== 'own') return chosenSlides(slidesOnPage(), choice);
-  const { mountOwnDeck } = await download(() => import('./own/mount.tsx'));
+/** The slides to show, and a name that only windows with the same slides share. */
+async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly SlideInfo[], string]> {
+  if (choice !== 'own') return [chosenSlides(slidesOnPage(), choice), choice];
+  const { mountOwnDeck, ownTalkName } = await download(() => import('./own/mount.tsx'));
   const ids = await mountOwnDeck(lang, view === 'print');
   const slides = slidesOnPage();
-  return ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []);
+  return [ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []), ownTalkName()];
 }
 
 /** The address names the slide that is shown, and editing it shows another. */
@@ -70,7 +71,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   const query = new URLSearchParams(location.search);
   const view = toView(query.get('view'));
   const choice = toChoice(query.get('deck'));
-  const slides = await slidesOf(choice, lang, view);
+  const [slides, deck] = await deckOf(choice, lang, view);
   const linked = slides.find(({ id }) => id === anchorInAddress());
   const show = new Show(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
   placeSlides(show, view);
@@ -79,7 +80,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     void download(() => import('./course-code.tsx')).then(({ showCourseCodes }) => showCourseCodes(lang));
   if (view === 'print') return { show, view };
   // Windows with other slides give another talk.
-  const name = `quorate-talk/${choice}`;
+  const name = `quorate-talk/${deck}`;
   const lead = new Lead(name);
   for (const touch of ['pointerdown', 'keydown', 'input'] as const) {
     addEventListener(touch, () => lead.claim(), { capture: true });

@@ -2,19 +2,25 @@
 import { Plus } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../widgets/ui/controls/fields.css';
+import type { FileProblem } from '../../course/files/problem.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
+import { fileProblemText } from '../../widgets/ui/files/texts.ts';
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
-import { type DeckProblem, LIMITS } from '../own/deck.ts';
-import { FILE_NAME, savedDeckText } from '../own/storage.ts';
-import { deckTexts, problemText } from '../own/texts.ts';
+import { DECK_FILE, LIMITS } from '../own/deck.ts';
+import { deckFileName } from '../own/saved-deck.ts';
+import { deckQuery, ownDecks } from '../own/storage.ts';
+import { deckTexts } from '../own/texts.ts';
 import { slidesOnPage } from '../place-slides.ts';
+import { storedPresenter } from '../presenter.ts';
 import type { SlideInfo } from '../slides.ts';
 import './builder.css';
-import type { CourseModule, Editing, Props } from './context.ts';
-import { newSlideId, totalSeconds, withSlide } from './edit.ts';
+import './panels.css';
+import type { Course, Editing, Props } from './context.ts';
+import { DeckBar } from './DeckBar.tsx';
+import { ExercisePicker } from './ExercisePicker.tsx';
+import { newSlideId, totalSeconds, withSlide, withSlideAt } from './edit.ts';
 import { FilePanel } from './FilePanel.tsx';
 import { Library } from './Library.tsx';
 import { QuestionPicker } from './QuestionPicker.tsx';
@@ -23,29 +29,36 @@ import { SlideEditor } from './SlideEditor.tsx';
 import { SlideList } from './SlideList.tsx';
 import { useDeck } from './useDeck.ts';
 
-const PANELS = { library: Library, questions: QuestionPicker, record: Recorder, file: FilePanel };
+const PANELS = {
+  library: Library,
+  questions: QuestionPicker,
+  exercises: ExercisePicker,
+  record: Recorder,
+  file: FilePanel,
+};
 type Panel = keyof typeof PANELS;
 type Shown = { readonly panel: Panel; readonly slide?: string };
 
-function Unreadable({ editing: { text, discardSaved }, problem }: Props & { readonly problem: DeckProblem }) {
+function Unreadable({ editing: { lang, id, text }, problem }: Props & { readonly problem: FileProblem }) {
   return (
-    <div class="builder-form builder-notice" role="alert">
+    <div class="builder-form builder-notice builder-unreadable" role="alert">
       <p>
-        {text('saved.unreadable')} {problemText(text, problem)}
+        {text('saved.unreadable')} {fileProblemText(lang, 'deck', problem)}
       </p>
       <p class="button-row">
-        <button type="button" class="button" onClick={() => saveJsonFile(FILE_NAME, savedDeckText() ?? '')}>
+        <button
+          type="button"
+          class="button"
+          onClick={() => saveJsonFile(deckFileName(), ownDecks.read(id) ?? '')}
+        >
           {text('saved.download')}
-        </button>
-        <button type="button" class="button" onClick={discardSaved}>
-          {text('saved.discard')}
         </button>
       </p>
     </div>
   );
 }
 
-function Summary({ editing: { lang, text, deck, canUndo, undo, failure } }: Props) {
+function Summary({ editing: { lang, id, text, deck, canUndo, undo, failure } }: Props) {
   const count = deck.slides.length;
   return (
     <div class="builder-summary">
@@ -62,13 +75,13 @@ function Summary({ editing: { lang, text, deck, canUndo, undo, failure } }: Prop
       </button>
       <a
         class="button"
-        href={`${pagePath(lang, 'presenter/modules')}?view=solo&deck=own`}
+        href={`${pagePath(lang, 'presenter/modules')}?view=solo&${deckQuery(id)}`}
         target="_blank"
         rel="noopener"
       >
         {text('preview')}
       </a>
-      <a class="button button-primary" href={`${pagePath(lang, 'presenter')}?deck=own`}>
+      <a class="button button-primary" href={`${pagePath(lang, 'presenter')}?${deckQuery(id)}`}>
         {text('present')}
       </a>
       {failure ? (
@@ -76,7 +89,8 @@ function Summary({ editing: { lang, text, deck, canUndo, undo, failure } }: Prop
           {text(`failure.${failure}`, {
             slides: LIMITS.slides,
             demos: LIMITS.demos,
-            megabytes: LIMITS.fileBytes / 1e6,
+            images: LIMITS.images,
+            megabytes: DECK_FILE.bytesMax / 1e6,
           })}
         </p>
       ) : null}
@@ -84,9 +98,9 @@ function Summary({ editing: { lang, text, deck, canUndo, undo, failure } }: Prop
   );
 }
 
-function Builder({ lang, modules }: { readonly lang: Lang; readonly modules: readonly CourseModule[] }) {
-  const text = deckTexts(lang);
-  const state = useDeck();
+function Builder(course: Course) {
+  const text = deckTexts(course.lang);
+  const state = useDeck(text('decks.unnamed'));
   const [courseSlides, setCourseSlides] = useState<readonly SlideInfo[]>([]);
   const [shown, setShown] = useState<Shown>({ panel: 'library' });
   const panel = useRef<HTMLDivElement>(null);
@@ -100,9 +114,23 @@ function Builder({ lang, modules }: { readonly lang: Lang; readonly modules: rea
   }, [shown]);
 
   const select = (slide: string) => setShown({ panel: 'library', slide });
-  const editing: Editing = { ...state, lang, text, modules, courseSlides, select };
-  if (state.unreadable) return <Unreadable editing={editing} problem={state.unreadable} />;
+  const open = (id?: string) => {
+    state.open(id);
+    if (shown.slide) setShown({ panel: 'library' });
+  };
+  const editing: Editing = { ...state, ...course, text, courseSlides, select, open };
 
+  const addTitle = () => {
+    const id = newSlideId(state.deck);
+    const texts = {
+      title: state.deck.name ?? '',
+      subtitle: '',
+      speaker: storedPresenter().name.slice(0, LIMITS.title),
+      date: '',
+    };
+    const slide = { kind: 'title', id, ...texts, notes: '', seconds: 30 } as const;
+    if (state.change((deck) => withSlideAt(withSlide(deck, slide), id, 0))) select(id);
+  };
   const addText = () => {
     const blank = state.deck.slides.find((one) => one.kind === 'text' && one.title + one.body === '');
     if (blank) return select(blank.id);
@@ -122,8 +150,8 @@ function Builder({ lang, modules }: { readonly lang: Lang; readonly modules: rea
       {text(`panel.${name}`)}
     </button>
   );
-  return (
-    <div class="builder not-content wide" id="deck-builder">
+  const workspace = (
+    <>
       <section class="builder-deck" aria-label={text('deck')}>
         <Summary editing={editing} />
         <SlideList editing={editing} selected={selected?.id} />
@@ -132,11 +160,17 @@ function Builder({ lang, modules }: { readonly lang: Lang; readonly modules: rea
         <div class="builder-tabs">
           {tab('library')}
           {tab('questions')}
+          {tab('exercises')}
           {tab('record')}
           {tab('file')}
-          <button type="button" class="button builder-add" onClick={addText}>
-            <Plus size={16} aria-hidden="true" /> {text('addText')}
-          </button>
+          <span class="builder-new">
+            <button type="button" class="button" disabled={state.id === ''} onClick={addTitle}>
+              <Plus size={16} aria-hidden="true" /> {text('addTitle')}
+            </button>
+            <button type="button" class="button builder-add" disabled={state.id === ''} onClick={addText}>
+              <Plus size={16} aria-hidden="true" /> {text('addText')}
+            </button>
+          </span>
         </div>
         <div class="builder-panel" ref={panel}>
           {selected ? (
@@ -146,6 +180,12 @@ function Builder({ lang, modules }: { readonly lang: Lang; readonly modules: rea
           )}
         </div>
       </section>
+    </>
+  );
+  return (
+    <div class="builder not-content wide" id="deck-builder">
+      <DeckBar editing={editing} />
+      {state.unreadable ? <Unreadable editing={editing} problem={state.unreadable} /> : workspace}
     </div>
   );
 }

@@ -1,98 +1,108 @@
 /** Export, import and the logo. A file that cannot be used changes nothing. */
 import { useId, useState } from 'preact/hooks';
-import { decodeFile } from '../../course/decode-file.ts';
-import { EMPTY_DECK, LIMITS, LOGO_TYPES, parseDeck } from '../own/deck.ts';
-import { exportDeck } from '../own/storage.ts';
-import { problemText } from '../own/texts.ts';
+import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
+import { readText } from '../../widgets/ui/files/read-text.ts';
+import { fileProblemText } from '../../widgets/ui/files/texts.ts';
+import { DECK_FILE, IMAGE_TYPES, LIMITS, parseDeck } from '../own/deck.ts';
+import { exportDeck } from '../own/saved-deck.ts';
 import type { Editing, Props } from './context.ts';
+import { addDeck, sameDeck } from './deck-library.ts';
+import { FileMessages } from './fields.tsx';
+import { imageProblemText, readImage } from './read-image.ts';
 
-/** Resolves to the message for the user. */
-type Reader = (editing: Editing, file: File) => Promise<string>;
-
-const importDeck: Reader = async ({ text, change }, file) => {
-  const deck =
-    file.size > LIMITS.fileBytes
-      ? ({ problem: 'too-large' } as const)
-      : parseDeck(decodeFile(new Uint8Array(await file.arrayBuffer())));
-  if ('problem' in deck) return `${problemText(text, deck)} ${text('file.unchanged')}`;
-  return change(() => deck) ? text('file.imported', { count: deck.slides.length }) : text('file.unchanged');
-};
-
-const importLogo: Reader = async ({ text, change }, file) => {
-  const refusal = text('logo.refused', { kilobytes: LIMITS.logoBytes / 1000 });
-  if (!LOGO_TYPES.includes(file.type) || file.size > LIMITS.logoBytes) return refusal;
-  const bytes = Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte));
-  // Only ever shown in an <img>, where an SVG cannot run scripts or load anything.
-  const logo = `data:${file.type};base64,${btoa(bytes.join(''))}`;
-  try {
-    await Object.assign(new Image(), { src: logo }).decode();
-  } catch {
-    return refusal;
-  }
-  return change((deck) => ({ ...deck, logo })) ? text('logo.added') : text('file.unchanged');
-};
-
-interface FileProps extends Props {
-  readonly label: string;
-  readonly accept: string;
-  readonly read: Reader;
+/** The message for the user, and the id of the deck if one was added. */
+async function importDeck({ lang, text }: Editing, file: File): Promise<{ message: string; id?: string }> {
+  const read = await readText(file, DECK_FILE.bytesMax);
+  const deck = 'problem' in read ? read : parseDeck(read.text);
+  if ('problem' in deck) return { message: fileProblemText(lang, 'deck', deck) };
+  const same = sameDeck(deck, text('decks.unnamed'));
+  if (same) return { message: text('file.duplicate', { name: same.name }) };
+  const { id, name, isSaved } = addDeck(deck, text('decks.unnamed'));
+  return {
+    id,
+    message: text(isSaved ? 'file.imported' : 'file.unsaved', { name, count: deck.slides.length }),
+  };
 }
 
-function FileInput({ editing, label, accept, read }: FileProps) {
-  const id = useId();
-  const [message, setMessage] = useState('');
+function DeckImport({ editing }: Props) {
+  const { lang, text, open } = editing;
+  const [messages, setMessages] = useState<readonly string[]>([]);
+  const importAll = async (files: readonly File[]) => {
+    const results = [];
+    for (const file of files) results.push({ file, ...(await importDeck(editing, file)) });
+    setMessages(results.map(({ file, message }) => `${file.name}: ${message}`));
+    const added = results.find(({ id }) => id !== undefined);
+    if (added) open(added.id);
+  };
   return (
-    <div class="field">
-      <label class="field-label" for={id}>
-        {label}
-      </label>
-      <input
-        id={id}
-        type="file"
-        accept={accept}
-        onChange={async ({ currentTarget: input }) => {
-          const file = input.files?.[0];
-          if (file) setMessage(await read(editing, file).catch(() => editing.text('file.unreadable')));
-          input.value = '';
-        }}
+    <>
+      <FileDrop
+        lang={lang}
+        label={text('file.import')}
+        accept=".json,application/json"
+        isMultiple
+        onFiles={importAll}
       />
-      <p role="status">{message}</p>
-    </div>
+      <FileMessages messages={messages} />
+    </>
   );
 }
 
-export function FilePanel({ editing }: Props) {
-  const { text, deck, change } = editing;
+function Logo({ editing: { text, deck, change } }: Props) {
+  const id = useId();
+  const [message, setMessage] = useState('');
+  const upload = async (file: File) => {
+    const read = await readImage(file, LIMITS.logoBytes);
+    if ('problem' in read) return imageProblemText(text, read.problem, LIMITS.logoBytes);
+    return text(change((current) => ({ ...current, logo: read.data })) ? 'logo.added' : 'image.noRoom');
+  };
   return (
-    <div class="builder-form">
-      <FileInput editing={editing} label={text('logo.label')} accept={LOGO_TYPES.join()} read={importLogo} />
+    <>
+      <div class="field">
+        <label class="field-label" for={id}>
+          {text('logo.label')}
+        </label>
+        <input
+          id={id}
+          type="file"
+          accept={IMAGE_TYPES.join()}
+          onChange={async ({ currentTarget: input }) => {
+            const file = input.files?.[0];
+            if (file) setMessage(await upload(file));
+            input.value = '';
+          }}
+        />
+        <p role="status">{message}</p>
+      </div>
       {deck.logo ? (
         <p class="builder-check">
           <img class="builder-logo" src={deck.logo} alt={text('logo.current')} />
-          <button type="button" class="button" onClick={() => change(({ slides }) => ({ slides }))}>
+          <button
+            type="button"
+            class="button"
+            onClick={() => change((current) => ({ ...current, logo: undefined }))}
+          >
             {text('logo.remove')}
           </button>
         </p>
       ) : null}
+    </>
+  );
+}
+
+export function FilePanel({ editing }: Props) {
+  const { id, text, deck } = editing;
+  return (
+    <div class="builder-form">
+      <Logo key={id} editing={editing} />
       <hr />
       <p>{text('file.hint')}</p>
       <p>
-        <button type="button" class="button" onClick={() => exportDeck(deck)}>
+        <button type="button" class="button" onClick={() => exportDeck(id, deck)}>
           {text('file.export')}
         </button>
       </p>
-      <FileInput
-        editing={editing}
-        label={text('file.import')}
-        accept=".json,application/json"
-        read={importDeck}
-      />
-      <hr />
-      <p>
-        <button type="button" class="button" onClick={() => change(() => EMPTY_DECK)}>
-          {text('file.clear')}
-        </button>
-      </p>
+      <DeckImport editing={editing} />
     </div>
   );
 }

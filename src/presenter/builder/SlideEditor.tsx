@@ -4,10 +4,12 @@ import { DEMO_SLIDE } from '../own/demo-plan.ts';
 import type { Props } from './context.ts';
 import { courseNotes, hasList } from './course-slides.ts';
 import { DemoSteps } from './DemoSteps.tsx';
+import { ExerciseFields } from './ExerciseFields.tsx';
 import { withSlide } from './edit.ts';
 import { TextInput, TimeInput } from './fields.tsx';
+import { Images } from './Images.tsx';
 import { LiveDemoSteps } from './LiveDemoSteps.tsx';
-import { SlidePicture } from './SlideList.tsx';
+import { Preview } from './Preview.tsx';
 
 export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSlide }) {
   const { lang, text, change } = editing;
@@ -27,11 +29,22 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
               onChange={(title) => edit({ ...slide, title }, 'title')}
             />
           ) : null}
-          {slide.kind === 'text' ? (
+          {slide.kind === 'title'
+            ? (['subtitle', 'speaker', 'date'] as const).map((field) => (
+                <TextInput
+                  key={field}
+                  label={text(field)}
+                  value={slide[field]}
+                  maxLength={field === 'subtitle' ? LIMITS.subtitle : LIMITS.title}
+                  onChange={(value) => edit({ ...slide, [field]: value }, field)}
+                />
+              ))
+            : null}
+          {'body' in slide ? (
             <TextInput
-              label={text('body')}
+              label={text(slide.kind === 'text' ? 'body' : 'exercise.task')}
               hint={text('bodyHint')}
-              rows={5}
+              rows={slide.kind === 'text' ? 9 : 5}
               value={slide.body}
               maxLength={LIMITS.body}
               onChange={(body) => edit({ ...slide, body }, 'body')}
@@ -55,10 +68,10 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
           ) : null}
         </div>
         <div class="builder-form">
-          {isDemo || isLiveDemo ? null : <SlidePicture editing={editing} slide={slide} />}
+          {isDemo || isLiveDemo ? null : <Preview editing={editing} slide={slide} />}
           <TimeInput
             lang={lang}
-            label={text('time')}
+            label={text(slide.kind === 'exercise' ? 'exercise.time' : 'time')}
             seconds={slide.seconds}
             maxSeconds={LIMITS.seconds}
             onChange={(seconds) => edit({ ...slide, seconds }, 'time')}
@@ -73,8 +86,10 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
               {text('reveal')}
             </label>
           ) : null}
+          {slide.kind === 'exercise' ? <ExerciseFields editing={editing} slide={slide} /> : null}
         </div>
       </div>
+      {'body' in slide ? <Images editing={editing} slideId={slide.id} /> : null}
       {isDemo ? <DemoSteps editing={editing} slide={slide} /> : null}
       {isLiveDemo ? <LiveDemoSteps editing={editing} slide={slide} /> : null}
     </div>

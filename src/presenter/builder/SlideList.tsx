@@ -3,6 +3,7 @@ import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import type { DeckSlide } from '../own/deck.ts';
+import type { Fit } from '../own/FittedBody.tsx';
 import { OwnSheet } from '../own/OwnSheet.tsx';
 import { chosenSlides } from '../slides.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
@@ -11,12 +12,17 @@ import { toDeckSlide } from './course-slides.ts';
 import { withoutSlide, withSlideAt } from './edit.ts';
 import { IconButton } from './fields.tsx';
 
-export function SlidePicture({ editing, slide }: Props & { readonly slide: DeckSlide }) {
+interface PictureProps extends Props {
+  readonly slide: DeckSlide;
+  readonly onFit?: (fit: Fit) => void;
+}
+
+export function SlidePicture({ editing, slide, onFit }: PictureProps) {
   return slide.kind === 'course' ? (
     <Thumbnail key={slide.id} slideId={slide.id} />
   ) : (
     <Thumbnail key={slide.id}>
-      <OwnSheet lang={editing.lang} slide={slide} />
+      <OwnSheet lang={editing.lang} slide={slide} images={editing.deck.images} onFit={onFit} />
     </Thumbnail>
   );
 }
@@ -25,7 +31,7 @@ function EmptyDeck({ editing: { text, change, courseSlides } }: Props) {
   return (
     <div class="builder-empty">
       <p>{text('empty')}</p>
-      {(['talk', 'short'] as const).map((choice) => (
+      {(['webinar', 'talk', 'short'] as const).map((choice) => (
         <button
           key={choice}
           type="button"

@@ -1,3 +1,4 @@
+import type { TicketSummary } from '../../course/drill/tickets.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { DeckSlide } from '../own/deck.ts';
 import { titleOf } from '../own/OwnSheet.tsx';
@@ -5,16 +6,30 @@ import type { DeckTexts } from '../own/texts.ts';
 import type { SlideInfo } from '../slides.ts';
 import type { DeckState } from './useDeck.ts';
 
-export interface CourseModule {
+interface CourseModule {
   readonly id: string;
   readonly title: string;
 }
 
-/** What every part of the builder needs. */
-export interface Editing extends DeckState {
+export interface ExerciseOffer {
+  readonly title: string;
+  /** Markdown. */
+  readonly task: string;
+  readonly minutes: number;
+}
+
+/** What the course offers for a deck. */
+export interface Course {
   readonly lang: Lang;
-  readonly text: DeckTexts;
   readonly modules: readonly CourseModule[];
+  /** `page`: the lab's address below the language root. */
+  readonly labs: readonly (ExerciseOffer & { readonly page: string })[];
+  readonly tickets: readonly TicketSummary[];
+}
+
+/** What every part of the builder needs. */
+export interface Editing extends DeckState, Course {
+  readonly text: DeckTexts;
   readonly courseSlides: readonly SlideInfo[];
   /** Opens a slide in the editor. */
   select(id: string): void;

@@ -6,10 +6,12 @@ import { listItems } from '../reveals.ts';
 import type { SlideInfo } from '../slides.ts';
 
 /** `deck` names the built-in deck that is copied: the live demo keeps its choice of steps. */
-export function toDeckSlide({ id, seconds, reveals }: SlideInfo, deck = 'talk'): DeckSlide {
+export function toDeckSlide({ id, seconds }: SlideInfo, deck = 'talk'): DeckSlide {
   const { steps, layouts } = planOfDeck(deck);
   const demo = id === DEMO_SLIDE && steps ? { steps: [...steps], layouts } : undefined;
-  return { kind: 'course', id, seconds, reveal: reveals > 0, demo };
+  // The stages of a picture are reveals too, but only those of a list can be switched off.
+  const reveal = document.getElementById(id)?.dataset.reveal === 'items';
+  return { kind: 'course', id, seconds, reveal, demo };
 }
 
 export function courseNotes(id: string): string {

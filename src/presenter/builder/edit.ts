@@ -1,5 +1,7 @@
 /** Changes to a deck, as pure functions. */
-import type { DeckSlide, OwnDeck } from '../own/deck.ts';
+import { type DeckSlide, imageName, type OwnDeck } from '../own/deck.ts';
+
+const IMAGE_NAME_LENGTH = 18;
 
 export function newSlideId({ slides }: OwnDeck): string {
   let number = 1;
@@ -21,6 +23,24 @@ export function withSlideAt(deck: OwnDeck, id: string, index: number): OwnDeck {
   const slide = deck.slides.find((one) => one.id === id);
   if (!slide || index < 0 || index >= deck.slides.length) return deck;
   return { ...deck, slides: withoutSlide(deck, id).slides.toSpliced(index, 0, slide) };
+}
+
+/** Adds an image under a free name. An image that the deck already has keeps its name. */
+export function withImage(deck: OwnDeck, fileName: string, data: string): { deck: OwnDeck; name: string } {
+  const { images = [] } = deck;
+  const known = images.find((image) => image.data === data);
+  if (known) return { deck, name: known.name };
+  const stem = imageName([...imageName(fileName)].slice(0, IMAGE_NAME_LENGTH).join(''));
+  let name = stem;
+  for (let number = 2; images.some((image) => image.name === name); number++) name = `${stem}-${number}`;
+  return { deck: { ...deck, images: [...images, { name, alt: '', data }] }, name };
+}
+
+/** Refers to an image at the end of a slide's text, unless the slide already shows it. */
+export function withImageOn(deck: OwnDeck, slideId: string, name: string): OwnDeck {
+  const slide = deck.slides.find(({ id }) => id === slideId);
+  if (!slide || !('body' in slide) || slide.body.includes(`](${name})`)) return deck;
+  return withSlide(deck, { ...slide, body: `${slide.body.trimEnd()}\n\n![](${name})\n`.trimStart() });
 }
 
 export const totalSeconds = ({ slides }: OwnDeck) => slides.reduce((sum, { seconds }) => sum + seconds, 0);

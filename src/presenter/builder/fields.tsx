@@ -112,3 +112,14 @@ export function IconButton({ label, isDisabled = false, onClick, children }: Ico
     </button>
   );
 }
+
+/** One line for each chosen file. */
+export function FileMessages({ messages }: { readonly messages: readonly string[] }) {
+  return (
+    <div class="builder-messages" role="status">
+      {messages.map((message, index) => (
+        <p key={index}>{message}</p>
+      ))}
+    </div>
+  );
+}

@@ -1,73 +1,109 @@
 /** The deck being edited. Every change is saved at once and can be undone. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type DeckProblem, EMPTY_DECK, LIMITS, type OwnDeck, parseDeck, serializeDeck } from '../own/deck.ts';
-import { loadDeck, onDeckSavedElsewhere, saveDeck } from '../own/storage.ts';
+import type { FileProblem } from '../../course/files/problem.ts';
+import { onRememberedElsewhere, remember, remembered } from '../../widgets/ui/browser/browser-memory.ts';
+import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
+import { DECK_FILE, EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from '../own/deck.ts';
+import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
+import { DECK_LIST_KEY, type ListedDeck, listDecks, ownDecks } from '../own/storage.ts';
 
 const UNDO_STEPS = 50;
+/** The sandbox hands a recording to the deck that was open last. */
+const LAST_KEY = 'quorate.presenter.last-deck';
 
-export interface DeckState {
+interface OpenDeck {
+  /** Empty until the page has read the storage. */
+  readonly id: string;
   readonly deck: OwnDeck;
-  /** Why the saved deck cannot be opened. It is not overwritten until `discardSaved`. */
-  readonly unreadable: DeckProblem | undefined;
+  /** Why the saved deck cannot be opened. It is left as it is. */
+  readonly unreadable?: FileProblem | undefined;
   /** What went wrong with the last change. */
-  readonly failure: 'unsaved' | 'full' | undefined;
+  readonly failure?: 'unsaved' | 'full' | undefined;
+}
+
+export interface DeckState extends OpenDeck {
+  /** The saved decks. A first deck is saved with its first change. */
+  readonly decks: readonly ListedDeck[];
   readonly canUndo: boolean;
   /** False if the change exceeds a limit. Consecutive changes of one `group`, such as typing, are undone together. */
   change(edit: (deck: OwnDeck) => OwnDeck, group?: string): boolean;
   undo(): void;
-  discardSaved(): void;
+  /** Opens that deck if it exists, or else the oldest, or else an empty one. */
+  open(id?: string): void;
 }
 
 function isWithinLimits(deck: OwnDeck): boolean {
   const json = serializeDeck(deck);
-  return new Blob([json]).size <= LIMITS.fileBytes && 'slides' in parseDeck(json);
+  return new Blob([json]).size <= DECK_FILE.bytesMax && 'slides' in parseDeck(json);
 }
 
-export function useDeck(): DeckState {
-  const [state, setState] = useState<
-    Pick<DeckState, 'deck'> & Partial<Pick<DeckState, 'unreadable' | 'failure'>>
-  >({
-    deck: EMPTY_DECK,
-  });
-  const latest = useRef(EMPTY_DECK);
-  const history = useRef<{ decks: OwnDeck[]; group?: string }>({ decks: [] });
+function readDeck(wanted: string | undefined): OpenDeck {
+  const ids = ownDecks.ids();
+  const id = ids.find((one) => one === wanted) ?? ids[0] ?? newDeckId();
+  const saved = loadDeck(id);
+  if ('problem' in saved) return { id, deck: EMPTY_DECK, unreadable: saved };
+  return { id, deck: saved, failure: refusedEntries.has(ownDecks.keyOf(id)) ? 'unsaved' : undefined };
+}
+
+/** A reload opens the same deck, even if another tab has opened a different one. */
+function rememberOpen(id: string): void {
+  const address = new URL(location.href);
+  address.searchParams.set('id', id);
+  history.replaceState(history.state, '', address);
+  remember(LAST_KEY, id);
+}
+
+export function useDeck(unnamed: string): DeckState {
+  const [state, setState] = useState<OpenDeck>({ id: '', deck: EMPTY_DECK });
+  const [decks, setDecks] = useState<readonly ListedDeck[]>([]);
+  const latest = useRef(state);
+  const earlier = useRef<{ decks: OwnDeck[]; group?: string }>({ decks: [] });
+  const show = (next: OpenDeck) => {
+    latest.current = next;
+    setState(next);
+  };
+  const list = () => setDecks(listDecks(unnamed));
+  const open = (id?: string) => {
+    earlier.current = { decks: [] };
+    show(readDeck(id));
+    list();
+    rememberOpen(latest.current.id);
+  };
 
   useLayoutEffect(() => {
-    const load = () => {
-      const saved = loadDeck();
-      latest.current = 'slides' in saved ? saved : EMPTY_DECK;
-      history.current = { decks: [] };
-      setState({ deck: latest.current, unreadable: 'problem' in saved ? saved : undefined });
-    };
-    load();
-    return onDeckSavedElsewhere(load);
+    open(new URLSearchParams(location.search).get('id') ?? remembered(LAST_KEY) ?? undefined);
+    return onRememberedElsewhere(DECK_LIST_KEY, list);
   }, []);
+  useLayoutEffect(() => onRememberedElsewhere(ownDecks.keyOf(state.id), () => open(state.id)), [state.id]);
 
   const commit = (deck: OwnDeck) => {
-    latest.current = deck;
-    setState({ deck, failure: saveDeck(deck) ? undefined : 'unsaved' });
+    const { id, deck: before } = latest.current;
+    show({ id, deck, failure: saveDeck(id, deck) ? undefined : 'unsaved' });
+    if (deck.name !== before.name || !decks.some((listed) => listed.id === id)) list();
   };
   return {
-    deck: state.deck,
-    unreadable: state.unreadable,
-    failure: state.failure,
-    canUndo: history.current.decks.length > 0,
+    ...state,
+    decks,
+    open,
+    canUndo: earlier.current.decks.length > 0,
     change(edit, group) {
-      const deck = edit(latest.current);
+      // An upload may finish after another deck has been opened.
+      if (state.id === '' || latest.current.id !== state.id || latest.current.unreadable) return false;
+      const before = latest.current.deck;
+      const deck = edit(before);
       if (!isWithinLimits(deck)) {
-        setState({ deck: latest.current, failure: 'full' });
+        show({ ...latest.current, failure: 'full' });
         return false;
       }
-      if (group === undefined || group !== history.current.group)
-        history.current = { decks: [...history.current.decks, latest.current].slice(-UNDO_STEPS), group };
+      if (group === undefined || group !== earlier.current.group)
+        earlier.current = { decks: [...earlier.current.decks, before].slice(-UNDO_STEPS), group };
       commit(deck);
       return true;
     },
     undo() {
-      const deck = history.current.decks.pop();
-      history.current.group = undefined;
+      const deck = earlier.current.decks.pop();
+      earlier.current.group = undefined;
       if (deck) commit(deck);
     },
-    discardSaved: () => commit(EMPTY_DECK),
   };
 }

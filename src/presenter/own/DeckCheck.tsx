@@ -1,24 +1,25 @@
 /** The pre-flight check of an own deck: replays each recorded demo. */
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
+import { fileProblemText } from '../../widgets/ui/files/texts.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { Check } from '../Check.tsx';
 import { presenterTexts } from '../texts.ts';
 import { changedText } from './changed-text.ts';
-import { loadDeck } from './storage.ts';
+import { loadDeck } from './saved-deck.ts';
 import { TaskStatus } from './TaskStatus.tsx';
-import { deckTexts, problemText } from './texts.ts';
+import { deckTexts } from './texts.ts';
 import { useDemoTask } from './useDemoTask.ts';
 
-export function DeckCheck({ lang }: { readonly lang: Lang }) {
+export function DeckCheck({ lang, id }: { readonly lang: Lang; readonly id: string }) {
   const text = deckTexts(lang);
   const task = useDemoTask();
   const [problems, setProblems] = useState<string>();
-  const deck = loadDeck();
+  const deck = useMemo(() => loadDeck(id), [id]);
   const shared = { text: presenterTexts(lang) };
   if ('problem' in deck || deck.slides.length === 0)
     return (
       <Check {...shared} mark="no">
-        {'problem' in deck ? problemText(text, deck) : text('none.body')}
+        {'problem' in deck ? fileProblemText(lang, 'deck', deck) : text('none.body')}
       </Check>
     );
   const demos = deck.slides.filter((slide) => slide.kind === 'demo');

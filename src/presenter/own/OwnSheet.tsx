@@ -1,12 +1,12 @@
-/** The sheet of a slide that the presenter has made. Everything the presenter wrote is rendered as text. */
+/** The sheet of a slide that the presenter has made. */
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
-import { fitText } from '../fit-text.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
+import { ExerciseBody } from './ExerciseBody.tsx';
+import { FittedBody } from './FittedBody.tsx';
 import './own-slides.css';
 import { QuestionBody } from './QuestionBody.tsx';
-import { textBlocks } from './text-blocks.ts';
+import { TextBody, type TextOptions } from './TextBody.tsx';
 import { deckTexts } from './texts.ts';
 import { useQuestion } from './useQuestion.ts';
 
@@ -16,37 +16,12 @@ export function titleOf(slide: OwnSlide, lang: Lang): string {
   return (slide.kind !== 'question' && slide.title.trim()) || deckTexts(lang)(`kind.${slide.kind}`);
 }
 
-function FittedBody({ children }: { readonly children: ComponentChildren }) {
-  const box = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const body = box.current;
-    if (!body) return undefined;
-    // A hidden slide has no size, so the text is fitted when the slide appears.
-    const observer = new ResizeObserver(() => fitText(body, 0.3));
-    observer.observe(body);
-    return () => observer.disconnect();
-  });
-  return (
-    <div class="slide-body own-body" ref={box}>
-      <div>{children}</div>
-    </div>
-  );
-}
-
-function TextBody({ slide }: { readonly slide: SlideOf<'text'> }) {
+function TitleBody({ slide: { subtitle, speaker, date } }: { readonly slide: SlideOf<'title'> }) {
   return (
     <FittedBody>
-      {textBlocks(slide.body).map((block, index) =>
-        typeof block === 'string' ? (
-          <p key={index}>{block}</p>
-        ) : (
-          <ul key={index}>
-            {block.map((item, at) => (
-              <li key={at}>{item}</li>
-            ))}
-          </ul>
-        ),
-      )}
+      {subtitle ? <p class="own-subtitle">{subtitle}</p> : null}
+      {speaker ? <p class="own-speaker">{speaker}</p> : null}
+      {date ? <p>{date}</p> : null}
     </FittedBody>
   );
 }
@@ -78,18 +53,20 @@ function DemoOutline({ slide }: { readonly slide: SlideOf<'demo'> }) {
   );
 }
 
-interface Props {
+interface Props extends TextOptions {
   readonly lang: Lang;
   readonly slide: OwnSlide;
   /** The running demo. Without it, a demo slide lists its steps. */
   readonly demo?: ComponentChildren;
 }
 
-export function OwnSheet({ lang, slide, demo }: Props) {
+export function OwnSheet({ lang, slide, demo, ...options }: Props) {
   return (
-    <div class="slide-sheet">
+    <div class="slide-sheet" data-own={slide.kind}>
       <h2>{titleOf(slide, lang)}</h2>
-      {slide.kind === 'text' ? <TextBody slide={slide} /> : null}
+      {slide.kind === 'text' ? <TextBody source={slide.body} {...options} /> : null}
+      {slide.kind === 'title' ? <TitleBody slide={slide} /> : null}
+      {slide.kind === 'exercise' ? <ExerciseBody lang={lang} slide={slide} {...options} /> : null}
       {slide.kind === 'question' ? <Question lang={lang} slide={slide} /> : null}
       {slide.kind === 'demo' && !demo ? <DemoOutline slide={slide} /> : null}
       {demo ? <div class="slide-body">{demo}</div> : null}

@@ -2,20 +2,31 @@
 import * as z from 'zod/mini';
 import { LAYOUTS } from '../../course/demo/plan.ts';
 import { recordedStep, STEPS_MAX } from '../../course/demo/recording.ts';
-import { parseJson } from '../../course/parse-json.ts';
+import type { FileProblem } from '../../course/files/problem.ts';
+import {
+  type FileFormat,
+  fieldProblem,
+  namedKind,
+  readVersioned,
+  writeVersioned,
+} from '../../course/files/versioned.ts';
 import { parseStart } from '../../course/start/schema.ts';
 import type { Start } from '../../course/start/start.ts';
+import { migrateVersion1 } from './version-1.ts';
 
-const FORMAT = 'quorate-deck';
-const VERSION = 1;
+export const DECK_FILE: FileFormat = { format: 'quorate-deck', version: 2, bytesMax: 3_000_000 };
 
 export const LIMITS = {
-  fileBytes: 2_000_000,
   logoBytes: 300_000,
+  imageBytes: 300_000,
+  images: 50,
   slides: 100,
   demos: 5,
+  name: 60,
   title: 100,
-  body: 1000,
+  subtitle: 200,
+  alt: 300,
+  body: 5000,
   notes: 5000,
   seconds: 7200,
 } as const;
@@ -31,6 +42,20 @@ const demoPlan = z.object({
   steps: z.optional(z.array(text(64)).check(z.minLength(1), z.maxLength(STEPS_MAX))),
   layouts: z.optional(z.record(text(64), z.enum(LAYOUTS))),
 });
+
+const exerciseTarget = z.discriminatedUnion('kind', [
+  /** `page`: the lab's address below the language root. */
+  z.object({
+    kind: z.literal('lab'),
+    page: z.string().check(z.regex(/^(?:labs\/)?[a-z\d][a-z\d.-]{0,63}$/)),
+  }),
+  z.object({ kind: z.literal('drill'), case: z.int().check(z.gte(100_000), z.lte(999_999)) }),
+  /** `file`: the text of an exercise file. */
+  z.object({
+    kind: z.literal('own'),
+    file: text(1_000_000).check(z.refine((file) => namedKind(file) === 'exercise')),
+  }),
+]);
 
 const slide = z.discriminatedUnion('kind', [
   // Without `notes`, the slide keeps those of the course.
@@ -48,6 +73,22 @@ const slide = z.discriminatedUnion('kind', [
     body: text(LIMITS.body),
     reveal: z.boolean(),
   }),
+  z.object({
+    ...own,
+    kind: z.literal('title'),
+    title: text(LIMITS.title),
+    subtitle: text(LIMITS.subtitle),
+    speaker: text(LIMITS.title),
+    date: text(LIMITS.title),
+  }),
+  // The slide shows its planned time as the time for the exercise.
+  z.object({
+    ...own,
+    kind: z.literal('exercise'),
+    title: text(LIMITS.title),
+    body: text(LIMITS.body),
+    exercise: exerciseTarget,
+  }),
   z.object({ ...own, kind: z.literal('question'), key: text(30) }),
   z.object({
     ...own,
@@ -59,63 +100,63 @@ const slide = z.discriminatedUnion('kind', [
   }),
 ]);
 
-export const LOGO_TYPES = ['image/png', 'image/jpeg', 'image/webp', 'image/svg+xml'];
+export const IMAGE_TYPES = ['image/png', 'image/jpeg', 'image/webp', 'image/svg+xml'];
 
-const schema = z.object({
-  logo: z.optional(
-    text(Math.ceil(LIMITS.logoBytes * 1.4)).check(
-      z.regex(/^data:image\/(?:png|jpeg|webp|svg\+xml);base64,[\w+/=]+$/),
-    ),
-  ),
-  slides: z.array(slide).check(
-    z.maxLength(LIMITS.slides),
-    z.refine((slides) => new Set(slides.map((one) => one.id)).size === slides.length),
-  ),
+const dataUrl = (bytes: number) =>
+  text(Math.ceil(bytes * 1.4)).check(z.regex(/^data:image\/(?:png|jpeg|webp|svg\+xml);base64,[\w+/=]+$/));
+
+/** The name by which Markdown refers to an uploaded file: `Netzplan Büro.PNG` is `netzplan-büro`. */
+export function imageName(fileName: string): string {
+  const words = fileName
+    .normalize('NFC')
+    .toLowerCase()
+    .replace(/\.(?:png|jpe?g|webp|svg)$/, '')
+    .match(/[\p{L}\p{N}]+/gu);
+  return words?.join('-') ?? 'image';
+}
+
+const image = z.object({
+  name: text(40).check(z.refine((name) => imageName(name) === name)),
+  alt: text(LIMITS.alt),
+  data: dataUrl(LIMITS.imageBytes),
 });
 
-const header = z.object({ format: z.literal(FORMAT), version: z.int().check(z.gte(1)) });
+const isUnique = (values: readonly string[]) => new Set(values).size === values.length;
+
+const schema = z.object({
+  name: z.optional(text(LIMITS.name)),
+  slides: z.array(slide).check(
+    z.maxLength(LIMITS.slides),
+    z.refine((slides) => isUnique(slides.map((one) => one.id))),
+  ),
+  logo: z.optional(dataUrl(LIMITS.logoBytes)),
+  images: z.optional(
+    z.array(image).check(
+      z.maxLength(LIMITS.images),
+      z.refine((images) => isUnique(images.map(({ name }) => name))),
+    ),
+  ),
+});
 
 export type OwnDeck = z.infer<typeof schema>;
 export type DeckSlide = z.infer<typeof slide>;
 export type SlideOf<Kind extends DeckSlide['kind']> = Extract<DeckSlide, { kind: Kind }>;
-
-type Limit = 'slides' | 'demos' | 'steps' | 'logo' | 'characters' | 'items' | 'seconds' | 'number';
-
-export interface DeckProblem {
-  readonly problem: 'too-large' | 'not-json' | 'not-a-deck' | 'newer' | 'invalid' | `limit-${Limit}`;
-  /** The invalid field, such as `slides.2.title`. */
-  readonly field?: string;
-  /** The maximum that it exceeds. */
-  readonly limit?: number;
-}
+export type DeckImage = z.infer<typeof image>;
+export type ExerciseTarget = z.infer<typeof exerciseTarget>;
 
 export const EMPTY_DECK: OwnDeck = { slides: [] };
 
 export function serializeDeck(deck: OwnDeck): string {
-  return JSON.stringify({ format: FORMAT, version: VERSION, ...deck });
+  return writeVersioned(DECK_FILE, deck);
 }
 
-function problemOf(issue: z.core.$ZodIssue | undefined): DeckProblem {
-  const field = issue?.path.join('.');
-  if (issue?.code !== 'too_big') return { problem: 'invalid', field };
-  const name = issue.path.at(-1);
-  const limit = Number(issue.maximum);
-  if (name === 'logo') return { problem: 'limit-logo', field, limit: LIMITS.logoBytes / 1000 };
-  if (name === 'slides' || name === 'steps' || name === 'seconds')
-    return { problem: `limit-${name}`, field, limit };
-  if (issue.origin === 'string') return { problem: 'limit-characters', field, limit };
-  return { problem: issue.origin === 'array' ? 'limit-items' : 'limit-number', field, limit };
-}
-
-export function parseDeck(json: string): OwnDeck | DeckProblem {
-  if (json.length > LIMITS.fileBytes) return { problem: 'too-large' };
-  const data = parseJson(json.trim());
-  if (data === null) return { problem: 'not-json' };
-  const version = header.safeParse(data).data?.version;
-  if (version === undefined) return { problem: 'not-a-deck' };
-  if (version > VERSION) return { problem: 'newer' };
-  const parsed = schema.safeParse(data);
-  if (!parsed.success) return problemOf(parsed.error.issues[0]);
+export function parseDeck(json: string): OwnDeck | FileProblem {
+  const read = readVersioned(json, DECK_FILE);
+  if ('problem' in read) return read;
+  const parsed = schema.safeParse(read.version === 1 ? migrateVersion1(read.data) : read.data);
+  if (!parsed.success) return fieldProblem(parsed.error.issues);
   const demos = parsed.data.slides.filter(({ kind }) => kind === 'demo');
-  return demos.length > LIMITS.demos ? { problem: 'limit-demos', limit: LIMITS.demos } : parsed.data;
+  return demos.length > LIMITS.demos
+    ? { problem: 'over-limit', field: 'demos', limit: LIMITS.demos }
+    : parsed.data;
 }

@@ -1,15 +1,19 @@
 /** Adds the presenter's own slides, notes and logo to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { fileProblemText } from '../../widgets/ui/files/texts.ts';
 import { download } from '../../widgets/ui/frame/download.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
 import { announceDemos } from './demo-plan.ts';
+import { exercisePath } from './exercise-path.ts';
 import { OwnSheet, type OwnSlide, titleOf } from './OwnSheet.tsx';
 import { Answer } from './QuestionBody.tsx';
-import { loadDeck } from './storage.ts';
-import { deckTexts, problemText } from './texts.ts';
+import { loadDeck } from './saved-deck.ts';
+import { deckInAddress, SINGLE_DECK } from './storage.ts';
+import { deckTexts } from './texts.ts';
 import { useQuestion } from './useQuestion.ts';
+import { escapeMarkdown } from './version-1.ts';
 
 const paragraphs = (notes: string) => notes.split(/\n+/).filter((line) => line.trim() !== '');
 
@@ -21,10 +25,11 @@ function AnswerNote({ lang, slide }: { readonly lang: Lang; readonly slide: Slid
 interface SlideProps {
   readonly lang: Lang;
   readonly slide: OwnSlide;
+  readonly images: OwnDeck['images'];
   readonly Player: typeof import('./RecordedDemo.tsx').RecordedDemo | undefined;
 }
 
-function OwnSlideContent({ lang, slide, Player }: SlideProps) {
+function OwnSlideContent({ lang, slide, images, Player }: SlideProps) {
   const frame = useRef<HTMLDivElement>(null);
   // A demo builds its cluster when its slide first appears, in the preview or on screen.
   const [hasAppeared, setAppeared] = useState(false);
@@ -40,7 +45,7 @@ function OwnSlideContent({ lang, slide, Player }: SlideProps) {
   return (
     <>
       <div class="slide-frame" ref={frame}>
-        <OwnSheet lang={lang} slide={slide} demo={demo} />
+        <OwnSheet lang={lang} slide={slide} images={images} demo={demo} />
       </div>
       <fieldset class="slide-notes own-notes" aria-label={deckTexts(lang)('notes')}>
         {paragraphs(slide.notes).map((line, index) => (
@@ -58,6 +63,7 @@ function addOwnSlide(props: SlideProps): HTMLElement {
   section.dataset.title = titleOf(slide, lang);
   section.setAttribute('aria-label', section.dataset.title);
   if (slide.kind === 'question') section.dataset.reveal = 'answer';
+  if (slide.kind === 'exercise') section.dataset.exercise = exercisePath(lang, slide.exercise);
   if (slide.kind === 'demo' && props.Player) section.dataset.demo = '';
   document.querySelector('.deck')?.append(section);
   render(<OwnSlideContent {...props} />, section);
@@ -84,23 +90,30 @@ function addLogo(section: HTMLElement, src: string): void {
 /** The saved deck, or one slide that says why there is none. */
 function deckToShow(lang: Lang): OwnDeck {
   const text = deckTexts(lang);
-  const deck = loadDeck();
+  const deck = loadDeck(deckInAddress());
   const isShown = ({ kind, id }: OwnDeck['slides'][number]) =>
     kind !== 'course' || document.getElementById(id);
   if ('slides' in deck && deck.slides.some(isShown)) return deck;
-  const body = 'slides' in deck ? text('none.body') : problemText(text, deck);
+  const body = escapeMarkdown('slides' in deck ? text('none.body') : fileProblemText(lang, 'deck', deck));
   const title = text('none.title');
   return { slides: [{ kind: 'text', id: 'slide-none', title, body, notes: '', seconds: 0, reveal: false }] };
 }
 
+/** Windows mirror each other if they show the same deck under this name. */
+export function ownTalkName(): string {
+  const id = deckInAddress();
+  return id === SINGLE_DECK ? 'own' : `own:${id}`;
+}
+
 /** Returns the ids of the deck's slides in order. On paper, demos only list their steps. */
 export async function mountOwnDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
-  const { slides, logo } = deckToShow(lang);
+  const { slides, logo, images } = deckToShow(lang);
   announceDemos(slides);
   const hasDemo = !isPrint && slides.some(({ kind }) => kind === 'demo');
   const Player = hasDemo ? (await download(() => import('./RecordedDemo.tsx'))).RecordedDemo : undefined;
   return slides.flatMap((slide) => {
-    const section = slide.kind === 'course' ? editCourseSlide(slide) : addOwnSlide({ lang, slide, Player });
+    const section =
+      slide.kind === 'course' ? editCourseSlide(slide) : addOwnSlide({ lang, slide, images, Player });
     if (!section) return [];
     section.dataset.seconds = String(slide.seconds);
     if ('reveal' in slide && slide.reveal) section.dataset.reveal = 'items';

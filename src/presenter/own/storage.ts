@@ -1,30 +1,42 @@
-/** The own deck in this browser. */
-import { onRememberedElsewhere, remembered } from '../../widgets/ui/browser/browser-memory.ts';
-import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
-import { refusedEntries, storeOrReport } from '../../widgets/ui/frame/unsaved.ts';
-import { type DeckProblem, EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from './deck.ts';
+/** The own decks in this browser, as texts. This module loads no schema, so any page can list them. */
+import { parseJson } from '../../course/parse-json.ts';
+import { isObject } from '../../course/record/sections.ts';
+import { Shelf } from '../../widgets/ui/files/shelf.ts';
 
-const KEY = 'quorate.presenter.deck';
+export const DECK_LIST_KEY = 'quorate.presenter.decks';
 
-export const FILE_NAME = 'quorate-deck.json';
+/** The id of the deck from the time when a browser held only one. It keeps its key. */
+export const SINGLE_DECK = 'single';
+const SINGLE_DECK_KEY = 'quorate.presenter.deck';
 
-export const savedDeckText = () => remembered(KEY);
+class DeckShelf extends Shelf {
+  override ids(): readonly string[] {
+    return [...new Set([SINGLE_DECK, ...super.ids()])].filter((id) => this.read(id) !== undefined);
+  }
 
-export function loadDeck(): OwnDeck | DeckProblem {
-  const text = savedDeckText();
-  return text === null ? EMPTY_DECK : parseDeck(text);
+  override keyOf(id: string): string {
+    return id === SINGLE_DECK ? SINGLE_DECK_KEY : super.keyOf(id);
+  }
 }
 
-/** False if the browser refuses. */
-export function saveDeck(deck: OwnDeck): boolean {
-  const isEmpty = deck.slides.length === 0 && !deck.logo;
-  return storeOrReport(KEY, serializeDeck(deck), isEmpty ? undefined : FILE_NAME);
+export const ownDecks = new DeckShelf(DECK_LIST_KEY);
+
+export interface ListedDeck {
+  readonly id: string;
+  readonly name: string;
 }
 
-export function exportDeck(deck: OwnDeck): void {
-  saveJsonFile(FILE_NAME, serializeDeck(deck));
-  const refused = refusedEntries.get(KEY);
-  if (refused) refused.fileName = undefined;
+/** Oldest first. `unnamed` stands in for a missing name. */
+export function listDecks(unnamed = ''): readonly ListedDeck[] {
+  return ownDecks.ids().map((id) => {
+    const data = parseJson(ownDecks.read(id) ?? '');
+    return { id, name: (isObject(data) && typeof data.name === 'string' && data.name.trim()) || unnamed };
+  });
 }
 
-export const onDeckSavedElsewhere = (listener: () => void) => onRememberedElsewhere(KEY, listener);
+/** The deck that this page's address names, or else the oldest. */
+export function deckInAddress(): string {
+  return new URLSearchParams(location.search).get('id') ?? ownDecks.ids()[0] ?? SINGLE_DECK;
+}
+
+export const deckQuery = (id: string) => `deck=own&id=${encodeURIComponent(id)}`;

@@ -3,9 +3,7 @@ import { decodeFile } from '../../../src/course/decode-file.ts';
 import { newSlideId, totalSeconds, withoutSlide, withSlideAt } from '../../../src/presenter/builder/edit.ts';
 import { readSeconds } from '../../../src/presenter/builder/fields.tsx';
 import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
-import { LIMITS, parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
-import { textBlocks } from '../../../src/presenter/own/text-blocks.ts';
-import { deckTexts, problemText } from '../../../src/presenter/own/texts.ts';
+import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
 import { Show } from '../../../src/presenter/show.ts';
 import { parsePublicAddress, toPublic } from '../../../src/widgets/ui/frame/public-address.ts';
 
@@ -54,11 +52,11 @@ describe('the deck file', () => {
   });
 
   it.each([
-    ['', { problem: 'not-json' }],
-    [json.slice(0, -20), { problem: 'not-json' }],
-    ['{"version":1,"slides":[]}', { problem: 'not-a-deck' }],
-    [json.replace('"version":1', '"version":2'), { problem: 'newer' }],
-    [' '.repeat(LIMITS.fileBytes) + json, { problem: 'too-large' }],
+    ['', { problem: 'empty' }],
+    [json.slice(0, -20), { problem: 'damaged' }],
+    ['{"version":1,"slides":[]}', { problem: 'foreign' }],
+    [json.replace('"version":2', '"version":3'), { problem: 'newer' }],
+    [' '.repeat(DECK_FILE.bytesMax) + json, { problem: 'too-large', bytesMax: 3_000_000 }],
     [json.replace('slide-6', 'a, body'), { problem: 'invalid', field: 'slides.0.id' }],
     [json.replace('slide-own-2', 'slide-own-1'), { problem: 'invalid', field: 'slides' }],
     [json.replace('"cluster":"pair"', '"cluster":7'), { problem: 'invalid', field: 'slides.2.start' }],
@@ -74,6 +72,18 @@ describe('the deck file', () => {
       serializeDeck({ slides: [], logo: 'data:text/html;base64,AAAA' }),
       { problem: 'invalid', field: 'logo' },
     ],
+    [
+      serializeDeck({ slides: [], images: [{ name: 'a', alt: '', data: 'https://example.org/a.png' }] }),
+      { problem: 'invalid', field: 'images.0.data' },
+    ],
+    ...[
+      [{ kind: 'lab', page: '//example.org' }, 'page'],
+      [{ kind: 'drill', case: 7 }, 'case'],
+      [{ kind: 'own', file: 'a: b' }, 'file'],
+    ].map(([exercise, field]) => [
+      serializeDeck({ slides: [{ ...text, kind: 'exercise', exercise }] }),
+      { problem: 'invalid', field: `slides.0.exercise.${field}` },
+    ]),
   ])('names what is wrong (%#)', (file, problem) => {
     expect(parseDeck(file)).toEqual(problem);
   });
@@ -86,21 +96,19 @@ describe('a deck over a limit', () => {
   const withStep = (changes: object) => second({ ...demo, steps: [{ ...step, ...changes }] });
 
   it.each([
-    [{ slides: times(101, text) }, 'too many slides. The limit is 100.'],
-    [{ slides: times(6, demo) }, 'too many recorded demos. The limit is 5.'],
-    [{ slides: [], logo: `data:image/png;base64,${'A'.repeat(500_000)}` }, 'limit of 300 kB'],
-    [second({ ...text, title: 'x'.repeat(101) }), 'slide 2, the field “title” exceeds the limit of 100 char'],
-    [second({ ...text, body: 'x'.repeat(1001) }), '“body” exceeds the limit of 1000 characters'],
-    [second({ ...text, notes: 'x'.repeat(5001) }), '“notes” exceeds the limit of 5000 characters'],
-    [second({ ...text, seconds: 7201 }), 'slide 2 exceeds the limit of 7200 seconds'],
-    [second({ ...demo, steps: times(101, step) }), 'slide 2 has too many steps. The limit is 100.'],
-    [withStep({ caption: 'x'.repeat(201) }), '“steps.0.caption” exceeds the limit of 200 characters'],
-    [withStep({ actions: Array(2001).fill(step.actions[0]) }), 'limit of 2000 entries'],
-    [withStep({ waitMs: 3_600_001 }), '“steps.0.waitMs” exceeds the limit of 3600000'],
-  ])('names that limit (%#)', (tooLarge, sentence) => {
-    const problem = parseDeck(serializeDeck(tooLarge));
-    expect(problemText(deckTexts('en'), problem)).toContain(sentence);
-    expect(problemText(deckTexts('de'), problem)).toContain(`höchstens ${problem.limit}`);
+    [{ slides: times(101, text) }, 'slides', 100],
+    [{ slides: times(6, demo) }, 'demos', 5],
+    [{ slides: [], logo: `data:image/png;base64,${'A'.repeat(500_000)}` }, 'logo', 420_000],
+    [second({ ...text, title: 'x'.repeat(101) }), 'slides.1.title', 100],
+    [second({ ...text, body: 'x'.repeat(5001) }), 'slides.1.body', 5000],
+    [second({ ...text, notes: 'x'.repeat(5001) }), 'slides.1.notes', 5000],
+    [second({ ...text, seconds: 7201 }), 'slides.1.seconds', 7200],
+    [second({ ...demo, steps: times(101, step) }), 'slides.1.steps', 100],
+    [withStep({ caption: 'x'.repeat(201) }), 'slides.1.steps.0.caption', 200],
+    [withStep({ actions: Array(2001).fill(step.actions[0]) }), 'slides.1.steps.0.actions', 2000],
+    [withStep({ waitMs: 3_600_001 }), 'slides.1.steps.0.waitMs', 3_600_000],
+  ])('names that limit (%#)', (tooLarge, field, limit) => {
+    expect(parseDeck(serializeDeck(tooLarge))).toEqual({ problem: 'over-limit', field, limit });
   });
 
   it('opens at the limits', () => {
@@ -114,10 +122,6 @@ it('orders slides, sums their time and finds a free id', () => {
   expect(withSlideAt(deck, demo.id, 3)).toBe(deck);
   expect(totalSeconds(deck)).toBe(165);
   expect([newSlideId(deck), newSlideId(withoutSlide(deck, text.id))]).toEqual(['slide-own-3', 'slide-own-1']);
-});
-
-it('reads the lines of a text slide', () => {
-  expect(textBlocks('Intro\r\n\r\n- a\n  • b\n-5 °C')).toEqual(['Intro', ['a', 'b'], '-5 °C']);
 });
 
 it.each([

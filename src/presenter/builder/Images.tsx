@@ -1,0 +1,81 @@
+/** The deck's images: upload, describe, put on the open slide, remove. */
+import { X } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
+import { type DeckImage, IMAGE_TYPES, LIMITS, type OwnDeck } from '../own/deck.ts';
+import type { Props } from './context.ts';
+import { withImage, withImageOn } from './edit.ts';
+import { FileMessages, IconButton, TextInput } from './fields.tsx';
+import { imageProblemText, readImage } from './read-image.ts';
+
+interface ImagesProps extends Props {
+  readonly slideId: string;
+}
+
+function ImageRow({
+  editing: { text, change },
+  slideId,
+  image,
+}: ImagesProps & { readonly image: DeckImage }) {
+  const { name } = image;
+  const replace = (replacement: readonly DeckImage[]) => (deck: OwnDeck) => ({
+    ...deck,
+    images: deck.images?.flatMap((one) => (one.name === name ? replacement : one)),
+  });
+  return (
+    <li>
+      <img src={image.data} alt="" />
+      <TextInput
+        label={text('image.alt', { name })}
+        value={image.alt}
+        maxLength={LIMITS.alt}
+        onChange={(alt) => change(replace([{ ...image, alt }]), `alt ${name}`)}
+      />
+      <button type="button" class="button" onClick={() => change((deck) => withImageOn(deck, slideId, name))}>
+        {text('image.insert')}
+        <span class="sr-only">: {name}</span>
+      </button>
+      <IconButton label={text('image.remove', { name })} onClick={() => change(replace([]))}>
+        <X />
+      </IconButton>
+    </li>
+  );
+}
+
+export function Images({ editing, slideId }: ImagesProps) {
+  const { lang, text, deck, change } = editing;
+  const [messages, setMessages] = useState<readonly string[]>([]);
+  const upload = async (file: File) => {
+    const read = await readImage(file, LIMITS.imageBytes);
+    if ('problem' in read) return imageProblemText(text, read.problem, LIMITS.imageBytes);
+    const isAdded = change((current) => {
+      const added = withImage(current, file.name, read.data);
+      return withImageOn(added.deck, slideId, added.name);
+    });
+    return text(isAdded ? (read.isScaled ? 'image.scaled' : 'image.added') : 'image.noRoom');
+  };
+  const uploadAll = async (files: readonly File[]) => {
+    const said: string[] = [];
+    for (const file of files) said.push(`${file.name}: ${await upload(file)}`);
+    setMessages(said);
+  };
+  return (
+    <div class="builder-form">
+      <FileDrop
+        lang={lang}
+        label={text('image.add')}
+        accept={IMAGE_TYPES.join()}
+        isMultiple
+        onFiles={uploadAll}
+      />
+      <FileMessages messages={messages} />
+      {deck.images?.length ? (
+        <ul class="builder-images" aria-label={text('image.all')}>
+          {deck.images.map((image) => (
+            <ImageRow key={image.name} {...{ editing, slideId, image }} />
+          ))}
+        </ul>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+/** The open slide as it will look, and what is wrong with it. */
+import { useState } from 'preact/hooks';
+import type { DeckSlide } from '../own/deck.ts';
+import type { Fit } from '../own/FittedBody.tsx';
+import { renderMarkdown } from '../own/markdown.tsx';
+import type { Props } from './context.ts';
+import { SlidePicture } from './SlideList.tsx';
+
+const TARGET_LENGTH = 80;
+
+export function Preview({ editing, slide }: Props & { readonly slide: DeckSlide }) {
+  const { text, deck } = editing;
+  const [fit, setFit] = useState<Fit>('good');
+  const issues = 'body' in slide ? renderMarkdown(slide.body, deck.images).issues : [];
+  const warnings = new Set([
+    ...(fit === 'good' ? [] : [text(`warning.${fit}`)]),
+    ...issues.map(({ issue, target }) =>
+      text(`warning.${issue}`, { target: target.slice(0, TARGET_LENGTH) }),
+    ),
+  ]);
+  return (
+    <div class="builder-preview">
+      <SlidePicture editing={editing} slide={slide} onFit={setFit} />
+      <div role="status">
+        {[...warnings].map((warning) => (
+          <p key={warning} class="builder-notice">
+            {warning}
+          </p>
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,34 @@
+/** Adds decks to this browser. No deck ever replaces another. */
+import { fingerprintOf } from '../../course/fingerprint.ts';
+import { LIMITS, type OwnDeck } from '../own/deck.ts';
+import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
+import { type ListedDeck, listDecks } from '../own/storage.ts';
+
+const NUMBER = / \(\d+\)$/;
+
+/** The wanted name, with a number if a deck already has it. */
+export function freeName(wanted: string, decks: readonly ListedDeck[]): string {
+  const stem = wanted.replace(NUMBER, '').slice(0, LIMITS.name - ' (999)'.length);
+  let name = wanted;
+  for (let number = 2; decks.some((deck) => deck.name === name); number++) name = `${stem} (${number})`;
+  return name;
+}
+
+export function addDeck(deck: OwnDeck, unnamed: string): ListedDeck & { readonly isSaved: boolean } {
+  const id = newDeckId();
+  const name = freeName(deck.name?.trim() || unnamed, listDecks(unnamed));
+  return { id, name, isSaved: saveDeck(id, { ...deck, name }) };
+}
+
+const contentOf = (deck: OwnDeck) => fingerprintOf({ ...deck, name: undefined });
+
+/** The saved deck with the same content and, apart from a number, the same name. A file without a name matches any. */
+export function sameDeck(deck: OwnDeck, unnamed: string): ListedDeck | undefined {
+  const wanted = deck.name?.trim();
+  const content = contentOf(deck);
+  return listDecks(unnamed).find(({ id, name }) => {
+    if (wanted && ![name, name.replace(NUMBER, '')].includes(wanted)) return false;
+    const saved = loadDeck(id);
+    return 'slides' in saved && contentOf(saved) === content;
+  });
+}

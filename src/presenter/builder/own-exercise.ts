@@ -1,0 +1,15 @@
+/** Reads an own exercise for the picker. It brings the YAML reader and the schema, so it is loaded on demand. */
+import { labMinutes } from '../../course/exercise/minutes.ts';
+import { bindPassed, readPassedExercise } from '../../course/exercise/passed.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { ExerciseOffer } from './context.ts';
+
+/** Undefined if the file cannot be used. */
+export function offerOf(text: string, lang: Lang): ExerciseOffer | undefined {
+  const read = readPassedExercise(text);
+  if ('problem' in read) return undefined;
+  // A slide shows no goals, so it needs none of their sentences.
+  const exercise = bindPassed(read.file, lang, {});
+  const task = exercise.intro || (exercise.steps[0]?.task ?? '');
+  return { title: exercise.title, task, minutes: labMinutes(exercise) };
+}

@@ -1,0 +1,62 @@
+/** Turns a chosen file into a data URL. It is only ever shown in an <img>, where an SVG can neither run nor load anything. */
+import { IMAGE_TYPES } from '../own/deck.ts';
+import type { DeckTexts } from '../own/texts.ts';
+
+const SOURCE_BYTES_MAX = 30_000_000;
+/** The longer side in pixels, tried in this order until the image is small enough. */
+const SIDES = [1920, 1600, 1280, 960, 640, 400];
+const QUALITY = 0.82;
+
+type ImageProblem = 'type' | 'damaged' | 'too-large';
+
+function toDataUrl(blob: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(blob);
+  });
+}
+
+/** The encodings at that size, best first. Safari cannot write WebP and gives a PNG instead. */
+function* encodings(image: HTMLImageElement, side: number): Generator<string> {
+  const scale = Math.min(1, side / Math.max(image.naturalWidth, image.naturalHeight));
+  const canvas = document.createElement('canvas');
+  canvas.width = Math.max(1, Math.round(image.naturalWidth * scale));
+  canvas.height = Math.max(1, Math.round(image.naturalHeight * scale));
+  const context = canvas.getContext('2d');
+  if (!context) return;
+  context.imageSmoothingQuality = 'high';
+  context.drawImage(image, 0, 0, canvas.width, canvas.height);
+  yield canvas.toDataURL('image/webp', QUALITY);
+  // JPEG would turn transparent parts black.
+  context.globalCompositeOperation = 'destination-over';
+  context.fillStyle = '#fff';
+  context.fillRect(0, 0, canvas.width, canvas.height);
+  yield canvas.toDataURL('image/jpeg', QUALITY);
+}
+
+export async function readImage(
+  file: File,
+  bytesMax: number,
+): Promise<{ readonly data: string; readonly isScaled: boolean } | { readonly problem: ImageProblem }> {
+  if (!IMAGE_TYPES.includes(file.type)) return { problem: 'type' };
+  if (file.size > (file.type === 'image/svg+xml' ? bytesMax : SOURCE_BYTES_MAX))
+    return { problem: 'too-large' };
+  const image = new Image();
+  try {
+    image.src = await toDataUrl(file);
+    await image.decode();
+  } catch {
+    return { problem: 'damaged' };
+  }
+  if (file.size <= bytesMax) return { data: image.src, isScaled: false };
+  for (const side of SIDES)
+    for (const data of encodings(image, side))
+      if (data.length * 0.75 <= bytesMax) return { data, isScaled: true };
+  return { problem: 'too-large' };
+}
+
+export function imageProblemText(text: DeckTexts, problem: ImageProblem, bytesMax: number): string {
+  return text(`image.${problem}`, { kilobytes: bytesMax / 1000, megabytes: SOURCE_BYTES_MAX / 1e6 });
+}

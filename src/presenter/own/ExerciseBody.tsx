@@ -1,0 +1,71 @@
+/** A "now you" slide: the task, its time, and the way to the exercise. */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { QrCode } from '../QrCode.tsx';
+import type { SlideOf } from './deck.ts';
+import { exercisePath } from './exercise-path.ts';
+import { TextBody, type TextOptions } from './TextBody.tsx';
+import { deckTexts } from './texts.ts';
+
+/** Up to this length, a square of the code is at least four pixels wide in a 720p stream. */
+const SCANNABLE_LENGTH = 520;
+
+export const isScannable = (address: string) => address.length <= SCANNABLE_LENGTH;
+
+/** The page that people can type. A drill's case number and an own exercise's file are entered there. */
+function typedPage({ exercise }: SlideOf<'exercise'>): string {
+  if (exercise.kind === 'lab') return exercise.page;
+  return exercise.kind === 'drill' ? 'drills' : 'exercise';
+}
+
+/** Renders again when another window has changed the public address. */
+function useStorageChanges(): void {
+  const [, setCount] = useState(0);
+  useEffect(() => {
+    const count = () => setCount((before) => before + 1);
+    addEventListener('storage', count);
+    return () => removeEventListener('storage', count);
+  }, []);
+}
+
+interface Props extends TextOptions {
+  readonly lang: Lang;
+  readonly slide: SlideOf<'exercise'>;
+}
+
+export function ExerciseBody({ lang, slide, ...options }: Props) {
+  const text = deckTexts(lang);
+  const { exercise } = slide;
+  useStorageChanges();
+  const address = publicAddress(useMemo(() => exercisePath(lang, exercise), [exercise]));
+  const typed = publicAddress(pagePath(lang, typedPage(slide))).replace(/^https:\/\/|\/$/g, '');
+  return (
+    <div class="own-exercise">
+      <p class="own-now">
+        <b>{text('kind.exercise')}</b>
+        {slide.seconds > 0
+          ? ` · ${text('exercise.minutes', { minutes: Math.ceil(slide.seconds / 60) })}`
+          : null}
+      </p>
+      <TextBody source={slide.body} {...options} />
+      <div class="own-code">
+        {isScannable(address) ? (
+          <QrCode address={address} label={text('exercise.code')} />
+        ) : (
+          <p>{text('exercise.tooLong')}</p>
+        )}
+      </div>
+      <p class="own-address">
+        <a href={address} target="_blank" rel="noopener">
+          {typed}
+        </a>
+        {exercise.kind === 'drill' ? (
+          <span>{text('exercise.enterCase', { number: exercise.case })}</span>
+        ) : null}
+        {exercise.kind === 'own' ? <span>{text('exercise.openFile')}</span> : null}
+      </p>
+    </div>
+  );
+}

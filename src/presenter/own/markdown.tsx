@@ -1,0 +1,131 @@
+/** Markdown on a slide. The parser's tokens become elements, so no text is ever read as HTML. */
+import MarkdownIt, { type Token } from 'markdown-it';
+import { type ComponentChild, h } from 'preact';
+import { type DeckImage, imageName } from './deck.ts';
+
+const parser = new MarkdownIt({ html: false, breaks: true });
+// Every address is parsed, so that the builder can say why one is refused. `toElement` decides which are used.
+parser.validateLink = () => true;
+
+const WEB_ADDRESS = /^https?:\/\/./i;
+/** More than a file name. */
+const ADDRESS = /[:/\\]/;
+
+export interface MarkdownIssue {
+  readonly issue: 'remote-image' | 'unknown-image' | 'no-alt' | 'link';
+  readonly target: string;
+}
+
+export interface SlideContent {
+  readonly blocks: readonly ComponentChild[];
+  /** The images that stand beside the blocks. Without a list, table or code, they stay among them. */
+  readonly aside: readonly ComponentChild[];
+  readonly issues: readonly MarkdownIssue[];
+}
+
+interface Branch {
+  readonly token: Token;
+  readonly children: readonly Branch[];
+}
+
+interface Context {
+  readonly images: readonly DeckImage[];
+  readonly issues: MarkdownIssue[];
+}
+
+function toTree(tokens: readonly Token[]): Branch[] {
+  const top: Branch[] = [];
+  const open = [top];
+  for (const token of tokens) {
+    const children = toTree(token.children ?? []);
+    if (token.nesting === -1) open.pop();
+    else open.at(-1)?.push(...(token.type === 'inline' ? children : [{ token, children }]));
+    if (token.nesting === 1) open.push(children);
+  }
+  return top;
+}
+
+const addressIn = (token: Token, attribute: string) => String(token.attrGet(attribute) ?? '');
+const plainText = ({ token, children }: Branch): string =>
+  children.length > 0 ? children.map(plainText).join('') : token.content;
+
+function toImage(branch: Branch, { images, issues }: Context): ComponentChild {
+  const target = parser.normalizeLinkText(addressIn(branch.token, 'src'));
+  const isAddress = ADDRESS.test(target);
+  const image = isAddress ? undefined : images.find(({ name }) => name === imageName(target));
+  const alt = plainText(branch) || (image?.alt.trim() ?? '');
+  if (!image) {
+    issues.push({ issue: isAddress ? 'remote-image' : 'unknown-image', target });
+    return <span class="own-no-image">{alt || target}</span>;
+  }
+  if (alt === '') issues.push({ issue: 'no-alt', target: image.name });
+  return <img src={image.data} alt={alt} />;
+}
+
+function toCode({ content }: Token): ComponentChild {
+  const longest = Math.max(1, ...content.split('\n').map(({ length }) => length));
+  return (
+    <pre style={{ '--characters': String(longest) }}>
+      <code>{content.replace(/\n$/, '')}</code>
+    </pre>
+  );
+}
+
+function toElement(branch: Branch, context: Context): ComponentChild {
+  const { token } = branch;
+  if (token.type === 'image') return toImage(branch, context);
+  const children = branch.children.map((child) => toElement(child, context));
+  switch (token.type) {
+    case 'text':
+    case 'text_special':
+      return token.content;
+    case 'code_inline':
+      return <code>{token.content}</code>;
+    case 'fence':
+    case 'code_block':
+      return toCode(token);
+    case 'heading_open':
+      return <h3>{children}</h3>;
+    case 'ordered_list_open':
+      return <ol start={Number(token.attrGet('start') ?? 1)}>{children}</ol>;
+    case 'link_open': {
+      const href = addressIn(token, 'href');
+      if (WEB_ADDRESS.test(href)) return h('a', { href, target: '_blank', rel: 'noreferrer' }, children);
+      context.issues.push({ issue: 'link', target: parser.normalizeLinkText(href) });
+      return children;
+    }
+    default: {
+      const align = /left|center|right/.exec(addressIn(token, 'style'))?.[0];
+      return token.hidden ? children : h(token.tag, { 'data-align': align }, ...children);
+    }
+  }
+}
+
+const isImage = ({ token }: Branch) => token.type === 'image';
+const isBlank = ({ token }: Branch) =>
+  token.tag === 'br' || (token.type === 'text' && token.content.trim() === '');
+const isFigure = ({ token, children }: Branch) =>
+  token.tag === 'p' && children.some(isImage) && children.every((one) => isImage(one) || isBlank(one));
+
+/** An image on a line of its own is a figure, also without an empty line before it. */
+const withFiguresApart = (source: string) =>
+  source.replace(/^(```|~~~)[\s\S]*?^\1|^!\[.*\]\(.*\)[ \t]*$/gm, (found, fence) =>
+    fence ? found : `\n${found}\n`,
+  );
+
+export function renderMarkdown(source: string, images: readonly DeckImage[] = []): SlideContent {
+  const context: Context = { images, issues: [] };
+  const tree = toTree(parser.parse(withFiguresApart(source), {}));
+  const toBlock = (branch: Branch) =>
+    isFigure(branch) ? (
+      <div class="own-figure">{branch.children.filter(isImage).map((one) => toImage(one, context))}</div>
+    ) : (
+      toElement(branch, context)
+    );
+  const isSplit = tree.some(({ token }) => ['ul', 'ol', 'table', 'code'].includes(token.tag));
+  return {
+    blocks: tree.filter((branch) => !isSplit || !isFigure(branch)).map(toBlock),
+    aside: isSplit ? tree.filter(isFigure).map(toBlock) : [],
+    issues: context.issues,
+  };
+}

@@ -1,0 +1,32 @@
+/** The own decks as options of the deck chooser. */
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { deckInAddress, deckQuery, type ListedDeck, listDecks, SINGLE_DECK } from './storage.ts';
+
+export function useOwnDecks(unnamed: string) {
+  const [saved, setSaved] = useState<readonly ListedDeck[]>([]);
+  const [wanted, setWanted] = useState<string>();
+  useLayoutEffect(() => {
+    const list = () => setSaved(listDecks(unnamed));
+    list();
+    setWanted(deckInAddress());
+    const listening = new AbortController();
+    // The builder may be open in another tab, or be left with the Back button.
+    for (const type of ['storage', 'pageshow']) addEventListener(type, list, { signal: listening.signal });
+    return () => listening.abort();
+  }, []);
+  const decks = saved.length > 0 ? saved : [{ id: SINGLE_DECK, name: unnamed }];
+  const optionOf = (id: string) => (id === decks[0]?.id ? 'own' : `own:${id}`);
+  const id = (decks.find((deck) => deck.id === wanted) ?? decks[0])?.id ?? SINGLE_DECK;
+  return {
+    id,
+    query: deckQuery(id),
+    value: optionOf(id),
+    options: decks.map((deck) => ({ value: optionOf(deck.id), label: deck.name })),
+    /** False if the option is not an own deck. */
+    choose(value: string): boolean {
+      const chosen = decks.find((deck) => optionOf(deck.id) === value);
+      if (chosen) setWanted(chosen.id);
+      return chosen !== undefined;
+    },
+  };
+}

@@ -1,0 +1,35 @@
+/** Reads decks of version 1, whose text was never markup: each line was a paragraph, or a list item after a bullet. */
+import { isObject } from '../../course/record/sections.ts';
+
+const BULLET = /^[-*•–]\s+/;
+
+/** Markdown that shows this one line as it is. */
+export function escapeMarkdown(line: string): string {
+  return line
+    .replaceAll('\r', ' ')
+    .replace(/[\\`*_[|~]|<(?=\S)|&(?=#?\w+;)|^[#>+-]/g, '\\$&')
+    .replace(/^(\d+)([.)])(?=\s|$)/, '$1\\$2');
+}
+
+function toMarkdown(body: string): string {
+  const lines = body
+    .split(/\r?\n/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+  return lines
+    .map((line, index) => {
+      const isItem = BULLET.test(line);
+      const gap = isItem && BULLET.test(lines[index - 1] ?? '') ? '\n' : '\n\n';
+      return `${index === 0 ? '' : gap}${isItem ? '- ' : ''}${escapeMarkdown(line.replace(BULLET, ''))}`;
+    })
+    .join('');
+}
+
+/** Leaves whatever it does not understand to the schema. */
+export function migrateVersion1(data: Readonly<Record<string, unknown>>): unknown {
+  if (!Array.isArray(data.slides)) return data;
+  const slides = data.slides.map((slide: unknown) =>
+    isObject(slide) && typeof slide.body === 'string' ? { ...slide, body: toMarkdown(slide.body) } : slide,
+  );
+  return { logo: data.logo, slides };
+}
