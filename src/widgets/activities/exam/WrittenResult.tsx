@@ -1,5 +1,5 @@
 /** The score of the written part, block by block. */
-import { CORE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
+import { CORE_PERCENT, PASS_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { examTexts } from './texts.ts';
 
@@ -37,7 +37,7 @@ export function WrittenResult({ lang, score }: { readonly lang: Lang; readonly s
           </li>
         ))}
       </ul>
-      <p class="exam-note">{text('writtenRule', { core: CORE_PERCENT })}</p>
+      <p class="exam-note">{text('writtenRule', { pass: PASS_PERCENT, core: CORE_PERCENT })}</p>
     </section>
   );
 }
