@@ -1,8 +1,9 @@
 /** The questions that a learner has already been asked, anywhere in the course. */
+import { readAnswers } from '../assignment/question-work.ts';
 import { missedCardId } from '../quiz/key.ts';
 import { parseRound } from '../quiz/saved-round.ts';
 import { type LearnerRecord, listEntries, readEntry } from '../record/record.ts';
-import { isObject } from '../record/sections.ts';
+import { fits, isObject } from '../record/sections.ts';
 import { readAttempts } from './attempt.ts';
 
 /** When each question key was last seen, in milliseconds since 1970. */
@@ -15,6 +16,7 @@ function keysIn(section: string, id: string, value: unknown): readonly string[] 
   const key = typeof value.key === 'string' ? value.key : undefined;
   if (section === 'answers' || section === 'quizAnswers') return [key ?? id];
   if (section === 'cards') return id.startsWith(CARD_PREFIX) ? [key ?? id.slice(CARD_PREFIX.length)] : [];
+  if (section === 'runs' && fits(section, value)) return Object.keys(readAnswers(value));
   const saved = section === 'quizzes' ? parseRound(value) : undefined;
   if (saved?.kind !== 'found') return [];
   const { queue, at, pass } = saved.round;

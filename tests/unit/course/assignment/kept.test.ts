@@ -17,7 +17,10 @@ import {
 import { progressOf } from '../../../../src/course/assignment/task-progress.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
 import { labStatus } from '../../../../src/course/exercise/credit.ts';
-import { EMPTY_RECORD, readSection, withEntry } from '../../../../src/course/record/record.ts';
+import { readRecordFile } from '../../../../src/course/record/file.ts';
+import { formatRecord } from '../../../../src/course/record/format.ts';
+import { importChanges } from '../../../../src/course/record/import-changes.ts';
+import { EMPTY_RECORD, readSection, withEntry, withImported } from '../../../../src/course/record/record.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { encodeRun } from '../../../../src/course/saved-run.ts';
 import { runAsync } from '../../../../src/course/task.ts';
@@ -90,7 +93,19 @@ describe('a kept assignment', () => {
     const record = withEntries(...WORK);
     expect(summarize(record)).toBe('{}');
     expect(labStatus(record, 'LAB-01')).toBe('new');
-    expect(seenQuestions(record).size).toBe(0);
+  });
+
+  it('tells the final exam which questions the learner has seen', () => {
+    expect([...seenQuestions(withEntries(...WORK)).keys()]).toEqual(['M2-Q1']);
+  });
+
+  it('moves to another browser in an exported record, and the preview calls it saved work', () => {
+    const record = withEntries(...WORK);
+    const { record: imported } = readRecordFile(new TextEncoder().encode(formatRecord(record)));
+    expect(importChanges(EMPTY_RECORD, imported).kinds.map(({ kind }) => kind)).toEqual(['runs']);
+    const merged = withImported(EMPTY_RECORD, imported);
+    expect(keptAssignment(merged, ID)).toEqual(assignment);
+    expect(progress(merged)).toEqual(progress(record));
   });
 });
 
