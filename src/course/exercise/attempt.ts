@@ -38,7 +38,8 @@ export class Attempt {
   readonly #stage: Stage;
   #marks: Beginning[] = [];
   #finished: StepState[] = [];
-  readonly #answered = new Set<string>();
+  /** By question of the current step: when it was answered. */
+  readonly #answered = new Map<string, StageMark>();
 
   constructor(exercise: Exercise, stage: Stage) {
     this.exercise = exercise;
@@ -62,12 +63,12 @@ export class Attempt {
     this.#answered.clear();
   }
 
-  /** After an undo or rewind, reopens the steps that ended later than the present moment. */
+  /** After an undo or rewind, reopens the steps and questions that were finished later than the present moment. */
   followBack(): void {
     const now = this.#stage.mark();
-    const begun = this.#marks.findLastIndex(
-      ({ position, atMs }) => position <= now.position && atMs <= now.atMs,
-    );
+    const isPast = ({ position, atMs }: StageMark) => position <= now.position && atMs <= now.atMs;
+    for (const [question, mark] of this.#answered) if (!isPast(mark)) this.#answered.delete(question);
+    const begun = this.#marks.findLastIndex(isPast);
     if (begun < 0 || begun === this.stepIndex) return;
     this.resume({ marks: this.#marks.slice(0, begun + 1), finished: this.#finished.slice(0, begun) });
   }
@@ -109,11 +110,11 @@ export class Attempt {
 
   /** A question of the current step has been answered correctly. */
   settle(question: string): void {
-    this.#answered.add(question);
+    this.#answered.set(question, this.#stage.mark());
   }
 
   get settled(): readonly string[] {
-    return [...this.#answered];
+    return [...this.#answered.keys()];
   }
 
   /** Goes on to the next step if the current one is reached and its questions are answered. */

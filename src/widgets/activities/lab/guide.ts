@@ -241,8 +241,8 @@ export class Guide {
 
   /** True as a step with a setup begins, and again after a reset or an undo has taken some of it back. */
   get #lacksSetup(): boolean {
-    const needed = this.#run.step?.setup?.filter(({ kind }) => kind !== 'advance').length ?? 0;
-    return needed > 0 && this.inputs.filter(isLearnerInput).length < needed;
+    const needed = this.#run.step?.setup?.filter(({ kind }) => kind !== 'advance') ?? [];
+    return needed.some(({ kind }, index) => this.inputs.filter(isLearnerInput)[index]?.kind !== kind);
   }
 
   #inputsIn(from: number, to?: number): readonly Input[] {
