@@ -1,10 +1,13 @@
 /** The inputs that the page of a task can send. A journal with any other was not written by that page. */
+import { specOf } from '../../../shell/on-demand.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { Incident } from '../../drill/incident.ts';
+import { otherJobs } from '../../drill/other-jobs.ts';
 import { JOBS } from '../../drill/remote-hands.ts';
 import type { Exercise } from '../../exercise/exercise.ts';
 import { faultWords } from '../../script/directives.ts';
+import type { Start } from '../../start/start.ts';
 
 export type InputRule = (input: Input) => boolean;
 
@@ -24,14 +27,22 @@ export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule
   };
 }
 
-/** The terminals, the web interface and the picture, and the faults that the exercise names. A drill has `otherJobs`. */
-export function labInputs({ kind, steps }: Exercise): InputRule {
+/** The terminals, the web interface and the picture, and the faults that the exercise names. */
+function labInputs({ steps }: Exercise): InputRule {
   const named = steps.flatMap(({ buttons, solution, setup = [] }) =>
     [...buttons, ...solution, ...setup].flatMap((one) => ('fault' in one ? faultWords(one.fault) : [])),
   );
   return (input) =>
     input.kind !== 'hardware.fault' ||
     !ONLY_BY_BUTTON.includes(input.fault.kind) ||
-    (kind !== 'lab' && input.fault.kind !== 'partition') ||
     named.includes(faultWords(input.fault));
+}
+
+/** For an exercise with steps. A drill has no picture, but offers `otherJobs`. */
+export function stepInputs(exercise: Exercise, { cluster }: Start): InputRule {
+  if (exercise.kind === 'lab') return labInputs(exercise);
+  const isUsual = drillInputs({ deadNode: undefined });
+  const offered = otherJobs(exercise, specOf(cluster)).map(faultWords);
+  return (input) =>
+    isUsual(input) || (input.kind === 'hardware.fault' && offered.includes(faultWords(input.fault)));
 }

@@ -6,7 +6,7 @@ import type { Exercise, Goal } from '../../exercise/exercise.ts';
 import type { Start } from '../../start/start.ts';
 import type { Journal, TaskWork } from '../hand-in.ts';
 import type { GradingNote } from '../result.ts';
-import { drillInputs, labInputs } from './allowed-inputs.ts';
+import { drillInputs, stepInputs } from './allowed-inputs.ts';
 import type { Verdict } from './material.ts';
 import { type Run, replayJournal } from './replay-journal.ts';
 import { StepJudge } from './step-judge.ts';
@@ -34,7 +34,7 @@ export function gradeSteps(exercise: Exercise, trial: Trial, harms?: readonly Go
     judge.observe();
     return judge.isFinished && !harms;
   };
-  const note = replayJournal(run, { start, journal, isAllowed: labInputs(exercise), onMoment });
+  const note = replayJournal(run, { start, journal, isAllowed: stepInputs(exercise, start), onMoment });
   return {
     status: statusOf(judge.isFinished, note),
     items: judge.items,
@@ -61,7 +61,8 @@ export function gradeTicket(incident: Incident, goals: readonly Goal[], trial: T
   const note = replayJournal(run, { start, journal, isAllowed: drillInputs(incident) });
   const debrief = debriefOf(incident, run.world);
   return {
-    status: statusOf(isFixed(debrief), note),
+    // What was not replayed may have broken the cluster again.
+    status: statusOf(isFixed(debrief) && note?.reason !== 'too-long', note),
     items: goals.map(({ id, text, isMet }) => ({
       id: `${incident.step.id}/${id}`,
       text,

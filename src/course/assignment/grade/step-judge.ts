@@ -28,10 +28,9 @@ export class StepJudge {
   /** The current step is done, but the setup of the next one has not followed. */
   #isAwaitingSetup = false;
   #hasAsked = false;
-  /** Questions of the current step whose answer was right at some moment of it. */
-  readonly #onceRight = new Set<Question>();
-  /** Those whose answer was wrong at the moment at which it was given. */
-  readonly #wrong = new Set<Question>();
+  /** Whether each answer is right. The verdict at its own moment is final. */
+  readonly #verdicts = new Map<Question, boolean>();
+  #foundMoments: ReadonlyMap<Question, StageMark> | undefined;
 
   constructor(exercise: Exercise, run: Run, { answers = {} }: TaskWork) {
     this.#run = run;
@@ -46,7 +45,10 @@ export class StepJudge {
 
   /** Call it at every moment of the replay. It may let time pass up to an answer, but never as far as a timer. */
   observe(): void {
-    while (this.#finishStep() || this.#goToAnswer());
+    do {
+      this.#judgeAnswersOfNow();
+      while (this.#finishStep());
+    } while (this.#goToAnswer());
   }
 
   /** In the step where the work ends, the goals are as the page showed them last. */
@@ -86,13 +88,10 @@ export class StepJudge {
 
   #finishStep(): boolean {
     const { step, stepIndex, exercise } = this.#attempt;
-    const { world, position } = this.#run;
-    if (position === 0) this.#opensAt ??= this.#endOfSetup(step);
-    if (!step || !this.#isOpen) return false;
-    const holds = ({ isMet }: Goal) => isMet(world);
-    if (!step.goals.every(holds) || !step.guards.every(holds)) return false;
+    if (this.#run.position === 0) this.#opensAt ??= this.#endOfSetup(step);
+    if (!step || !this.#isOpen || !this.#holds(step)) return false;
     this.#hasAsked = true;
-    for (const question of step.questions) this.#judgeAnswer(step, question);
+    for (const question of step.questions) this.#settle(step, question);
     if (this.#attempt.settled.length < step.questions.length) return false;
     const next = this.#endOfSetup(exercise.steps[stepIndex + 1]);
     this.#isAwaitingSetup = next === undefined;
@@ -102,43 +101,60 @@ export class StepJudge {
     return this.#attempt.advance();
   }
 
-  /** When the answer was given; undefined if the journal has no such moment, because it was undone or cut off. */
-  #momentOf(step: Step, { id }: Question): StageMark | undefined {
-    const { at } = this.#answers[`${step.id}/${id}`] ?? {};
-    if (!at) return undefined;
+  /** By question: when it was answered. One whose moment the journal lacks, because it is cut off, is absent. */
+  get #moments(): ReadonlyMap<Question, StageMark> {
     const { entries, endMs } = this.#run.journal;
-    const atMs = this.#run.startMs + at.atMs;
-    const fromMs = at.position === 0 ? 0 : entries[at.position - 1]?.atMs;
-    const isInJournal =
-      fromMs !== undefined && fromMs <= atMs && atMs <= (entries[at.position]?.atMs ?? endMs);
-    return isInJournal ? { position: at.position, atMs } : undefined;
+    const momentOf = (step: Step, question: Question): [Question, StageMark][] => {
+      const { at } = this.#answers[`${step.id}/${question.id}`] ?? {};
+      if (!at) return [];
+      const atMs = this.#run.startMs + at.atMs;
+      const fromMs = at.position === 0 ? 0 : entries[at.position - 1]?.atMs;
+      const isInJournal =
+        fromMs !== undefined && fromMs <= atMs && atMs <= (entries[at.position]?.atMs ?? endMs);
+      return isInJournal ? [[question, { position: at.position, atMs }]] : [];
+    };
+    this.#foundMoments ??= new Map(
+      this.#attempt.exercise.steps.flatMap((step) => step.questions.flatMap((one) => momentOf(step, one))),
+    );
+    return this.#foundMoments;
+  }
+
+  #holds({ goals, guards }: Step): boolean {
+    const holds = ({ isMet }: Goal) => isMet(this.#run.world);
+    return goals.every(holds) && guards.every(holds);
+  }
+
+  #isRight(step: Step, question: Question): boolean {
+    const answer = this.#answers[`${step.id}/${question.id}`]?.answer;
+    return answer !== undefined && isRightAnswer(question.ask(this.#run.world), answer);
+  }
+
+  /** Also those of later steps: a learner may answer while looking at the past in the timeline. */
+  #judgeAnswersOfNow(): void {
+    const { exercise, stepIndex } = this.#attempt;
+    for (const step of exercise.steps.slice(stepIndex)) {
+      for (const question of step.questions) {
+        const moment = this.#moments.get(question);
+        const isNow = moment?.position === this.#run.position && moment.atMs === this.#run.nowMs;
+        if (isNow && this.#holds(step)) this.#verdicts.set(question, this.#isRight(step, question));
+      }
+    }
   }
 
   /** The goals hold now. If they did not at the answer's own moment, any moment of the step at which they do counts. */
-  #judgeAnswer(step: Step, question: Question): void {
-    const answer = this.#answers[`${step.id}/${question.id}`]?.answer;
-    if (!answer || this.#wrong.has(question) || this.#attempt.settled.includes(question.id)) return;
-    const moment = this.#momentOf(step, question);
-    const isRight = () => isRightAnswer(question.ask(this.#run.world), answer);
-    if (moment?.position === this.#run.position && moment.atMs === this.#run.nowMs) {
-      if (isRight()) this.#attempt.settle(question.id);
-      else this.#wrong.add(question);
-      return;
-    }
-    if (!this.#onceRight.has(question) && isRight()) this.#onceRight.add(question);
-    if (this.#onceRight.has(question) && (!moment || this.#hasPassed(moment)))
+  #settle(step: Step, question: Question): void {
+    if (!this.#verdicts.has(question) && this.#isRight(step, question)) this.#verdicts.set(question, true);
+    const moment = this.#moments.get(question);
+    if (this.#verdicts.get(question) && (!moment || this.#hasPassed(moment)))
       this.#attempt.settle(question.id);
   }
 
   /** An answer may depend on the clock, so the replay stops at its moment even if nothing happens then. */
   #goToAnswer(): boolean {
-    const { step } = this.#attempt;
-    if (!step?.questions.length) return false;
     const { position, nowMs, world } = this.#run;
-    const times = step.questions.flatMap((question) => {
-      const moment = this.#momentOf(step, question);
-      return moment?.position === position && moment.atMs > nowMs ? moment.atMs : [];
-    });
+    const times = [...this.#moments.values()].flatMap((moment) =>
+      moment.position === position && moment.atMs > nowMs ? moment.atMs : [],
+    );
     const atMs = Math.min(...times);
     if (atMs >= (world.kernel.timers[0]?.atMs ?? Number.POSITIVE_INFINITY)) return false;
     this.#run.replayStep(atMs - nowMs);

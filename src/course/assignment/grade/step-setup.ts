@@ -13,6 +13,8 @@ export function endOfSetup(
   entries: readonly JournalEntry[],
   from: StageMark,
 ): StageMark | undefined {
+  // The page leaves out a setup that only waits.
+  if (setup.every(({ kind }) => kind === 'advance')) return from;
   let { position, atMs } = from;
   for (const input of setup) {
     if (input.kind === 'advance') {

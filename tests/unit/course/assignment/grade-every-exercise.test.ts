@@ -44,6 +44,11 @@ it.each(['first-hour', 'LAB-01', 'LAB-09', 'LAB-11'])(
   },
 );
 
+it.each(['first-hour', 'LAB-01'])('%s agrees with the page after "Do it for me"', async (id) => {
+  const learner = await openClickLab(id);
+  await expectAgreement(learner, () => learner.doIt());
+});
+
 it.each(tickets.flatMap(({ drills }) => drills))(
   '%s is passed by its solution, and its trap does harm',
   async (id) => {

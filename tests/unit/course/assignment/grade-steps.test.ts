@@ -1,42 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { loadExercise } from '../../../../labs/index.ts';
-import { bindPassed, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
 import { openLab } from '../../labs/learner.ts';
 import { cut, grade, gradeClass, itemStates, labTask, play, recorder, statuses } from './grading.ts';
+import { back, OFF, ON, off, own, START_VM } from './own-exercise.ts';
 
 const DAY_MS = 86_400_000;
 
-function own(steps: readonly object[], fields: object = {}) {
-  const textsOf = ({ id, questions = [], guards = [] }) => ({
-    ...{ title: id, task: 'Do it.' },
-    warnings: Object.fromEntries(guards.map((guard) => [guard.id, 'Not like that.'])),
-    questions: Object.fromEntries(
-      questions.map((one) => [one.id, { question: 'Is it?', why: 'So.', options: { yes: 'Yes', no: 'No' } }]),
-    ),
-  });
-  const file = JSON.stringify({
-    ...{ format: 'quorate-exercise', version: 1, id: 'own', kind: 'lab', start: { cluster: 'pair' }, steps },
-    texts: { en: { title: 'Own', steps: Object.fromEntries(steps.map((step) => [step.id, textsOf(step)])) } },
-    ...fields,
-  });
-  const read = readPassedExercise(file);
-  expect(read).toEqual({ file: expect.anything() });
-  const exercise = bindPassed(read.file, 'en', {});
-  return { task: { kind: 'exercise', file }, exercise, start: exercise.start };
-}
-
-const OFF = '@ fault power-off PMX2';
-const ON = '@ fault power-on PMX2\n@ advance 3m';
-const off = { id: 'off', solution: OFF, goals: [{ id: 'down', 'powered-off': 'PMX2' }] };
-const back = {
-  id: 'back',
-  solution: ON,
-  goals: [
-    { id: 'up', 'host-up': 'PMX2' },
-    { id: 'vm', 'guest-runs': { guest: 100 } },
-  ],
-};
-const START_VM = 'PMX1# qm create 100\nPMX1# qm start 100\n@ advance 1m';
 const outage = own([off, back]);
 
 describe('steps', () => {
@@ -151,7 +120,7 @@ describe('a question', () => {
     expect(itemStates(results[1])).toMatchObject({ 'off/quorum': 'missed', 'back/up': 'unreached' });
   });
 
-  it('counts at any moment of its step if its own was undone or cut off', async () => {
+  it('counts at any moment of its step if its own was cut off', async () => {
     const work = await play(start, OFF, '@ advance 1m', ON);
     const results = await grade(task, { ...work, ...answered(1) }, { ...work, ...answered(1, 9, 40) });
     expect(statuses(results)).toEqual(['passed', 'passed']);
@@ -259,6 +228,18 @@ describe('an own drill', () => {
       ['passed', []],
       ['passed', ['forced-quorum']],
       ['not-passed', []],
+    ]);
+  });
+
+  it.each([
+    { kind: 'hardware.fault', fault: { kind: 'kill-unit', host: 'PMX1', unit: 'corosync' } },
+    { kind: 'guests.kill', host: 'PMX1', vmid: '100' },
+  ])('stops at $kind, which only the picture of a lab can send', async (input) => {
+    const { task, start } = drill(RESTART);
+    const { journal } = await play(start, RESTART);
+    const entries = [{ atMs: 0, input }, ...journal.entries];
+    expect(await grade(task, { journal: { ...journal, entries } })).toMatchObject([
+      { status: 'not-passed', note: { reason: 'forbidden-input', position: 0 } },
     ]);
   });
 

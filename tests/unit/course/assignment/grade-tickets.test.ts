@@ -38,6 +38,16 @@ describe('a drill', async () => {
     expect(statuses(await grade(task, work))).toEqual(['not-passed']);
   });
 
+  it('is not passed if the end of its journal is out of reach', async () => {
+    const { entries, endMs } = solved.journal;
+    const loop = {
+      atMs: endMs,
+      input: { kind: 'shell.line', session: names.a, text: 'while :; do :; done' },
+    };
+    const results = await grade(task, { journal: { entries: [...entries, loop], endMs: 8e15 } });
+    expect(results).toMatchObject([{ status: 'cannot-tell', note: { reason: 'too-long' } }]);
+  });
+
   it.each([
     { kind: 'hardware.fault', fault: { kind: 'heal' } },
     { kind: 'guests.kill', host: names.a, vmid: names.vm },

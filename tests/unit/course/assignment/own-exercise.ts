@@ -1,0 +1,35 @@
+/** Exercise files on a pair of nodes, and steps for them. */
+import { expect } from 'vitest';
+import { bindPassed, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
+
+export function own(steps: readonly object[], fields: object = {}) {
+  const textsOf = ({ id, questions = [], guards = [] }) => ({
+    ...{ title: id, task: 'Do it.' },
+    warnings: Object.fromEntries(guards.map((guard) => [guard.id, 'Not like that.'])),
+    questions: Object.fromEntries(
+      questions.map((one) => [one.id, { question: 'Is it?', why: 'So.', options: { yes: 'Yes', no: 'No' } }]),
+    ),
+  });
+  const file = JSON.stringify({
+    ...{ format: 'quorate-exercise', version: 1, id: 'own', kind: 'lab', start: { cluster: 'pair' }, steps },
+    texts: { en: { title: 'Own', steps: Object.fromEntries(steps.map((step) => [step.id, textsOf(step)])) } },
+    ...fields,
+  });
+  const read = readPassedExercise(file);
+  expect(read).toEqual({ file: expect.anything() });
+  const exercise = bindPassed(read.file, 'en', {});
+  return { task: { kind: 'exercise', file }, exercise, start: exercise.start };
+}
+
+export const OFF = '@ fault power-off PMX2';
+export const ON = '@ fault power-on PMX2\n@ advance 3m';
+export const off = { id: 'off', solution: OFF, goals: [{ id: 'down', 'powered-off': 'PMX2' }] };
+export const back = {
+  id: 'back',
+  solution: ON,
+  goals: [
+    { id: 'up', 'host-up': 'PMX2' },
+    { id: 'vm', 'guest-runs': { guest: 100 } },
+  ],
+};
+export const START_VM = 'PMX1# qm create 100\nPMX1# qm start 100\n@ advance 1m';
