@@ -48,7 +48,7 @@ function Costs({ lang, closing: { debrief } }: Props) {
   return <Figures class="drill-figures" figures={figures} />;
 }
 
-function Warnings({ title, items }: { readonly title: string; readonly items: readonly string[] }) {
+export function Warnings({ title, items }: { readonly title: string; readonly items: readonly string[] }) {
   if (items.length === 0) return null;
   return (
     <>

@@ -11,6 +11,7 @@ import * as parts from '../lab/guide-parts.ts';
 import Lab, { type LabHost } from '../lab/Lab.tsx';
 import type { LoadedLab } from '../lab/useGuide.ts';
 import { DrillGuide } from './DrillGuide.tsx';
+import { Harms } from './Harms.tsx';
 import { StepsStore } from './kept-attempt.ts';
 import { Ending, Note } from './Surroundings.tsx';
 import type { Setting } from './setting.ts';
@@ -33,7 +34,9 @@ function hostOf({ setting, lab, start }: Props) {
   const room = { start: { cluster }, deadNode: undefined };
   const isDrill = lab.kind !== 'lab';
   const LabGuide: LoadedLab['LabGuide'] = (props) => {
-    const ending = <Ending setting={setting} />;
+    const ending = (
+      <Ending setting={setting}>{isDrill ? <Harms drill={lab} {...{ start, store }} /> : null}</Ending>
+    );
     return (
       <>
         <Note setting={setting} />

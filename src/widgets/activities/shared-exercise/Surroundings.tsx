@@ -1,4 +1,5 @@
 /** What stands before and after the guide of an exercise on a page that is not its own. */
+import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Setting } from './setting.ts';
 
@@ -18,11 +19,12 @@ export function NextLink({ setting: { next } }: Props) {
   );
 }
 
-export function Ending({ setting }: Props) {
+export function Ending({ setting, children }: Props & { readonly children?: ComponentChildren }) {
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => root.current?.scrollIntoView({ block: 'nearest' }), []);
   return (
     <div class="played-ending" ref={root}>
+      {children}
       <p>{setting.ending}</p>
       <NextLink setting={setting} />
     </div>

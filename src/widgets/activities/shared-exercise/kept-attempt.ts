@@ -1,5 +1,6 @@
 /** An attempt that is kept under a key of its own in the learner record, apart from the course's progress. */
 
+import { type Signal, signal } from '@preact/signals';
 import type { Moment } from '../../../course/assignment/hand-in.ts';
 import { answersOf, helpOf, runStatusOf } from '../../../course/assignment/run-work.ts';
 import type { LabEvent } from '../../../course/exercise/credit.ts';
@@ -77,7 +78,7 @@ export class StepsStore implements PaperStore {
   readonly #resumed: Fields | undefined;
   #answers: Answers;
   /** What this page has read or written last. Writing it again would overwrite newer work from another tab. */
-  #latest: Fields | undefined;
+  readonly #latest: Signal<Fields | undefined>;
   #hasActed = false;
 
   constructor(attempt: KeptAttempt, exercise: Outline, scene?: ClusterScene) {
@@ -85,8 +86,14 @@ export class StepsStore implements PaperStore {
     this.#exercise = exercise;
     this.#scene = scene;
     this.#resumed = attempt.saved();
-    this.#latest = this.#resumed;
+    this.#latest = signal(this.#resumed);
     this.#answers = answersOf(this.#resumed ?? {});
+  }
+
+  /** The saved run, once it has reached the end of the last step. */
+  get finishedRun(): string | undefined {
+    const latest = this.#latest.value;
+    return isDone(latest) ? latest?.run : undefined;
   }
 
   read(): Fields | undefined {
@@ -106,12 +113,12 @@ export class StepsStore implements PaperStore {
   write(progress: Fields): void {
     const fields = { ...progress, answers: JSON.stringify(this.#standingAnswers(progress)) };
     if (!this.#isNews(fields)) return;
-    this.#latest = fields;
+    this.#latest.value = fields;
     this.#attempt.save(fields);
   }
 
   #isNews(fields: Fields): boolean {
-    const latest = this.#latest;
+    const latest = this.#latest.peek();
     if (!latest) return this.#hasActed || this.#scene?.canUndo.peek() === true;
     // What the learner tries after a finished drill must not count as harm.
     const isClosed = this.#exercise.kind === 'drill' && isDone(latest) && fields.marks === latest.marks;

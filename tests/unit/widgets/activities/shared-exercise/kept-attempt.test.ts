@@ -4,47 +4,22 @@ import { loadExercise } from '../../../../../labs/index.ts';
 import { runStatusOf, runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
 import { NO_HELP } from '../../../../../src/course/exercise/help.ts';
 import { bindPassed, readPassedExercise } from '../../../../../src/course/exercise/passed.ts';
-import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import { runAtOnce } from '../../../../../src/course/script/run.ts';
 import { runSync } from '../../../../../src/course/task.ts';
 import { TicketWork } from '../../../../../src/widgets/activities/drill/ticket-work.ts';
 import {
-  KeptAttempt,
   StepsStore,
   ticketStore,
 } from '../../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { stageOf } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
 import { grade, labTask, openDrill } from '../../../course/assignment/grading.ts';
 import { PASSED_DRILL, PASSED_PAPER } from '../../../course/exercise/passed-files.ts';
-import { openLab } from '../../../labs/learner.ts';
 
-const KEY = 'assignment:a/t1';
+import { browser, KEY } from './task-page.ts';
+
 const bound = (text: string) => bindPassed(readPassedExercise(text).file, 'en', {});
-
-function browser() {
-  const store = new RecordStore(() => ({ load: () => null, save: () => true, subscribe: () => () => {} }));
-  const attempt = new KeptAttempt(store, KEY);
-  const fields = () => store.get('runs', KEY);
-
-  /** A visit to the page, which saves as `useExercise` does. */
-  async function visit(lab) {
-    let steps: StepsStore;
-    const learner = await openLab(lab, attempt.saved(), undefined, (event) => steps.report(event));
-    const { scene, guide, view } = learner;
-    steps = new StepsStore(attempt, lab, scene);
-    const save = () => steps.write({ run: quickSave(scene), ...guide.fields });
-    const finishStep = () => {
-      learner.solve();
-      for (const question of view().questions) guide.settle(question.id, rightAnswer(question, 'de'));
-      save();
-    };
-    return { ...learner, save, finishStep };
-  }
-  return { store, attempt, visit, fields, work: () => runSync(runWorkOf(fields())) };
-}
 
 describe('the work on a lab', { timeout: 120_000 }, () => {
   it.each(['LAB-02', 'L0.1'])('passes for %s, with a reload after each step', async (id) => {

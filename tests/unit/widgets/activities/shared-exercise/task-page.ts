@@ -1,0 +1,35 @@
+/** The page of a task without a browser. */
+import { runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
+import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
+import { runSync } from '../../../../../src/course/task.ts';
+import {
+  KeptAttempt,
+  StepsStore,
+} from '../../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
+import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
+import { openLab } from '../../../labs/learner.ts';
+
+export const KEY = 'assignment:a/t1';
+
+export function browser() {
+  const store = new RecordStore(() => ({ load: () => null, save: () => true, subscribe: () => () => {} }));
+  const attempt = new KeptAttempt(store, KEY);
+  const fields = () => store.get('runs', KEY);
+
+  /** A visit to the page, which saves as `useExercise` does. */
+  async function visit(lab) {
+    let steps: StepsStore;
+    const learner = await openLab(lab, attempt.saved(), undefined, (event) => steps.report(event));
+    const { scene, guide, view } = learner;
+    steps = new StepsStore(attempt, lab, scene);
+    const save = () => steps.write({ run: quickSave(scene), ...guide.fields });
+    const finishStep = () => {
+      learner.solve();
+      for (const question of view().questions) guide.settle(question.id, rightAnswer(question, 'de'));
+      save();
+    };
+    return { ...learner, steps, save, finishStep };
+  }
+  return { store, attempt, visit, fields, work: () => runSync(runWorkOf(fields())) };
+}
