@@ -4,11 +4,11 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../widgets/ui/controls/fields.css';
 import type { FileProblem } from '../../course/files/problem.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
-import { fileProblemText } from '../../widgets/ui/files/texts.ts';
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { DECK_FILE, LIMITS } from '../own/deck.ts';
+import { deckProblemText } from '../own/problem-text.ts';
 import { deckFileName } from '../own/saved-deck.ts';
 import { deckQuery, ownDecks } from '../own/storage.ts';
 import { deckTexts } from '../own/texts.ts';
@@ -43,7 +43,7 @@ function Unreadable({ editing: { lang, id, text }, problem }: Props & { readonly
   return (
     <div class="builder-form builder-notice builder-unreadable" role="alert">
       <p>
-        {text('saved.unreadable')} {fileProblemText(lang, 'deck', problem)}
+        {text('saved.unreadable')} {deckProblemText(lang, problem)}
       </p>
       <p class="button-row">
         <button

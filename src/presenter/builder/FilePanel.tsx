@@ -2,8 +2,8 @@
 import { useId, useState } from 'preact/hooks';
 import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
 import { readText } from '../../widgets/ui/files/read-text.ts';
-import { fileProblemText } from '../../widgets/ui/files/texts.ts';
 import { DECK_FILE, IMAGE_TYPES, LIMITS, parseDeck } from '../own/deck.ts';
+import { deckProblemText } from '../own/problem-text.ts';
 import { exportDeck } from '../own/saved-deck.ts';
 import type { Editing, Props } from './context.ts';
 import { addDeck, sameDeck } from './deck-library.ts';
@@ -14,7 +14,7 @@ import { imageProblemText, readImage } from './read-image.ts';
 async function importDeck({ lang, text }: Editing, file: File): Promise<{ message: string; id?: string }> {
   const read = await readText(file, DECK_FILE.bytesMax);
   const deck = 'problem' in read ? read : parseDeck(read.text);
-  if ('problem' in deck) return { message: fileProblemText(lang, 'deck', deck) };
+  if ('problem' in deck) return { message: deckProblemText(lang, deck) };
   const same = sameDeck(deck, text('decks.unnamed'));
   if (same) return { message: text('file.duplicate', { name: same.name }) };
   const { id, name, isSaved } = addDeck(deck, text('decks.unnamed'));

@@ -1,10 +1,10 @@
 /** The pre-flight check of an own deck: replays each recorded demo. */
 import { useMemo, useState } from 'preact/hooks';
-import { fileProblemText } from '../../widgets/ui/files/texts.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { Check } from '../Check.tsx';
 import { presenterTexts } from '../texts.ts';
 import { changedText } from './changed-text.ts';
+import { deckProblemText } from './problem-text.ts';
 import { loadDeck } from './saved-deck.ts';
 import { TaskStatus } from './TaskStatus.tsx';
 import { deckTexts } from './texts.ts';
@@ -19,7 +19,7 @@ export function DeckCheck({ lang, id }: { readonly lang: Lang; readonly id: stri
   if ('problem' in deck || deck.slides.length === 0)
     return (
       <Check {...shared} mark="no">
-        {'problem' in deck ? fileProblemText(lang, 'deck', deck) : text('none.body')}
+        {'problem' in deck ? deckProblemText(lang, deck) : text('none.body')}
       </Check>
     );
   const demos = deck.slides.filter((slide) => slide.kind === 'demo');

@@ -1,13 +1,13 @@
 /** Adds the presenter's own slides, notes and logo to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { fileProblemText } from '../../widgets/ui/files/texts.ts';
 import { download } from '../../widgets/ui/frame/download.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
 import { announceDemos } from './demo-plan.ts';
 import { exercisePath } from './exercise-path.ts';
 import { OwnSheet, type OwnSlide, titleOf } from './OwnSheet.tsx';
+import { deckProblemText } from './problem-text.ts';
 import { Answer } from './QuestionBody.tsx';
 import { loadDeck } from './saved-deck.ts';
 import { deckInAddress, SINGLE_DECK } from './storage.ts';
@@ -94,7 +94,7 @@ function deckToShow(lang: Lang): OwnDeck {
   const isShown = ({ kind, id }: OwnDeck['slides'][number]) =>
     kind !== 'course' || document.getElementById(id);
   if ('slides' in deck && deck.slides.some(isShown)) return deck;
-  const body = escapeMarkdown('slides' in deck ? text('none.body') : fileProblemText(lang, 'deck', deck));
+  const body = escapeMarkdown('slides' in deck ? text('none.body') : deckProblemText(lang, deck));
   const title = text('none.title');
   return { slides: [{ kind: 'text', id: 'slide-none', title, body, notes: '', seconds: 0, reveal: false }] };
 }

@@ -4,6 +4,7 @@ import { newSlideId, totalSeconds, withoutSlide, withSlideAt } from '../../../sr
 import { readSeconds } from '../../../src/presenter/builder/fields.tsx';
 import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
 import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
+import { deckProblemText } from '../../../src/presenter/own/problem-text.ts';
 import { Show } from '../../../src/presenter/show.ts';
 import { parsePublicAddress, toPublic } from '../../../src/widgets/ui/frame/public-address.ts';
 
@@ -109,6 +110,17 @@ describe('a deck over a limit', () => {
     [withStep({ waitMs: 3_600_001 }), 'slides.1.steps.0.waitMs', 3_600_000],
   ])('names that limit (%#)', (tooLarge, field, limit) => {
     expect(parseDeck(serializeDeck(tooLarge))).toEqual({ problem: 'over-limit', field, limit });
+  });
+
+  const image = { name: 'a', alt: '', data: `data:image/png;base64,${'A'.repeat(500_000)}` };
+  it.each([
+    [{ slides: times(101, text) }, 'too many slides. The limit is 100.'],
+    [{ slides: [], logo: image.data }, 'logo is larger than the limit of 300 kB.'],
+    [{ slides: [], images: [image] }, 'Image 1 of the deck is larger than the limit of 300 kB.'],
+    [second({ ...text, title: 'x'.repeat(101) }), 'On slide 2, the field “title” exceeds the limit of 100.'],
+    [second({ ...text, title: 7 }), 'on slide 2, the field “title” is missing or invalid.'],
+  ])('is explained in the presenter’s terms (%#)', (refused, message) => {
+    expect(deckProblemText('en', parseDeck(serializeDeck(refused)))).toContain(message);
   });
 
   it('opens at the limits', () => {
