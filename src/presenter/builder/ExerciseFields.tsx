@@ -4,7 +4,7 @@ import { parseCase } from '../../course/drill/case-number.ts';
 import { fileNameOf } from '../../course/files/file-name.ts';
 import { saveFile } from '../../widgets/ui/browser/save-file.ts';
 import { CopyButton } from '../../widgets/ui/frame/CopyButton.tsx';
-import { isLocalAddress, publicAddress } from '../../widgets/ui/frame/public-address.ts';
+import { publicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
 import { LIMITS, type SlideOf } from '../own/deck.ts';
 import { isScannable } from '../own/ExerciseBody.tsx';
 import { exercisePath } from '../own/exercise-path.ts';
@@ -63,6 +63,7 @@ export function ExerciseFields({ editing, slide }: FieldProps) {
   const { lang, text } = editing;
   const { exercise } = slide;
   const address = publicAddress(exercisePath(lang, exercise));
+  const reach = reachOf(address);
   return (
     <>
       {exercise.kind === 'drill' ? (
@@ -70,7 +71,7 @@ export function ExerciseFields({ editing, slide }: FieldProps) {
       ) : null}
       {exercise.kind === 'own' ? <p class="field-hint">{text('exercise.copy')}</p> : null}
       {isScannable(address) ? null : <p class="builder-notice">{text('exercise.noCode')}</p>}
-      {isLocalAddress(address) ? <p class="builder-notice">{text('exercise.local')}</p> : null}
+      {reach === 'anyone' ? null : <p class="builder-notice">{text(`exercise.${reach}`)}</p>}
       <div class="builder-check">
         {exercise.kind === 'own' ? (
           <button

@@ -3,14 +3,15 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { readableAddress } from '../audience-address.ts';
 import { QrCode } from '../QrCode.tsx';
 import type { SlideOf } from './deck.ts';
 import { exercisePath } from './exercise-path.ts';
 import { TextBody, type TextOptions } from './TextBody.tsx';
 import { deckTexts } from './texts.ts';
 
-/** Up to this length, a square of the code is at least four pixels wide in a 720p stream. */
-const SCANNABLE_LENGTH = 520;
+/** Up to this length, a square of the code is about four pixels wide in a 720p stream. */
+const SCANNABLE_LENGTH = 1000;
 
 export const isScannable = (address: string) => address.length <= SCANNABLE_LENGTH;
 
@@ -40,7 +41,7 @@ export function ExerciseBody({ lang, slide, ...options }: Props) {
   const { exercise } = slide;
   useStorageChanges();
   const address = publicAddress(useMemo(() => exercisePath(lang, exercise), [exercise]));
-  const typed = publicAddress(pagePath(lang, typedPage(slide))).replace(/^https:\/\/|\/$/g, '');
+  const typed = readableAddress(publicAddress(pagePath(lang, typedPage(slide))));
   return (
     <div class="own-exercise">
       <p class="own-now">
