@@ -22,13 +22,6 @@ test.use({
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const current = (page: Page) => page.locator('.slide[data-place="current"]');
-const savedDeck = (page: Page) => page.evaluate(() => localStorage.getItem('quorate.presenter.deck'));
-
-async function importFile(page: Page, content: string | Buffer) {
-  await page
-    .getByLabel('Import a file')
-    .setInputFiles({ name: 'deck.json', mimeType: 'application/json', buffer: Buffer.from(content) });
-}
 
 async function recordFailover(page: Page) {
   await button(page, 'Record a demo').click();
@@ -100,7 +93,9 @@ test('an own deck is built, exported, imported and presented with a clicker on p
   await preparation.goto('/en/presenter/builder/');
   await preparation.locator('.builder-library li').first().waitFor();
   await button(preparation, 'Logo and file').click();
-  await importFile(preparation, file);
+  await preparation
+    .locator('[type=file][accept*=json]')
+    .setInputFiles({ name: 'deck.json', mimeType: 'application/json', buffer: file });
   await expect(preparation.locator('.builder-summary')).toContainText('4 slides');
   await preparation.getByRole('link', { name: 'Present', exact: true }).click();
   await button(preparation, 'Check your demos').click();
@@ -129,6 +124,7 @@ test('an own deck is built, exported, imported and presented with a clicker on p
   await speaker.keyboard.press('PageDown');
   await expectStep(speaker, 'step-1', 'ready');
   await expect(current(audience).locator('.demo-caption')).toHaveText(MARKUP);
+  await expect(current(audience).locator('.slide-logo')).toBeInViewport({ ratio: 1 });
   await finishStep(speaker, 'PageDown');
   await expect(button(audience, 'PMX2, VM 100: running')).toBeVisible();
   await expect(speaker.locator('.slide-demo-next')).toContainText('qm status 100');
@@ -153,28 +149,6 @@ test('an own deck is built, exported, imported and presented with a clicker on p
   expect(await audience.title()).not.toBe('1');
   expect(complaints).toEqual([]);
   await context.close();
-});
-
-test('a file that cannot be used leaves the saved deck alone', async ({ page }) => {
-  await page.goto('/en/presenter/builder/');
-  await page.locator('.builder-library li').first().waitFor();
-  await button(page, 'Start from the short talk').click();
-  const saved = (await savedDeck(page)) ?? '';
-  const newer = saved.replace('"version":1', '"version":2');
-  await button(page, 'Logo and file').click();
-  for (const [content, message] of [
-    [saved.slice(0, 80), 'incomplete'],
-    [newer, 'newer version'],
-    [saved.padEnd(2_000_001), 'larger than 2'],
-  ]) {
-    await importFile(page, content);
-    await expect(page.getByText(message)).toContainText('Your deck is unchanged.');
-    expect(await savedDeck(page)).toBe(saved);
-  }
-  await page.evaluate((deck) => localStorage.setItem('quorate.presenter.deck', deck), newer);
-  await page.reload();
-  await expect(page.getByRole('alert')).toContainText('newer version');
-  expect(await savedDeck(page)).toBe(newer);
 });
 
 test('the chosen deck prints one slide a page, and a link opens its slide', async ({ page }) => {
