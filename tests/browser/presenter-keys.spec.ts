@@ -57,9 +57,9 @@ test('the keys darken the screen, enlarge and point in both windows, and lead to
   await expect(audience.locator('.stage-pointer')).toHaveCount(0);
 
   await speaker.keyboard.press('q');
-  await expect(audience.locator('.stage-code svg')).toBeVisible();
+  await expect(audience.locator('.stage .stage-code svg')).toBeVisible();
   await speaker.keyboard.press('q');
-  await expect(audience.locator('.stage-code')).toHaveCount(0);
+  await expect(audience.locator('.stage .stage-code')).toHaveCount(0);
 
   await speaker.keyboard.press('o');
   await speaker.getByRole('dialog').getByRole('listitem').nth(2).getByRole('button').click();

@@ -136,7 +136,7 @@ test.describe('on a tablet', () => {
   test.use({ hasTouch: true });
 
   test('a finger turns the slides, but not while it uses what lives on them', async ({ page }) => {
-    await openDeck(page, '/en/', 'audience#slide-6');
+    await openDeck(page, '/en/', 'audience#slide-3');
     const hand = await page.context().newCDPSession(page);
     const swipe = async (fromX: number, toX: number, y: number) => {
       const at = (x: number) => ({ touchPoints: [{ x, y }] });
