@@ -31,6 +31,7 @@ export const WEBINAR_SLIDES = [
   'snapshots',
   'limits',
   'dual-node',
+  'split-brain',
   'quorum',
   'third-vote',
   'fencing',
