@@ -1,5 +1,6 @@
 /** The score of the written part, block by block. */
-import { CORE_PERCENT, PASS_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
+import { CORE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
+import { PASS_PERCENT } from '../../../course/progress.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { examTexts } from './texts.ts';
 
