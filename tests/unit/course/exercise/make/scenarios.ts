@@ -108,11 +108,19 @@ export const SCENARIOS = {
     type('PMX2', 'proxmox'),
     type('PMX2', 'yes', 90),
   ],
-  fullPool: [
+  crashedGuest: [
     DUAL_NODE,
     { kind: 'guests.kill', host: 'PMX1', vmid: '100' },
     MARK,
-    type('PMX1', 'qm set 101 --memory 1; pct set 101 --memory 1024', 90),
+    type('PMX1', 'pct set 101 --memory 1024', 90),
+  ],
+  cable: [DUAL_NODE, fault('unplug PMX2 eno2'), wait(30), MARK, fault('plug PMX2 eno2'), wait(1)],
+  fullPool: [
+    DUAL_NODE,
+    { kind: 'zfs.fill', host: 'PMX2', pool: 'tank', isFull: true },
+    wait(5),
+    MARK,
+    type('PMX1', 'pvesr disable 100-0'),
   ],
   osd: [
     { cluster: 'trio-ceph' },
@@ -121,7 +129,7 @@ export const SCENARIOS = {
     type('PMX1', 'systemctl start ceph-osd@0', 120),
   ],
   newGuest: [{ ...PAIR, release: '8.4' }, MARK, type('PMX1', 'qm create 200 --name neu')],
-  powerOn: [
+  otherHost: [
     { cluster: 'pair' },
     type('PMX1', 'ssh PMX2'),
     type('PMX1', 'cd /etc'),
@@ -130,5 +138,10 @@ export const SCENARIOS = {
     type('PMX1', 'exit'),
     type('PMX2', 'poweroff', 90),
   ],
-  lab: [{ cluster: 'empty-pair', setup: [{ demo: 'power-on' }] }, MARK, fault('power-on PMX1'), wait(200)],
+  afterDemo: [
+    { cluster: 'empty-pair', setup: [{ demo: 'power-on' }] },
+    MARK,
+    fault('power-on PMX1'),
+    wait(200),
+  ],
 };

@@ -1,0 +1,53 @@
+/** A trainer on the English page that makes exercises. */
+import { expect, type Page } from '@playwright/test';
+import { PATIENT } from './admin.ts';
+import { expectPictureReady } from './workbench.ts';
+
+/** A learner solves it by typing `solution` on `host`. */
+export const DRILL = {
+  title: 'No web interface',
+  task: 'The web interface of PMX1 does not answer.',
+  host: 'PMX1',
+  fault: 'systemctl stop pveproxy',
+  solution: 'systemctl start pveproxy',
+  goal: 'pveproxy is running on PMX1',
+} as const;
+
+export const guideOf = (page: Page) => page.locator('.maker-guide');
+
+export async function pressInGuide(page: Page, name: string): Promise<void> {
+  await guideOf(page).getByRole('button', { name, exact: true }).click(PATIENT);
+}
+
+/** Needs the plain terminal. Returns when the command has ended. */
+export async function typeCommand(page: Page, line: string): Promise<void> {
+  const field = page.locator('.term-entry input:visible');
+  await field.fill(line);
+  await field.press('Enter');
+  await expect(page.locator('.term-panel:visible')).toContainText(line);
+  await expect(page.locator('.term-prompt [aria-hidden]:visible')).toHaveText(/# *$/, PATIENT);
+}
+
+export async function openMaker(page: Page): Promise<void> {
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto('/en/trainer/exercise/');
+  await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled(PATIENT);
+  await expectPictureReady(page);
+}
+
+/** Records `DRILL` and stays on the last stage, which has the link "Add to an assignment". Returns the learners' link. */
+export async function recordDrill(page: Page): Promise<string> {
+  const guide = guideOf(page);
+  await openMaker(page);
+  await typeCommand(page, DRILL.fault);
+  await pressInGuide(page, 'Mark the start');
+  await typeCommand(page, DRILL.solution);
+  await pressInGuide(page, 'Choose the goals');
+  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(PATIENT);
+  await pressInGuide(page, 'Write the task');
+  await guide.getByLabel('Title', { exact: true }).fill(DRILL.title);
+  await guide.getByLabel('Task', { exact: true }).fill(DRILL.task);
+  await guide.getByText('Drill', { exact: true }).click();
+  await pressInGuide(page, 'Check the exercise');
+  return guide.getByLabel('Link for learners').inputValue(PATIENT);
+}
