@@ -51,6 +51,30 @@ test('the chooser offers the webinar first, and it ends with the public address'
   await expect(current(page).locator('figcaption')).toHaveText('example.org/course/en/');
 });
 
+test('the clicker builds up a picture in both windows, after a reload and backwards', async ({
+  context,
+  page: speaker,
+}) => {
+  const audience = await context.newPage();
+  await open(speaker, '/en/presenter/webinar/?view=speaker#slide-quorum');
+  await open(audience, '/en/presenter/webinar/?view=audience#slide-quorum');
+  const expectCaption = async (caption: RegExp) => {
+    for (const window of [speaker, audience])
+      await expect(current(window).locator('.stage-caption:visible')).toHaveText(caption);
+  };
+  await speaker.keyboard.press('PageDown');
+  await expectCaption(/^The cable breaks/);
+  for (const window of [audience, speaker]) {
+    await window.reload();
+    await expect(window.locator('.stage')).toBeAttached(PATIENT);
+    await expectCaption(/^The cable breaks/);
+  }
+  await speaker.keyboard.press('PageUp');
+  await expectCaption(/^Each node has one vote/);
+  await speaker.keyboard.press('PageUp');
+  await expectCaption(/This is split brain/);
+});
+
 test('the clicker steps through a widget in both windows, after a reload and backwards', async ({
   context,
   page: speaker,

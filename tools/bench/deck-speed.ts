@@ -6,6 +6,7 @@ import { type PageWeight, weightOf } from './page-weights.ts';
 
 const DECK = '/presenter/deck/?deck=talk';
 const WEBINAR = '/presenter/webinar/?deck=webinar';
+const MODULES = '/presenter/modules/?deck=M7';
 const MOVES = 60;
 /** Between two moves: a hurried hand. */
 const REST_MS = 150;
@@ -14,6 +15,8 @@ export interface DeckSpeed {
   /** All that had arrived when the first slide was shown. */
   readonly beforeFirstSlide: PageWeight;
   readonly webinarBeforeFirstSlide: PageWeight;
+  /** This page holds every slide of the course, because an own deck may use any of them. */
+  readonly modulesBeforeFirstSlide: PageWeight;
   /** From the speaker's key to the audience's next picture, in milliseconds. */
   readonly lag: { readonly moves: number; readonly medianMs: number; readonly p95Ms: number };
 }
@@ -114,6 +117,7 @@ export async function measureDeck(base: string): Promise<DeckSpeed> {
     return {
       beforeFirstSlide: await weighStart(browser, base, DECK),
       webinarBeforeFirstSlide: await weighStart(browser, base, WEBINAR),
+      modulesBeforeFirstSlide: await weighStart(browser, base, MODULES),
       lag: await measureLag(browser, base),
     };
   } finally {
