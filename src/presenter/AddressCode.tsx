@@ -25,7 +25,7 @@ export function AddressCode({ lang, address, warns }: Props) {
       <QrCode address={address} label={text('qr')} />
       <figcaption>
         {readableAddress(address)}
-        {address.includes('#') ? <small>{caption('caption.state')}</small> : null}
+        {/#.*=/.test(address) ? <small>{caption('caption.state')}</small> : null}
         {warns && reach !== 'anyone' ? <small>{caption(`caption.${reach}`)}</small> : null}
       </figcaption>
     </figure>

@@ -109,6 +109,7 @@ export function Workbench(props: WorkbenchProps) {
         <TimelinePane
           {...{ lang, scene, hasDetails }}
           conceal={Boolean(conceal)}
+          showsPhase={props.showsPhase}
           onToggle={() => {
             setExpanded(!hasDetails);
             if (pane === 'timeline') setPane('cluster');

@@ -40,6 +40,8 @@ export interface WorkbenchProps {
   readonly firstPicture?: ClusterView | undefined;
   /** Changes the cluster picture's view before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
+  /** Chooses the phases on the timeline's strip. Default: all. */
+  readonly showsPhase?: (phase: Phase) => boolean;
   /** Nothing can be taken back or copied out as a run: no undo, reset, timeline or report of a difference. */
   readonly isFinal?: boolean;
   readonly canFault?: boolean;

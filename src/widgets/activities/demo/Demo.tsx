@@ -14,7 +14,7 @@ import { PlayButton } from './DemoControls.tsx';
 import { DemoGuide, type Outline } from './DemoGuide.tsx';
 import { ASLEEP, hasCommands, layoutOf, shownIndex, showsResult } from './model.ts';
 import { planOnPage } from './page-plan.ts';
-import { withoutPastDowntime } from './slide-picture.ts';
+import { isForAudience, withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
 import { usePerformer } from './usePerformer.ts';
 
@@ -64,6 +64,7 @@ function Demo(props: DemoProps) {
       transport={isManual ? undefined : <PlayButton {...shared} />}
       view={step?.view}
       adaptPicture={onSlide ? slidePicture : undefined}
+      showsPhase={onSlide ? isForAudience : undefined}
       pane={layout === 'picture' || (step && !hasCommands(step)) ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
       outputFrom={play.outputFrom}

@@ -3,6 +3,7 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { PhaseStrip } from './PhaseStrip.tsx';
+import type { Phase } from './phases.ts';
 import { timelineTexts } from './texts.ts';
 import './timeline-pane.css';
 import { useStory } from './useStory.ts';
@@ -11,12 +12,13 @@ interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly conceal?: boolean;
+  readonly showsPhase?: ((phase: Phase) => boolean) | undefined;
   readonly hasDetails: boolean;
   /** Without it, the event list cannot be opened or closed. */
   readonly onToggle?: () => void;
 }
 
-export function TimelinePane({ lang, scene, conceal, hasDetails, onToggle }: Props) {
+export function TimelinePane({ lang, scene, conceal, showsPhase = Boolean, hasDetails, onToggle }: Props) {
   const text = timelineTexts(lang);
   const latest = useStory(scene, lang);
   const story = conceal ? undefined : latest;
@@ -40,7 +42,7 @@ export function TimelinePane({ lang, scene, conceal, hasDetails, onToggle }: Pro
           </button>
         ) : null}
       </div>
-      <PhaseStrip lang={lang} scene={scene} phases={story?.phases} />
+      <PhaseStrip lang={lang} scene={scene} phases={story?.phases.filter(showsPhase)} />
       {hasDetails || Details ? (
         // Stays mounted once opened, so that a run kept for comparison is not lost.
         <div class="tl-details" hidden={!hasDetails}>
