@@ -17,6 +17,10 @@ const MOMENTS_MAX = 100_000;
 const SHELL_STEPS_MAX = 25_000;
 /** See `shell/limits.ts`. */
 const SHELL_UNITS_MAX = 4_000_000_000;
+/** A longer wait ends the replay early, so that it does not use up the limits first. */
+const WAIT_MS_MAX = 48 * 3_600_000;
+/** So much of it is still replayed, for the goals that the learner waited for. */
+const WAIT_MS_REPLAYED = 3_600_000;
 
 interface Replay {
   readonly start: Start;
@@ -39,10 +43,20 @@ function playablePart(run: Run, { start, journal, isAllowed }: Replay) {
   };
 }
 
+/** The journal, ending early in its first overlong wait; undefined if it has none. */
+function beforeLongWait({ entries, endMs }: Run['journal']) {
+  const times = [0, ...entries.map(({ atMs }) => atMs), endMs];
+  const position = times.findIndex((atMs, index) => (times[index + 1] ?? atMs) - atMs > WAIT_MS_MAX);
+  if (position < 0) return undefined;
+  const note: GradingNote = { reason: 'too-long', position };
+  return { entries: entries.slice(0, position), endMs: (times[position] ?? 0) + WAIT_MS_REPLAYED, note };
+}
+
 /** `run` is a fresh one. Returns why the replay ended before the journal did, unless `onMoment` ended it. */
 export function replayJournal(run: Run, replay: Replay): GradingNote | undefined {
   const { onMoment = () => false } = replay;
-  const { entries, endMs, note } = playablePart(run, replay);
+  const playable = playablePart(run, replay);
+  const { entries, endMs, note } = beforeLongWait(playable) ?? playable;
   const before = { ...totalWork };
   const task = replayRun(run, { entries, endMs, startMs: 0 });
   let reached = { position: 0, nowMs: 0 };

@@ -38,6 +38,12 @@ describe('steps', () => {
     expect(statuses(await grade(task, work))).toEqual(['passed']);
   });
 
+  it('see a goal that is reached early in an endless wait', async () => {
+    const { task, start } = own([{ ...off, goals: [{ id: 'gone', not: { quorate: 'PMX1' } }] }]);
+    const { journal } = await play(start, OFF);
+    expect(statuses(await grade(task, { journal: { ...journal, endMs: 8e15 } }))).toEqual(['passed']);
+  });
+
   it('do not count while a guard is broken', async () => {
     const { task, start } = own([{ ...off, guards: [{ id: 'alive', 'host-up': 'PMX1' }] }]);
     const [result] = await grade(task, await play(start, '@ fault power-off PMX1', OFF));
@@ -169,18 +175,18 @@ describe('a journal', async () => {
     expect(result).toMatchObject({ status: 'not-passed', note: { reason: 'bad-input', position: 5 } });
   });
 
-  it.each(['true', 'while true; do :; done'])(
-    'cannot be judged if `%s` is followed by 90 days',
-    async (text) => {
-      const entries = [
-        ...cut(journal, 4).entries,
-        { atMs: 0, input: { kind: 'shell.line', session: 'PMX1', text } },
-      ];
-      const [result] = await grade(outage.task, { journal: { entries, endMs: 90 * DAY_MS } });
-      expect(result).toMatchObject({ status: 'cannot-tell', note: { reason: 'too-long', position: 5 } });
-      expect(itemStates(result)['off/down']).toBe('met');
-    },
-  );
+  it.each([
+    ['true', 90],
+    ['while true; do :; done', 1],
+  ])('cannot be judged if `%s` is followed by %d days', async (text, days) => {
+    const entries = [
+      ...cut(journal, 4).entries,
+      { atMs: 0, input: { kind: 'shell.line', session: 'PMX1', text } },
+    ];
+    const [result] = await grade(outage.task, { journal: { entries, endMs: days * DAY_MS } });
+    expect(result).toMatchObject({ status: 'cannot-tell', note: { reason: 'too-long', position: 5 } });
+    expect(itemStates(result)['off/down']).toBe('met');
+  });
 });
 
 describe('a built-in lab', () => {
