@@ -1,8 +1,10 @@
 /** What an activity (lesson, lab, demo, sandbox) passes to the workbench. */
+
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../ui/frame/texts.ts';
 import type { ClusterView, Conceal } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
+import type { Phase } from './timeline/phases.ts';
 
 export const PICTURES = ['cluster', 'pool'] as const;
 export type PictureView = (typeof PICTURES)[number];
