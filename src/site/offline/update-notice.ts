@@ -3,8 +3,9 @@ import { rememberByTab, rememberedByTab } from '../../widgets/ui/browser/browser
 
 const DISMISSED = 'quorate-update-dismissed';
 
-/** Labs, drills, the exam and the decks are not interrupted, and the offline page has its own message. */
-const QUIET_PAGE = /\/(labs\/[^/]+|drills(\/.+)?|exam\/final|presenter\/\w+|offline)\/$/;
+/** Exercises, the exam, the decks and grading are not interrupted, and the offline page has its own message. */
+const QUIET_PAGE =
+  /\/(labs\/[^/]+|drills(\/.+)?|exam\/final|presenter\/\w+|assignment(\/task)?|exercise|trainer\/results|offline)\/$/;
 
 export async function announceUpdate(): Promise<void> {
   const notice = document.querySelector<HTMLElement>('[data-update-notice]');
