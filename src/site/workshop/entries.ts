@@ -1,0 +1,33 @@
+import { casePath } from '../../widgets/ui/frame/case-path.ts';
+import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { labPath } from '../labs/catalog.ts';
+import type { Slot } from './plan.ts';
+import { workshopTexts } from './texts.ts';
+
+interface Entry {
+  readonly title: string;
+  readonly href?: string;
+}
+
+/** What the timetable and the sheets call a slot, and where it opens. */
+export function entryOf(slot: Slot, lang: Lang): Entry {
+  const text = workshopTexts(lang);
+  switch (slot.kind) {
+    case 'deck':
+      return {
+        title: text('module', { number: slot.module.id.slice(1), title: slot.module.title[lang] }),
+        href: `${pagePath(lang, 'presenter/modules')}?deck=${slot.module.id}&view=solo`,
+      };
+    case 'lab':
+      return { title: slot.lab.title, href: labPath(lang, slot.lab.id) };
+    case 'drill':
+      return { title: slot.incident.exercise.title, href: casePath(lang, slot.case) };
+    case 'quiz':
+      return { title: text('quiz') };
+    case 'results':
+      return { title: text('results'), href: pagePath(lang, 'trainer/results') };
+    default:
+      return { title: text(slot.kind) };
+  }
+}

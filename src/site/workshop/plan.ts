@@ -1,0 +1,87 @@
+/** The timetable of the one-day workshop, from `content/workshop.yaml`. */
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { loadExercise } from '../../../labs/index.ts';
+import { loadTickets } from '../../../labs/tickets.ts';
+import type { Lang } from '../../availability/notation/language.ts';
+import type { TaskChoice } from '../../course/assignment/choice.ts';
+import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
+import { type Incident, incidentOf } from '../../course/drill/incident.ts';
+import type { Exercise } from '../../course/exercise/exercise.ts';
+import { contentFile } from '../content-file.ts';
+import { COURSE, type CourseModule } from '../course-map.ts';
+
+const common = { minutes: z.int().min(1), note: z.enum(['welcome', 'bet', 'pairs']).optional() };
+
+const slotSchema = z.union([
+  z.strictObject({ ...common, deck: z.string() }),
+  z.strictObject({ ...common, lab: z.string() }),
+  z.strictObject({ ...common, drill: z.string() }),
+  z.strictObject({ ...common, other: z.enum(['break', 'lunch', 'quiz', 'results']) }),
+]);
+
+const planSchema = z.strictObject({ start: z.iso.time({ precision: -1 }), slots: z.array(slotSchema) });
+
+const readPlan = contentFile('content/workshop.yaml', (text) => planSchema.parse(parse(text)));
+
+type WrittenSlot = z.infer<typeof slotSchema>;
+
+type Subject =
+  | { readonly kind: 'deck'; readonly module: CourseModule }
+  | { readonly kind: 'lab'; readonly lab: Exercise }
+  | { readonly kind: 'drill'; readonly case: number; readonly incident: Incident }
+  | { readonly kind: Extract<WrittenSlot, { other: string }>['other'] };
+
+export type Slot = Subject &
+  Pick<WrittenSlot, 'minutes' | 'note'> & { readonly from: string; readonly until: string };
+
+export type SheetSlot = Extract<Slot, { kind: 'lab' | 'drill' }>;
+
+/** Printed sheets name the case, so every build must give the same one. */
+const CASE_VARIANT = 1;
+
+async function drillOf(drill: string, lang: Lang): Promise<Subject> {
+  const tickets = await loadTickets(lang);
+  const summaries = tickets.map(({ summary }) => summary);
+  const found = parseCase(summaries, String(caseNumberOf(summaries, drill, CASE_VARIANT)));
+  const ticket = tickets.find(({ summary }) => summary === found?.ticket);
+  if (!found || !ticket) throw new RangeError(`There is no drill '${drill}'.`);
+  return { kind: 'drill', case: found.number, incident: incidentOf(ticket, found.cause, found.seed) };
+}
+
+async function subjectOf(slot: WrittenSlot, lang: Lang): Promise<Subject> {
+  if ('other' in slot) return { kind: slot.other };
+  if ('lab' in slot) return { kind: 'lab', lab: await loadExercise(slot.lab, lang) };
+  if ('drill' in slot) return drillOf(slot.drill, lang);
+  const module = COURSE.find(({ id }) => id === slot.deck);
+  if (!module) throw new RangeError(`There is no module '${slot.deck}'.`);
+  return { kind: 'deck', module };
+}
+
+export function workshopSlots(lang: Lang): Promise<readonly Slot[]> {
+  const { start, slots } = readPlan();
+  const timeAfter = (count: number) => {
+    const minutes = slots.slice(0, count).reduce((sum, slot) => sum + slot.minutes, 0);
+    return new Date(Date.parse(`1970-01-01T${start}Z`) + minutes * 60_000).toISOString().slice(11, 16);
+  };
+  return Promise.all(
+    slots.map(async (slot, at) => ({
+      ...(await subjectOf(slot, lang)),
+      minutes: slot.minutes,
+      note: slot.note,
+      from: timeAfter(at),
+      until: timeAfter(at + 1),
+    })),
+  );
+}
+
+export const hasSheet = (slot: Slot): slot is SheetSlot => slot.kind === 'lab' || slot.kind === 'drill';
+
+/** The tasks of the workshop's assignment, in the order of the timetable. */
+export function workshopTasks(slots: readonly Slot[]): readonly TaskChoice[] {
+  return slots.flatMap((slot): TaskChoice[] => {
+    if (slot.kind === 'lab') return [{ kind: 'lab', lab: slot.lab.id }];
+    if (slot.kind === 'drill') return [{ kind: 'case', number: String(slot.case) }];
+    return slot.kind === 'quiz' ? [{ kind: 'quiz' }] : [];
+  });
+}

@@ -1,0 +1,28 @@
+/** What a solution sheet prints for each step. The answers come from playing the solution, as they do in the lab. */
+import { loadSetup } from '../../../labs/index.ts';
+import type { Exercise, Step } from '../../course/exercise/exercise.ts';
+import { playStep } from '../../course/exercise/play.ts';
+import type { LocalQuestion } from '../../course/quiz/local-question.ts';
+import { describeFailure } from '../../course/script/run.ts';
+import { loadSimulation } from '../../course/start/simulation.ts';
+
+export interface PlayedStep {
+  readonly step: Step;
+  /** The step's prediction, with the option that came true. */
+  readonly outcome: LocalQuestion | undefined;
+  readonly questions: readonly LocalQuestion[];
+}
+
+export async function playedSteps({ id, start, steps }: Exercise): Promise<readonly PlayedStep[]> {
+  const simulation = start && (await loadSimulation(start, loadSetup));
+  return steps.map((step) => {
+    const failure = simulation && playStep(step, simulation);
+    if (failure) throw new Error(`${id}, step '${step.id}': ${describeFailure(failure)}`);
+    const world = simulation?.world;
+    return {
+      step,
+      outcome: step.prediction?.ask(world),
+      questions: step.questions.map(({ ask }) => ask(world)),
+    };
+  });
+}
