@@ -21,5 +21,10 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await page.emulateMedia({ media: 'print' });
     await expect(shownSolutions.filter({ hasText: 'pvecm qdevice setup' }).first()).toBeVisible();
     await expect(page.locator('.sheet').filter({ hasNot: shownSolutions })).toHaveCount(0);
+
+    const sheets = await page.locator('.sheet').count();
+    await page.emulateMedia({ media: 'screen' });
+    await page.locator('a[href*="preset:workshop"]').click();
+    await expect(page.locator('.composer-draft ol > li')).toHaveCount(sheets + 1, { timeout: 30_000 });
   });
 }
