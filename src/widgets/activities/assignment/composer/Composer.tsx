@@ -17,9 +17,10 @@ import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/add
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import '../assignment.css';
-import { Confirm } from '../Confirm.tsx';
+import { Confirm } from '../../../ui/frame/Confirm.tsx';
 import { type Notice, Notices } from '../Notices.tsx';
 import './composer.css';
+import { assignmentTexts } from '../texts.ts';
 import { DraftTasks } from './DraftTasks.tsx';
 import { chosenTask, ownExerciseTask } from './new-task.ts';
 import { ShareDialog } from './ShareDialog.tsx';
@@ -180,7 +181,7 @@ function Composer({ lang, syllabus, presets }: Props) {
       {shown && <ShareDialog lang={lang} assignment={shown} onClose={() => setShown(undefined)} />}
       {replacement && (
         <Confirm
-          lang={lang}
+          text={assignmentTexts(lang)}
           title={text('discardTitle')}
           warning={
             isEmptyDraft(replacement)

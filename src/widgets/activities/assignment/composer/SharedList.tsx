@@ -3,10 +3,10 @@ import { useState } from 'preact/hooks';
 import type { Assignment } from '../../../../course/assignment/assignment.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';
+import { Confirm } from '../../../ui/frame/Confirm.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { Confirm } from '../Confirm.tsx';
 import { resultsPath } from '../links.ts';
-import { timeText, totalText } from '../texts.ts';
+import { assignmentTexts, timeText, totalText } from '../texts.ts';
 import type { SharedAssignment } from './shared-assignments.ts';
 import { composerTexts } from './texts.ts';
 
@@ -46,7 +46,7 @@ function Row({ lang, id, read, onShow, onReuse, onDelete }: Omit<Props, 'shared'
       </fieldset>
       {isAsking && (
         <Confirm
-          lang={lang}
+          text={assignmentTexts(lang)}
           title={text('deleteTitle')}
           warning={text('deleteWarning', { title })}
           action={text('delete')}

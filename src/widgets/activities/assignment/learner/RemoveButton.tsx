@@ -1,7 +1,7 @@
 /** Removes an assignment with its work, after asking. */
 import { useState } from 'preact/hooks';
+import { Confirm } from '../../../ui/frame/Confirm.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { Confirm } from '../Confirm.tsx';
 import { assignmentTexts } from '../texts.ts';
 
 interface Props {
@@ -20,7 +20,7 @@ export function RemoveButton({ lang, title, onRemove }: Props) {
       </button>
       {isAsking && (
         <Confirm
-          lang={lang}
+          text={text}
           title={text('removeTitle')}
           warning={text('removeWarning', { title })}
           action={text('removeNow')}
