@@ -122,7 +122,9 @@ export function wordsOf(file: ExerciseFile, lang: Lang): Words {
     title,
     steps: file.steps.map(({ id }) => {
       const own = steps[id] ?? {};
-      return { title: own.title ?? '', task: own.task ?? '', hints: (own.hints ?? []).join('\n') };
+      // The only step has no heading of its own, and follows when the title is changed.
+      const heading = file.steps.length === 1 && own.title === title ? '' : own.title;
+      return { title: heading ?? '', task: own.task ?? '', hints: (own.hints ?? []).join('\n') };
     }),
   };
 }

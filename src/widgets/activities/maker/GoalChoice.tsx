@@ -9,6 +9,7 @@ import { makerTexts } from './texts.ts';
 import type { Recorder } from './useRecording.ts';
 
 const keyOf = ({ check }: Offer) => JSON.stringify(check);
+const isByWaiting = ({ caveat }: Offer) => caveat === 'waiting';
 
 /** By step. Until the trainer chooses, the most telling one stands, if it has no caveat. */
 export function chosenOffers(
@@ -38,12 +39,18 @@ export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props)
   };
   return (
     <>
+      {recorded.steps.every(({ offers }) => offers.every(isByWaiting)) ? null : <p>{text('goals.how')}</p>}
       {recorded.differs ? <p class="maker-warning">{text('goals.differs')}</p> : null}
       {recorded.steps.map(({ offers }, step) => (
         <fieldset key={step} class="choice maker-goals">
           <legend class="field-label">
             {recorded.steps.length > 1 ? text('goals.ofStep', { number: step + 1 }) : text('goals.legend')}
           </legend>
+          {offers.every(isByWaiting) ? (
+            <p class="maker-warning">
+              <Words text={text(offers.length === 0 ? 'goals.none' : 'goals.onlyWaiting')} />
+            </p>
+          ) : null}
           {offers.map((offer) => (
             <Checkbox
               key={keyOf(offer)}
@@ -57,9 +64,7 @@ export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props)
               onChange={(isOn) => toggle(step, offer, isOn)}
             />
           ))}
-          {offers.every(({ caveat }) => caveat === 'waiting') ? (
-            <p class="maker-warning">{text(offers.length === 0 ? 'goals.none' : 'goals.onlyWaiting')}</p>
-          ) : (
+          {offers.every(isByWaiting) ? null : (
             <p class="field-hint" role="status">
               {chosen[step]?.length ? null : text('goals.choose')}
             </p>

@@ -1,5 +1,5 @@
 /** Leads from an untouched cluster to a shared exercise. */
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/frame/Confirm.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -7,7 +7,8 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { type Draft, EMPTY_DRAFT, withMarks } from './draft.ts';
-import { BuildStage, SolveStage } from './RecordStages.tsx';
+import { IDLE_MINUTES, pauseWhenIdle } from './idle-pause.ts';
+import { BuildStage, LateActions, SolveStage } from './RecordStages.tsx';
 import type { Recording } from './recorder.ts';
 import { makerTexts } from './texts.ts';
 import { type DraftSession, useDraft } from './useDraft.ts';
@@ -75,6 +76,8 @@ export function Guide({ lang, scene }: Props) {
   const { draft, hasLostMark, onOffer } = session;
   const heading = useRef<HTMLHeadingElement>(null);
   const hasActed = useRef(false);
+  const [isIdle, setIsIdle] = useState(false);
+  useEffect(() => pauseWhenIdle(scene, setIsIdle), []);
   useEffect(() => {
     // The button that led here is gone. An undo in the toolbar keeps its focus.
     if (hasActed.current && !hasLostMark) heading.current?.focus();
@@ -92,6 +95,10 @@ export function Guide({ lang, scene }: Props) {
       <div role="status" class="maker-notice">
         {hasLostMark ? (
           <p class="maker-warning">{text(draft.stage === 'build' ? 'lostStart' : 'lostStep')}</p>
+        ) : null}
+        {isIdle ? <p class="field-hint">{text('idle', { minutes: IDLE_MINUTES })}</p> : null}
+        {draft.stage === 'goals' || draft.stage === 'texts' ? (
+          <LateActions {...{ lang, scene, draft }} />
         ) : null}
       </div>
       <Stage {...{ lang, scene, ...session, update }} />

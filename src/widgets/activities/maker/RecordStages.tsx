@@ -52,6 +52,13 @@ function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly
   );
 }
 
+/** The workbench stays usable after the last step has ended. */
+export function LateActions({ lang, scene, draft }: Pick<Props, 'lang' | 'scene' | 'draft'>) {
+  const end = draft.marks.at(-1)?.position ?? 0;
+  const hasLate = useRun(scene).actions.some(({ mark }) => mark.position >= end);
+  return hasLate ? <p class="maker-warning">{makerTexts(lang)('lateActions')}</p> : null;
+}
+
 export function BuildStage({ lang, scene, recorder, update }: Props) {
   const text = makerTexts(lang);
   const { actions, busy, isReady } = useRun(scene);
@@ -147,6 +154,9 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
     <>
       <p>{text('solve.how')}</p>
       <StepList {...{ lang, recorder, steps }} />
+      {marks.length === 1 && !hasOpenStep ? (
+        <p class="field-hint">{text(actions.length > 1 ? 'solve.markedLate' : 'solve.needsAction')}</p>
+      ) : null}
       <div class="button-row">
         <Button isPrimary disabled={!canMark || (!hasOpenStep && marks.length < 2)} onClick={finish}>
           {text('solve.done')}

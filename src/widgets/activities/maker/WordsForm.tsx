@@ -66,7 +66,13 @@ function StepFields({ lang, step, hasTitle, isFirst, onChange }: StepProps) {
   const hints = step.hints.split('\n').filter((line) => line.trim() !== '');
   return (
     <>
-      {hasTitle ? <Field {...field('title')} label={text('words.stepTitle')} /> : null}
+      {hasTitle ? (
+        <Field
+          {...field('title')}
+          label={text('words.stepTitle')}
+          refusal={step.title.trim() === '' && text('words.noStepTitle')}
+        />
+      ) : null}
       <Field
         {...field('task')}
         label={text('words.task')}

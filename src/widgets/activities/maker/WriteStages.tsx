@@ -44,7 +44,6 @@ export function GoalStage({
   const isComplete = chosenOffers(recorded, draft.goals).every((offers) => offers.length > 0);
   return (
     <>
-      <p>{text('goals.how')}</p>
       <GoalChoice
         {...{ lang, recorder, recorded }}
         goals={draft.goals}

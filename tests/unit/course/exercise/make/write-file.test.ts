@@ -31,6 +31,13 @@ describe('the texts of a recorded exercise', () => {
     expect([title, steps[0].title, steps[0].task, ...steps[0].hints]).toEqual([text, text, text, text]);
   });
 
+  it('give the only step the new title as well', () => {
+    const source = fileOf(recorded);
+    const { file } = readPassedExercise(source);
+    const renamed = rewriteWords(source, file, 'en', { ...wordsOf(file, 'en'), title: 'New' });
+    expect(readPassedExercise(renamed).file.texts.en.steps['step-1'].title).toBe('New');
+  });
+
   it('are changed in their own language, and nothing else is', () => {
     const source = fileOf(recorded);
     const { file } = readPassedExercise(source);
