@@ -60,6 +60,16 @@ modules:
     deed:
       de: Sie wetten auf die Folgen eines Stromausfalls und finden sich in der Konsole zurecht.
       en: You bet on the outcome of a power cut and find your way round the console.
+    question:
+      de: Wie lange darf Ihr wichtigster Dienst ausfallen?
+      en: How long may your most important service be down?
+    takeaways:
+      - de: '**Ausfallzeit** und **Datenverlust** sind zwei getrennte Größen.'
+        en: '**Downtime** and **data loss** are separate measures.'
+      - de: Ein Cluster allein begrenzt **keine von beiden**.
+        en: A cluster alone limits **neither** of them.
+      - de: Ein Failover braucht Fehlererkennung, Quorum, Fencing und Redundanz, und zwar **alle vier**.
+        en: 'A failover needs failure detection, quorum, fencing and redundancy: **all four**.'
     lessons:
       - id: L0.1
         slug: arriving
@@ -81,6 +91,18 @@ modules:
     deed:
       de: Sie bauen aus zwei Servern einen Cluster, migrieren eine laufende VM und erleben einen Quorumverlust.
       en: You turn two servers into a cluster, migrate a running VM and see what happens without quorum.
+    question:
+      de: Was geschieht bei Ihnen mit den VMs, wenn ein Server gewartet wird?
+      en: What happens to your VMs when a server needs maintenance?
+    takeaways:
+      - de: '**Corosync** und **pmxcfs** halten die Konfiguration auf allen Nodes gleich.'
+        en: '**Corosync** and **pmxcfs** keep the configuration identical on every node.'
+      - de: Eine **Live-Migration** hält die VM nur kurz an, wenn das Netz schnell genug ist.
+        en: A **live migration** pauses the VM only briefly if the network is fast enough.
+      - de: '**Quorum** heißt mehr als die Hälfte der Stimmen. Zwei Nodes brauchen eine dritte.'
+        en: '**Quorum** is more than half of the votes. Two nodes need a third one.'
+      - de: Jeder Node verwaltet den **ganzen Cluster**.
+        en: Any node can manage the **whole cluster**.
     lessons:
       - id: L1.1
         slug: what-a-cluster-is
@@ -112,6 +134,18 @@ modules:
     deed:
       de: Sie rechnen Verfügbarkeit in Ausfallzeit um und finden das schwächste Glied eines Dienstes.
       en: You convert availability into downtime and find the weakest link of a service.
+    question:
+      de: Welche Verfügbarkeit hat man Ihnen schon zugesagt, und für welchen Zeitraum?
+      en: What availability have you been promised, and over what period?
+    takeaways:
+      - de: '**Schnellere Wiederherstellung** ist meist billiger als bessere Hardware.'
+        en: '**Faster recovery** is usually cheaper than better hardware.'
+      - de: Jede weitere **Neun** teilt die erlaubte Ausfallzeit durch zehn.
+        en: Each extra **nine** divides the permitted downtime by ten.
+      - de: '**Redundanz** hilft nur, solange keine gemeinsame Ursache beide Seiten trifft.'
+        en: '**Redundancy** helps only as long as no common cause affects both sides.'
+      - de: Ein Failover dauert **zwei bis drei Minuten** plus Bootzeit.
+        en: A failover takes **two to three minutes** plus boot time.
     lessons:
       - id: L2.1
         slug: formula
@@ -143,6 +177,16 @@ modules:
     deed:
       de: Sie vergleichen drei Architekturen bei denselben Ausfällen und wählen die passende aus.
       en: You compare three architectures under the same faults and choose the one that fits.
+    question:
+      de: Welche Komponente gibt es in Ihrem Serverraum nur einmal?
+      en: Which component in your server room has no spare?
+    takeaways:
+      - de: 'Ein zweiter Server genügt nicht: Auch **Strom, Netz und Quorum** brauchen eine Reserve.'
+        en: 'A second server is only the start: **power, network and quorum** need redundancy too.'
+      - de: Einen Fehler fängt ein Cluster meist ab. Teuer wird der **zweite**, wenn der erste unbemerkt blieb.
+        en: A cluster usually absorbs one fault. The **second** is costly if nobody noticed the first.
+      - de: Wählen Sie die **einfachste Stufe**, die Ihre Ziele für Ausfallzeit und Datenverlust einhält.
+        en: Choose the **simplest architecture** that meets your targets for downtime and data loss.
     lessons:
       - id: L3.1
         slug: three-stages
@@ -169,6 +213,18 @@ modules:
     deed:
       de: Sie verfälschen Daten, ohne dass RAID es merkt, und rechnen ein Write Hole von Hand nach.
       en: You corrupt data without RAID noticing and work out a write hole by hand.
+    question:
+      de: Woran würden Sie merken, dass Ihr RAID falsche Daten liefert?
+      en: How would you notice that your RAID returns wrong data?
+    takeaways:
+      - de: Nur eine getrennt gespeicherte **Prüfsumme** zeigt, welche Kopie stimmt.
+        en: Only a **checksum** stored elsewhere shows which copy is right.
+      - de: Ein Stromausfall zwischen Daten und Parität hinterlässt ein **Write Hole**.
+        en: A power cut between data and parity leaves a **write hole**.
+      - de: Ein Lesefehler beim **Rebuild** kostet das Array, eine Datei oder nichts.
+        en: A read error in a **rebuild** costs you the array, one file or nothing.
+      - de: Erst das **Dateisystem** kann den ganzen Weg zur Disk prüfen.
+        en: Only the **file system** can check the whole path to the disk.
     lessons:
       - id: L4.1
         slug: silent-corruption
@@ -200,6 +256,18 @@ modules:
     deed:
       de: Sie lassen ZFS beschädigte Daten reparieren, ziehen mitten im Schreiben den Stecker und übertragen Snapshots inkrementell.
       en: You watch ZFS repair damaged data, pull the plug in the middle of a write and send incremental snapshots.
+    question:
+      de: Wer setzt ZFS schon ein, und wofür?
+      en: Who already uses ZFS, and what for?
+    takeaways:
+      - de: '**Prüfsummen** erkennen Fehler. Reparieren kann ZFS sie nur mit Redundanz.'
+        en: '**Checksums** detect errors, but ZFS needs redundancy to repair them.'
+      - de: '**Copy-on-Write** hält den Pool auch bei einem Stromausfall konsistent.'
+        en: '**Copy-on-write** keeps the pool consistent through a power cut.'
+      - de: '**Snapshots** teilen sich Blöcke. Repliziert werden nur die neuen.'
+        en: '**Snapshots** share blocks, and only new blocks are replicated.'
+      - de: Alle Datasets teilen sich den freien Platz des **Pools**.
+        en: All datasets share the free space of the **pool**.
     lessons:
       - id: L5.1
         slug: checksums
@@ -231,6 +299,18 @@ modules:
     deed:
       de: Sie sagen voraus, wie viel Platz ein Pool wirklich hat, und erweitern ihn ohne den klassischen Fehler.
       en: You predict how much space a pool really has and grow it without the classic mistake.
+    question:
+      de: Wie voll ist Ihr größter Pool, und wie würden Sie ihn erweitern?
+      en: How full is your largest pool, and how would you expand it?
+    takeaways:
+      - de: Auf RAIDZ hängt die **Nutzkapazität** von der Blockgröße ab.
+        en: On RAIDZ, **usable capacity** depends on the block size.
+      - de: Planen Sie die Erweiterung bei **80 %**, und setzen Sie sie bei **90 %** um.
+        en: Plan an expansion at **80 %**, and carry it out at **90 %**.
+      - de: '**add** legt einen vdev an, **attach** erweitert einen, **replace** tauscht eine Disk.'
+        en: '**add** creates a vdev, **attach** extends one, and **replace** swaps a disk.'
+      - de: Einen Daten-vdev können Sie nur aus einem Pool **ohne RAIDZ** entfernen.
+        en: You can remove a data vdev only from a pool **without RAIDZ**.
     lessons:
       - id: L6.1
         slug: usable-capacity
@@ -262,6 +342,18 @@ modules:
     deed:
       de: Sie planen einen Dual-Node-Cluster, richten Replikation und QDevice ein und verfolgen einen Failover Schritt für Schritt.
       en: You plan a dual-node cluster, set up replication and a QDevice and follow a failover step by step.
+    question:
+      de: Zwei Server erreichen einander nicht mehr. Welcher soll weiterarbeiten?
+      en: Two servers can no longer reach each other. Which one should carry on?
+    takeaways:
+      - de: Ein Dual Node braucht **zwei vollständige Server** und zwei Netze für Corosync.
+        en: A dual node needs **two complete servers** and two networks for Corosync.
+      - de: Nach einem Ausfall fehlt alles seit dem Beginn der **letzten erfolgreichen Replikation**.
+        en: A crash loses everything since the start of the **last successful replication**.
+      - de: Ein unabhängiges **QDevice** gibt genau einer Seite die dritte Stimme.
+        en: An independent **QDevice** gives the third vote to exactly one side.
+      - de: '**Fencing** stoppt die alte VM, bevor die neue startet.'
+        en: '**Fencing** stops the old VM before the new one starts.'
     lessons:
       - id: L7.1
         slug: architecture
@@ -293,6 +385,18 @@ modules:
     deed:
       de: Sie führen die Demo selbst durch, vom leeren Node bis zum Failback nach dem Ausfall.
       en: You run the demo yourself, from an empty node to the failback after a power cut.
+    question:
+      de: Wer hat an einem laufenden Cluster schon einmal absichtlich den Stecker gezogen?
+      en: Who has ever pulled the plug on a running cluster on purpose?
+    takeaways:
+      - de: Erst mit dem **QDevice** verkraften zwei Nodes einen Ausfall.
+        en: Two nodes tolerate a failure only with a **QDevice**.
+      - de: Ein Gast übersteht den Ausfall seines Nodes erst, wenn er **repliziert** ist.
+        en: A guest survives the loss of its node only once it is **replicated**.
+      - de: '**Retten Sie die Daten** des alten Nodes, bevor die Replikation sie überschreibt.'
+        en: '**Rescue the data** on the failed node before replication overwrites it.'
+      - de: Der grüne Haken zeigt **nur das Quorum**.
+        en: The green tick shows **only quorum**.
     lessons:
       - id: L8.1
         slug: setting-up
@@ -324,6 +428,16 @@ modules:
     deed:
       de: Sie prüfen verbreitete Behauptungen anhand der Originaldokumentation.
       en: You check common claims against the original documentation.
+    question:
+      de: Wo schlagen Sie zuerst nach, wenn Sie einen Befehl nicht kennen?
+      en: Where do you look first when you do not know a command?
+    takeaways:
+      - de: Prüfen Sie **Autor, Alter und Version** jeder Quelle.
+        en: Check the **author, age and version** of every source.
+      - de: Widersprechen sich Quellen, entscheidet die **Manpage** auf Ihrem Node.
+        en: When sources disagree, trust the **man page** on your node.
+      - de: Auch ein **Handbuch** vereinfacht an manchen Stellen.
+        en: Even a **manual** simplifies in places.
     lessons:
       - id: L9.1
         slug: checking-sources
@@ -340,6 +454,16 @@ modules:
     deed:
       de: Sie lassen in einem Ceph-Cluster erst einen, dann zwei von drei Nodes ausfallen und sagen voraus, was geschieht.
       en: You fail one and then two of three nodes of a Ceph cluster and predict what happens.
+    question:
+      de: Welcher Ihrer Dienste darf keine einzige bestätigte Änderung verlieren?
+      en: Which of your services must not lose a single acknowledged write?
+    takeaways:
+      - de: Ceph bestätigt eine Änderung erst, wenn **alle aktiven Kopien** geschrieben sind.
+        en: Ceph acknowledges a write only when **all active copies** have it.
+      - de: Dafür braucht es **drei Server** und ein schnelles Netz. Der ZFS-Replikation genügen zwei.
+        en: That takes **three servers** and a fast network. ZFS replication works with two.
+      - de: Drei Nodes verkraften **einen Ausfall**. Beim zweiten hält Ceph an, damit keine Daten verloren gehen.
+        en: Three nodes tolerate **one failure**. After a second, Ceph stops so that no data is lost.
     lessons:
       - id: L10.1
         slug: ceph-in-ten-minutes
@@ -366,6 +490,16 @@ modules:
     deed:
       de: Sie fassen zusammen, was Sie gemessen haben, und legen die Prüfung ab.
       en: You sum up what you have measured and take the exam.
+    question:
+      de: Welches Ergebnis hat Sie in diesem Kurs am meisten überrascht?
+      en: Which result in this course surprised you most?
+    takeaways:
+      - de: Jede Ausbaustufe verringert **Ausfallzeit oder Datenverlust**.
+        en: Each architecture reduces **downtime or data loss**.
+      - de: Keine von ihnen ersetzt das **Backup**.
+        en: None of them replaces a **backup**.
+      - de: Ob Hochverfügbarkeit funktioniert, zeigt erst ein **geübter und gemessener Ausfall**.
+        en: Only a **rehearsed, measured failure** shows that high availability works.
     lessons:
       - id: L11.1
         slug: summary-and-exam

@@ -30,6 +30,14 @@ const module = z.strictObject(
     title: bothLanguages,
     /** What the learner does there, as one sentence. */
     deed: bothLanguages,
+    /** What the presenter asks the audience on the title slide of its deck. */
+    question: bothLanguages.optional(),
+    /** The points of its summary slide. Without them, the slide shows the summaries of its lessons. */
+    takeaways: z
+      .array(bothLanguages, 'expected a list of takeaways')
+      .min(1, 'expected at least one takeaway')
+      .max(5, 'expected at most five takeaways, because a slide has no room for more')
+      .optional(),
     lessons: z.array(lesson, 'expected a list of lessons').min(1, 'expected at least one lesson'),
   },
   'expected a module with id, slug, slides, title, deed and lessons',

@@ -1,7 +1,8 @@
 /** How long the presenter speaks on each slide of the deck, against the time the slide is meant to take. */
 import { readExercise } from '../../labs/files.ts';
 import { textsIn } from '../../src/course/exercise/compile.ts';
-import { webinarSources } from '../../src/site/integrations/slides.ts';
+import { slideSources, webinarSources } from '../../src/site/integrations/slides.ts';
+import { WORDS_PER_MINUTE } from '../../src/site/presenter/speaking-rate.ts';
 import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import {
   type Element,
@@ -13,9 +14,6 @@ import {
   textOf,
   wordCount,
 } from './lesson-page.ts';
-
-/** Words a minute of somebody who speaks freely and is understood in the last row. German words are longer. */
-const WORDS_PER_MINUTE = { de: 130, en: 150 } as const;
 
 /** The spoken time may differ from the slide's own by this share. */
 const TOLERANCE = 0.25;
@@ -82,6 +80,16 @@ export function rehearsedWebinar(lang: Lang): readonly RehearsedSlide[] {
     });
 }
 
+/** The title, goals and summary slides of all modules. They name their module in place of a lesson. */
+export function rehearsedModuleSlides(lang: Lang): readonly RehearsedSlide[] {
+  return elementsOf(parsePage(lang, 'presenter/modules', slideSources(lang).join('\n\n')).tree)
+    .filter(({ name, attributes }) => name === 'Slide' && attributes.lesson === attributes.module)
+    .map((slide) => {
+      const { module = '' } = slide.attributes;
+      return rehearse(lang, slide, { lesson: module, module });
+    });
+}
+
 /** Does the script fit the time of its slide? */
 export function isOnTime({ targetS, spokenS }: RehearsedSlide): boolean {
   return Math.abs(spokenS - targetS) <= TOLERANCE * targetS;
@@ -120,7 +128,7 @@ function row(slide: RehearsedSlide): string {
 
 /** The report for one language: a line for each slide, then the sums of the talk, of its short version and of each module. */
 export function rehearsalReport(lang: Lang): readonly string[] {
-  const slides = rehearsedSlides(lang);
+  const slides = [...rehearsedSlides(lang), ...rehearsedModuleSlides(lang)];
   const webinar = rehearsedWebinar(lang);
   const talk = slides.filter(({ n }) => n !== undefined);
   const sum = (name: string, some: readonly RehearsedSlide[]) => {

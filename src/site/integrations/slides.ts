@@ -2,6 +2,7 @@
  * The slides of the deck stand in the lessons, between `<Slide …>` and `</Slide>`. For the presenter's pages each
  * lesson with slides has a twin, `table.slides.mdx`, that holds nothing else; it exists only in the bundler. The
  * webinar's page has a twin with its own slides, and a second one that adds those it takes from lessons.
+ * Each module's overview has two twins, with the slides that open and close the module's deck.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -11,8 +12,9 @@ import { parseFrontmatter } from 'astro/markdown';
 import { LANGUAGES, languageFolder, ROOT_LANGUAGE } from '../../availability/notation/language.ts';
 import { chosenSlides, toChoice, totalSeconds, WEBINAR_SLIDES } from '../../presenter/slides.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
-import { lessonSlug, readCourse } from '../course-map.ts';
+import { type CourseModule, lessonSlug, readCourse } from '../course-map.ts';
 import { COURSE_FILE } from '../course-schema.ts';
+import { closingSlides, openingSlides } from '../presenter/module-slides.ts';
 import { plannedSlide } from '../presenter/planned-slide.ts';
 import { withImports } from './lesson-imports.ts';
 
@@ -66,29 +68,41 @@ interface Twin {
   readonly slug: string;
   /** The lesson that it is made from. */
   readonly lesson: string;
+  /** Makes its slides, where they are not written in a page. */
+  readonly generate?: () => string;
 }
 
 /** The bundler writes paths with slashes everywhere. */
 const placeOf = (lang: Lang, slug: string) =>
   fileURLToPath(new URL(`${languageFolder(lang)}${slug}`, DOCS)).replaceAll('\\', '/');
 
-/** The twin of every lesson by its file, in the order of the course, and then the webinar's. */
+function pageTwin(lang: Lang, slug: string): [string, Twin] {
+  const place = placeOf(lang, slug);
+  return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }];
+}
+
+function moduleTwins(lang: Lang, module: CourseModule): [string, Twin][] {
+  const place = placeOf(lang, `${module.slug}/index`);
+  const overview = { lang, slug: module.slug, lesson: `${place}.mdx` };
+  return [
+    [`${place}.opening.slides.mdx`, { ...overview, generate: () => openingSlides(lang, module) }],
+    ...module.lessons.map((lesson) => pageTwin(lang, lessonSlug(module, lesson))),
+    [`${place}.closing.slides.mdx`, { ...overview, generate: () => closingSlides(lang, module) }],
+  ];
+}
+
+/** The twins of every module by their file, in the order of the course, and then the webinar's. */
 const readTwins = (): ReadonlyMap<string, Twin> =>
   new Map(
-    LANGUAGES.flatMap((lang) =>
-      readCourse()
-        .flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson)))
-        .concat(WEBINAR)
-        .map((slug) => {
-          const place = placeOf(lang, slug);
-          return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }] as const;
-        }),
-    ),
+    LANGUAGES.flatMap((lang) => [
+      ...readCourse().flatMap((module) => moduleTwins(lang, module)),
+      pageTwin(lang, WEBINAR),
+    ]),
   );
 
 /** The slides of a twin as MDX; undefined when its lesson has none or is not written yet. */
-const slidesOf = ({ lesson, slug }: Twin) =>
-  existsSync(lesson) ? slidesIn(readFileSync(lesson, 'utf8'), slug) : undefined;
+const slidesOf = ({ lesson, slug, generate }: Twin) =>
+  existsSync(lesson) ? (generate?.() ?? slidesIn(readFileSync(lesson, 'utf8'), slug)) : undefined;
 
 const twinTexts = (lang: Lang) =>
   [...readTwins().values()].flatMap((twin) => (twin.lang === lang ? (slidesOf(twin) ?? []) : []));
@@ -167,6 +181,11 @@ export function slidesPlugin() {
         const twin = readTwins().get(id);
         if (!twin) throw new Error(`${id} belongs to no lesson of the course.`);
         this.addWatchFile(twin.lesson);
+        if (twin.generate) {
+          this.addWatchFile(resolve(COURSE_FILE));
+          for (const { slug, lesson } of readTwins().values())
+            if (slug.startsWith(`${twin.slug}/`)) this.addWatchFile(lesson);
+        }
         return { code: withImports(slidesOf(twin) ?? '', PARTS), map: null };
       },
     },
