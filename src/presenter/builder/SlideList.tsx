@@ -5,7 +5,7 @@ import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import type { DeckSlide } from '../own/deck.ts';
 import type { Fit } from '../own/FittedBody.tsx';
 import { OwnSheet } from '../own/OwnSheet.tsx';
-import { chosenSlides } from '../slides.ts';
+import { type Choice, chosenSlides, toChoice } from '../slides.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import { type Props, slideTitle } from './context.ts';
 import { toDeckSlide } from './course-slides.ts';
@@ -27,25 +27,30 @@ export function SlidePicture({ editing, slide, onFit }: PictureProps) {
   );
 }
 
-function EmptyDeck({ editing: { text, change, courseSlides } }: Props) {
+function EmptyDeck({ editing: { text, change, courseSlides, modules } }: Props) {
+  const template = (choice: Choice, label: string) => (
+    <button
+      key={choice}
+      type="button"
+      class="button"
+      onClick={() =>
+        change((deck) => ({
+          ...deck,
+          slides: chosenSlides(courseSlides, choice).map((slide) => toDeckSlide(slide, choice)),
+        }))
+      }
+    >
+      {label}
+    </button>
+  );
   return (
     <div class="builder-empty">
       <p>{text('empty')}</p>
-      {(['webinar', 'talk', 'short'] as const).map((choice) => (
-        <button
-          key={choice}
-          type="button"
-          class="button"
-          onClick={() =>
-            change((deck) => ({
-              ...deck,
-              slides: chosenSlides(courseSlides, choice).map((slide) => toDeckSlide(slide, choice)),
-            }))
-          }
-        >
-          {text(`startFrom.${choice}`)}
-        </button>
-      ))}
+      {(['webinar', 'talk', 'short'] as const).map((choice) => template(choice, text(`startFrom.${choice}`)))}
+      <details>
+        <summary>{text('startFrom.module')}</summary>
+        {modules.filter(({ id }) => id !== 'webinar').map(({ id, title }) => template(toChoice(id), title))}
+      </details>
     </div>
   );
 }
