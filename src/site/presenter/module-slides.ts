@@ -64,7 +64,7 @@ const titleSlide: Drafter = (lang, module) => {
   const question = module.question?.[lang];
   return {
     name: 'title',
-    title: module.title[lang],
+    title: text('title.title', { number: module.id.slice(1), title: module.title[lang] }),
     body: `<ModuleTitle id="${module.id}" />`,
     spoken: [text('title.welcome', { number: module.id.slice(1) }), ...overviewOf(lang, module).intro],
     cue: question ? text('title.ask', { question: escaped(question) }) : text('title.cue'),

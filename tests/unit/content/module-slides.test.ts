@@ -22,7 +22,8 @@ describe.each(['de', 'en'] as const)('the module decks (%s)', (lang) => {
       expect([deck[0].id, deck[1].id, deck.at(-1)?.id]).toEqual(
         ['title', 'goals', 'summary'].map((name) => `slide-${module.id.toLowerCase()}-${name}`),
       );
-      expect(deck[0].title).toBe(module.title[lang]);
+      expect(deck[0].title).toContain(module.title[lang]);
+      expect(new Set(deck.map(({ title }) => title)).size).toBe(deck.length);
       expect(deck.slice(2, -1).map(({ title }) => title)).toEqual(
         ofLessons.filter((slide) => slide.module === module.id).map(({ title }) => title),
       );
