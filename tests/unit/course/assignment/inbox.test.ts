@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { assignmentId, writeAssignment } from '../../../../src/course/assignment/assignment.ts';
+import { Gradebook, nextBatch } from '../../../../src/course/assignment/gradebook.ts';
+import { writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
+import {
+  EMPTY_INBOX,
+  HAND_INS_MAX,
+  handInsFor,
+  shownId,
+  withFile,
+  withFixedChoice,
+  withoutHandIn,
+} from '../../../../src/course/assignment/inbox.ts';
+import { readDropped, receive, workOf } from '../../../../src/course/assignment/received.ts';
+import { readFile } from '../../../../src/widgets/activities/results/read-files.ts';
+import { ASSIGNMENT, handInOf, resultOf } from './class-results.ts';
+
+const OTHER = { ...ASSIGNMENT, createdAt: 2 };
+const ID = assignmentId(ASSIGNMENT);
+const assignment = writeAssignment(ASSIGNMENT);
+const ada = writeHandIn(handInOf('Ada'));
+const edited = (fields: object) => JSON.stringify({ ...JSON.parse(ada), ...fields });
+
+const drop = (files: Record<string, string>, before = EMPTY_INBOX) =>
+  withFixedChoice(
+    Object.entries(files).reduce(
+      (some, [name, text]) => withFile(some, name, readDropped(name, text)),
+      before,
+    ),
+  );
+const shownNames = (inbox) => handInsFor(inbox, shownId(inbox)).map(({ name }) => name);
+
+describe('dropped files', () => {
+  it('wait for their assignment', () => {
+    const waiting = drop({ ada });
+    expect(shownId(waiting)).toBeUndefined();
+    expect(shownNames(drop({ assignment }, waiting))).toEqual(['Ada']);
+    expect(shownNames(drop({ assignment, ada }))).toEqual(['Ada']);
+  });
+
+  it.each([
+    ['empty', ' ', 'hand-in'],
+    ['damaged', ada.slice(0, -9), 'hand-in'],
+    ['damaged', assignment.slice(0, -9), 'assignment'],
+    ['newer', edited({ version: 2 }), 'hand-in'],
+    ['newer', assignment.replace('"version":1', '"version":2'), 'assignment'],
+    ['foreign', '{"name":"Ada"}', 'hand-in'],
+    ['other-kind', '{"format":"quorate-deck","version":2}', 'hand-in'],
+    ['invalid', edited({ name: ' ' }), 'hand-in'],
+    ['over-limit', edited({ name: 'a'.repeat(101) }), 'hand-in'],
+  ])('are refused as %s while the others load (%#)', (problem, bad, expected) => {
+    const inbox = drop({ assignment, bad, ada });
+    expect(inbox.refusals).toMatchObject([{ fileName: 'bad', expected, cause: { problem } }]);
+    expect(shownNames(inbox)).toEqual(['Ada']);
+  });
+
+  it('are refused when they are oversized', async () => {
+    const file = new File([ada, ' '.repeat(5_000_000)], 'large.json');
+    expect(await readFile(file)).toMatchObject({ kind: 'refused', cause: { problem: 'too-large' } });
+  });
+
+  it('are read in the encodings of a Windows editor', async () => {
+    const text = writeHandIn(handInOf('Jürgen'));
+    for (const bytes of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le')])
+      expect(await readFile(new File([bytes], 'a.json'))).toMatchObject({ received: { name: 'Jürgen' } });
+  });
+
+  it('count once, however they were saved', () => {
+    const indented = JSON.stringify(JSON.parse(ada), undefined, 2);
+    const inbox = drop({ assignment, ada, indented, graded: edited({ passed: true }), again: assignment });
+    expect(shownNames(inbox)).toEqual(['Ada']);
+    expect(inbox.refusals).toEqual([
+      { kind: 'duplicate', fileName: 'indented', of: 'ada' },
+      { kind: 'duplicate', fileName: 'graded', of: 'ada' },
+      { kind: 'duplicate', fileName: 'again', of: 'assignment' },
+    ]);
+  });
+
+  it('can be added again after they were removed', () => {
+    const inbox = drop({ assignment, ada });
+    expect(shownNames(drop({ ada }, withoutHandIn(inbox, inbox.handIns[0])))).toEqual(['Ada']);
+  });
+
+  it('do not change the shown table when they belong to another assignment', () => {
+    const others = {
+      other: writeAssignment(OTHER),
+      ben: writeHandIn(handInOf('Ben', {}, OTHER)),
+      cem: writeHandIn(handInOf('Cem', {}, OTHER)),
+    };
+    expect(shownId(drop(others, drop({ assignment, ada })))).toBe(ID);
+    expect(shownNames(drop({ assignment, ada, ...others }))).toEqual(['Ben', 'Cem']);
+  });
+
+  it('load up to the limit', () => {
+    const names = Array.from({ length: HAND_INS_MAX + 1 }, (_, index) => `p${index}`);
+    const inbox = drop(Object.fromEntries(names.map((name) => [name, writeHandIn(handInOf(name))])));
+    expect(inbox.handIns).toHaveLength(HAND_INS_MAX);
+    expect(inbox.refusals).toEqual([{ kind: 'too-many', fileName: names.at(-1) }]);
+  });
+});
+
+describe('the gradebook', () => {
+  const work = { t1: { isRead: true }, t2: { cause: 'ü' } };
+  const received = receive('a.json', handInOf('Ada', { work }));
+
+  it('continues with the work that has no result yet', () => {
+    const book = new Gradebook();
+    book.add(received, resultOf('t1', 'reported'));
+    expect(workOf(received)).toEqual(work);
+    expect(book.remainingWork(received).work).toEqual({ t2: work.t2 });
+    expect(book.ungraded([received], ASSIGNMENT.tasks)).toEqual([received]);
+    for (const { id } of ASSIGNMENT.tasks) book.add(received, resultOf(id, 'not-begun'));
+    expect(book.gradesOf(received).get('t1')?.status).toBe('reported');
+    expect(book.ungraded([received], ASSIGNMENT.tasks)).toEqual([]);
+  });
+
+  it('limits a batch by number and size, but never to nothing', () => {
+    const sized = (workBytes: number, length: number) => Array(length).fill({ ...received, workBytes });
+    expect(nextBatch(sized(10, 500))).toHaveLength(50);
+    expect(nextBatch(sized(2_000_000, 5))).toHaveLength(2);
+    expect(nextBatch(sized(9_000_000, 5))).toHaveLength(1);
+  });
+});
