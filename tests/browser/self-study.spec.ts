@@ -96,6 +96,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await press(page, 'Delete permanently');
   await expectRefusal(page, file.subarray(0, -20), 'incomplete or damaged');
   await expectRefusal(page, Buffer.from('{"name":"other"}'), 'not an export');
+  await expectRefusal(page, Buffer.from('{"format":"quorate-hand-in","version":1}'), 'is a hand-in');
   await expectRefusal(page, Buffer.alloc(5_000_001, ' '), 'larger than');
   await expect(page.locator('.next-step-link')).toContainText('The first hour');
 
