@@ -11,6 +11,7 @@ import { clientDirectives } from './src/site/integrations/directives.ts';
 import { embeds } from './src/site/integrations/embeds.ts';
 import { exercisesPlugin } from './src/site/integrations/exercises.ts';
 import { glossaryPlugin } from './src/site/integrations/glossary.ts';
+import { importedStylesPlugin } from './src/site/integrations/imported-styles.ts';
 import { katexPlugin } from './src/site/integrations/katex.ts';
 import { lessonImports } from './src/site/integrations/lesson-imports.ts';
 import { offline } from './src/site/integrations/offline.ts';
@@ -55,6 +56,7 @@ export default defineConfig({
       lessonImports(),
       chunksPlugin(),
       zodCopyPlugin(),
+      importedStylesPlugin(),
       exercisesPlugin(),
       watchData(),
     ],
