@@ -16,6 +16,8 @@ import './results-table.css';
 
 /** More columns do not fit across a sheet of paper. */
 const PRINTED_TASKS_MAX = 5;
+/** A longer table scrolls in its place. */
+const UNSCROLLED_ROWS_MAX = 15;
 
 interface Shared {
   readonly lang: Lang;
@@ -161,7 +163,13 @@ export function ResultsTable({ rows, gradesOf, ...shared }: Props) {
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   return (
     <>
-      <section class="results-scroll" aria-label={text('table')} ref={ref} tabIndex={tabIndex}>
+      <section
+        class="results-scroll"
+        data-long={rows.length > UNSCROLLED_ROWS_MAX}
+        aria-label={text('table')}
+        ref={ref}
+        tabIndex={tabIndex}
+      >
         <table
           class="results-table"
           aria-label={text('table')}
