@@ -24,7 +24,7 @@ type Drafter = (lang: Lang, module: CourseModule) => Draft;
 /** A page that is not written yet reads as empty. */
 function readPage(lang: Lang, slug: string) {
   const file = `content/docs/${languageFolder(lang)}${slug}.mdx`;
-  return parseFrontmatter(existsSync(file) ? readFileSync(file, 'utf8').replace(/\r\n/g, '\n') : '');
+  return parseFrontmatter(existsSync(file) ? readFileSync(file, 'utf8').replace(/\r\n?/g, '\n') : '');
 }
 
 /** Plain text as MDX. */
