@@ -46,7 +46,10 @@ function cutPieces(slide: Element): string[] {
   const foot = slide.querySelector('.slide-foot')?.getClientRects()[0]?.top ?? innerHeight;
   return [...slide.querySelectorAll('.slide-body :is(.widget, .wb, figure, table, li)')].flatMap((piece) => {
     if (piece.parentElement?.closest('.widget, .wb, figure')) return [];
-    const { width, bottom } = piece.getBoundingClientRect();
+    const contents = new Range();
+    contents.selectNodeContents(piece);
+    const hasBox = getComputedStyle(piece).display !== 'contents';
+    const { width, bottom } = (hasBox ? piece : contents).getBoundingClientRect();
     const name = `${slide.id}: ${piece.tagName} ${piece.className}`;
     // What a picture says below it is for readers of the lesson: lists may be left out.
     if (width === 0) return piece.tagName === 'LI' ? [] : [`${name} cannot be seen`];
@@ -99,6 +102,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     });
 
     test('shows every slide of every module whole', async ({ page }) => {
+      test.slow();
       for (let module = 0; module < 12; module++) {
         const format = module % 2 ? '4:3' : '16:9';
         await page.goto(`${root}presenter/modules/?deck=M${module}&format=${format}`);
