@@ -20,6 +20,12 @@ function loadFonts(): void {
   for (const font of fonts) void document.fonts.load(font);
 }
 
+/** Downloads in a later task than the one that shows the first slide. */
+async function afterFirstSlide<Module>(load: () => Promise<Module>): Promise<Module> {
+  await new Promise((resolve) => setTimeout(resolve));
+  return download(load);
+}
+
 export interface Talk {
   readonly show: Show;
   readonly view: View;
@@ -51,18 +57,22 @@ function linkToAddress(show: Show, lead: Lead): void {
   });
 }
 
-/** The webinar has a page of its own, so that neither it nor the talk loads the other's slides. False if it is another. */
+/**
+ * The webinar has a page of its own, so that neither it nor the talk loads the other's slides. Own decks need the
+ * page with all slides. False if the deck is on another page.
+ */
 function reachPage(lang: Lang): boolean {
   const url = new URL(location.href);
-  const path = new URL(pagePath(lang, 'presenter/webinar'), url).pathname;
   if (document.querySelector('.deck[data-webinar]')) {
     url.searchParams.set('deck', 'webinar');
     history.replaceState(history.state, '', url);
-  } else if (url.searchParams.get('deck') === 'webinar') {
-    location.replace(path + url.search + url.hash);
-    return false;
+    return true;
   }
-  return true;
+  const deck = url.searchParams.get('deck');
+  const page = deck === 'webinar' ? 'presenter/webinar' : deck === 'own' ? 'presenter/modules' : undefined;
+  if (!page || url.pathname.includes(page)) return true;
+  location.replace(new URL(pagePath(lang, page), url).pathname + url.search + url.hash);
+  return false;
 }
 
 /** Opens the talk that the address asks for. Call it once. Undefined if the talk is on another page. */
@@ -77,7 +87,9 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   placeSlides(show, view);
   introducePresenter();
   if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
-    void download(() => import('./course-code.tsx')).then(({ showCourseCodes }) => showCourseCodes(lang));
+    void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseCodes }) =>
+      showCourseCodes(lang),
+    );
   if (view === 'print') return { show, view };
   // Windows with other slides give another talk.
   const name = `quorate-talk/${deck}`;
@@ -99,8 +111,8 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     },
   });
   linkToAddress(show, lead);
-  // Only once the first slide is there: this brings the rooms of terminal and demo.
-  void download(() => import('./link/mirror-page.ts')).then(({ mirrorPage }) => {
+  // This brings the rooms of terminal and demo.
+  void afterFirstSlide(() => import('./link/mirror-page.ts')).then(({ mirrorPage }) => {
     mirrorPage(name, lead);
     loadFonts();
   });

@@ -15,6 +15,8 @@ import { deckTexts } from '../own/texts.ts';
 import { slidesOnPage } from '../place-slides.ts';
 import { storedPresenter } from '../presenter.ts';
 import type { SlideInfo } from '../slides.ts';
+import '../own/text-slide.css';
+import '../own/own-slides.css';
 import './builder.css';
 import './panels.css';
 import type { Course, Editing, Props } from './context.ts';

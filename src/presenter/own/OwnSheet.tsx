@@ -4,7 +4,6 @@ import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 import { ExerciseBody } from './ExerciseBody.tsx';
 import { FittedBody } from './FittedBody.tsx';
-import './own-slides.css';
 import { QuestionBody } from './QuestionBody.tsx';
 import { TextBody, type TextOptions } from './TextBody.tsx';
 import { deckTexts } from './texts.ts';

@@ -3,7 +3,6 @@ import { useMemo } from 'preact/hooks';
 import type { DeckImage } from './deck.ts';
 import { type Fit, FittedBody } from './FittedBody.tsx';
 import { renderMarkdown } from './markdown.tsx';
-import './text-slide.css';
 
 export interface TextOptions {
   readonly images?: readonly DeckImage[] | undefined;
