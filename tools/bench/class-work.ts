@@ -3,9 +3,9 @@ import sentences from '../../content/i18n/checks.en.json' with { type: 'json' };
 import { codeOf, compileSource } from '../../labs/files.ts';
 import { CATALOG, loadExercise, loadSetup } from '../../labs/index.ts';
 import { loadTickets } from '../../labs/tickets.ts';
-import type { AssignedTask } from '../../src/course/assignment/assignment.ts';
+import { type AssignedTask, assignmentId } from '../../src/course/assignment/assignment.ts';
 import { collectMaterial } from '../../src/course/assignment/grade/collect.ts';
-import type { GradeRequest, TaskMaterial } from '../../src/course/assignment/grade/material.ts';
+import type { TaskMaterial } from '../../src/course/assignment/grade/material.ts';
 import type { HandIn, TaskWork } from '../../src/course/assignment/hand-in.ts';
 import { journalOf } from '../../src/course/assignment/journal.ts';
 import { caseNumberOf } from '../../src/course/drill/case-number.ts';
@@ -58,14 +58,13 @@ async function collect() {
     ...DRILLS.map((id) => ({ kind: 'drill', case: caseNumberOf(tickets, id, 0) }) as const),
     { kind: 'exercise', file: OWN_DRILL } as const,
   ].map((task, index): AssignedTask => ({ ...task, id: `t${index + 1}`, title: task.kind }));
-  return collectMaterial(
-    { title: 'Class', note: '', createdAt: 0, tasks },
-    {
-      ...{ lang: 'en', sentences, tickets, exercise: builtIn },
-      paperLab: async () => undefined,
-      questions: async () => new Map(),
-    },
-  );
+  const assignment = { title: 'Class', note: '', createdAt: 0, tasks };
+  const material = await collectMaterial(assignment, {
+    ...{ lang: 'en', sentences, tickets, exercise: builtIn },
+    paperLab: async () => undefined,
+    questions: async () => new Map(),
+  });
+  return { assignment, material };
 }
 
 async function exerciseOf(task: TaskMaterial): Promise<Exercise> {
@@ -108,14 +107,15 @@ async function workOn({ id, kind, start, steps }: Exercise, learner: number): Pr
   return { journal: journalOf({ scenario: start, seed: 0, startMs: run.startMs, ...run.journal }), answers };
 }
 
-export async function classWork(learners: number): Promise<GradeRequest> {
-  const material = await collect();
+export async function classWork(learners: number) {
+  const { assignment, material } = await collect();
+  const named = { id: assignmentId(assignment), title: assignment.title };
   const tasks = await Promise.all(material.map(async (task) => [task.id, await exerciseOf(task)] as const));
   const handIns: HandIn[] = [];
   for (let learner = 0; learner < learners; learner++) {
     const work: HandIn['work'] = {};
     for (const [id, exercise] of tasks) work[id] = await workOn(exercise, learner);
-    handIns.push({ assignment: { id: '', title: 'Class' }, name: String(learner + 1), handedInAt: 0, work });
+    handIns.push({ assignment: named, name: String(learner + 1), handedInAt: 0, work });
   }
-  return { material, handIns };
+  return { assignment, handIns };
 }

@@ -102,6 +102,7 @@ const parts = new Map<string, () => unknown>([
   ['deck', async () => measureDeck(await site())],
   ['record', async () => measureRecord(await site())],
   ['links', async () => measureLinks(await site(), values.only)],
+  ['grading', async () => measureGrading(await site(), values.only)],
   ['first-hour', measureFirstHour],
   ['simulator', measureSimulator],
   ['replay', measureReplay],
@@ -110,7 +111,6 @@ const parts = new Map<string, () => unknown>([
   ['ha', measureHa],
   ['years', measureYears],
   ['inspect', measureInspect],
-  ['grading', measureGrading],
 ]);
 
 const unknown = positionals.find((name) => !parts.has(name));
