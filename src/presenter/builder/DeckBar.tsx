@@ -1,41 +1,12 @@
 /** Chooses, names, adds, duplicates and deletes decks. */
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { Dialog } from '../../widgets/ui/frame/Dialog.tsx';
+import { Confirm } from '../../widgets/ui/frame/Confirm.tsx';
 import { EMPTY_DECK, LIMITS, type OwnDeck } from '../own/deck.ts';
 import { ownDecks } from '../own/storage.ts';
 import type { Props } from './context.ts';
 import { addDeck } from './deck-library.ts';
 import { TextInput } from './fields.tsx';
-
-function DeleteDialog({
-  editing,
-  name,
-  onClose,
-}: Props & { readonly name: string; readonly onClose: () => void }) {
-  const { id, text, open } = editing;
-  const answer = (isConfirmed: boolean) => (event: { readonly currentTarget: Element }) => {
-    event.currentTarget.closest('dialog')?.close();
-    if (!isConfirmed) return;
-    ownDecks.remove(id);
-    open();
-  };
-  return (
-    <Dialog title={text('decks.deleteTitle', { name })} close={text('close')} onClose={onClose}>
-      <div class="builder-form">
-        <p>{text('decks.deleteWarning')}</p>
-        <p class="button-row">
-          <button type="button" class="button button-primary" onClick={answer(true)}>
-            {text('decks.deleteConfirm')}
-          </button>
-          <button type="button" class="button" onClick={answer(false)}>
-            {text('cancel')}
-          </button>
-        </p>
-      </div>
-    </Dialog>
-  );
-}
 
 export function DeckBar({ editing }: Props) {
   const { id, text, deck, decks, unreadable, change, open } = editing;
@@ -54,6 +25,12 @@ export function DeckBar({ editing }: Props) {
     const { id: addedId } = addDeck(next, unnamed);
     open(addedId);
     setAdded(addedId);
+  };
+  const answerDelete = (isSure: boolean) => {
+    setDeleting(false);
+    if (!isSure) return;
+    ownDecks.remove(id);
+    open();
   };
   const button = (name: 'new' | 'duplicate' | 'delete', isPossible: boolean, act: () => void) => (
     <button type="button" class="button" aria-disabled={!isPossible} onClick={() => isPossible && act()}>
@@ -84,7 +61,13 @@ export function DeckBar({ editing }: Props) {
       {button('duplicate', saved !== undefined && !unreadable, () => add(deck))}
       {button('delete', saved !== undefined, () => setDeleting(true))}
       {isDeleting ? (
-        <DeleteDialog editing={editing} name={saved?.name ?? unnamed} onClose={() => setDeleting(false)} />
+        <Confirm
+          text={text}
+          title={text('decks.deleteTitle', { name: saved?.name ?? unnamed })}
+          warning={text('decks.deleteWarning')}
+          action={text('decks.deleteConfirm')}
+          onAnswer={answerDelete}
+        />
       ) : null}
     </fieldset>
   );
