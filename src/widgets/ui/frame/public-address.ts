@@ -33,11 +33,6 @@ export function reachOf(address: string): Reach {
   return OF_NETWORK.some((pattern) => pattern.test(host)) ? 'network' : 'anyone';
 }
 
-/** True if nobody on another computer can open the address. */
-export function isLocalAddress(address: string): boolean {
-  return reachOf(address) === 'computer';
-}
-
 /** A local server rarely has a certificate, so it gets http if no scheme is given. */
 function withScheme(typed: string): string {
   const [, scheme, rest] = /^(https?):?\/+(.*)$/i.exec(typed) ?? [];
