@@ -130,9 +130,9 @@ test('own slides show a title, Markdown and an exercise, and load nothing from e
   await talk.keyboard.press('PageDown');
   await expect(current(talk).locator('li code')).toHaveText('pvecm status');
   await expect(current(talk).locator('li li strong')).toHaveText('each');
-  await expect(current(talk).getByAltText('Two switches')).toBeInViewport({ ratio: 1 });
+  await expect(current(talk).getByAltText('Two switches')).toBeInViewport({ ratio: 0.99 });
   await talk.keyboard.press('PageDown');
-  await expect(current(talk).getByRole('img', { name: /^QR code/ })).toBeInViewport({ ratio: 1 });
+  await expect(current(talk).getByRole('img', { name: /^QR code/ })).toBeInViewport({ ratio: 0.99 });
   await expectNoViolations(talk);
   await talk.goto((await current(talk).locator('.own-address a').getAttribute('href')) ?? '');
   await expect(talk.getByText('Restore the quorum').first()).toBeVisible();

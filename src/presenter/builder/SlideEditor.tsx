@@ -44,7 +44,7 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
             <TextInput
               label={text(slide.kind === 'text' ? 'body' : 'exercise.task')}
               hint={text('bodyHint')}
-              rows={slide.kind === 'text' ? 9 : 5}
+              rows={slide.kind === 'text' ? 8 : 5}
               value={slide.body}
               maxLength={LIMITS.body}
               onChange={(body) => edit({ ...slide, body }, 'body')}
