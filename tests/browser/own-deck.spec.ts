@@ -43,7 +43,7 @@ async function recordFailover(page: Page) {
 
 async function buildDeck(page: Page): Promise<Buffer> {
   await page.goto('/en/presenter/builder/');
-  await page.getByRole('checkbox', { name: /^Quorum/ }).check();
+  await page.getByRole('checkbox', { name: /^Quorum: more than half/ }).check();
   await page.locator('.builder-open').click();
   await page.getByRole('textbox', { name: 'Notes' }).fill('My own notes');
   await button(page, 'New text slide').click();
