@@ -157,7 +157,8 @@ test('the chosen deck prints one slide a page, and a link opens its slide', asyn
   const slides = await page.locator('.slide:visible').count();
   expect(slides).toBe(await page.locator('.slide[data-short-seconds]').count());
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
-  expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(slides);
+  // The demo's script takes one or two pages, depending on the fonts.
+  expect([slides + 1, slides + 2]).toContain(pdf.match(/\/Type \/Page\b/g)?.length);
 
   await page.goto('/en/presenter/deck/?view=audience#slide-7');
   await expect(current(page)).toHaveId('slide-7');

@@ -155,7 +155,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await page.goto('/en/presenter/');
   await page.getByLabel('Form of the live demo').selectOption('click');
   await page.getByRole('button', { name: 'Check the live demo' }).click();
-  await expect(page.getByText('All 31 steps of the demo have passed.')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('All 10 steps of the demo have passed.')).toBeVisible({ timeout: 60_000 });
   const { speaker, audience } = await openTalk(page);
   await goTo(speaker, 12);
   await expectStep(speaker, 'look-around', 'ready');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkRecording } from '../../../../src/course/demo/check-recording.ts';
+import { checkRecording, replayRecording } from '../../../../src/course/demo/check-recording.ts';
+import { highlightPattern, markableLines } from '../../../../src/course/demo/highlight.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
 import { commandOf, playableSteps } from '../../../../src/course/demo/recording.ts';
@@ -7,6 +8,7 @@ import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { runSync } from '../../../../src/course/task.ts';
+import { changedText } from '../../../../src/presenter/own/changed-text.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 
 function fresh() {
@@ -159,5 +161,41 @@ describe('recorded clicks', () => {
     ]);
     expect(steps[1].exitCode).toBeGreaterThan(0);
     expect(check(steps)).toEqual([]);
+  });
+});
+
+describe('a highlighted line', () => {
+  const steps = record(fault('power-off', 'PMX1'), wait(900), line('PMX2', 'pvecm status'), wait(5));
+  const marked = steps.with(1, { ...steps[1], highlight: 'Total votes: 2', result: 'Still quorate.' });
+
+  it('is offered from the output of its own step', () => {
+    const [powerCut, status] = runSync(replayRecording(fresh(), steps));
+    expect(powerCut.lines).toEqual([]);
+    expect(status.lines).toContain('Total votes: 2');
+    expect(status.lines.join()).not.toContain('pvecm status');
+  });
+
+  it('marks that line alone, and comes with the result', () => {
+    const { show, done } = playableSteps(marked)[1];
+    const lines = play(marked).screen.split(/\r?\n/);
+    expect(lines.filter((one) => show[0].test(one))).toEqual([expect.stringMatching(/^Total votes: +2$/)]);
+    expect(done).toBe('Still quorate.');
+    expect(check(marked)).toEqual([]);
+  });
+
+  it('is named by the check once it no longer appears', () => {
+    const edited = marked.slice(1);
+    expect(changedText('en', edited, check(edited))).toContain('the highlighted line “Total votes: 2”');
+  });
+
+  it('is text and never a pattern', () => {
+    expect(highlightPattern('a.* (b').test('  a.*   (b ')).toBe(true);
+    expect(highlightPattern('a.*').test('abc')).toBe(false);
+  });
+
+  it('matches a line that was too long to store whole', () => {
+    const long = `${'x'.repeat(199)} tail`;
+    const [stored] = markableLines([{ session: 'PMX1', stream: 'stdout', text: `${long}\n` }], 'PMX1');
+    expect(highlightPattern(stored).test(long)).toBe(true);
   });
 });
