@@ -41,12 +41,17 @@ export function* voteCandidates({ after, steadyNodes }: Survey): Generator<Candi
     yield candidate('in-cluster', { node }, 'both', `joined ${node}`, 'members');
     yield candidate('members', { node, count: memberCount(after, node) }, 'true', 'members');
   }
-  for (const node of steadyNodes) yield candidate('qdevice-votes', { node }, 'both', 'qdevice', 'members');
+  for (const node of steadyNodes) yield candidate('qdevice-votes', { node }, 'true', 'qdevice', 'members');
   for (const node of steadyNodes) {
     const { expected = 0, total = 0 } = votes(after, node) ?? {};
     yield candidate('expected-votes', { node, count: expected }, 'true', 'votes', 'members', 'qdevice');
     yield candidate('total-votes', { node, count: total }, 'true', 'votes', 'members', 'qdevice');
   }
+}
+
+/** Often a side effect of a repair, which must not be the suggested goal. */
+export function* lostVoteCandidates({ steadyNodes }: Survey): Generator<Candidate> {
+  for (const node of steadyNodes) yield candidate('qdevice-votes', { node }, 'false', 'qdevice', 'members');
 }
 
 export function* powerCandidates({ hosts }: Survey): Generator<Candidate> {
@@ -89,9 +94,11 @@ export function* managementCandidates({ before, guests, nodes, steadyNodes }: Su
     yield candidate('replicated', { guest }, 'true', sync);
     yield candidate('replication-fails', { guest }, 'both', sync);
     yield candidate('replication-disabled', { guests: [guest] }, 'both', `paused ${guest}`);
-    for (const every of INTERVALS) yield candidate('replication-job', { guest, every }, 'true', job);
-    yield candidate('replication-job', { guest }, 'both', job);
-    for (const to of nodes) yield candidate('replication-job', { guest, to }, 'true', job, ...moved);
+    for (const every of INTERVALS)
+      yield candidate('replication-job', { guest, every }, 'true', job, 'quorum');
+    yield candidate('replication-job', { guest }, 'both', job, 'quorum');
+    for (const to of nodes)
+      yield candidate('replication-job', { guest, to }, 'true', job, 'quorum', ...moved);
     if (locateGuest(before, vmidOf(guest)))
       yield candidate('vm-changeable', { guest }, 'true', `lock ${guest}`, 'quorum');
   }

@@ -11,7 +11,8 @@ const CLUSTER_MOUNT = '/etc/pve/';
 const LINES_MAX = 3;
 const LINE_LENGTH_MAX = 120;
 /** The settings that dialogs and `qm set` change without the path being typed. */
-const SETTINGS = /^(nodes\/[^/]+\/(qemu-server|lxc)\/\d+\.conf|datacenter\.cfg|storage\.cfg|ha\/\w+\.cfg)$/;
+const SETTINGS =
+  /^(nodes\/[^/]+\/(qemu-server|lxc)\/\d+\.conf|(datacenter|storage|replication|ha\/\w+)\.cfg)$/;
 /** Another solution, or the same one at another time, would write these differently. */
 const VOLATILE =
   /uuid|vmgenid|^meta:|snaptime|^lock:|^parent:|config_version|([\da-f]{2}:){5}|\d\d:\d\d:\d\d|\d{9}|`/i;

@@ -6,6 +6,7 @@ import {
   guestCandidates,
   guestDiskCandidates,
   linkCandidates,
+  lostVoteCandidates,
   managementCandidates,
   powerCandidates,
   quorumCandidates,
@@ -47,6 +48,7 @@ function* candidatesOf(survey: Survey): Generator<Candidate> {
   yield* linkCandidates(survey);
   yield* powerCandidates(survey);
   yield* serviceCandidates(survey, true);
+  yield* lostVoteCandidates(survey);
   yield* datasetCandidates(survey);
   yield* storageCandidates(survey);
   yield* namedFileCandidates(survey);

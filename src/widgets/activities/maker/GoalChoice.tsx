@@ -47,9 +47,7 @@ export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props)
             {recorded.steps.length > 1 ? text('goals.ofStep', { number: step + 1 }) : text('goals.legend')}
           </legend>
           {offers.every(isByWaiting) ? (
-            <p class="maker-warning">
-              <Words text={text(offers.length === 0 ? 'goals.none' : 'goals.onlyWaiting')} />
-            </p>
+            <p class="maker-warning">{text(offers.length === 0 ? 'goals.none' : 'goals.onlyWaiting')}</p>
           ) : null}
           {offers.map((offer) => (
             <Checkbox

@@ -35,6 +35,8 @@ const SUGGESTED = {
   crashedGuest: 'contains `memory: 1024`',
   cable: 'Corosync connects PMX1 and PMX2 over at least two networks',
   fullPool: 'Replication is disabled for VM 100',
+  afterFencing: '`corosync` starts when PMX1 boots',
+  rateLimit: 'contains `rate 10`',
   osd: 'Ceph reports `HEALTH_OK` on PMX1',
   newGuest: '200.conf` exists on PMX1',
   otherHost: 'PMX1 has no quorum',

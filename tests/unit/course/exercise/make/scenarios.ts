@@ -122,6 +122,14 @@ export const SCENARIOS = {
     MARK,
     type('PMX1', 'pvesr disable 100-0'),
   ],
+  afterFencing: [
+    DUAL_NODE,
+    type('PMX1', 'systemctl disable --now corosync', 300),
+    MARK,
+    { kind: 'shell.open', session: 'PMX1', host: 'PMX1' },
+    type('PMX1', 'systemctl enable corosync'),
+  ],
+  rateLimit: [DUAL_NODE, MARK, click('PMX1', 'pvesr update 100-0 --rate 10'), wait(3)],
   osd: [
     { cluster: 'trio-ceph' },
     type('PMX1', 'systemctl stop ceph-osd@0', 60),
