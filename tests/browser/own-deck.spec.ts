@@ -121,7 +121,8 @@ test('an own deck is built, exported, imported and presented with a clicker on p
   await expect(current(audience).locator('.slide-foot')).toContainText('2 / 4');
   await expect(audience).toHaveURL(/#slide-l1-3/);
 
-  await speaker.keyboard.press('PageDown');
+  // Skips the steps of the slide's widget.
+  await speaker.keyboard.press('Shift+ArrowRight');
   await expectStep(speaker, 'step-1', 'ready');
   await expect(current(audience).locator('.demo-caption')).toHaveText(MARKUP);
   await expect(current(audience).locator('.slide-logo')).toBeInViewport({ ratio: 1 });
