@@ -2,7 +2,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
-import './print-view.css';
+// As text: an imported style sheet would be sent with every deck, before its first slide.
+import styles from './print-view.css?inline';
 import type { SlideInfo } from './slides.ts';
 import { presenterTexts } from './texts.ts';
 
@@ -21,6 +22,7 @@ export function PrintBar({ lang, slides }: Props) {
   if (!DemoScripts) return null;
   return (
     <DemoScripts lang={lang} slides={slides}>
+      <style>{styles}</style>
       <div class="print-bar not-content">
         <button type="button" class="button button-primary" onClick={() => print()}>
           {text('print.now')}

@@ -5,7 +5,7 @@ import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { DEMO_SLIDE, recordedDemos } from '../own/demo-plan.ts';
 import type { SlideInfo } from '../slides.ts';
-import './demo-script.css';
+import styles from './demo-script.css?inline';
 import { liveScript, recordedScript, type ScriptStep } from './script.ts';
 import { demoStepTexts } from './texts.ts';
 import { useLiveSteps } from './useLiveSteps.ts';
@@ -70,6 +70,7 @@ export function DemoScripts({ lang, slides, children }: Props) {
   return (
     <>
       {children}
+      <style>{styles}</style>
       {scripts}
     </>
   );
