@@ -52,6 +52,7 @@ function Demo(props: DemoProps) {
   const isManual = play.state.kind === 'taken-over' || play.state.kind === 'finished';
   const layout = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
   const stepMs = performer?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
+  const firstStepMs = performer?.shown.memory.marks[performer.from]?.atMs ?? 0;
   const slidePicture = useCallback((view: ClusterView) => withoutPastDowntime(view, stepMs), [stepMs]);
   // The first step of a choice is not known before the script has loaded.
   const opening = plan?.steps ? { title: '', caption: '', count: plan.steps.length } : outline;
@@ -64,7 +65,7 @@ function Demo(props: DemoProps) {
       transport={isManual ? undefined : <PlayButton {...shared} />}
       view={step?.view}
       adaptPicture={onSlide ? slidePicture : undefined}
-      showsPhase={onSlide ? isForAudience : undefined}
+      showsPhase={onSlide ? (phase) => isForAudience(phase, firstStepMs) : undefined}
       pane={layout === 'picture' || (step && !hasCommands(step)) ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
       outputFrom={play.outputFrom}

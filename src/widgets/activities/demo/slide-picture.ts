@@ -2,9 +2,12 @@
 import type { ClusterView, Counter } from '../../workbench/picture/view.ts';
 import type { Phase } from '../../workbench/timeline/phases.ts';
 
-/** Installing and configuring are seen in the terminal. The strip keeps what happens to the cluster. */
-export function isForAudience({ kind }: Phase): boolean {
-  return kind !== 'package-installed' && kind !== 'configured';
+/** Installing and configuring are seen in the terminal. Of the time before the first shown step, only failures matter. */
+export function isForAudience({ kind, state, atMs }: Phase, firstStepMs: number): boolean {
+  if (kind === 'package-installed' || kind === 'configured') return false;
+  return (
+    atMs >= firstStepMs || kind === 'start' || kind === 'earlier' || state === 'failed' || state === 'fenced'
+  );
 }
 
 /** Beside a healthy cluster, a slide shows no downtime unless it lasts or belongs to the step that began at `stepMs`. */

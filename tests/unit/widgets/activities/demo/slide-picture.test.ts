@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
-import { withoutPastDowntime } from '../../../../../src/widgets/activities/demo/slide-picture.ts';
+import {
+  isForAudience,
+  withoutPastDowntime,
+} from '../../../../../src/widgets/activities/demo/slide-picture.ts';
 
 const STEP_MS = 60_000;
 
@@ -16,4 +19,14 @@ it.each([
   ];
   const { summary } = withoutPastDowntime({ nodes: [{ tone }], summary: { counters } }, STEP_MS);
   expect(summary.counters.map(({ id }) => id)).toEqual(shown);
+});
+
+it.each([
+  ['earlier', 'unknown', 0, true],
+  ['guest-moved', 'healthy', 50_000, false],
+  ['power-cut', 'failed', 50_000, true],
+  ['migration-begins', 'unknown', STEP_MS, true],
+  ['configured', 'unknown', 70_000, false],
+])('decides whether the audience sees the phase %s', (kind, state, atMs, isShown) => {
+  expect(isForAudience({ kind, state, atMs }, STEP_MS)).toBe(isShown);
 });
