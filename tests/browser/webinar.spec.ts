@@ -48,7 +48,7 @@ test('the chooser offers the webinar first, and it ends with the public address'
   await open(page, '/en/presenter/deck/?deck=webinar&view=solo#slide-takeaways');
   await expect(page.locator('.stage-clocks')).toContainText('of 35:00');
   await expect(current(page).getByRole('img', { name: /QR code/ })).toBeVisible();
-  await expect(current(page).locator('figcaption')).toHaveText('example.org/course/en/');
+  await expect(current(page).locator('figcaption')).toHaveText('example.org/course/en');
 });
 
 test('the clicker builds up a picture in both windows, after a reload and backwards', async ({
