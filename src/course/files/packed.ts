@@ -3,6 +3,9 @@ import { Gunzip, gzipSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from '../packing/base64-url.ts';
 import type { FileProblem } from './problem.ts';
 
+/** Mail and chat programs may cut longer links. */
+export const SAFE_LINK_LENGTH = 2000;
+
 /** Small enough that one piece cannot unpack to more than about a megabyte. */
 const PIECE_BYTES = 1000;
 const TRAILER_BYTES = 8;

@@ -1,6 +1,7 @@
 /** The ways to pass a checked exercise on. */
 import { Download } from 'lucide-preact';
 import { useId, useMemo } from 'preact/hooks';
+import { SAFE_LINK_LENGTH } from '../../../course/files/packed.ts';
 import { saveFile } from '../../ui/browser/save-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
@@ -11,9 +12,6 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { exerciseLink } from '../shared-exercise/read.ts';
 import { exerciseFileName } from './kept.ts';
 import { makerTexts } from './texts.ts';
-
-/** Mail and chat programs may cut longer links. */
-const SAFE_LINK_LENGTH = 2000;
 
 interface Props {
   readonly lang: Lang;

@@ -2,7 +2,7 @@
 import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import { type Assignment, assignmentId, writeAssignment } from '../../../../course/assignment/assignment.ts';
-import { packFile } from '../../../../course/files/packed.ts';
+import { packFile, SAFE_LINK_LENGTH } from '../../../../course/files/packed.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import { Dialog } from '../../../ui/frame/Dialog.tsx';
@@ -15,9 +15,6 @@ import { assignmentTexts } from '../texts.ts';
 import { saveAssignmentFile } from './shared-assignments.ts';
 import { composerTexts } from './texts.ts';
 
-/** Mail and chat programs may cut longer links. */
-const SAFE_LINK_LENGTH = 2000;
-
 interface Props {
   readonly lang: Lang;
   readonly assignment: Assignment;
@@ -27,10 +24,11 @@ interface Props {
 export function ShareDialog({ lang, assignment, onClose }: Props) {
   const text = composerTexts(lang);
   const page = publicAddress(pagePath(lang, 'assignment'));
-  const link = useMemo(
-    () => page + fragmentTo(ASSIGNMENT_PART, { file: packFile(writeAssignment(assignment)) }),
-    [page, assignment],
+  const fragment = useMemo(
+    () => fragmentTo(ASSIGNMENT_PART, { file: packFile(writeAssignment(assignment)) }),
+    [assignment],
   );
+  const link = page + fragment;
   const reach = reachOf(page);
   return (
     <Dialog title={assignment.title} close={assignmentTexts(lang)('close')} onClose={onClose}>
@@ -51,6 +49,9 @@ export function ShareDialog({ lang, assignment, onClose }: Props) {
             refused={text('copyRefused')}
             content={async () => link}
           />
+          <a class="button" href={pagePath(lang, 'assignment') + fragment}>
+            {text('try')}
+          </a>
         </div>
         {reach !== 'anyone' && (
           <p class="assignment-warning">
