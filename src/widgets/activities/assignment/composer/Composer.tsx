@@ -11,6 +11,7 @@ import {
 } from '../../../../course/assignment/draft.ts';
 import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
+import '../../../ui/controls/fields.css';
 import { ownAssignments } from '../../../ui/files/shelf.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';

@@ -1,6 +1,7 @@
 /** Asks for the learner's name and saves the hand-in. */
 import { Download } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
+import { LOCALES } from '../../../../availability/notation/language.ts';
 import { NAME_MAX } from '../../../../course/assignment/hand-in.ts';
 import { workKey } from '../../../../course/assignment/kept.ts';
 import { readEntry } from '../../../../course/record/record.ts';
@@ -44,7 +45,9 @@ export function HandInForm({ kept, rows }: Props) {
       ) : (
         <p>
           {text(unfinished.length === 1 ? 'unfinished.one' : 'unfinished.many', {
-            numbers: new Intl.ListFormat(lang).format(unfinished.map((row) => String(rows.indexOf(row) + 1))),
+            numbers: new Intl.ListFormat(LOCALES[lang]).format(
+              unfinished.map((row) => String(rows.indexOf(row) + 1)),
+            ),
           })}
         </p>
       )}
