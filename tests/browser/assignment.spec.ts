@@ -37,7 +37,7 @@ test('an assignment is composed, worked through and handed in by keyboard', asyn
   await button('Submit').press('Enter');
   await button('Submit now').press('Enter');
   await expect(page.getByText('0 of 40 correct')).toBeVisible();
-  await expect(page.getByText(/^To pass, you need \d+ % overall and \d+ %/)).toBeVisible();
+  await expect(page.getByText(/^To pass, you need \d+\s% overall and \d+\s%/)).toBeVisible();
   await page.goBack();
   const saved = await handIn(page, 'Jürgen');
   expect(saved.name).toBe('quorate-hand-in-day-1-img-src-x-jürgen.json');
