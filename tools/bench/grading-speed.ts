@@ -40,7 +40,7 @@ function measure(base: string, assignment: Assignment, handIns: readonly HandIn[
     clearInterval(timer);
     const statuses = await page.locator('.results-report td > [aria-haspopup=dialog]').allTextContents();
     const verdicts: Record<string, number> = {};
-    for (const status of statuses) verdicts[status] = (verdicts[status] ?? 0) + 1;
+    for (const status of statuses.map((word) => word.trim())) verdicts[status] = (verdicts[status] ?? 0) + 1;
     return { verdicts, seconds, megabytesBefore: samples[0], megabytes: Math.max(...samples) };
   });
 }
