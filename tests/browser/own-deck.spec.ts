@@ -157,9 +157,12 @@ test('the chosen deck prints one slide a page, and a link opens its slide', asyn
   await expect(button(page, 'Print')).toBeVisible();
   const slides = await page.locator('.slide:visible').count();
   expect(slides).toBe(await page.locator('.slide[data-short-seconds]').count());
-  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
-  // The demo's script takes one or two pages, depending on the fonts.
-  expect([slides + 1, slides + 2]).toContain(pdf.match(/\/Type \/Page\b/g)?.length);
+  const pageCount = async () =>
+    (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
+  // How many pages the demo's script adds depends on the fonts.
+  expect(await pageCount()).toBeGreaterThan(slides);
+  await page.locator('.demo-script').evaluate((script) => script.remove());
+  expect(await pageCount()).toBe(slides);
 
   await page.goto('/en/presenter/deck/?view=audience#slide-7');
   await expect(current(page)).toHaveId('slide-7');
