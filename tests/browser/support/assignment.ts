@@ -44,7 +44,7 @@ export async function compose(page: Page, title: string, picks: readonly Pick[])
 export async function share(page: Page): Promise<{ readonly link: string; readonly file: SavedFile }> {
   await page.getByRole('button', { name: 'Share the assignment' }).press('Enter');
   const file = await savedBy(page, page.getByRole('button', { name: 'Save the file' }));
-  return { link: await page.getByLabel('Link for the learners').inputValue(), file };
+  return { link: await page.getByLabel('Link for learners').inputValue(), file };
 }
 
 const plain = (text: string) => text.replaceAll('`', '').replace(/\s+/g, ' ').trim();

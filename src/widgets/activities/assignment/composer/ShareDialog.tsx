@@ -2,13 +2,13 @@
 import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import { type Assignment, assignmentId, writeAssignment } from '../../../../course/assignment/assignment.ts';
-import { packFile, SAFE_LINK_LENGTH } from '../../../../course/files/packed.ts';
+import { packFile } from '../../../../course/files/packed.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
+import { ShareLink } from '../../../ui/files/ShareLink.tsx';
 import { Dialog } from '../../../ui/frame/Dialog.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
-import { publicAddress, reachOf } from '../../../ui/frame/public-address.ts';
+import { publicAddress } from '../../../ui/frame/public-address.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { ASSIGNMENT_PART, resultsPath } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';
@@ -28,40 +28,9 @@ export function ShareDialog({ lang, assignment, onClose }: Props) {
     () => fragmentTo(ASSIGNMENT_PART, { file: packFile(writeAssignment(assignment)) }),
     [assignment],
   );
-  const link = page + fragment;
-  const reach = reachOf(page);
   return (
     <Dialog title={assignment.title} close={assignmentTexts(lang)('close')} onClose={onClose}>
-      <div class="assignment-stack">
-        <label class="field">
-          <span class="field-label">{text('link')}</span>
-          <input
-            class="input"
-            readOnly
-            value={link}
-            onFocus={({ currentTarget }) => currentTarget.select()}
-          />
-        </label>
-        <div class="button-row">
-          <CopyButton
-            label={text('copy')}
-            copied={text('copied')}
-            refused={text('copyRefused')}
-            content={async () => link}
-          />
-          <a class="button" href={pagePath(lang, 'assignment') + fragment}>
-            {text('try')}
-          </a>
-        </div>
-        {reach !== 'anyone' && (
-          <p class="assignment-warning">
-            {text(`reach.${reach}`)} <a href={pagePath(lang, 'presenter')}>{text('setAddress')}</a>
-          </p>
-        )}
-        {link.length > SAFE_LINK_LENGTH && (
-          <p class="assignment-warning">{text('longLink', { count: link.length.toLocaleString(lang) })}</p>
-        )}
-      </div>
+      <ShareLink lang={lang} path={pagePath(lang, 'assignment') + fragment} />
       <div class="assignment-stack">
         <p>
           <strong>{text('keepFile')}</strong> {text('fileUse', { page })}

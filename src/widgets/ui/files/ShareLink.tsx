@@ -1,0 +1,46 @@
+/** A link that carries a file, with the reasons why it may not reach the learners. */
+import de from '../../../../content/i18n/share-link.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/share-link.en.json' with { type: 'json' };
+import { SAFE_LINK_LENGTH } from '../../../course/files/packed.ts';
+import { CopyButton } from '../frame/CopyButton.tsx';
+import { pagePath } from '../frame/page-path.ts';
+import { publicAddress, reachOf } from '../frame/public-address.ts';
+import { type Lang, textsFor } from '../frame/texts.ts';
+import './share-link.css';
+
+interface Props {
+  readonly lang: Lang;
+  /** On this site, without the origin. */
+  readonly path: string;
+}
+
+export function ShareLink({ lang, path }: Props) {
+  const text = textsFor(lang, { de, en });
+  const link = publicAddress(path);
+  const reach = reachOf(link);
+  return (
+    <div class="share-link">
+      <label class="field">
+        <span class="field-label">{text('link')}</span>
+        <input class="input" readOnly value={link} onFocus={({ currentTarget }) => currentTarget.select()} />
+      </label>
+      <div class="button-row">
+        <CopyButton
+          label={text('copy')}
+          copied={text('copied')}
+          refused={text('copyRefused')}
+          content={async () => link}
+        />
+        <a class="button" href={path}>
+          {text('try')}
+        </a>
+      </div>
+      {reach !== 'anyone' && (
+        <p>
+          {text(`reach.${reach}`)} <a href={pagePath(lang, 'presenter')}>{text('setAddress')}</a>
+        </p>
+      )}
+      {link.length > SAFE_LINK_LENGTH && <p>{text('long', { count: link.length.toLocaleString(lang) })}</p>}
+    </div>
+  );
+}
