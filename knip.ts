@@ -15,6 +15,7 @@ const entry = [
   'content/**/*.mdx',
   ...layoutComponents,
   'src/site/presenter/{Slide,Notes,Cue}.astro',
+  'src/site/presenter/pictures/*.astro',
   'src/site/route-data.ts',
   'src/site/routes/*.{ts,astro}',
   'src/site/scripts/reached-directive.ts',

@@ -3,7 +3,7 @@
 const STEP = 0.04;
 
 /** Sets `--fit` on the box, from 1 down to `smallest`. The style sheet multiplies the font size by it. */
-export function fitText(box: HTMLElement, smallest: number): void {
+function fitText(box: HTMLElement, smallest: number): void {
   for (let fit = 1; ; fit -= STEP) {
     box.style.setProperty('--fit', fit.toFixed(2));
     if (box.scrollHeight <= box.clientHeight + 1 || fit - STEP < smallest) return;

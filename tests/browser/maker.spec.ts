@@ -26,15 +26,13 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
     'other.yaml': saved.replace(DRILL.task, 'Another task.'),
   };
   const list = page.getByRole('region', { name: 'Your exercises' });
-  await list
-    .locator('[type=file]')
-    .setInputFiles(
-      Object.entries(files).map(([name, text]) => ({
-        name,
-        mimeType: 'text/yaml',
-        buffer: Buffer.from(text),
-      })),
-    );
+  await list.locator('[type=file]').setInputFiles(
+    Object.entries(files).map(([name, text]) => ({
+      name,
+      mimeType: 'text/yaml',
+      buffer: Buffer.from(text),
+    })),
+  );
   await expect(list.getByRole('listitem')).toHaveCount(2, PATIENT);
   for (const message of ['already in the list', 'without doing anything', 'newer version', 'under a new ID'])
     await expect(list).toContainText(message);

@@ -7,7 +7,7 @@ import { type ListedDeck, listDecks } from '../own/storage.ts';
 const NUMBER = / \(\d+\)$/;
 
 /** The wanted name, with a number if a deck already has it. */
-export function freeName(wanted: string, decks: readonly ListedDeck[]): string {
+function freeName(wanted: string, decks: readonly ListedDeck[]): string {
   const stem = wanted.replace(NUMBER, '').slice(0, LIMITS.name - ' (999)'.length);
   let name = wanted;
   for (let number = 2; decks.some((deck) => deck.name === name); number++) name = `${stem} (${number})`;

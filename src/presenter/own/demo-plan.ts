@@ -11,7 +11,7 @@ export const DEMO_SLIDE = 'slide-12';
 export const recordedDemos = signal<readonly SlideOf<'demo'>[]>([]);
 
 /** How an own deck shows the course's live demo; undefined if it does not have that slide. */
-export function demoPlanOf(slides: readonly DeckSlide[]): DemoPlan | undefined {
+function demoPlanOf(slides: readonly DeckSlide[]): DemoPlan | undefined {
   const slide = slides.find(({ id }) => id === DEMO_SLIDE);
   return slide?.kind === 'course' ? (slide.demo ?? {}) : undefined;
 }

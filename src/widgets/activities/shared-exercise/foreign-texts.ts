@@ -8,7 +8,7 @@ import type { ExerciseFile } from '../../../course/exercise/schema.ts';
 const PLACES = '[data-pane="guide"], .wb-title, .played-paper';
 
 /** The same for a text as it is written in Markdown and as it is shown, also behind a step's number. */
-export const lettersOf = (text: string): string => text.replace(/\]\(https:[^)]*\)|\P{L}/gu, '');
+const lettersOf = (text: string): string => text.replace(/\]\(https:[^)]*\)|\P{L}/gu, '');
 
 function stringsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [lettersOf(value)];
