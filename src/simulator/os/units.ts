@@ -8,7 +8,7 @@ export type StartResult =
   /** Runs (or ran already). */
   | { readonly ok: true; readonly skippedFor?: string }
   /** `failed`: its process ended with an error at once. */
-  | { readonly ok: false; readonly reason: 'no-such-unit' | 'not-booted' | 'failed' };
+  | { readonly ok: false; readonly reason: 'no-such-unit' | 'not-booted' | 'masked' | 'failed' };
 
 /** State of a unit of a host; undefined when the host does not have it. */
 export function unitState(world: OsWorld, host: string, unit: string): UnitState | undefined {
@@ -49,8 +49,27 @@ function missingCondition(os: OsHost, definition: UnitDefinition | undefined): s
   return path === undefined || os.files[path] ? undefined : path;
 }
 
+export function maskPath(unit: string): string {
+  return `/etc/systemd/system/${unit}.service`;
+}
+
+/** A masked unit is a link to `/dev/null`. */
+export function isMasked(world: OsWorld, host: string, unit: string): boolean {
+  return world.os[host]?.files[maskPath(unit)]?.content === '/dev/null';
+}
+
+/** The masked unit that keeps this one from starting: itself, or one that it requires. */
+export function blockingMask(world: OsWorld, host: string, unit: string): string | undefined {
+  return [unit, ...(unitDefinition(unit)?.requires ?? [])].find((one) => isMasked(world, host, one));
+}
+
 /** `systemctl start`: a unit whose condition is not met is skipped without an error, as systemd does. */
 export function startUnit(ctx: Context<OsWorld>, host: string, unit: string): StartResult {
+  return blockingMask(ctx.world, host, unit) ? { ok: false, reason: 'masked' } : launchUnit(ctx, host, unit);
+}
+
+/** Starts the unit's program, even if the unit is masked: a mask does not stop someone who runs it by hand. */
+export function launchUnit(ctx: Context<OsWorld>, host: string, unit: string): StartResult {
   const os = ctx.world.os[host];
   const state = os?.units[unit];
   if (!os || !state) return { ok: false, reason: 'no-such-unit' };
@@ -131,6 +150,7 @@ export function stopUnit(ctx: Context<OsWorld>, host: string, unit: string): boo
 
 /** `systemctl restart`: also brings back what was stopped because it requires this unit. */
 export function restartUnit(ctx: Context<OsWorld>, host: string, unit: string): StartResult {
+  if (blockingMask(ctx.world, host, unit)) return { ok: false, reason: 'masked' };
   const dependents = unitTable
     .filter((other) => other.requires?.includes(unit) && isUnitActive(ctx.world, host, other.name))
     .map((other) => other.name);

@@ -1,4 +1,4 @@
-import { startUnit, stopUnit } from '../../../simulator/os/units.ts';
+import { launchUnit, stopUnit } from '../../../simulator/os/units.ts';
 import { epochMsOf, logStamp, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { CONFIG_PATH, type ConfigCheck, checkConfig } from '../../../simulator/quorum/config-check.ts';
 import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.ts';
@@ -71,7 +71,7 @@ function startHere(process: Process): number | undefined {
     log(process, 'error', 'Corosync Cluster Engine exiting with status 18 at main.c:1590.');
     return EXIT_ALREADY_RUNNING;
   }
-  startUnit(ctx, host, 'corosync');
+  launchUnit(ctx, host, 'corosync');
   return undefined;
 }
 

@@ -4,10 +4,13 @@ import { startNetworking } from '../../../simulator/os/networking.ts';
 import { readSshdConfig, startSshd } from '../../../simulator/os/sshd.ts';
 import { unitDefinition } from '../../../simulator/os/unit-table.ts';
 import {
+  blockingMask,
   enableUnit,
   endUnit,
+  isMasked,
   isReadyToStop,
   killUnit,
+  maskPath,
   restartUnit,
   startUnit,
   stopUnit,
@@ -15,7 +18,7 @@ import {
 import { withIgnoredSettings } from '../../ignored-settings.ts';
 import type { Process, Resume, Run, ShellContext, Wait } from '../../types.ts';
 import { unitFacts } from './unit-facts.ts';
-import { createdWants, isMasked, maskPath, maskUnit, removedWants, unmaskUnit } from './unit-files.ts';
+import { createdWants, maskUnit, removedWants, unmaskUnit } from './unit-files.ts';
 import { findUnit, type UnitView, withSuffix } from './unit-view.ts';
 
 export type JobVerb =
@@ -114,8 +117,9 @@ function* runJob(process: Process, verb: JobVerb, name: string): Run {
     stopUnit(ctx, host, view.unit);
     return 0;
   }
-  if (isMasked(ctx.world, host, view.unit)) {
-    process.err(`Failed to ${verb} ${view.id}: Unit ${view.id} is masked.\n`);
+  const masked = blockingMask(ctx.world, host, view.unit);
+  if (masked) {
+    process.err(`Failed to ${verb} ${view.id}: Unit ${withSuffix(masked)} is masked.\n`);
     return 1;
   }
   if (action === 'restart') yield* awaitEnd(process, view);

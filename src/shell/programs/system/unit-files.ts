@@ -2,7 +2,7 @@
 
 import type { World } from '../../../simulator/cluster.ts';
 import { unitDefinition } from '../../../simulator/os/unit-table.ts';
-import { enableUnit } from '../../../simulator/os/units.ts';
+import { enableUnit, isMasked, maskPath } from '../../../simulator/os/units.ts';
 import { linkFile, removeFile } from '../../files.ts';
 import type { ShellContext } from '../../types.ts';
 
@@ -23,15 +23,6 @@ export function createdWants(unit: string): string {
 
 export function removedWants(unit: string): string {
   return `Removed '${WANTS}/${unit}.service'.`;
-}
-
-export function maskPath(unit: string): string {
-  return `${ADMIN}/${unit}.service`;
-}
-
-/** A masked unit is a link to `/dev/null`; such a unit cannot be started by anybody. */
-export function isMasked(world: World, host: string, unit: string): boolean {
-  return world.os[host]?.files[maskPath(unit)]?.content === '/dev/null';
 }
 
 export function fileState(world: World, host: string, unit: string): FileState {

@@ -159,6 +159,45 @@ describe('systemctl enable, disable, mask', () => {
     expect(on.run('PMX1', 'systemctl is-enabled cron').text).toBe('enabled\n');
     expect(on.run('PMX1', 'systemctl start cron').exitCode).toBe(0);
   });
+
+  it.each(['systemctl mask --now corosync', 'ln -s /dev/null /etc/systemd/system/corosync.service'])(
+    'starts neither the unit nor what requires it at boot after `%s`',
+    (line) => {
+      const on = new Console('pair-qdevice');
+      on.run('PMX1', line);
+      on.fault({ kind: 'reset', host: 'PMX1' });
+      on.pass(120_000);
+      expect(on.world.os.PMX1).toMatchObject({
+        boot: 'up',
+        units: { corosync: { active: 'inactive' }, 'corosync-qdevice': { active: 'inactive' } },
+      });
+    },
+  );
+
+  it.each(['start', 'restart'])('refuses to %s a unit that requires a masked one', (verb) => {
+    const on = new Console('pair-qdevice');
+    on.run('PMX1', 'systemctl mask --now corosync');
+    expect(on.run('PMX1', `systemctl ${verb} corosync-qdevice`)).toMatchObject({
+      text: `Failed to ${verb} corosync-qdevice.service: Unit corosync.service is masked.\n`,
+      exitCode: 1,
+    });
+    expect(on.world.os.PMX1?.units.corosync?.active).toBe('inactive');
+  });
+
+  it('does not restart a masked unit after a crash', () => {
+    const on = new Console('pair');
+    on.run('PMX1', 'systemctl mask pve-cluster');
+    on.fault({ kind: 'kill-unit', host: 'PMX1', unit: 'pve-cluster' });
+    on.pass(10_000);
+    expect(on.world.os.PMX1?.units['pve-cluster']?.active).toBe('failed');
+  });
+
+  it('does not keep the program of a masked unit from being run by hand', () => {
+    const on = new Console('pair');
+    on.run('PMX1', 'systemctl mask --now corosync; corosync -f &');
+    on.pass(20_000);
+    expect(on.run('PMX1', 'pvecm status').text).toMatch(/Quorate: +Yes/);
+  });
 });
 
 describe('systemctl lists', () => {
