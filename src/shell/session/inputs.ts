@@ -2,6 +2,7 @@
 
 import * as z from 'zod/mini';
 import { LANGUAGES, type Lang } from '../../availability/notation/language.ts';
+import { inputName as name } from '../../simulator/kernel/input-name.ts';
 
 import type { Request } from '../types.ts';
 
@@ -31,7 +32,6 @@ declare module '../../simulator/kernel/types.ts' {
 }
 
 const LINE_MAX = 100_000;
-const name = z.string().check(z.minLength(1), z.maxLength(64));
 const size = z.int().check(z.gte(1), z.lte(1000));
 
 export const openSchema = z.object({

@@ -1,5 +1,6 @@
 /** The rules of the guests. */
 import * as z from 'zod/mini';
+import { inputName } from '../kernel/input-name.ts';
 import type { Room } from '../kernel/types.ts';
 import '../hardware/events.ts';
 import { reviewGuests } from './hanging.ts';
@@ -20,8 +21,6 @@ declare module '../kernel/types.ts' {
     'guests.kill': { host: string; vmid: string };
   }
 }
-
-const word = z.string().check(z.minLength(1), z.maxLength(64));
 
 /** Makes the room; it keeps nothing outside the World. */
 export function guestsRoom<W extends GuestsWorld>(): Room<W> {
@@ -45,7 +44,7 @@ export function guestsRoom<W extends GuestsWorld>(): Room<W> {
     },
     inputs: {
       'guests.kill': {
-        schema: z.object({ host: word, vmid: word }),
+        schema: z.object({ host: inputName, vmid: inputName }),
         apply: (ctx, { host, vmid }) => endGuest(ctx, host, vmid, 'stop'),
       },
     },

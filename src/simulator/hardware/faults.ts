@@ -1,12 +1,12 @@
 /** Breaking and repairing things by hand. */
 import * as z from 'zod/mini';
+import { inputName as name } from '../kernel/input-name.ts';
 import type { Context } from '../kernel/types.ts';
 import { findDisk, plugDisk, pullDisk, setDiskErrors, slowDisk } from './disks.ts';
 import './events.ts';
 import { isFed, powerOff, powerOn, resetHost, setFeed, setSwitch } from './power.ts';
 import type { Fault, HardwareWorld, PathCut } from './types.ts';
 
-const name = z.string().check(z.minLength(1), z.maxLength(64));
 const percent = z.number().check(z.gte(0), z.lte(100));
 const path = { from: name, to: name, network: name };
 

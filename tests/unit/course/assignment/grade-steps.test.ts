@@ -169,6 +169,20 @@ describe('a journal', async () => {
     expect(itemStates(result)).toEqual({ 'off/down': 'met', 'back/up': 'missed', 'back/vm': 'missed' });
   });
 
+  it.each(
+    ['__proto__', 'constructor'].flatMap((name) => [
+      { kind: 'shell.resize', session: name, columns: 80, rows: 24 },
+      { kind: 'hardware.fault', fault: { kind: 'power-on', host: name } },
+      { kind: 'guests.kill', host: name, vmid: '100' },
+    ]),
+  )('cannot affect the next one through a reserved name (%#)', async (input) => {
+    expect(await grade(outage.task, withPowerOn({ input }), { journal })).toMatchObject([
+      { status: 'not-passed', note: { reason: 'bad-input', position: 4 } },
+      { status: 'passed' },
+    ]);
+    expect([...Object.keys(Object.prototype), ...Object.keys(Object)]).toEqual([]);
+  });
+
   it('ends where its times go backwards', async () => {
     const entries = journal.entries.with(5, { ...journal.entries[5], atMs: 1 });
     const [result] = await grade(outage.task, { journal: { ...journal, entries } });
