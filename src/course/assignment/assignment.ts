@@ -1,7 +1,7 @@
 /** A fixed set of tasks, as a trainer passes it around. */
 import * as z from 'zod/mini';
 import type { FileProblem } from '../files/problem.ts';
-import { type FileFormat, fieldProblem, readVersioned, writeVersioned } from '../files/versioned.ts';
+import { composed, type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
 import { fingerprintOf } from '../fingerprint.ts';
 import { parseStart } from '../start/schema.ts';
 import type { Start } from '../start/start.ts';
@@ -78,7 +78,5 @@ export function writeAssignment(assignment: Assignment): string {
 
 export function readAssignment(file: string): Assignment | FileProblem {
   const read = readVersioned(file, ASSIGNMENT_FILE);
-  if ('problem' in read) return read;
-  const parsed = schema.safeParse(read.data);
-  return parsed.success ? parsed.data : fieldProblem(parsed.error.issues);
+  return 'problem' in read ? read : parseFields(schema, composed(read.data));
 }

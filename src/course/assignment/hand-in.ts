@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { HELP_KINDS } from '../exercise/help.ts';
 import type { FileProblem } from '../files/problem.ts';
-import { type FileFormat, fieldProblem, readVersioned, writeVersioned } from '../files/versioned.ts';
+import { type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
 import { answerSchema } from '../quiz/saved-round.ts';
 import { RUN_LIMITS } from '../run-limits.ts';
 import { ASSIGNMENT_LIMITS, taskId } from './assignment.ts';
@@ -65,7 +65,5 @@ export function writeHandIn(handIn: HandIn): string {
 
 export function readHandIn(file: string): HandIn | FileProblem {
   const read = readVersioned(file, HAND_IN_FILE);
-  if ('problem' in read) return read;
-  const parsed = schema.safeParse(read.data);
-  return parsed.success ? parsed.data : fieldProblem(parsed.error.issues);
+  return 'problem' in read ? read : parseFields(schema, read.data);
 }

@@ -1,6 +1,7 @@
 /** Reads a file that a trainer has dropped on the results page: a hand-in or an assignment. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import type { FileProblem } from '../files/problem.ts';
+import { composed } from '../files/versioned.ts';
 import { fingerprintOf } from '../fingerprint.ts';
 import { type Assignment, assignmentId, readAssignment } from './assignment.ts';
 import { type HandIn, readHandIn } from './hand-in.ts';
@@ -23,7 +24,7 @@ export function receive(fileName: string, handIn: HandIn): Received {
   const { work, ...head } = handIn;
   const bytes = strToU8(JSON.stringify(work));
   const packedWork = deflateSync(bytes, { level: 1 });
-  return { ...head, key: fingerprintOf(handIn), fileName, packedWork, workBytes: bytes.length };
+  return { ...head, key: fingerprintOf(composed(handIn)), fileName, packedWork, workBytes: bytes.length };
 }
 
 export function workOf({ packedWork }: Received): HandIn['work'] {

@@ -82,7 +82,7 @@ function offsetOf(
 function normalised(text: string): string {
   return text
     .replace(/^\ufeff+/, '')
-    .replace(/\r*\n|\r/g, '\n')
+    .replace(/\r+\n?/g, (ends) => '\n'.repeat(ends.endsWith('\n') ? 1 : ends.length))
     .replace(/^```\w* *$/gm, '')
     .replace(/^[ \u00a0]*(?:-[ \u00a0]+)?(?:[\w-]+:[ \u00a0]+)?/gm, (start) =>
       start.replaceAll('\u00a0', ' '),

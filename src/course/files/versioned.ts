@@ -46,11 +46,28 @@ export function readVersioned(
 }
 
 /** Names the first field that a schema has refused. */
-export function fieldProblem([issue]: readonly z.core.$ZodIssue[]): FileProblem {
+function fieldProblem([issue]: readonly z.core.$ZodIssue[]): FileProblem {
   const field = issue?.path.join('.') ?? '';
   return issue?.code === 'too_big'
     ? { problem: 'over-limit', field, limit: Number(issue.maximum) }
     : { problem: 'invalid', field };
+}
+
+export function parseFields<Fields>(schema: z.ZodMiniType<Fields>, data: unknown): Fields | FileProblem {
+  try {
+    const parsed = schema.safeParse(data);
+    return parsed.success ? parsed.data : fieldProblem(parsed.error.issues);
+  } catch {
+    // The library overflows the stack when it collects more than about 100,000 issues.
+    return { problem: 'damaged' };
+  }
+}
+
+/** With every text in Unicode NFC, because some editors and file services store umlauts decomposed. */
+export function composed(data: object): unknown {
+  return JSON.parse(JSON.stringify(data), (_, value: unknown) =>
+    typeof value === 'string' ? value.normalize('NFC') : value,
+  );
 }
 
 export function writeVersioned({ format, version }: FileFormat, data: object): string {

@@ -5,8 +5,8 @@ import { recordedStep, STEPS_MAX } from '../../course/demo/recording.ts';
 import type { FileProblem } from '../../course/files/problem.ts';
 import {
   type FileFormat,
-  fieldProblem,
   namedKind,
+  parseFields,
   readVersioned,
   writeVersioned,
 } from '../../course/files/versioned.ts';
@@ -153,10 +153,8 @@ export function serializeDeck(deck: OwnDeck): string {
 export function parseDeck(json: string): OwnDeck | FileProblem {
   const read = readVersioned(json, DECK_FILE);
   if ('problem' in read) return read;
-  const parsed = schema.safeParse(read.version === 1 ? migrateVersion1(read.data) : read.data);
-  if (!parsed.success) return fieldProblem(parsed.error.issues);
-  const demos = parsed.data.slides.filter(({ kind }) => kind === 'demo');
-  return demos.length > LIMITS.demos
-    ? { problem: 'over-limit', field: 'demos', limit: LIMITS.demos }
-    : parsed.data;
+  const deck = parseFields(schema, read.version === 1 ? migrateVersion1(read.data) : read.data);
+  if ('problem' in deck) return deck;
+  const demos = deck.slides.filter(({ kind }) => kind === 'demo');
+  return demos.length > LIMITS.demos ? { problem: 'over-limit', field: 'demos', limit: LIMITS.demos } : deck;
 }

@@ -21,6 +21,8 @@ const assignment = writeAssignment(ASSIGNMENT);
 const ada = writeHandIn(handInOf('Ada'));
 const edited = (fields: object) => JSON.stringify({ ...JSON.parse(ada), ...fields });
 
+const MANY_WRONG_FIELDS = { kind: 'choice', chosen: Array(1_000_000).fill('') };
+
 const drop = (files: Record<string, string>, before = EMPTY_INBOX) =>
   withFixedChoice(
     Object.entries(files).reduce(
@@ -42,6 +44,7 @@ describe('dropped files', () => {
     ['empty', ' ', 'hand-in'],
     ['damaged', ada.slice(0, -9), 'hand-in'],
     ['damaged', assignment.slice(0, -9), 'assignment'],
+    ['damaged', edited({ work: { t1: { answers: { a: { answer: MANY_WRONG_FIELDS } } } } }), 'hand-in'],
     ['newer', edited({ version: 2 }), 'hand-in'],
     ['newer', assignment.replace('"version":1', '"version":2'), 'assignment'],
     ['foreign', '{"name":"Ada"}', 'hand-in'],
@@ -63,6 +66,15 @@ describe('dropped files', () => {
     const text = writeHandIn(handInOf('Jürgen'));
     for (const bytes of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le')])
       expect(await readFile(new File([bytes], 'a.json'))).toMatchObject({ received: { name: 'Jürgen' } });
+  });
+
+  it('are the same with decomposed umlauts', () => {
+    const german = { ...ASSIGNMENT, title: 'Übungen für Tag 1' };
+    const handIn = writeHandIn(handInOf('Jürgen', {}, german));
+    const saved = writeAssignment(german).normalize('NFD');
+    const inbox = drop({ saved, handIn, again: handIn.normalize('NFD') });
+    expect(shownNames(inbox)).toEqual(['Jürgen']);
+    expect(inbox.refusals).toEqual([{ kind: 'duplicate', fileName: 'again', of: 'handIn' }]);
   });
 
   it('count once, however they were saved', () => {

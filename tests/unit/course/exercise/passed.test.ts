@@ -24,7 +24,14 @@ describe('reading a passed-around exercise', () => {
     expect(readPassedExercise(JSON_TEXT)).toEqual(readPassedExercise(PASSED_DRILL));
   });
 
+  it.each(['\r\n', '\r', '\r\r\n'])('reads the line ending %j', (ending) => {
+    expect(readPassedExercise(PASSED_DRILL.replaceAll('\n', ending))).toEqual(
+      readPassedExercise(PASSED_DRILL),
+    );
+  });
+
   it.each([
+    ['endless line breaks', `${PASSED_DRILL}${'\r'.repeat(900_000)}#`, { cause: 'syntax' }],
     ['an empty file', ' \n', { problem: 'empty' }],
     ['a large file', `${PASSED_DRILL}#${'x'.repeat(1e6)}`, { problem: 'too-large' }],
     ['other YAML', 'services:\n  web: {}', { problem: 'foreign' }],
