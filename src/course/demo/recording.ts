@@ -2,6 +2,7 @@
 import * as z from 'zod/mini';
 import { keySchema, lineSchema, requestSchema, typeSchema } from '../../shell/session/inputs.ts';
 import { faultSchema } from '../../simulator/hardware/faults.ts';
+import { inputName } from '../../simulator/kernel/input-name.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { HIGHLIGHT_LENGTH_MAX, highlightPattern } from './highlight.ts';
@@ -21,8 +22,8 @@ export const recordedInput = z.discriminatedUnion('kind', [
   z.extend(typeSchema, { kind: z.literal('shell.type') }),
   z.extend(requestSchema, { kind: z.literal('shell.request') }),
   z.object({ kind: z.literal('hardware.fault'), fault: faultSchema }),
-  z.object({ kind: z.literal('zfs.fill'), host: name, pool: name, isFull: z.boolean() }),
-  z.object({ kind: z.literal('guests.kill'), host: name, vmid: name }),
+  z.object({ kind: z.literal('zfs.fill'), host: inputName, pool: name, isFull: z.boolean() }),
+  z.object({ kind: z.literal('guests.kill'), host: inputName, vmid: name }),
 ]);
 
 export const recordedStep = z.object({

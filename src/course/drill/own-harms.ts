@@ -5,8 +5,9 @@ import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { bindGoals } from '../exercise/bind.ts';
 import type { Exercise, Goal, World } from '../exercise/exercise.ts';
 import { nodesOf } from '../exercise/facts/since-start.ts';
-import { playStep } from '../exercise/play.ts';
 import type { Wording } from '../exercise/sentence.ts';
+import { runInSlices } from '../script/run.ts';
+import type { Task } from '../task.ts';
 import { harmsTo, SETTLE_MS } from './standard-harms.ts';
 
 function possibleHarms(world: World) {
@@ -22,15 +23,16 @@ function possibleHarms(world: World) {
  * The standard harms, without those that are there at the start or that the drill's own solution causes.
  * The solution is played on `run`, a fresh run of the drill's Start.
  */
-export function ownHarms(
+export function* ownHarms(
   { steps, lang }: Exercise,
   run: Simulation<ShellWorld>,
   sentences: Wording['sentences'],
-): readonly Goal[] {
+): Task<readonly Goal[]> {
   const absent = (harms: readonly Goal[]) => harms.filter(({ isMet }) => !isMet(run.world));
   let harms = absent(bindGoals(possibleHarms(run.world), {}, { lang, sentences, code: {}, conditions: [] }));
-  for (const step of steps) {
-    playStep(step, run);
+  for (const [index, { solution, goals, guards, timeoutMs }] of steps.entries()) {
+    for (const _ of runInSlices(solution, run, { goals: [...goals, ...guards], timeoutMs }))
+      yield index / steps.length;
     harms = absent(harms);
   }
   run.apply({ kind: 'advance', ms: SETTLE_MS });

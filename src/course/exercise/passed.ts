@@ -6,6 +6,7 @@ import { namedKind } from '../files/versioned.ts';
 import { fingerprintOf } from '../fingerprint.ts';
 import { parseJson } from '../parse-json.ts';
 import { isObject } from '../record/sections.ts';
+import { SCRIPT_MS_MAX, totalWait } from '../script/script.ts';
 import { bindExercise } from './bind.ts';
 import { compileExercise } from './compile.ts';
 import type { Exercise } from './exercise.ts';
@@ -29,7 +30,7 @@ export interface ExerciseProblem {
   readonly field: string;
 }
 
-export type PassedProblem = FileProblem | ExerciseProblem;
+export type PassedProblem = FileProblem | ExerciseProblem | { readonly problem: 'demo' };
 
 /** The cause and the names of a ticket follow from its content, so that the learner and the grader get the same case. */
 function caseOf({ id, layout, variants = [] }: ExerciseFile): readonly [cause: number, seed: number] {
@@ -73,10 +74,18 @@ function readData(text: string): YamlFile | PassedProblem {
   }
 }
 
+/** A page plays the scripts of a step in one go, so an endless one would freeze it. */
+function longWait({ steps }: Exercise): Problem | undefined {
+  for (const [index, step] of steps.entries())
+    for (const field of ['setup', 'solution'] as const)
+      if (totalWait(step[field] ?? []) > SCRIPT_MS_MAX)
+        return { path: ['steps', index, field], message: `A ${field} may wait for at most 24 hours.` };
+  return undefined;
+}
+
 function scriptProblem(file: ExerciseFile): Problem | undefined {
   try {
-    bindPassed(file, FALLBACK_LANGUAGE, {});
-    return undefined;
+    return longWait(bindPassed(file, FALLBACK_LANGUAGE, {}));
   } catch (error) {
     return problemOf(error, []);
   }
@@ -99,6 +108,7 @@ export function readPassedExercise(text: string): { readonly file: ExerciseFile 
   const valid = validateExercise(yaml.data);
   if ('problems' in valid)
     return valid.problems[0] ? refuse('field', valid.problems[0]) : { problem: 'damaged' };
+  if (valid.file.kind === 'demo') return { problem: 'demo' };
   const [misfit] = lintExercise(valid.file, false);
   if (misfit) return refuse('rule', misfit);
   const unreadable = scriptProblem(valid.file);

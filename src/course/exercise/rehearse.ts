@@ -5,7 +5,7 @@ import { clusterGuests } from '../../simulator/guests/config.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { describeFailure, runAtOnce } from '../script/run.ts';
-import { ScriptError, type ScriptLine } from '../script/script.ts';
+import { SCRIPT_MS_MAX, ScriptError, totalWait } from '../script/script.ts';
 import { buildStart } from '../start/build.ts';
 import type { Start } from '../start/start.ts';
 import { runAsync } from '../task.ts';
@@ -26,7 +26,6 @@ import type { ExerciseFile } from './schema.ts';
 type Run = Simulation<ShellWorld>;
 
 const WAIT_POLL_MS = 1000;
-const SCRIPT_MS_MAX = 86_400_000;
 
 const isDone = ({ goals, guards }: Step, world: World) =>
   [...goals, ...guards].every(({ isMet }) => isMet(world));
@@ -83,10 +82,6 @@ function whyTooEasy(step: Step, run: Run, mayWait: boolean): string | undefined 
       return `All goals hold after ${(waitedMs + WAIT_POLL_MS) / 1000} s of waiting alone. If waiting is the task, add 'waiting: true'.`;
   }
   return undefined;
-}
-
-function totalWait(lines: readonly ScriptLine[]): number {
-  return lines.reduce((sum, line) => sum + (line.kind === 'advance' ? line.ms : 0), 0);
 }
 
 function verify({ verify: lines = [], timeoutMs }: Step, run: Run, path: Path): Problem | undefined {

@@ -1,5 +1,6 @@
 /** The one script runner. It applies inputs and says when time must pass; its caller decides how fast. */
 import type { ShellWorld } from '../../shell/types.ts';
+import { runSync } from '../../simulator/kernel/run-sync.ts';
 import { carryOut, ensureSession } from './directives.ts';
 import type { Command, Condition, ScriptLine } from './script.ts';
 import type { Stage } from './stage.ts';
@@ -244,18 +245,28 @@ export function timeToPass(wait: Wait, { kernel }: Readonly<ShellWorld>, timing:
   );
 }
 
+/** Plays a script without showing how it is typed, and yields whenever time has passed. */
+export function* runInSlices(
+  lines: readonly ScriptLine[],
+  target: Target,
+  options: RunOptions,
+): Generator<void, Failure | undefined, void> {
+  const run = runScript(lines, target, options);
+  for (let next = run.next(); ; next = run.next()) {
+    if (next.done) return next.value;
+    if (next.value.kind !== 'wait') continue;
+    target.apply({ kind: 'advance', ms: timeToPass(next.value, target.world, 'polled') });
+    yield;
+  }
+}
+
 /** Plays a script to its end without showing how it is typed. */
 export function runAtOnce(
   lines: readonly ScriptLine[],
   target: Target,
   options: RunOptions = {},
 ): Failure | undefined {
-  const run = runScript(lines, target, options);
-  for (let next = run.next(); ; next = run.next()) {
-    if (next.done) return next.value;
-    if (next.value.kind === 'wait')
-      target.apply({ kind: 'advance', ms: timeToPass(next.value, target.world, 'polled') });
-  }
+  return runSync(runInSlices(lines, target, options));
 }
 
 /** For authors and error reports. */

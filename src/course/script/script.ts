@@ -58,10 +58,11 @@ export class ScriptError extends RangeError {
 
 function inputOf(directive: string): Input | undefined {
   const [, name, host = '', rest = ''] = /^@\s*(\S+)\s+(\S+)\s+(.+)$/s.exec(directive.trim()) ?? [];
+  if (!['kill-guest', 'fill-pool', 'free-pool', 'type'].includes(name ?? '')) return undefined;
+  if (host in Object.prototype) throw new RangeError(`The name '${host}' is reserved.`);
   if (name === 'kill-guest') return { kind: 'guests.kill', host, vmid: rest };
   if (name === 'fill-pool' || name === 'free-pool')
     return { kind: 'zfs.fill', host, pool: rest, isFull: name === 'fill-pool' };
-  if (name !== 'type') return undefined;
   const data = parseJson(rest);
   if (typeof data !== 'string') throw new RangeError(`Write '@ type HOST "KEYS"' with a JSON string.`);
   return { kind: 'shell.type', session: host, data };
@@ -136,7 +137,7 @@ function parseEntries(entries: readonly Entry[], exit: Command['exit'], find: Fi
 /** One entry for each line of a script. A line that begins with `?` may fail or keep running. */
 export function scriptEntries(script: string): (string | SetupLine)[] {
   return script
-    .split(/\r*\n|\r/)
+    .split(/\r{0,3}\n|\r/)
     .map((line) => line.trim())
     .map((line) => (line.startsWith('?') ? { line: line.slice(1).trim(), exit: 'any' } : line));
 }
@@ -165,6 +166,13 @@ export function parseSolution(script: string, find: FindCondition = () => undefi
     else used.add(line.host);
     return { ...line, isFresh };
   });
+}
+
+/** How long one script of an exercise may wait. */
+export const SCRIPT_MS_MAX = 86_400_000;
+
+export function totalWait(lines: readonly (ScriptLine | Input)[]): number {
+  return lines.reduce((sum, line) => sum + (line.kind === 'advance' ? line.ms : 0), 0);
 }
 
 export function commandsOf(lines: readonly ScriptLine[]): readonly Command[] {

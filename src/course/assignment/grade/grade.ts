@@ -11,6 +11,7 @@ import { referencedId, referencedSetup } from '../../exercise/play.ts';
 import type { SetupLoader } from '../../start/setup.ts';
 import { loadSimulation } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
+import { runSync } from '../../task.ts';
 import type { TaskWork } from '../hand-in.ts';
 import { gradeDraw, gradePaper } from './answers.ts';
 import {
@@ -85,7 +86,7 @@ function ownGrader({ file, lang, sentences }: MaterialOf<'exercise'>): Grader {
   }
   let harms: readonly Goal[] | undefined;
   const grade: ClusterTask['grade'] = (trial, freshRun) => {
-    if (kind === 'drill') harms ??= ownHarms(exercise, freshRun(), sentences);
+    if (kind !== 'lab') harms ??= runSync(ownHarms(exercise, freshRun(), sentences));
     return gradeSteps(exercise, trial, harms);
   };
   return clusterGrader({ start, steps, grade });

@@ -59,7 +59,6 @@ export function PlayedFile({ file, setting, refuse }: Props) {
   }, []);
   useEffect(() => markForeignTexts(foreignTexts(file, lang, incident?.names), lang), []);
   const { start } = exercise;
-  if (exercise.kind === 'demo') return <>{refuse(sharedTexts(lang)('demo'))}</>;
   if (!start) return <PlayedPaper setting={setting} paper={paperOf(exercise)} />;
   return (
     <AfterSetup {...{ setting, start, refuse }}>

@@ -15,7 +15,7 @@ export function* harmsDone(drill: Exercise, start: Start, saved: string): Task<s
   const read = yield* readRun(saved);
   if (!read.ok) return undefined;
   const harms = yield* withDownloads(function* () {
-    return ownHarms(drill, yield* buildCluster(start, lang), checkSentences(lang));
+    return yield* ownHarms(drill, yield* buildCluster(start, lang), checkSentences(lang));
   }, download);
   const run = yield* buildCluster(start, lang);
   const stop = yield* replayRun(run, { ...read.run, ...checkEntries(run, read.run) }, undefined, download);

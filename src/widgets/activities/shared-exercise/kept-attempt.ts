@@ -121,7 +121,8 @@ export class StepsStore implements PaperStore {
     const latest = this.#latest.peek();
     if (!latest) return this.#hasActed || this.#scene?.canUndo.peek() === true;
     // What the learner tries after a finished drill must not count as harm.
-    const isClosed = this.#exercise.kind === 'drill' && isDone(latest) && fields.marks === latest.marks;
+    const { kind = 'lab' } = this.#exercise;
+    const isClosed = kind !== 'lab' && isDone(latest) && fields.marks === latest.marks;
     return !isClosed && JSON.stringify(fields) !== JSON.stringify(latest);
   }
 

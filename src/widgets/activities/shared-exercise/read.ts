@@ -13,8 +13,9 @@ export function exerciseLink(lang: Lang, text: string): string {
 }
 
 export function exerciseProblemText(lang: Lang, refusal: PassedProblem): string {
-  if (refusal.problem !== 'exercise') return fileProblemText(lang, 'exercise', refusal);
   const text = sharedTexts(lang);
+  if (refusal.problem === 'demo') return text('demo');
+  if (refusal.problem !== 'exercise') return fileProblemText(lang, 'exercise', refusal);
   const { cause, line, field, message } = refusal;
   return `${text(`problem.${cause}`, { line, field })} ${text('problem.detail', { message })}`;
 }

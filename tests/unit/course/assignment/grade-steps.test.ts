@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadExercise } from '../../../../labs/index.ts';
+import { ownHarms } from '../../../../src/course/drill/own-harms.ts';
+import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import { openLab } from '../../labs/learner.ts';
 import { cut, grade, gradeClass, itemStates, labTask, play, recorder, statuses } from './grading.ts';
 import { back, OFF, ON, off, own, START_VM } from './own-exercise.ts';
@@ -228,16 +230,16 @@ describe('a built-in lab', () => {
 
 describe('an own drill', () => {
   const setup = 'PMX1# qm create 100\nPMX1# qm start 100\nPMX2# systemctl stop corosync\n@ advance 1m';
-  const drill = (solution: string) =>
+  const drill = (solution: string, kind = 'drill') =>
     own([{ id: 'fix', solution, goals: [{ id: 'quorum', quorate: 'PMX1' }] }], {
-      kind: 'drill',
+      kind,
       start: { cluster: 'pair', setup },
     });
   const FORCE = 'PMX1# pvecm expected 1\n@ advance 10s';
   const RESTART = 'PMX2# systemctl start corosync\n@ advance 30s';
 
-  it('shows harm beside the verdict', async () => {
-    const { task, start } = drill(RESTART);
+  it.each(['drill', 'exam'])('shows harm beside the verdict for the kind %s', async (kind) => {
+    const { task, start } = drill(RESTART, kind);
     const results = await grade(
       task,
       await play(start, RESTART),
@@ -261,6 +263,13 @@ describe('an own drill', () => {
     expect(await grade(task, { journal: { ...journal, entries } })).toMatchObject([
       { status: 'not-passed', note: { reason: 'forbidden-input', position: 0 } },
     ]);
+  });
+
+  it('lets the page pause while its solution is played', async () => {
+    const { exercise, start } = drill(`${RESTART}\n@ advance 10m`);
+    const run = await loadSimulation(start);
+    ownHarms(exercise, run, {}).next();
+    expect(run.nowMs - run.startMs).toBeLessThanOrEqual(5000);
   });
 
   it('does not count harm that its own solution causes', async () => {

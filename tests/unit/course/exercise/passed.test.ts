@@ -42,12 +42,28 @@ describe('reading a passed-around exercise', () => {
     ['broken YAML', changed('kind: drill', 'kind: [drill'), { cause: 'syntax' }],
     ['a wrong field', changed('kind: drill', 'kind: quiz'), { cause: 'field', field: 'kind', line: 4 }],
     ['a missing text', changed('        title: Restore the quorum\n', ''), { cause: 'rule', line: 11 }],
+    ['a demo', changed('kind: drill', 'kind: demo'), { problem: 'demo' }],
+    ['a reserved host', changed('@ advance 30s', '@ kill-guest __proto__ toString'), { cause: 'script' }],
+    ['an endless solution', changed('@ fault power-on PMX2', '@ advance 25h'), { field: 'steps.0.solution' }],
+    [
+      'an endless setup of a step',
+      changed('kind: drill', 'kind: lab').replace(
+        'solution:',
+        `setup: "${'@ advance 1h\\n'.repeat(25)}"\n    $&`,
+      ),
+      { cause: 'script', field: 'steps.0.setup' },
+    ],
+    [
+      'endless line breaks in a script',
+      changed('|\n      @ fault power-on PMX2', `"${'\\r'.repeat(190_000)}x"`),
+      { cause: 'script' },
+    ],
     ['code', changed('quorate: PMX1', 'own: mine'), { cause: 'rule' }],
     ['a wrong script', changed('@ advance 30s', 'wait a little'), { cause: 'script', line: 9 }],
   ])('names the cause for %s', (_, text, problem) => {
     const read = readPassedExercise(text);
     expect(read).toMatchObject(problem);
-    expect(exerciseProblemText('de', read)).toMatch(/^(Die|Das|Dies) [^{}]+$|Details \(englisch\)/);
+    expect(exerciseProblemText('de', read)).toMatch(/^(Die|Das|Diese?) [^{}]+$|Details \(englisch\)/);
   });
 
   it('plays the same case of a ticket in every language', () => {
