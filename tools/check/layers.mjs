@@ -98,7 +98,7 @@ const LAYERS = [
 
 /** The pure parts reach neither Node nor the browser's libraries. */
 const PURE = [simulator, availability, shell, course];
-const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs', 'yaml', 'fflate', 'papaparse'];
+const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs', 'yaml', 'fflate'];
 
 const arrows = LAYERS.map(({ name, from, except, to }) => ({
   name: `arrow-up-from-${name}`,

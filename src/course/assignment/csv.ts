@@ -1,12 +1,11 @@
 /** A table as a CSV file that a spreadsheet opens without changing its texts. */
-import Papa from 'papaparse';
 import { LANGUAGES, type Lang, separators } from '../../availability/notation/language.ts';
 
 export type CsvCell = string | number | Date | undefined;
 
 const BYTE_ORDER_MARK = '\ufeff';
 
-/** The library's own pattern misses leading spaces, full-width signs and cells of several lines. */
+/** Also after leading spaces, and with full-width signs. */
 const FORMULA = /^[\t\r]|^[\s\p{C}]*[=+\-@＝＋－＠]/u;
 
 const MONTHS = new Set(
@@ -30,18 +29,17 @@ function timeText(date: Date): string {
   return `${day.join('-')} ${two([date.getHours(), date.getMinutes(), date.getSeconds()]).join(':')}`;
 }
 
-function fieldOf(cell: CsvCell): string | number | undefined {
-  if (cell instanceof Date) return timeText(cell);
-  if (typeof cell !== 'string') return cell;
-  return FORMULA.test(cell) || looksLikeValue(cell) ? `'${cell}` : cell;
+const quoted = (text: string) => `"${text.replaceAll('"', '""')}"`;
+
+function fieldOf(cell: CsvCell): string {
+  if (cell instanceof Date) return quoted(timeText(cell));
+  if (typeof cell !== 'string') return String(cell ?? '');
+  return quoted(FORMULA.test(cell) || looksLikeValue(cell) ? `'${cell}` : cell);
 }
 
 export function writeCsv(rows: readonly (readonly CsvCell[])[], lang: Lang): string {
   // Where the comma is the decimal mark, spreadsheets expect semicolons.
   const delimiter = separators[lang].decimal === ',' ? ';' : ',';
-  const table = Papa.unparse(
-    rows.map((row) => row.map(fieldOf)),
-    { delimiter, newline: '\r\n', quotes: (field: unknown) => typeof field === 'string' },
-  );
+  const table = rows.map((row) => row.map(fieldOf).join(delimiter)).join('\r\n');
   return `${BYTE_ORDER_MARK}${table}\r\n`;
 }
