@@ -1,6 +1,5 @@
 /** Axes, grid and lines. The chart is drawn at its real width, so its text keeps its size on a phone. */
 import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale';
-import { curveLinear, curveStepAfter, line } from 'd3-shape';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import './chart.css';
@@ -71,16 +70,21 @@ function scaleOf(axis: Axis | undefined, range: readonly [number, number]): Scal
   return scale.domain(axis?.domain ?? [0, 1]).range(range);
 }
 
+/** A stepped line keeps each value until the next point. */
+function pathOf(plot: Plot, { points, isStepped }: Series): string {
+  const commands = points.map(([x, y], index) => {
+    const [left, top] = [plot.x(x), plot.y(y)].map((pixels) => Math.round(pixels * 10) / 10);
+    if (index === 0) return `M${left},${top}`;
+    return isStepped ? `H${left}V${top}` : `L${left},${top}`;
+  });
+  return commands.join('');
+}
+
 function SeriesLine({ plot, series }: { readonly plot: Plot; readonly series: Series }) {
-  const path = line<readonly [number, number]>()
-    .x(([x]) => plot.x(x))
-    .y(([, y]) => plot.y(y))
-    .digits(1)
-    .curve(series.isStepped ? curveStepAfter : curveLinear);
   return (
     <path
       class="chart-line"
-      d={path(series.points) ?? ''}
+      d={pathOf(plot, series)}
       stroke={`var(--${series.tone ?? 'accent'})`}
       stroke-dasharray={series.isDashed ? '6 4' : undefined}
     />
