@@ -1,5 +1,8 @@
 /** Time and memory that the results page needs to grade a class, from choosing the files to the complete table. */
 import { execFileSync } from 'node:child_process';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { type Assignment, writeAssignment } from '../../src/course/assignment/assignment.ts';
 import { type HandIn, writeHandIn } from '../../src/course/assignment/hand-in.ts';
@@ -20,12 +23,21 @@ async function watchTab(browser: Browser): Promise<() => number> {
   };
 }
 
-function measure(base: string, assignment: Assignment, handIns: readonly HandIn[]) {
-  const files = [writeAssignment(assignment), ...handIns.map(writeHandIn)].map((text, index) => ({
-    name: `${index}.json`,
-    mimeType: 'application/json',
-    buffer: Buffer.from(text),
-  }));
+/** Runs in the page. Resolves when the table is complete, with the longest task until then (0 if none took 50 ms). */
+function untilGraded(timeoutMs: number): Promise<number> {
+  let longestMs = 0;
+  new PerformanceObserver((list) => {
+    longestMs = Math.max(longestMs, ...list.getEntries().map(({ duration }) => duration));
+  }).observe({ type: 'longtask' });
+  return new Promise((resolve, reject) => {
+    setTimeout(() => reject(new Error('Grading did not finish.')), timeoutMs);
+    new MutationObserver(() => {
+      if (document.querySelector('.results-report[data-phase=done]')) resolve(longestMs);
+    }).observe(document.body, { subtree: true, attributeFilter: ['data-phase'] });
+  });
+}
+
+function measureFiles(base: string, files: readonly string[]) {
   return withBrowser(async (browser) => {
     const page = await browser.newPage(LAPTOP);
     await page.goto(`${base}/en/trainer/results/`);
@@ -34,15 +46,33 @@ function measure(base: string, assignment: Assignment, handIns: readonly HandIn[
     const samples = [megabytesNow()];
     const timer = setInterval(() => samples.push(megabytesNow()), SAMPLE_MS).unref();
     const startedMs = performance.now();
-    await page.locator('[type=file]').setInputFiles(files);
-    await page.locator('.results-report[data-phase=done]').waitFor({ timeout: TIMEOUT_MS });
+    const [longestTaskMs] = await Promise.all([
+      page.evaluate(untilGraded, TIMEOUT_MS),
+      page.locator('[type=file]').setInputFiles(files),
+    ]);
     const seconds = (performance.now() - startedMs) / 1000;
     clearInterval(timer);
     const statuses = await page.locator('.results-report td > [aria-haspopup=dialog]').allTextContents();
     const verdicts: Record<string, number> = {};
     for (const status of statuses.map((word) => word.trim())) verdicts[status] = (verdicts[status] ?? 0) + 1;
-    return { verdicts, seconds, megabytesBefore: samples[0], megabytes: Math.max(...samples) };
+    return { verdicts, seconds, longestTaskMs, megabytesBefore: samples[0], megabytes: Math.max(...samples) };
   });
+}
+
+/** The files are on disk, like a trainer's. Playwright would decode buffers in the page, at the page's expense. */
+async function measure(base: string, assignment: Assignment, handIns: readonly HandIn[]) {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-grading-'));
+  try {
+    const files: string[] = [];
+    for (const text of [writeAssignment(assignment), ...handIns.map(writeHandIn)]) {
+      const file = join(folder, `${files.length}.json`);
+      await writeFile(file, text);
+      files.push(file);
+    }
+    return await measureFiles(base, files);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
 }
 
 /** `only`: `one-class` leaves out the ten classes, which take several minutes. */
