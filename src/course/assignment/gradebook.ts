@@ -5,8 +5,8 @@ import { type Received, workOf } from './received.ts';
 import type { GradedItem, TaskResult } from './result.ts';
 import type { Grades } from './table.ts';
 
-/** Only one batch is unpacked at a time. */
-const BATCH_LIMITS = { handIns: 50, bytes: 5_000_000 } as const;
+/** Each batch is unpacked on its own and gets a new worker, whose heap grows with the amount that it replays. */
+const BATCH_LIMITS = { handIns: 50, journals: 25, bytes: 200_000 } as const;
 
 const NO_GRADES: Grades = new Map();
 
@@ -49,8 +49,10 @@ export class Gradebook {
 /** At least one, however large it is. */
 export function nextBatch(ungraded: readonly Received[]): readonly Received[] {
   let bytes = 0;
-  return ungraded.slice(0, BATCH_LIMITS.handIns).filter(({ workBytes }, index) => {
+  let journals = 0;
+  return ungraded.slice(0, BATCH_LIMITS.handIns).filter(({ workBytes, journalCount }, index) => {
     bytes += workBytes;
-    return index === 0 || bytes <= BATCH_LIMITS.bytes;
+    journals += journalCount;
+    return index === 0 || (bytes <= BATCH_LIMITS.bytes && journals <= BATCH_LIMITS.journals);
   });
 }

@@ -13,6 +13,7 @@ export interface Received extends Omit<HandIn, 'work'> {
   readonly fileName: string;
   readonly packedWork: Uint8Array;
   readonly workBytes: number;
+  readonly journalCount: number;
 }
 
 export type DroppedFile =
@@ -24,7 +25,15 @@ export function receive(fileName: string, handIn: HandIn): Received {
   const { work, ...head } = handIn;
   const bytes = strToU8(JSON.stringify(work));
   const packedWork = deflateSync(bytes, { level: 1 });
-  return { ...head, key: fingerprintOf(composed(handIn)), fileName, packedWork, workBytes: bytes.length };
+  const journalCount = Object.values(work).filter(({ journal }) => journal?.entries.length).length;
+  return {
+    ...head,
+    key: fingerprintOf(composed(handIn)),
+    fileName,
+    packedWork,
+    workBytes: bytes.length,
+    journalCount,
+  };
 }
 
 export function workOf({ packedWork }: Received): HandIn['work'] {

@@ -8,8 +8,8 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 import { type GradePart, type GradeRequest, loadMaterial, type Material } from './grading.ts';
 
-/** Laying out a table with hundreds of rows for every single result would block the page. */
-const REDRAW_MS = 300;
+/** Each redraw sums up the whole table and leaves garbage, so results are collected for this long. */
+const REDRAW_MS = 1000;
 
 /** `unloaded`: the course's exercises or questions could not be downloaded. */
 type Stop = 'cancelled' | 'broken' | 'unloaded';
@@ -29,7 +29,7 @@ export function useGrading({ lang, tickets, assignment, handIns }: Input) {
   const [batch, setBatch] = useState<readonly Received[]>();
   const [loaded, setLoaded] = useState<{ readonly assignment: Assignment; readonly material: Material }>();
   const material = loaded?.assignment === assignment ? loaded.material : undefined;
-  const job = useJob<GradeRequest, GradePart>('grade');
+  const job = useJob<GradeRequest, GradePart>('grade', { keepsWorker: false });
   const parts = useRef(job.parts);
   parts.current = job.parts;
   const ungraded = useMemo(() => book.ungraded(handIns, assignment.tasks), [handIns, assignment, revision]);

@@ -20,8 +20,8 @@ export interface Job<Request, Part> extends State<Part> {
   clear(): void;
 }
 
-/** The worker is kept for the next request when it has ended its work. */
-export function useJob<Request, Part>(name: JobName): Job<Request, Part> {
+/** The worker is kept for the next request when it has ended its work. Without `keepsWorker` its memory is freed instead. */
+export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}): Job<Request, Part> {
   const [state, setState] = useState<State<Part>>({ phase: 'idle', parts: [] });
   const worker = useRef<{ readonly worker: Worker; isBusy: boolean } | undefined>(undefined);
 
@@ -38,6 +38,7 @@ export function useJob<Request, Part>(name: JobName): Job<Request, Part> {
     };
     fresh.worker.addEventListener('message', ({ data }: MessageEvent<JobMessage<Part>>) => {
       if (data.isDone) fresh.isBusy = false;
+      if (data.isDone && !keepsWorker) stop();
       setState((before) => ({
         phase: data.isDone ? 'done' : 'running',
         parts: data.isDone ? before.parts : [...before.parts, data.part],

@@ -127,9 +127,17 @@ describe('the gradebook', () => {
   });
 
   it('limits a batch by number and size, but never to nothing', () => {
-    const sized = (workBytes: number, length: number) => Array(length).fill({ ...received, workBytes });
+    const sized = (workBytes: number, length: number) =>
+      Array(length).fill({ ...received, workBytes, journalCount: 0 });
     expect(nextBatch(sized(10, 500))).toHaveLength(50);
-    expect(nextBatch(sized(2_000_000, 5))).toHaveLength(2);
+    expect(nextBatch(sized(80_000, 5))).toHaveLength(2);
     expect(nextBatch(sized(9_000_000, 5))).toHaveLength(1);
+  });
+
+  it('limits a batch by the journals to replay', () => {
+    const journal = { entries: [{ atMs: 0, input: { kind: 'shell.open' } }], endMs: 0 };
+    const tasks = Array.from({ length: 5 }, (_, index) => [`t${index}`, { journal }]);
+    const busy = receive('busy.json', { ...received, work: { ...Object.fromEntries(tasks), read: {} } });
+    expect(nextBatch(Array(30).fill(busy))).toHaveLength(5);
   });
 });
