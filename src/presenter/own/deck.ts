@@ -116,7 +116,11 @@ export function imageName(fileName: string): string {
 }
 
 const image = z.object({
-  name: text(40).check(z.refine((name) => imageName(name) === name)),
+  name: z.string().check(
+    z.normalize('NFC'),
+    z.maxLength(40),
+    z.refine((name) => imageName(name) === name),
+  ),
   alt: text(LIMITS.alt),
   data: dataUrl(LIMITS.imageBytes),
 });

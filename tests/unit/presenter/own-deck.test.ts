@@ -186,3 +186,8 @@ it('reveals a slide step by step, and returns to its end', () => {
   const moves = ['backward', 'forward', 'forward', 'forward', 'forward', 'backward', 'backward'];
   expect(moves.map(after)).toEqual(['a0', 'a1', 'a2', 'b0', 'b0', 'a2', 'a1']);
 });
+
+it('keeps an image whose name was saved with a decomposed umlaut', () => {
+  const deck = { slides: [], images: [{ name: 'büro', alt: '', data: 'data:image/png;base64,AAAA' }] };
+  expect(parseDeck(serializeDeck(deck).normalize('NFD'))).toEqual(deck);
+});
