@@ -1,7 +1,7 @@
 /** Chooses, names, adds, duplicates and deletes decks. */
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Confirm } from '../../widgets/ui/controls/Confirm.tsx';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { Confirm } from '../../widgets/ui/frame/Confirm.tsx';
 import { EMPTY_DECK, LIMITS, type OwnDeck } from '../own/deck.ts';
 import { ownDecks } from '../own/storage.ts';
 import type { Props } from './context.ts';

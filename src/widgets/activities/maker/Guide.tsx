@@ -1,7 +1,7 @@
 /** Leads from an untouched cluster to a shared exercise. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Confirm } from '../../ui/frame/Confirm.tsx';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { resetTabs } from '../../workbench/browser.ts';

@@ -18,7 +18,7 @@ import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/add
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import '../assignment.css';
-import { Confirm } from '../../../ui/frame/Confirm.tsx';
+import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { type Notice, Notices } from '../Notices.tsx';
 import './composer.css';
 import { assignmentTexts } from '../texts.ts';

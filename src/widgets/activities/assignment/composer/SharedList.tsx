@@ -2,8 +2,8 @@
 import { useState } from 'preact/hooks';
 import type { Assignment } from '../../../../course/assignment/assignment.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
+import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import { Confirm } from '../../../ui/frame/Confirm.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { resultsPath } from '../links.ts';
 import { assignmentTexts, timeText, totalText } from '../texts.ts';

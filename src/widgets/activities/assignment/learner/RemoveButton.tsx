@@ -1,6 +1,6 @@
 /** Removes an assignment with its work, after asking. */
 import { useState } from 'preact/hooks';
-import { Confirm } from '../../../ui/frame/Confirm.tsx';
+import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { assignmentTexts } from '../texts.ts';
 

@@ -1,7 +1,7 @@
 /** Asks before something is lost. */
 import { useRef } from 'preact/hooks';
-import { Button } from '../controls/Button.tsx';
-import { Dialog } from './Dialog.tsx';
+import { Dialog } from '../frame/Dialog.tsx';
+import { Button } from './Button.tsx';
 
 interface Props {
   readonly text: (key: 'close' | 'cancel') => string;
