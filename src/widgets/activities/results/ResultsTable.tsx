@@ -18,6 +18,8 @@ import './results-table.css';
 const PRINTED_TASKS_MAX = 5;
 /** A longer table scrolls in its place. */
 const UNSCROLLED_ROWS_MAX = 15;
+/** A longer table lays out only the rows in view. */
+const EAGER_ROWS_MAX = 100;
 
 interface Shared {
   readonly lang: Lang;
@@ -166,6 +168,7 @@ export function ResultsTable({ rows, gradesOf, ...shared }: Props) {
       <section
         class="results-scroll"
         data-long={rows.length > UNSCROLLED_ROWS_MAX}
+        data-lazy={rows.length > EAGER_ROWS_MAX}
         aria-label={text('table')}
         ref={ref}
         tabIndex={tabIndex}
