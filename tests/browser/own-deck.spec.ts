@@ -67,9 +67,9 @@ async function buildDeck(page: Page): Promise<Buffer> {
   await button(page, 'Quiz questions').click();
   await page.locator('.builder-questions').getByRole('checkbox').first().check();
   await button(page, 'Logo and file').click();
-  await page
-    .getByLabel('Logo for')
-    .setInputFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) });
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Choose a logo').click();
+  await (await chooser).setFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) });
   await expect(page.getByAltText('Your logo')).toBeVisible();
   const download = page.waitForEvent('download');
   await button(page, 'Export as a file').click();

@@ -7,7 +7,7 @@ import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
-import { DECK_FILE, LIMITS } from '../own/deck.ts';
+import { DECK_FILE, type DeckSlide, LIMITS } from '../own/deck.ts';
 import { deckProblemText } from '../own/problem-text.ts';
 import { deckFileName } from '../own/saved-deck.ts';
 import { deckQuery, ownDecks } from '../own/storage.ts';
@@ -22,7 +22,7 @@ import './panels.css';
 import type { Course, Editing, Props } from './context.ts';
 import { DeckBar } from './DeckBar.tsx';
 import { ExercisePicker } from './ExercisePicker.tsx';
-import { newSlideId, totalSeconds, withSlide, withSlideAt } from './edit.ts';
+import { newSlideId, totalSeconds, withSlide, withSlideAfter, withSlideAt } from './edit.ts';
 import { FilePanel } from './FilePanel.tsx';
 import { Library } from './Library.tsx';
 import { QuestionPicker } from './QuestionPicker.tsx';
@@ -105,6 +105,7 @@ function Builder(course: Course) {
   const state = useDeck(text('decks.unnamed'));
   const [courseSlides, setCourseSlides] = useState<readonly SlideInfo[]>([]);
   const [shown, setShown] = useState<Shown>({ panel: 'library' });
+  const [insertAfter, setInsertAfter] = useState<string>();
   const panel = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     setCourseSlides(slidesOnPage());
@@ -115,12 +116,21 @@ function Builder(course: Course) {
     if (shown.slide) panel.current?.querySelector<HTMLElement>('input, textarea')?.focus();
   }, [shown]);
 
-  const select = (slide: string) => setShown({ panel: 'library', slide });
+  const select = (slide: string) => {
+    setShown({ panel: 'library', slide });
+    setInsertAfter(slide);
+  };
+  const insert = (slide: DeckSlide) => {
+    const isAdded = state.change((deck) => withSlideAfter(deck, slide, insertAfter));
+    if (isAdded && insertAfter !== undefined) setInsertAfter(slide.id);
+    return isAdded;
+  };
   const open = (id?: string) => {
     state.open(id);
+    setInsertAfter(undefined);
     if (shown.slide) setShown({ panel: 'library' });
   };
-  const editing: Editing = { ...state, ...course, text, courseSlides, select, open };
+  const editing: Editing = { ...state, ...course, text, courseSlides, select, open, insertAfter, insert };
 
   const addTitle = () => {
     const id = newSlideId(state.deck);
@@ -138,7 +148,7 @@ function Builder(course: Course) {
     if (blank) return select(blank.id);
     const id = newSlideId(state.deck);
     const slide = { kind: 'text', id, title: '', body: '', notes: '', seconds: 60, reveal: false } as const;
-    return state.change((deck) => withSlide(deck, slide)) ? select(id) : undefined;
+    return insert(slide) ? select(id) : undefined;
   };
   const selected = state.deck.slides.find(({ id }) => id === shown.slide);
   const Content = PANELS[shown.panel];

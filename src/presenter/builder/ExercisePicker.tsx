@@ -7,7 +7,7 @@ import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { useModule } from '../../widgets/ui/frame/useModule.ts';
 import { type ExerciseTarget, LIMITS } from '../own/deck.ts';
 import type { ExerciseOffer, Props } from './context.ts';
-import { newSlideId, withSlide } from './edit.ts';
+import { newSlideId } from './edit.ts';
 
 const DRILL_MINUTES = 15;
 
@@ -27,7 +27,7 @@ function Offers({
   heading,
   offers,
 }: Props & { readonly heading: string; readonly offers: readonly Offer[] }) {
-  const { text, deck, change, select } = editing;
+  const { text, deck, insert, select } = editing;
   const add = ({ title, task, minutes, target }: Offer) => {
     const slide = {
       kind: 'exercise',
@@ -38,7 +38,7 @@ function Offers({
       seconds: Math.min(LIMITS.seconds, minutes * 60),
       exercise: target(),
     } as const;
-    if (change((current) => withSlide(current, slide))) select(slide.id);
+    if (insert(slide)) select(slide.id);
   };
   return (
     <>

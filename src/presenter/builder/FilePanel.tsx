@@ -1,5 +1,6 @@
 /** Export, import and the logo. A file that cannot be used changes nothing. */
-import { useId, useState } from 'preact/hooks';
+import { Upload } from 'lucide-preact';
+import { useRef, useState } from 'preact/hooks';
 import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
 import { readText } from '../../widgets/ui/files/read-text.ts';
 import { DECK_FILE, IMAGE_TYPES, LIMITS, parseDeck } from '../own/deck.ts';
@@ -49,7 +50,7 @@ function DeckImport({ editing }: Props) {
 }
 
 function Logo({ editing: { text, deck, change } }: Props) {
-  const id = useId();
+  const picker = useRef<HTMLInputElement>(null);
   const [message, setMessage] = useState('');
   const upload = async (file: File) => {
     const read = await readImage(file, LIMITS.logoBytes);
@@ -58,12 +59,13 @@ function Logo({ editing: { text, deck, change } }: Props) {
   };
   return (
     <>
-      <div class="field">
-        <label class="field-label" for={id}>
-          {text('logo.label')}
-        </label>
+      <div>
+        <button type="button" class="button" onClick={() => picker.current?.click()}>
+          <Upload size={16} aria-hidden="true" /> {text('logo.choose')}
+        </button>
         <input
-          id={id}
+          ref={picker}
+          hidden
           type="file"
           accept={IMAGE_TYPES.join()}
           onChange={async ({ currentTarget: input }) => {

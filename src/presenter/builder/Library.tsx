@@ -1,19 +1,17 @@
-/** The course's slides by module. Ticking one appends it to the deck. */
+/** The course's slides by module. Ticking one adds it to the deck. */
 import { clockText } from '../../widgets/workbench/scene/clock-text.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import type { Props } from './context.ts';
 import { toDeckSlide } from './course-slides.ts';
-import { withoutSlide, withSlide } from './edit.ts';
+import { withoutSlide } from './edit.ts';
 
-export function Library({ editing: { modules, courseSlides, deck, change } }: Props) {
+export function Library({ editing: { modules, courseSlides, deck, change, insert } }: Props) {
   return (
     <ul class="builder-library">
       {courseSlides.map((slide) => {
         const isChosen = deck.slides.some(({ id }) => id === slide.id);
         const toggle = () =>
-          change((current) =>
-            isChosen ? withoutSlide(current, slide.id) : withSlide(current, toDeckSlide(slide)),
-          );
+          isChosen ? change((current) => withoutSlide(current, slide.id)) : insert(toDeckSlide(slide));
         return (
           <li key={slide.id}>
             <Thumbnail slideId={slide.id} />

@@ -6,11 +6,11 @@ import { Select } from '../../widgets/ui/controls/Select.tsx';
 import { Words } from '../../widgets/ui/text/Words.tsx';
 import { withRetry } from '../own/useQuestion.ts';
 import type { Props } from './context.ts';
-import { newSlideId, withoutSlide, withSlide } from './edit.ts';
+import { newSlideId, withoutSlide } from './edit.ts';
 
 const QUESTION_SECONDS = 90;
 
-export function QuestionPicker({ editing: { lang, text, modules, deck, change } }: Props) {
+export function QuestionPicker({ editing: { lang, text, modules, deck, change, insert } }: Props) {
   const [module, setModule] = useState('M1');
   const [banks, setBanks] = useState<Readonly<Record<string, readonly BankQuestion[]>>>({});
   useEffect(() => {
@@ -19,17 +19,9 @@ export function QuestionPicker({ editing: { lang, text, modules, deck, change } 
     );
   }, [module]);
   const toggle = (key: string, slideId: string | undefined) =>
-    change((current) =>
-      slideId
-        ? withoutSlide(current, slideId)
-        : withSlide(current, {
-            kind: 'question',
-            id: newSlideId(current),
-            key,
-            notes: '',
-            seconds: QUESTION_SECONDS,
-          }),
-    );
+    slideId
+      ? change((current) => withoutSlide(current, slideId))
+      : insert({ kind: 'question', id: newSlideId(deck), key, notes: '', seconds: QUESTION_SECONDS });
   return (
     <div class="builder-form">
       <Select

@@ -90,6 +90,7 @@ export function SlideList({ editing, selected }: Props & { readonly selected: st
             key={slide.id}
             draggable
             data-selected={slide.id === selected ? '' : undefined}
+            data-insert-after={slide.id === editing.insertAfter ? '' : undefined}
             onDragStart={() => {
               dragged.current = slide.id;
             }}

@@ -33,6 +33,10 @@ export interface Editing extends DeckState, Course {
   readonly courseSlides: readonly SlideInfo[];
   /** Opens a slide in the editor. */
   select(id: string): void;
+  /** The slide that the next new one will follow. Undefined at the end of the deck. */
+  readonly insertAfter: string | undefined;
+  /** Adds a slide at that place. False if the deck has no room for it. */
+  insert(slide: DeckSlide): boolean;
 }
 
 export interface Props {

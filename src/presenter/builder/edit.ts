@@ -25,6 +25,13 @@ export function withSlideAt(deck: OwnDeck, id: string, index: number): OwnDeck {
   return { ...deck, slides: withoutSlide(deck, id).slides.toSpliced(index, 0, slide) };
 }
 
+/** Adds a slide after the one with the id `previous`, or at the end if the deck has no such slide. */
+export function withSlideAfter(deck: OwnDeck, slide: DeckSlide, previous: string | undefined): OwnDeck {
+  const index = deck.slides.findIndex(({ id }) => id === previous);
+  const appended = withSlide(deck, slide);
+  return index < 0 ? appended : withSlideAt(appended, slide.id, index + 1);
+}
+
 /** Adds an image under a free name. An image that the deck already has keeps its name. */
 export function withImage(deck: OwnDeck, fileName: string, data: string): { deck: OwnDeck; name: string } {
   const { images = [] } = deck;

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { decodeFile } from '../../../src/course/decode-file.ts';
-import { newSlideId, totalSeconds, withoutSlide, withSlideAt } from '../../../src/presenter/builder/edit.ts';
+import {
+  newSlideId,
+  totalSeconds,
+  withoutSlide,
+  withSlideAfter,
+  withSlideAt,
+} from '../../../src/presenter/builder/edit.ts';
 import { readSeconds } from '../../../src/presenter/builder/fields.tsx';
 import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
 import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
@@ -132,6 +138,10 @@ describe('a deck over a limit', () => {
 it('orders slides, sums their time and finds a free id', () => {
   expect(withSlideAt(deck, demo.id, 0).slides.map(({ kind }) => kind)).toEqual(['demo', 'course', 'text']);
   expect(withSlideAt(deck, demo.id, 3)).toBe(deck);
+  const kindsAfter = (previous?: string) =>
+    withSlideAfter(withoutSlide(deck, demo.id), demo, previous).slides.map(({ kind }) => kind);
+  expect(kindsAfter(deck.slides[0]?.id)).toEqual(['course', 'demo', 'text']);
+  expect(kindsAfter('removed')).toEqual(['course', 'text', 'demo']);
   expect(totalSeconds(deck)).toBe(165);
   expect([newSlideId(deck), newSlideId(withoutSlide(deck, text.id))]).toEqual(['slide-own-3', 'slide-own-1']);
 });
