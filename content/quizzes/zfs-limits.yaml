@@ -538,12 +538,12 @@
       why:
         de: Ein ungenutztes Spare enthält keine Daten des Pools.
         en: An unused spare holds none of the pool’s data.
-    - de: Der Special-vdev
+    - de: Den Special-vdev
       en: The special vdev
       why:
         de: Seine Daten müssten umziehen, und das ist in Pools mit RAIDZ nicht möglich.
         en: Its data would have to move, which is not possible in a pool with RAIDZ.
-    - de: Der vdev `raidz2-0`
+    - de: Den vdev `raidz2-0`
       en: The vdev `raidz2-0`
       why:
         de: Ein RAIDZ lässt sich grundsätzlich nicht aus einem Pool entfernen.
