@@ -67,6 +67,9 @@ export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props)
               {chosen[step]?.length ? null : text('goals.choose')}
             </p>
           )}
+          {offers.some((offer) => !offer.caveat && !chosen[step]?.includes(offer)) ? (
+            <p class="maker-warning">{text('goals.unchosen')}</p>
+          ) : null}
         </fieldset>
       ))}
     </>
