@@ -1,8 +1,7 @@
 /** The assignments that a learner has opened, and the work on them, in the record's `runs` section. */
 import { type LearnerRecord, readEntry, readSection, withEntry } from '../record/record.ts';
 import { type Assignment, assignmentId, readAssignment, writeAssignment } from './assignment.ts';
-
-const PREFIX = 'assignment:';
+import { PREFIX } from './kept-ids.ts';
 
 /** Apart from the learner's own work on the same lab or drill, which neither counts nor is overwritten. */
 export const workKey = (id: string, taskId: string) => `${PREFIX}${id}/${taskId}`;
@@ -11,13 +10,6 @@ export function keptAssignment(record: LearnerRecord, id: string): Assignment | 
   const file = readEntry(record, 'runs', `${PREFIX}${id}`)?.file;
   const read = file === undefined ? undefined : readAssignment(file);
   return read && 'problem' in read ? undefined : read;
-}
-
-/** Includes the ids of assignments that this version cannot read. */
-export function keptIds(record: LearnerRecord): readonly string[] {
-  return [...readSection(record, 'runs').keys()]
-    .filter((key) => key.startsWith(PREFIX) && !key.includes('/'))
-    .map((key) => key.slice(PREFIX.length));
 }
 
 export function withAssignment(record: LearnerRecord, assignment: Assignment, nowMs: number): LearnerRecord {

@@ -1,6 +1,8 @@
 /** The progress page: the next step, the level of each topic, and how much of the course is done. */
 import { skippableLessons, topicLevels } from '../../../course/advice/levels.ts';
+import { keptIds } from '../../../course/assignment/kept-ids.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { ModuleRow } from './ModuleRow.tsx';
@@ -22,6 +24,13 @@ function Progress({ lang, course }: Props) {
   const skippable = skippableLessons(record, levels);
   return (
     <div class="progress not-content" data-pagefind-ignore>
+      {keptIds(record).length > 0 ? (
+        <p>
+          <a class="button" href={pagePath(lang, 'assignment')}>
+            {progressTexts(lang)('assignments')}
+          </a>
+        </p>
+      ) : null}
       <Recommendation {...{ lang, course, record, levels }} />
       <Totals {...{ lang, course, record }} />
       <Topics {...{ lang, course, record, levels }} />

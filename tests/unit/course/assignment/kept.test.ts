@@ -4,11 +4,11 @@ import { collectHandIn } from '../../../../src/course/assignment/collect.ts';
 import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
 import {
   keptAssignment,
-  keptIds,
   withAssignment,
   withoutAssignment,
   workKey,
 } from '../../../../src/course/assignment/kept.ts';
+import { keptIds } from '../../../../src/course/assignment/kept-ids.ts';
 import {
   readQuestionWork,
   withFirstAnswer,

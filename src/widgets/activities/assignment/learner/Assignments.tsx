@@ -1,6 +1,7 @@
 /** The learner's page: the list of kept assignments, one of them, or its quiz or exam draw. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { keptAssignment, keptIds, withoutAssignment } from '../../../../course/assignment/kept.ts';
+import { keptAssignment, withoutAssignment } from '../../../../course/assignment/kept.ts';
+import { keptIds } from '../../../../course/assignment/kept-ids.ts';
 import type { Syllabus } from '../../../../course/assignment/syllabus.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';

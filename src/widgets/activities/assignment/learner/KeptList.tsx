@@ -1,6 +1,7 @@
 /** The assignments that this browser has opened, newest first. */
 import type { ComponentChildren } from 'preact';
-import { keptAssignment, keptIds } from '../../../../course/assignment/kept.ts';
+import { keptAssignment } from '../../../../course/assignment/kept.ts';
+import { keptIds } from '../../../../course/assignment/kept-ids.ts';
 import { assignmentTexts, timeText } from '../texts.ts';
 import { RemoveButton } from './RemoveButton.tsx';
 import { doneText, type Kept, taskRows } from './task-rows.ts';
