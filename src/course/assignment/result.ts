@@ -9,6 +9,8 @@ export interface GradedItem {
   readonly isMet: boolean;
   /** The work ended before it: a later step, or a question that was never asked. It is not met. */
   readonly isUnreached?: boolean | undefined;
+  /** The options chosen or the number typed, if that answer is wrong. */
+  readonly wrongAnswer?: string | undefined;
 }
 
 export type TaskStatus =

@@ -1,16 +1,28 @@
 /** Grades the tasks that have no cluster: quizzes, exam draws and paper labs. */
 import { scoreWritten } from '../../exam/blueprint.ts';
 import { isQuizPassed } from '../../progress.ts';
-import { isRightAnswer } from '../../quiz/grade.ts';
+import { type Answer, isRightAnswer } from '../../quiz/grade.ts';
 import type { LocalQuestion } from '../../quiz/local-question.ts';
 import type { TaskWork } from '../hand-in.ts';
 import type { GradedItem } from '../result.ts';
 import type { MaterialOf, PaperStep, Verdict } from './material.ts';
 
+/** A number with its unit. The text is shown as Markdown, so other input could become a link. */
+const PLAIN_NUMBER = /^[\p{L}\d\s.,%/+-]{1,40}$/u;
+
+function answerText(question: LocalQuestion, answer: Answer): string | undefined {
+  if (answer.kind === 'number') return PLAIN_NUMBER.test(answer.typed) ? answer.typed : undefined;
+  if (answer.kind !== 'choice' || !('options' in question)) return undefined;
+  const chosen = question.options.filter((_, at) => answer.chosen.includes(at));
+  return chosen.map(({ text }) => text).join(' · ');
+}
+
 function itemOf(id: string, question: LocalQuestion, { answers = {} }: TaskWork): GradedItem {
   const answer = answers[id]?.answer;
   const item = { id, text: question.question, isMet: isRightAnswer(question, answer) };
-  return answer ? item : { ...item, isUnreached: true };
+  if (!answer) return { ...item, isUnreached: true };
+  const wrongAnswer = item.isMet ? undefined : answerText(question, answer);
+  return wrongAnswer ? { ...item, wrongAnswer } : item;
 }
 
 function statusOf(items: readonly GradedItem[], isPassed: boolean): Verdict['status'] {

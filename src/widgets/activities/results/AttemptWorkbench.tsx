@@ -39,7 +39,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
     if (isClosed.current) return;
     const hosts = Object.keys(scene.world?.hardware.hosts ?? {});
     const sessions = graded.entries.flatMap(
-      ({ input }) => hosts.find((host) => host === input.session) ?? [],
+      ({ input }) => (input.kind === 'shell.line' && hosts.find((host) => host === input.session)) || [],
     );
     desk.choose(sessions.at(-1) ?? hosts[0] ?? '');
     scene.setPace('paused');

@@ -3,6 +3,8 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
 import { isAttempt } from '../../../course/assignment/table.ts';
+import { CORE_PERCENT } from '../../../course/exam/blueprint.ts';
+import { PASS_PERCENT } from '../../../course/progress.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { Words } from '../../ui/text/Words.tsx';
 import { metText, StatusWord } from './Outcome.tsx';
@@ -33,6 +35,9 @@ export function Findings({ text, task, result }: Props) {
         <StatusWord {...{ text, status }} />
         {met ? `: ${met}` : null}
       </p>
+      {task.kind === 'quiz' || task.kind === 'exam' ? (
+        <p>{text(`rule.${task.kind}`, { pass: PASS_PERCENT, core: CORE_PERCENT })}</p>
+      ) : null}
       {status === 'reported' ? <p>{text('details.reported')}</p> : null}
       {noteTexts(text, result).map((note) => (
         <p key={note}>{note}</p>
@@ -52,6 +57,11 @@ export function Findings({ text, task, result }: Props) {
                 <ItemState {...{ text, task, item }} />{' '}
                 <span>
                   <Words text={plainText(item.text)} />
+                  {item.wrongAnswer ? (
+                    <span class="results-answer">
+                      {text('item.answer')} <Words text={plainText(item.wrongAnswer)} />
+                    </span>
+                  ) : null}
                 </span>
               </li>
             ))}

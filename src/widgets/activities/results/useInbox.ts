@@ -33,6 +33,14 @@ export function useInbox() {
     });
   }, []);
 
+  const hasHandIns = inbox.handIns.length > 0;
+  useEffect(() => {
+    if (!hasHandIns) return undefined;
+    const confirmLeaving = (event: Event) => event.preventDefault();
+    addEventListener('beforeunload', confirmLeaving);
+    return () => removeEventListener('beforeunload', confirmLeaving);
+  }, [hasHandIns]);
+
   const read = async (files: readonly File[]) => {
     const { readFile, withOwnAssignments } = await loadReader();
     const dropped: [string, DroppedFile][] = [];

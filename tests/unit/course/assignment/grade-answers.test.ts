@@ -31,6 +31,24 @@ describe('a quiz', () => {
     ]);
   });
 
+  it('reports a wrong option or number, but no other typed text', async () => {
+    const choice = questions.find(({ type }) => type === 'single');
+    const numeric = questionsOf('M2', 30).find(({ type }) => type === 'numeric');
+    const at = choice.options.findIndex(({ right }) => !right);
+    const workOf = (typed: string) => ({
+      answers: {
+        [choice.id]: { answer: { kind: 'choice', chosen: [at] } },
+        [numeric.id]: { answer: { kind: 'number', typed } },
+      },
+    });
+    const task = taskOf('quiz', [choice, numeric]);
+    const results = await grade(task, workOf('-1,5'), workOf('[1](https://example.org)'));
+    expect(results.map(({ items }) => items.map(({ wrongAnswer }) => wrongAnswer))).toEqual([
+      [choice.options[at].text, '-1,5'],
+      [choice.options[at].text, undefined],
+    ]);
+  });
+
   it('leaves out unknown questions and says so', async () => {
     const unknown = ['M4-Q999', 'M99-Q1', '../other'];
     const [some] = await grade({ ...quiz, questions: [...quiz.questions, ...unknown] }, knowing(questions));

@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import type { TaskChoice } from '../../../../course/assignment/choice.ts';
 import type { TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import { EXAM_SIZE } from '../../../../course/exam/blueprint.ts';
+import { PASS_PERCENT } from '../../../../course/progress.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { assignmentTexts } from '../texts.ts';
@@ -143,7 +144,7 @@ export function QuizPicker({ lang, syllabus: { modules }, onChoose }: Props) {
       <Select
         id="composer-module"
         label={text('module')}
-        hint={text('quizHint')}
+        hint={`${text('quizHint')} ${assignmentTexts(lang)('passMark', { pass: PASS_PERCENT })}`}
         options={[
           { value: ANY, label: text('allModules') },
           ...modules.map(({ id, title }) => ({ value: id, label: `${id.slice(1)} ${title}` })),

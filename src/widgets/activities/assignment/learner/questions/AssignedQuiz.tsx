@@ -1,6 +1,7 @@
 /** The quiz of an assignment: each question once, with feedback at once. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { withFirstAnswer } from '../../../../../course/assignment/question-work.ts';
+import { PASS_PERCENT } from '../../../../../course/progress.ts';
 import { fits } from '../../../../../course/quiz/grade.ts';
 import { QuestionForm } from '../../../../study/quiz/QuestionForm.tsx';
 import { quizTexts } from '../../../../study/quiz/texts.ts';
@@ -34,7 +35,9 @@ export function AssignedQuiz(sheet: Sheet) {
           {text(at === keys.length - 1 ? 'finish' : 'next')}
         </Button>
       </QuestionForm>
-      <p class="quiz-foot">{assignmentTexts(lang)('quizRule')}</p>
+      <p class="quiz-foot">
+        {assignmentTexts(lang)('quizRule')} {assignmentTexts(lang)('passMark', { pass: PASS_PERCENT })}
+      </p>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** The score of a finished quiz or exam draw, and its questions with their explanations. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { scoreWritten } from '../../../../../course/exam/blueprint.ts';
+import { PASS_PERCENT } from '../../../../../course/progress.ts';
 import { isRightAnswer } from '../../../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../../../course/quiz/key.ts';
 import '../../../exam/exam.css';
@@ -28,6 +29,7 @@ export function Outcome(sheet: Sheet & { readonly isExam: boolean }) {
           <p class="exam-size">{text('score', { right: keys.length - missed.length, count: keys.length })}</p>
         )}
       </div>
+      {isExam ? null : <p>{text('passMark', { pass: PASS_PERCENT })}</p>}
       <p>{text('answersKept')}</p>
       <p>
         <a class="button button-primary" href={backHref}>
