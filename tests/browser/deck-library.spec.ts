@@ -153,7 +153,7 @@ test('the webinar as a template has the slides, times and presses of its origina
     );
   await openBuilder(page);
   await button(page, 'Start from the webinar').click();
-  await expect(page.locator('.builder-summary')).toContainText('20 slides · 35:00');
+  await expect(page.locator('.builder-summary')).toContainText('21 slides · 35:00');
   const copy = await present(page);
   await page.goto('/en/presenter/webinar/?view=solo');
   await expect(current(page)).toBeVisible();
