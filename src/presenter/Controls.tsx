@@ -4,6 +4,7 @@ import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { AddressCode } from './AddressCode.tsx';
 import { addressOf } from './address-of.ts';
+import styles from './controls.css?inline';
 import { DemoNotes } from './DemoNotes.tsx';
 import { Keys } from './Keys.tsx';
 import type { Command } from './keys.ts';
@@ -48,6 +49,7 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
   const notes = document.querySelector(`#${slide} .slide-notes`);
   return (
     <div class="stage not-content">
+      <style>{styles}</style>
       <p class="sr-only" role="status">
         {isDark ? text('isDark') : text('slideOf', { index: index + 1, count: slides.length, title })}
       </p>
