@@ -19,7 +19,8 @@ describe.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...pages])('%s', 
   const text = read(file);
 
   it('links to files and headings that exist', () => {
-    const broken = matches(text, /\]\((?!https?:)([^)]+)\)/g).filter((link) => {
+    const prose = text.replace(/^```[\s\S]*?^```|`[^`\n]*`/gm, '');
+    const broken = matches(prose, /\]\((?!https?:)([^)]+)\)/g).filter((link) => {
       const [path, anchor] = link.split('#');
       const target = path ? join(dirname(file), path) : file;
       return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
