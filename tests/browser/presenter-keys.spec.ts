@@ -114,7 +114,7 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
   const { speaker, audience } = await openTalk(page, 'short');
   await goTo(speaker, 7);
   for (const window of [speaker, audience]) await expectStep(window, 'arm', 'ready');
-  await speaker.getByLabel('Jump to step').selectOption({ label: '22. Cut the power to PMX1' });
+  await speaker.getByLabel('Jump to step').selectOption({ label: '2. Cut the power to PMX1' });
   await expectStep(audience, 'plug', 'ready');
   const terminal = current(speaker).locator('.xterm-helper-textarea');
   await terminal.focus();
