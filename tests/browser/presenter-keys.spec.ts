@@ -116,8 +116,7 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
   for (const window of [speaker, audience]) await expectStep(window, 'arm', 'ready');
   await speaker.getByLabel('Jump to step').selectOption({ label: '2. Cut the power to PMX1' });
   await expectStep(audience, 'plug', 'ready');
-  const terminal = current(speaker).locator('.xterm-helper-textarea');
-  await terminal.focus();
+  await expect(current(speaker).locator('[data-pane="terminal"]')).toBeHidden();
   await finishStep(speaker, 'PageDown');
   const result = audience.locator('.demo-result');
   await expect(result).toContainText('PMX2 keeps quorum');
@@ -125,6 +124,7 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
   await expectNoViolations(speaker);
 
   const screen = current(audience).locator('.xterm-rows');
+  await current(speaker).locator('.xterm-helper-textarea').focus();
   await speaker.keyboard.type('echo what-if\n');
   await expect(screen).toContainText('what-if');
   await speaker.keyboard.press('F8');
