@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { LANGUAGES } from '../../availability/notation/language.ts';
 import { CATALOG_PATH, type PackHeader } from '../../widgets/study/offline/pack.ts';
 import { filesOfLanguage, type SiteFiles } from '../integrations/site-files.ts';
+import { withoutUnusedFonts } from './formula-fonts.ts';
 
 /** Pages are cut before these tags. Header, sidebar and inline scripts then fall into pieces that all pages share. */
 const PAGE_CUT =
@@ -29,14 +30,14 @@ function pack(files: SiteFiles): Buffer {
     files: Object.fromEntries(entries),
   };
   const body = Buffer.from([...pieces.keys()].join(''), 'latin1');
-  return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]));
+  return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]), { level: 9 });
 }
 
 /** The packs and their catalogue, to be added to the site. */
 export function offlinePacks(site: SiteFiles): SiteFiles {
   const files = new Map<string, Buffer>();
   const offers = LANGUAGES.map((lang) => {
-    const content = pack(filesOfLanguage(site, lang));
+    const content = pack(withoutUnusedFonts(filesOfLanguage(site, lang)));
     const version = createHash('sha256').update(content).digest('hex').slice(0, 16);
     const path = `offline/${lang}-${version}.bin`;
     files.set(path, content);
