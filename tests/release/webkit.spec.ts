@@ -66,6 +66,8 @@ async function settledLayout(webkit: WebKit, place: string): Promise<SlideLayout
 
 async function layoutsAt(webkit: WebKit, width: number, ids: readonly string[]): Promise<SlideLayout[]> {
   await webkit.resize(width, (width * 9) / 16);
+  // Nothing may scroll the slide out of place.
+  await webkit.evaluate(() => scrollTo(0, 100) ?? true);
   const layouts: SlideLayout[] = [];
   for (const id of ids) {
     await showInFull(webkit, id);
