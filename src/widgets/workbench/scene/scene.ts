@@ -157,16 +157,23 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     else this.#catchUp(shown);
   }
 
-  /** The run up to now as a text for a link; undefined while there is none. */
-  save(): string | undefined {
+  /** The run up to the moment that is shown, with its outcome; undefined while there is none. */
+  snapshot(): SavedRun | undefined {
     const { run, current } = this;
     if (!run || !current) return undefined;
-    const { simulation, runtime } = current;
-    const entries = run.entries.slice(0, simulation.position);
+    const { position, nowMs, world } = current.simulation;
+    const outcome = current.runtime.outcomeOf(world);
+    return { ...run, entries: run.entries.slice(0, position), endMs: nowMs, outcome };
+  }
+
+  /** The snapshot as a text for a link. */
+  save(): string | undefined {
+    const run = this.snapshot();
+    if (!run || !this.current) return undefined;
+    const { simulation, runtime } = this.current;
     const world =
       simulation.world.events.length > FINGERPRINT_EVENTS_MAX ? undefined : fingerprintOf(simulation.world);
-    const outcome = runtime.outcomeOf(simulation.world);
-    return runtime.encodeRun({ ...run, entries, endMs: simulation.nowMs, outcome, world });
+    return runtime.encodeRun({ ...run, world });
   }
 
   /** Stops a replay where it is, or abandons a setup. */

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { outcomeOf } from '../../../../../src/course/outcome.ts';
+import { decodeRun } from '../../../../../src/course/saved-run.ts';
+import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
+import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
+
+async function sceneAfter(lines: readonly string[]) {
+  const scene = openScene('test', { scenario: 'pair', lang: 'en' });
+  await scene.wake();
+  for (const text of lines) {
+    scene.apply({ kind: 'shell.line', session: 'PMX1', text });
+    scene.advance(1000);
+  }
+  return scene;
+}
+
+it('records the outcome, which a replay reaches again', async () => {
+  const scene = await sceneAfter(['qm list', 'false']);
+  const saved = quickSave(scene) ?? '';
+  expect(decodeRun(saved)).toMatchObject({
+    run: { outcome: outcomeOf(scene.world ?? expect.unreachable()) },
+  });
+  await scene.open(saved);
+  expect(scene.notice.value).toBeUndefined();
+  await scene.open(saved.replace('"false"', '"true"'));
+  expect(scene.notice.value).toEqual({ code: 'changed' });
+});
