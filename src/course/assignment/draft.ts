@@ -1,5 +1,6 @@
 /** An assignment while the trainer puts it together. */
 import * as z from 'zod/mini';
+import { draftFile } from '../files/draft-file.ts';
 import type { FileProblem } from '../files/problem.ts';
 import { parseJson } from '../parse-json.ts';
 import {
@@ -15,6 +16,8 @@ import type { NewTask } from './syllabus.ts';
 const schema = z.object({ title: z.string(), note: z.string(), tasks: z.array(taskSchema) });
 
 export type Draft = z.infer<typeof schema>;
+
+export const assignmentDraftFile = draftFile('assignment', schema);
 
 export const EMPTY_DRAFT: Draft = { title: '', note: '', tasks: [] };
 

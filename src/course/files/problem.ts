@@ -4,6 +4,8 @@
 export const FILE_KINDS = {
   'quorate-exercise': 'exercise',
   'quorate-assignment': 'assignment',
+  'quorate-exercise-draft': 'exercise-draft',
+  'quorate-assignment-draft': 'assignment-draft',
   'quorate-hand-in': 'hand-in',
   'quorate-deck': 'deck',
   'quorate-record': 'record',

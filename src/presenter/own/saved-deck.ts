@@ -24,5 +24,5 @@ export function saveDeck(id: string, deck: OwnDeck): boolean {
 export function exportDeck(id: string, deck: OwnDeck): void {
   saveJsonFile(deckFileName(deck.name), serializeDeck(deck));
   const refused = refusedEntries.get(ownDecks.keyOf(id));
-  if (refused) refused.fileName = undefined;
+  if (refused) refused.isExported = true;
 }

@@ -1,29 +1,41 @@
 /** Reports what cannot be stored or read, exports unsaved work, and asks before it is lost. On every kind of page. */
 import { rememberByTab, rememberedByTab } from '../../widgets/ui/browser/browser-memory.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
-import { REFUSED_EVENT, refusedEntries, SAVE_EVENT, storeOrReport } from '../../widgets/ui/frame/unsaved.ts';
+import {
+  exportRefusedWork,
+  REFUSED_EVENT,
+  refusedEntries,
+  refusedWork,
+  SAVE_EVENT,
+  storeOrReport,
+} from '../../widgets/ui/frame/unsaved.ts';
 import { downloadRecord } from '../../widgets/ui/record/export.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 
 const DISMISSED_KEY = 'quorate-dismissed';
 
 const hasUnsavedWork = () =>
-  recordStore.hasUnsavedWork || [...refusedEntries.values()].some(({ fileName }) => fileName);
+  recordStore.hasUnsavedWork || refusedWork().some(({ isExported }) => !isExported);
 
-const currentProblem = () => recordStore.problem ?? (refusedEntries.size > 0 ? 'unsaved' : undefined);
+function currentProblem() {
+  if (recordStore.problem !== 'newer' && refusedWork().length > 0) return 'unsaved';
+  return recordStore.problem ?? (refusedEntries.size > 0 ? 'setting' : undefined);
+}
 
 function saveNow(): void {
   dispatchEvent(new Event(SAVE_EVENT));
   recordStore.update((record) => record);
 }
 
+/** A repeated export holds everything that the first one did. */
+let includesRecord = false;
+
 function exportWork(): void {
   saveNow();
-  if (recordStore.hasUnsavedWork || !hasUnsavedWork()) downloadRecord(recordStore.export());
-  for (const entry of refusedEntries.values()) {
-    if (entry.fileName) saveJsonFile(entry.fileName, entry.text);
-    entry.fileName = undefined;
-  }
+  const files = exportRefusedWork();
+  includesRecord ||= recordStore.hasUnsavedWork;
+  if (includesRecord || files.length === 0) downloadRecord(recordStore.export());
+  for (const { name, text } of files) saveJsonFile(name, text);
 }
 
 /** Starlight stores the theme itself, and says nothing when that fails. */
@@ -49,11 +61,13 @@ export function reportRecordProblems(): void {
     }
     const problem = currentProblem();
     const isDismissed = problem === dismissed;
+    const canExport = problem === 'unsaved' || (hasHadWork && problem === 'newer');
     // With work to lose, the export button stays. Not every browser asks before leaving.
-    const text = problem && (hasHadWork || !isDismissed) ? (notice.dataset[problem] ?? '') : '';
+    const text =
+      problem && ((hasHadWork && canExport) || !isDismissed) ? (notice.dataset[problem] ?? '') : '';
     notice.toggleAttribute('data-folded', isDismissed);
     notice.hidden = text === '';
-    exportButton.hidden = problem !== 'unsaved' && !hasHadWork;
+    exportButton.hidden = !canExport;
     if (message.textContent !== text) message.textContent = text;
   };
   exportButton.addEventListener('click', exportWork);

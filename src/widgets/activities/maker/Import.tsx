@@ -1,6 +1,7 @@
-/** Adds exercise files to the list once they have passed the check. */
+/** Adds exercise files to the list once they have passed the check, and opens an exported draft. */
 import { useState } from 'preact/hooks';
 import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
+import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { readText } from '../../ui/files/read-text.ts';
@@ -8,7 +9,8 @@ import { ownExercises } from '../../ui/files/shelf.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
-import { keep } from './kept.ts';
+import { exerciseDraftFile } from './draft.ts';
+import { importedDraft, keep } from './kept.ts';
 import { makerTexts } from './texts.ts';
 
 type Tools = typeof import('./files.ts');
@@ -40,6 +42,11 @@ function add({ readPassedExercise, freeId, rewriteId }: Tools, text: string): Ou
   return isTaken ? 'renamed' : 'added';
 }
 
+async function readFile(file: File, exerciseBytesMax: number) {
+  const whole = await readText(file, DRAFT_BYTES_MAX);
+  return ('text' in whole && exerciseDraftFile.read(whole.text)) || readText(file, exerciseBytesMax);
+}
+
 export function Import({ lang }: { readonly lang: Lang }) {
   const text = makerTexts(lang);
   const [batch, setBatch] = useState<Batch>();
@@ -47,11 +54,12 @@ export function Import({ lang }: { readonly lang: Lang }) {
   const onFiles = async (chosen: readonly File[]) => {
     const tools = await download(() => import('./files.ts'));
     const all = await Promise.all(
-      chosen.map(async (file) => ({ name: file.name, read: await readText(file, tools.BYTES_MAX) })),
+      chosen.map(async (file) => ({ name: file.name, read: await readFile(file, tools.BYTES_MAX) })),
     );
+    for (const { read } of all) if ('draft' in read) importedDraft.value = read;
     const readable = all.flatMap(({ name, read }) => ('text' in read ? [{ name, file: read.text }] : []));
     setOutcomes(
-      all.flatMap(({ name, read }) => ('text' in read ? [] : [{ name, result: { refusal: read } }])),
+      all.flatMap(({ name, read }) => ('problem' in read ? [{ name, result: { refusal: read } }] : [])),
     );
     setBatch({ tools, names: readable.map(({ name }) => name), files: readable.map(({ file }) => file) });
   };

@@ -1,8 +1,8 @@
 /** The exercise that is being made. Its run is stored beside it, apart from the learner record. */
 import * as z from 'zod/mini';
+import { draftFile } from '../../../course/files/draft-file.ts';
 import { parseJson } from '../../../course/parse-json.ts';
-import { remembered } from '../../ui/browser/browser-memory.ts';
-import { storeOrReport } from '../../ui/frame/unsaved.ts';
+import { readStored, storeOrReport } from '../../ui/frame/unsaved.ts';
 
 const DRAFT_KEY = 'quorate.presenter.maker';
 const RUN_KEY = 'quorate.presenter.maker.run';
@@ -36,20 +36,38 @@ export const EMPTY_DRAFT: Draft = {
   words: { title: '', steps: [] },
 };
 
+const fileSchema = z.object({ draft: draftSchema, run: z.optional(z.string()) });
+
+export type DraftWithRun = z.infer<typeof fileSchema>;
+
+export const exerciseDraftFile = draftFile('exercise', fileSchema);
+
+/** Whichever half the browser refuses, the export holds both. */
+function store(key: string, text: string): void {
+  storeOrReport(key, text, exerciseDraftFile.name, () =>
+    exerciseDraftFile.write({ draft: readDraft(), run: readDraftRun() }),
+  );
+}
+
+/** In this browser its id may belong to another exercise, so it is checked and kept anew. */
+export function asImported(draft: Draft): Draft {
+  return { ...draft, id: undefined, stage: draft.stage === 'share' ? 'texts' : draft.stage };
+}
+
 export function readDraft(): Draft {
-  return draftSchema.safeParse(parseJson(remembered(DRAFT_KEY) ?? '')).data ?? EMPTY_DRAFT;
+  return draftSchema.safeParse(parseJson(readStored(DRAFT_KEY) ?? '')).data ?? EMPTY_DRAFT;
 }
 
 export function storeDraft(draft: Draft): void {
-  storeOrReport(DRAFT_KEY, JSON.stringify(draft));
+  store(DRAFT_KEY, JSON.stringify(draft));
 }
 
 export function readDraftRun(): string | undefined {
-  return remembered(RUN_KEY) ?? undefined;
+  return readStored(RUN_KEY);
 }
 
 export function storeDraftRun(run: string): void {
-  storeOrReport(RUN_KEY, run);
+  store(RUN_KEY, run);
 }
 
 /** Goes back to the recording with its first marks. The texts stay; without a start, it is another exercise. */

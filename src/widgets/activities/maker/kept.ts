@@ -2,6 +2,10 @@
 import { signal } from '@preact/signals';
 import { fileNameOf } from '../../../course/files/file-name.ts';
 import { ownExercises } from '../../ui/files/shelf.ts';
+import type { DraftWithRun } from './draft.ts';
+
+/** Passes an imported draft from the list to the guide. */
+export const importedDraft = signal<DraftWithRun | undefined>(undefined);
 
 /** Rises with each change. */
 export const keptVersion = signal(0);

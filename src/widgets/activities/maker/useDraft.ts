@@ -6,7 +6,9 @@ import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import {
+  asImported,
   type Draft,
+  type DraftWithRun,
   EMPTY_DRAFT,
   readDraft,
   readDraftRun,
@@ -14,6 +16,7 @@ import {
   storeDraftRun,
   withMarks,
 } from './draft.ts';
+import { importedDraft } from './kept.ts';
 
 export const MAKER = 'maker';
 
@@ -21,7 +24,7 @@ export interface DraftSession {
   readonly draft: Draft;
   /** The last change has removed a mark, because the run no longer has it. */
   readonly hasLostMark: boolean;
-  /** A run from the sandbox that would replace unfinished work, and the way to decide. */
+  /** A run from the sandbox or a file that would replace unfinished work, and the way to decide. */
   readonly onOffer: ((isAccepted: boolean) => void) | undefined;
   update(changes: Partial<Draft>): void;
 }
@@ -35,7 +38,7 @@ const isUnfinished = ({ stage }: Draft) => stage !== 'build' && stage !== 'share
 
 export function useDraft(scene: ClusterScene): DraftSession {
   const [state, setState] = useState({ draft: EMPTY_DRAFT, hasLostMark: false });
-  const [offered, setOffered] = useState<string>();
+  const [offered, setOffered] = useState<DraftWithRun>();
   const latest = useRef(state.draft);
   /** `scene.runs` of the run that the marks belong to. */
   const markedRun = useRef(1);
@@ -54,10 +57,11 @@ export function useDraft(scene: ClusterScene): DraftSession {
       write: (fields) => storeDraftRun(fields[RUN_FIELD] ?? ''),
     },
   });
-  const adopt = async (run: string) => {
-    if (await scene.open(run, true)) {
+  const adopt = async ({ draft, run }: DraftWithRun) => {
+    if (run === undefined) await scene.reset();
+    if (run === undefined || (await scene.open(run, true))) {
       markedRun.current = scene.runs.peek();
-      replace(EMPTY_DRAFT);
+      replace(draft);
       session.save();
     }
     writePart(MAKER, null);
@@ -67,9 +71,20 @@ export function useDraft(scene: ClusterScene): DraftSession {
     latest.current = readDraft();
     setState({ draft: latest.current, hasLostMark: false });
     const run = linkedRun();
-    if (run !== undefined && isUnfinished(latest.current)) setOffered(run);
-    else if (run !== undefined) void session.open().then(() => adopt(run));
+    if (run !== undefined && isUnfinished(latest.current)) setOffered({ draft: EMPTY_DRAFT, run });
+    else if (run !== undefined) void session.open().then(() => adopt({ draft: EMPTY_DRAFT, run }));
   }, []);
+
+  const imported = importedDraft.value;
+  useEffect(() => {
+    if (!imported) return;
+    importedDraft.value = undefined;
+    const next = { ...imported, draft: asImported(imported.draft) };
+    scrollTo(0, 0);
+    void session
+      .open()
+      .then(() => (isUnfinished(latest.current) || scene.canUndo.peek() ? setOffered(next) : adopt(next)));
+  }, [imported]);
 
   const generation = scene.generation.value;
   useEffect(() => {
@@ -83,9 +98,9 @@ export function useDraft(scene: ClusterScene): DraftSession {
     if (!isSameRun) session.save();
   }, [generation]);
 
-  const decide = (run: string) => (isAccepted: boolean) => {
+  const decide = (next: DraftWithRun) => (isAccepted: boolean) => {
     setOffered(undefined);
-    if (isAccepted) void adopt(run);
+    if (isAccepted) void adopt(next);
     else writePart(MAKER, null);
   };
   return {

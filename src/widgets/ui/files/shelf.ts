@@ -1,7 +1,6 @@
 /** A trainer's documents of one kind in this browser. Each has its own key, so that damage to one spares the others. */
 import { parseJson } from '../../../course/parse-json.ts';
-import { forget, remembered } from '../browser/browser-memory.ts';
-import { refusedEntries, storeOrReport } from '../frame/unsaved.ts';
+import { readStored, removeStored, storeOrReport } from '../frame/unsaved.ts';
 
 export class Shelf {
   readonly #key: string;
@@ -13,12 +12,12 @@ export class Shelf {
 
   /** Oldest first. */
   ids(): readonly string[] {
-    const listed = parseJson(this.#text(this.#key) ?? '');
+    const listed = parseJson(readStored(this.#key) ?? '');
     return Array.isArray(listed) ? listed.filter((id) => typeof id === 'string') : [];
   }
 
   read(id: string): string | undefined {
-    return this.#text(this.keyOf(id));
+    return readStored(this.keyOf(id));
   }
 
   /** False if the browser refuses. The page's storage notice then offers the text as `fileName`. */
@@ -29,17 +28,12 @@ export class Shelf {
   }
 
   remove(id: string): void {
-    forget(this.keyOf(id));
-    refusedEntries.delete(this.keyOf(id));
+    removeStored(this.keyOf(id));
     storeOrReport(this.#key, JSON.stringify(this.ids().filter((other) => other !== id)));
   }
 
   keyOf(id: string): string {
     return `${this.#key} ${id}`;
-  }
-
-  #text(key: string): string | undefined {
-    return refusedEntries.get(key)?.text ?? remembered(key) ?? undefined;
   }
 }
 

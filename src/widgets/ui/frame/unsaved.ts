@@ -1,5 +1,5 @@
 /** What the browser refused to store on this page, apart from the learner record. The storage notice reports it. */
-import { remember, remembered } from '../browser/browser-memory.ts';
+import { forget, remember, remembered } from '../browser/browser-memory.ts';
 
 /** Dispatched on `window` before the page exports or closes. Widgets save what they were about to save. */
 export const SAVE_EVENT = 'quorate:save';
@@ -9,20 +9,48 @@ export const REFUSED_EVENT = 'quorate:refused';
 
 interface RefusedEntry {
   readonly text: string;
-  /** Set for work that has not been exported yet. A setting has none. */
-  fileName: string | undefined;
+  /** Set for work. A setting has none. */
+  readonly fileName: string | undefined;
+  readonly fileText: () => string;
+  isExported: boolean;
 }
 
 /** By storage key. */
 export const refusedEntries = new Map<string, RefusedEntry>();
 
-/** Stores a text, or shows the notice and returns false. With `fileName`, the notice can export the text. */
-export function storeOrReport(key: string, text: string, fileName?: string): boolean {
+/**
+ * Stores a text, or shows the notice and returns false. Work needs a `fileName`: leaving the page then asks first, and
+ * the notice exports `fileText()`.
+ */
+export function storeOrReport(key: string, text: string, fileName?: string, fileText = () => text): boolean {
   remember(key, text);
   // Read back, because a refused write of the theme does not throw.
   const isStored = remembered(key) === text;
   if (isStored) refusedEntries.delete(key);
-  else refusedEntries.set(key, { text, fileName });
+  else if (refusedEntries.get(key)?.text !== text)
+    refusedEntries.set(key, { text, fileName, fileText, isExported: false });
   dispatchEvent(new Event(REFUSED_EVENT));
   return isStored;
+}
+
+/** The latest text under a key, even if the browser has refused it. */
+export function readStored(key: string): string | undefined {
+  return refusedEntries.get(key)?.text ?? remembered(key) ?? undefined;
+}
+
+export function removeStored(key: string): void {
+  forget(key);
+  if (refusedEntries.delete(key)) dispatchEvent(new Event(REFUSED_EVENT));
+}
+
+export const refusedWork = () => [...refusedEntries.values()].filter(({ fileName }) => fileName);
+
+/** The refused work as files, which now counts as exported. Entries that belong to one file give it once. */
+export function exportRefusedWork(): readonly { readonly name: string; readonly text: string }[] {
+  const names = new Map<string, string>();
+  for (const entry of refusedEntries.values()) {
+    if (entry.fileName) names.set(entry.fileText(), entry.fileName);
+    entry.isExported = true;
+  }
+  return [...names].map(([text, name]) => ({ name, text }));
 }

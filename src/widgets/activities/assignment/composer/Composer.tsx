@@ -12,6 +12,7 @@ import {
 import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
+import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { ownAssignments } from '../../../ui/files/shelf.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
@@ -24,6 +25,7 @@ import './composer.css';
 import { assignmentTexts } from '../texts.ts';
 import { DraftTasks } from './DraftTasks.tsx';
 import { chosenTask, ownExerciseTask } from './new-task.ts';
+import { readComposerFile } from './read-file.ts';
 import { ShareDialog } from './ShareDialog.tsx';
 import { SharedList } from './SharedList.tsx';
 import { keepShared, listShared, type SharedAssignment } from './shared-assignments.ts';
@@ -89,6 +91,16 @@ function Composer({ lang, syllabus, presets }: Props) {
   };
   const offer = ({ title, note, tasks }: Draft) =>
     (isEmptyDraft(current()) ? replace : setReplacement)({ title, note, tasks });
+  const openFiles = async (files: readonly File[]) => {
+    const tasks: (NewTask | string)[] = [];
+    for (const file of files) {
+      const read = await readComposerFile(lang, file);
+      if (typeof read === 'string') tasks.push(`${file.name}: ${read}`);
+      else if ('tasks' in read) offer(read);
+      else tasks.push(read);
+    }
+    if (tasks.length > 0) add(tasks);
+  };
   const openPreset = async (name: string) => {
     const preset = Object.hasOwn(presets, name) ? presets[name] : undefined;
     if (!preset) return setNotices([problem(text('unknownPreset'))]);
@@ -153,6 +165,13 @@ function Composer({ lang, syllabus, presets }: Props) {
             />
           </label>
           <TaskPicker {...{ lang, syllabus }} onTasks={add}>
+            <FileDrop
+              lang={lang}
+              label={text('openFiles')}
+              accept=".yaml,.yml,.json,.txt"
+              isMultiple
+              onFiles={openFiles}
+            />
             <Notices notices={isDamaged ? [problem(text('damagedDraft')), ...notices] : notices} />
           </TaskPicker>
         </div>
@@ -187,7 +206,7 @@ function Composer({ lang, syllabus, presets }: Props) {
           warning={
             isEmptyDraft(replacement)
               ? text('discardWarning')
-              : text('replaceWarning', { title: replacement.title })
+              : text('replaceWarning', { title: replacement.title || text('draft') })
           }
           action={text('discard')}
           onAnswer={(isSure) => {

@@ -1,8 +1,14 @@
 /** The draft in this browser. It survives a reload and follows other tabs. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Draft, EMPTY_DRAFT, parseDraft } from '../../../../course/assignment/draft.ts';
-import { onRememberedElsewhere, remembered } from '../../../ui/browser/browser-memory.ts';
-import { storeOrReport } from '../../../ui/frame/unsaved.ts';
+import {
+  assignmentDraftFile,
+  type Draft,
+  EMPTY_DRAFT,
+  isEmptyDraft,
+  parseDraft,
+} from '../../../../course/assignment/draft.ts';
+import { onRememberedElsewhere } from '../../../ui/browser/browser-memory.ts';
+import { readStored, removeStored, storeOrReport } from '../../../ui/frame/unsaved.ts';
 
 const KEY = 'quorate.presenter.assignment-draft';
 
@@ -15,8 +21,8 @@ export function useStoredDraft() {
   const latest = useRef(draft);
   useLayoutEffect(() => {
     const read = () => {
-      const text = remembered(KEY);
-      const stored = text === null ? EMPTY_DRAFT : parseDraft(text);
+      const text = readStored(KEY);
+      const stored = text === undefined ? EMPTY_DRAFT : parseDraft(text);
       latest.current = stored ?? EMPTY_DRAFT;
       setState({ draft: latest.current, isLoaded: true, isDamaged: !stored });
     };
@@ -31,7 +37,11 @@ export function useStoredDraft() {
     current: () => latest.current,
     save: (next: Draft) => {
       latest.current = next;
-      storeOrReport(KEY, JSON.stringify(next));
+      if (isEmptyDraft(next)) removeStored(KEY);
+      else
+        storeOrReport(KEY, JSON.stringify(next), assignmentDraftFile.name, () =>
+          assignmentDraftFile.write(next),
+        );
       setState({ draft: next, isLoaded: true, isDamaged: false });
     },
   };
