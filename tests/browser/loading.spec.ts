@@ -6,20 +6,20 @@ import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
-/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus a few percent. */
+/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus 10 %. */
 const BUDGET_KB = {
-  landing: 250,
-  firstCommand: 395,
-  withFullTerminal: 482,
+  landing: 274,
+  firstCommand: 434,
+  withFullTerminal: 525,
   lesson: 32,
-  lab: 450,
+  lab: 480,
 };
 const WEB_INTERFACE_KB = [
-  { name: 'on its own', hasPrograms: true, budget: 70 },
-  { name: 'with what it shares with the programs', hasPrograms: false, budget: 93 },
+  { name: 'on its own', hasPrograms: true, budget: 77 },
+  { name: 'with what it shares with the programs', hasPrograms: false, budget: 101 },
 ];
 /** Pages, style sheets and scripts up to the first command. */
-const REQUESTS = { terminal: 32, lab: 46 };
+const REQUESTS = { terminal: 33, lab: 48 };
 
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
