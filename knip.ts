@@ -52,7 +52,8 @@ export default {
         ?.join('\n') ?? '',
   },
   ignoreBinaries: ['quorate'],
-  ignoreDependencies: ['@astrojs/check', 'cspell', '@cspell/dict-de-de'],
+  // Starlight registers the MDX integration.
+  ignoreDependencies: ['@astrojs/check', '@astrojs/mdx', 'cspell', '@cspell/dict-de-de'],
   playwright: { config: ['playwright*.config.ts'] },
   ignoreExportsUsedInFile: { interface: true, type: true },
 } satisfies KnipConfig;
