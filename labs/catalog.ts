@@ -5,11 +5,14 @@ import { findTypeScriptLabs } from '../src/compat/labs/find.ts';
 import type { ExerciseFile } from '../src/course/exercise/schema.ts';
 import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
 import { labName } from './name.ts';
+import { type Revision, readReleased, revisionsOf } from './revisions.ts';
 
 export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson'> {
   readonly folder: string;
   /** A lab that is written in TypeScript has none. */
   readonly source?: ExerciseSource;
+  /** That of `source` comes first. */
+  readonly revisions?: readonly Revision[];
 }
 
 export const FIRST_HOUR_ID = 'first-hour';
@@ -29,10 +32,12 @@ export const isLessonLab = (entry: CatalogEntry): boolean =>
 /** @throws Error that names the file and line of a problem, or the folders that share an id. */
 export function readCatalog(): readonly CatalogEntry[] {
   const paths = globSync([`*/${MAIN_FILE}`, `{drills,how-to}/*/${MAIN_FILE}`], { cwd: LABS_FOLDER });
+  const released = readReleased();
   const written = paths.map((path): CatalogEntry => {
-    const source = readExercise(join(LABS_FOLDER, path));
+    const revisions = revisionsOf(readExercise(join(LABS_FOLDER, path)), released);
+    const [{ source }] = revisions;
     const { id, kind, lesson } = source.file;
-    return { id, kind, lesson, folder: dirname(path).replaceAll('\\', '/'), source };
+    return { id, kind, lesson, folder: dirname(path).replaceAll('\\', '/'), source, revisions };
   });
   const coded = findTypeScriptLabs(LABS_FOLDER).filter(
     ({ folder }) => !existsSync(join(LABS_FOLDER, folder, MAIN_FILE)),

@@ -3,7 +3,8 @@ import { FALLBACK_LANGUAGE, type Lang } from '../src/availability/notation/langu
 import { adaptLab } from '../src/compat/labs/adapter.ts';
 import { bindExercise } from '../src/course/exercise/bind.ts';
 import type { Exercise, Values } from '../src/course/exercise/exercise.ts';
-import { referencedId, referencedSetup } from '../src/course/exercise/play.ts';
+import { referencedId, referencedRevision, referencedSetup } from '../src/course/exercise/play.ts';
+import { pickRevision } from '../src/course/exercise/revision.ts';
 import { suggestion } from '../src/course/exercise/suggestion.ts';
 import type { SetupLoader } from '../src/course/start/setup.ts';
 import { readCatalog } from './catalog.ts';
@@ -18,15 +19,30 @@ export async function loadExercise(
   id: string,
   lang: Lang = FALLBACK_LANGUAGE,
   values: Values = {},
+  revision?: number,
 ): Promise<Exercise> {
   const entry = CATALOG.find((known) => known.id === id);
   if (!entry) throw new RangeError(`There is no exercise '${id}' in labs/.${suggestion(id, labIds)}`);
-  const { source, folder, lesson } = entry;
+  const { revisions, folder, lesson } = entry;
+  const source = revisions && pickRevision(revisions, revision)?.source;
+  if (revisions && !source) throw new RangeError(`The lab '${id}' has no revision ${revision}.`);
   if (source) return bindExercise(compileSource(source, lang), await codeOf(source), values);
   return adaptLab((await import(`./${folder}/lab.ts`)).lab, lang, lesson);
 }
 
+/** Every revision of the labs without a cluster. */
+export async function loadPaperLabs(lang: Lang): Promise<readonly Exercise[]> {
+  const labs = CATALOG.filter(({ kind }) => kind === 'lab').flatMap(
+    ({ id, revisions }) =>
+      revisions?.map(({ revision }) => loadExercise(id, lang, {}, revision)) ?? loadExercise(id, lang),
+  );
+  return (await Promise.all(labs)).filter(({ start }) => !start);
+}
+
 export const loadSetup: SetupLoader = async (reference) =>
-  referencedSetup(await loadExercise(referencedId(reference)), reference);
+  referencedSetup(
+    await loadExercise(referencedId(reference), undefined, {}, referencedRevision(reference)),
+    reference,
+  );
 
 export { labName } from './name.ts';

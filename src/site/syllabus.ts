@@ -15,11 +15,11 @@ const LAB_ORDER = new Set([FIRST_HOUR_ID, ...LESSON_LABS.map(({ id }) => id), DU
 const plain = (text: string) => text.replaceAll('`', '');
 
 async function labOf(id: string, lang: Lang) {
-  const { title, start } = await loadExercise(id, lang);
+  const { title, start, revision } = await loadExercise(id, lang);
   const { label, isHowTo } = lessonLink(lang, id);
   const lesson = LESSON_LABS.find((lab) => lab.id === id)?.lesson;
   const place = lesson?.id.slice(1) ?? (isHowTo ? label : '');
-  return { id, title: plain(title), place, start, minutes: await minutesOf(id) };
+  return { id, title: plain(title), revision, place, start, minutes: await minutesOf(id) };
 }
 
 export async function trainerSyllabus(lang: Lang): Promise<TrainerSyllabus> {
@@ -40,6 +40,7 @@ export async function trainerSyllabus(lang: Lang): Promise<TrainerSyllabus> {
       position,
       drills,
       title: plain(title),
+      revision: compiled.revision ?? 1,
       causes: (compiled.variants ?? []).map((cause) =>
         plain(compiled.texts.variants?.[cause.id]?.label ?? cause.id),
       ),

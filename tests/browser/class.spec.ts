@@ -83,13 +83,22 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   const cells = (...texts: string[]) => texts.map((text) => expect.stringMatching(new RegExp(`^${text}`)));
   expect(rows).toMatchObject([
     { name: 'Ada', passed: '3 of 3', cells: cells('Passed', 'Passed.*1× hint', `Passed.*${all}`) },
-    { name: 'Ada, cut', passed: '2 of 3', cells: cells('Passed', 'Not passed.*2 of 5 goals', 'Passed') },
+    {
+      name: 'Ada, cut',
+      passed: '2 of 3',
+      cells: cells('Passed', 'Cannot be graded.*Replay ends differently', 'Passed'),
+    },
     {
       name: 'Ben',
       passed: '0 of 3',
       cells: cells('Not passed.*0 of 1', 'Not passed.*2 of 5 goals', `Not passed.*1 of ${questions.length}`),
     },
-    { ...rows[2], name: 'Ben, edited' },
+    // A forged mark that lies within the journal contradicts the replay.
+    {
+      name: 'Ben, edited',
+      passed: '0 of 3',
+      cells: cells('(Not passed|Cannot be graded)', '(Not passed|Cannot be graded)', 'Not passed'),
+    },
   ]);
   await expect(page.locator('.results-missed').first()).toContainText(DRILL.goal);
 });

@@ -7,6 +7,7 @@ import { LABS_FOLDER } from '../../labs/files.ts';
 import { exercise } from './command.ts';
 import { generatedFiles } from './generated.ts';
 import { createLab } from './new.ts';
+import { releaseExercises } from './release.ts';
 import { repositoryProblems } from './repository.ts';
 import { CHECK_OPTIONS, CHECK_USAGE } from './usage.ts';
 
@@ -15,6 +16,7 @@ const DEFAULT_LESSON = 'L0.1';
 const USAGE = `Usage:
   npm run exercise -- new NAME [--lesson ID]   create labs/NAME for a lesson (default: ${DEFAULT_LESSON})
   npm run exercise -- ${CHECK_USAGE}       validate and play
+  npm run exercise -- release                  keep a copy of each new revision in labs/released
   npm run exercise -- schema                   write the JSON Schema and the list of checks again
 
 ${CHECK_OPTIONS}`;
@@ -37,6 +39,7 @@ async function main(args: readonly string[]): Promise<void> {
   else if (action === 'check' && name) await check(positionals.slice(1));
   else if (action === 'new' && name && more.length === 0)
     console.log(createLab(LABS_FOLDER, name, values.lesson));
+  else if (action === 'release' && !name) await releaseExercises();
   else if (action === 'schema')
     for (const [path, text] of Object.entries(generatedFiles())) writeFileSync(path, text);
   else throw new Error(USAGE);

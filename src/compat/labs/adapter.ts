@@ -96,7 +96,7 @@ function adaptStep(step: DemoStep & Partial<LabStep>, lang: Lang): Step {
 export function adaptLab(lab: Lab | PaperLab, lang: Lang, lesson?: string): Exercise {
   const { id, minutes } = lab;
   const common = {
-    ...({ id, kind: 'lab', lang, lesson, minutes } as const),
+    ...({ id, kind: 'lab', revision: 1, lang, lesson, minutes } as const),
     ...{ title: say(lab.title, lang), intro: say(lab.goal, lang), onHardware: say(lab.onHardware, lang) },
     releasedSteps: lab.steps.map((step) => step.id),
   };

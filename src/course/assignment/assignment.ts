@@ -1,12 +1,13 @@
 /** A fixed set of tasks, as a trainer passes it around. */
 import * as z from 'zod/mini';
+import { OLDEST_REVISION } from '../exercise/revision.ts';
 import type { FileProblem } from '../files/problem.ts';
 import { composed, type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
 import { fingerprintOf } from '../fingerprint.ts';
 import { parseStart } from '../start/schema.ts';
 import type { Start } from '../start/start.ts';
 
-export const ASSIGNMENT_FILE: FileFormat = { format: 'quorate-assignment', version: 1, bytesMax: 2_000_000 };
+export const ASSIGNMENT_FILE: FileFormat = { format: 'quorate-assignment', version: 2, bytesMax: 2_000_000 };
 
 export const ASSIGNMENT_LIMITS = {
   tasks: 40,
@@ -34,16 +35,20 @@ const draw = {
   seed: z.int(),
 };
 
+/** Of the exercise. It has no default here, because that would change the id of a released assignment. */
+const revision = z.optional(z.int().check(z.gte(1)));
+
 export const taskSchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('lesson'), lesson: text(20) }),
   z.object({
     ...common,
     kind: z.literal('lab'),
     lab: text(64),
+    revision,
     /** A lab without a cluster has none. */
     start: z.optional(z.custom<Start>((start) => parseStart(start).ok)),
   }),
-  z.object({ ...common, kind: z.literal('drill'), case: z.int() }),
+  z.object({ ...common, kind: z.literal('drill'), case: z.int(), revision }),
   /** `file`: the text of an exercise file. */
   z.object({ ...common, kind: z.literal('exercise'), file: text(ASSIGNMENT_LIMITS.exercise) }),
   z.object({ ...common, ...draw, kind: z.literal('quiz') }),
@@ -72,8 +77,13 @@ export function assignmentId({ title, note, createdAt, tasks }: Assignment): str
   return fingerprintOf({ title, note, createdAt, tasks });
 }
 
+/** The revision that a task is played and graded by. */
+export const assignedRevision = (task: TaskOf<'lab' | 'drill'>): number => task.revision ?? OLDEST_REVISION;
+
+/** A reader of version 1 would drop the revisions and so change the id. Any other assignment is written for it too. */
 export function writeAssignment(assignment: Assignment): string {
-  return writeVersioned(ASSIGNMENT_FILE, assignment);
+  const version = assignment.tasks.some((task) => 'revision' in task) ? ASSIGNMENT_FILE.version : 1;
+  return writeVersioned({ ...ASSIGNMENT_FILE, version }, assignment);
 }
 
 export function readAssignment(file: string): Assignment | FileProblem {

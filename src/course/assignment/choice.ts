@@ -26,18 +26,21 @@ interface Sources {
   readonly seed: number;
 }
 
-const drillTask = (number: number): TaskContent => ({
-  kind: 'drill',
-  case: number,
-  minutes: INCIDENT_MINUTES,
-});
+function drillTask({ tickets }: TrainerSyllabus, number: string): TaskContent | undefined {
+  const found = parseCase(tickets, number);
+  const revision = tickets.find((ticket) => ticket === found?.ticket)?.revision;
+  return found && { kind: 'drill', case: found.number, revision, minutes: INCIDENT_MINUTES };
+}
 
 function drawDrill(ticketId: string, drill: string | undefined, { syllabus, seed }: Sources) {
   const drills = syllabus.tickets.find(({ id }) => id === ticketId)?.drills ?? [];
   const chosen = drill ?? drills[seed % drills.length];
   if (chosen === undefined || !drills.includes(chosen)) return undefined;
   // The part of the seed that chose the cause must not show in the case number.
-  return drillTask(caseNumberOf(syllabus.tickets, chosen, Math.floor(seed / drills.length)));
+  return drillTask(
+    syllabus,
+    String(caseNumberOf(syllabus.tickets, chosen, Math.floor(seed / drills.length))),
+  );
 }
 
 async function drawQuizTask(
@@ -62,15 +65,19 @@ export async function resolveChoice(choice: TaskChoice, sources: Sources): Promi
     case 'lab': {
       const lab = syllabus.labs.find(({ id }) => id === choice.lab);
       return (
-        lab && { kind: 'lab', lab: lab.id, minutes: lab.minutes, ...(lab.start && { start: lab.start }) }
+        lab && {
+          kind: 'lab',
+          lab: lab.id,
+          revision: lab.revision,
+          minutes: lab.minutes,
+          ...(lab.start && { start: lab.start }),
+        }
       );
     }
     case 'drill':
       return drawDrill(choice.ticket, choice.drill, sources);
-    case 'case': {
-      const found = parseCase(syllabus.tickets, choice.number);
-      return found && drillTask(found.number);
-    }
+    case 'case':
+      return drillTask(syllabus, choice.number);
     case 'quiz':
       return drawQuizTask(choice.module, sources);
     case 'exam': {

@@ -19,6 +19,8 @@ const journal = z.object({
     .array(z.object({ atMs: count, input: z.looseObject({ kind: z.string() }) }))
     .check(z.maxLength(RUN_LIMITS.inputs)),
   endMs: count,
+  /** `outcomeOf` the cluster at the end, as the learner's page had it. */
+  outcome: z.optional(z.string().check(z.maxLength(20))),
 });
 
 /** A place in a journal: the number of entries before it, and the time. */
@@ -30,6 +32,8 @@ const given = z.object({ answer: answerSchema, at: z.optional(moment) });
 export const workSchema = z.partial(
   z.object({
     journal,
+    /** Of the exercise that was played. */
+    revision: count,
     /** By question key in a quiz or exam (the first answer), and by `step/question` in a lab (the latest). */
     answers: z.record(z.string(), given),
     /** The id of the cause that the learner named in a drill. */

@@ -3,10 +3,11 @@ import type { UncheckedRun } from '../saved-run.ts';
 import { DEFAULT_SEED, type Start } from '../start/start.ts';
 import type { Journal } from './hand-in.ts';
 
-export function journalOf({ entries, endMs, startMs = 0 }: UncheckedRun): Journal {
+export function journalOf({ entries, endMs, startMs = 0, outcome }: UncheckedRun): Journal {
   return {
     entries: entries.map(({ atMs, input }) => ({ atMs: atMs - startMs, input: { ...input } })),
     endMs: endMs - startMs,
+    ...(outcome !== undefined && { outcome }),
   };
 }
 

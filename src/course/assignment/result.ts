@@ -1,5 +1,8 @@
 /** What grading says about one learner's work on one task. Texts are in the language that the grader was given. */
+import type { Debrief } from '../drill/debrief.ts';
+import type { Warning } from '../exercise/attempt.ts';
 import type { Help } from '../exercise/help.ts';
+import type { Judgement } from '../judge/judge.ts';
 
 /** A goal, or a question. */
 export interface GradedItem {
@@ -9,6 +12,8 @@ export interface GradedItem {
   readonly isMet: boolean;
   /** The work ended before it: a later step, or a question that was never asked. It is not met. */
   readonly isUnreached?: boolean | undefined;
+  /** In unfinished work: a goal that is met but already was at the start, so it is no achievement. */
+  readonly isUnchanged?: boolean | undefined;
   /** The options chosen or the number typed, if that answer is wrong. */
   readonly wrongAnswer?: string | undefined;
 }
@@ -26,14 +31,24 @@ export type GradingNote =
   | { readonly reason: 'bad-input' | 'forbidden-input' | 'too-long'; readonly position: number }
   /** So many questions of a quiz or exam are not in this version of the course, and were left out. */
   | { readonly reason: 'unknown-questions'; readonly count: number }
-  | { readonly reason: 'unknown-task' | 'error' };
+  /** The learner's page finished this step, counted from 1, and the replay does not. */
+  | { readonly reason: 'other-steps'; readonly step: number }
+  | { readonly reason: 'other-outcome' | 'other-revision' | 'unknown-task' | 'error' };
 
 export interface TaskResult {
   readonly task: string;
   readonly status: TaskStatus;
   readonly items: readonly GradedItem[];
-  /** Undefined if the task does not check for harm. */
-  readonly harms?: readonly { readonly id: string; readonly text: string }[] | undefined;
+  /** This field and the next three are those of graded work in a cluster. */
+  readonly result?: Judgement['result'] | undefined;
+  readonly harms?: Judgement['harms'] | undefined;
+  readonly warnings?: readonly Warning[] | undefined;
+  /** The positions of the learner's commands, clicks and faults in the journal. */
+  readonly actions?: readonly number[] | undefined;
+  /** Of a ticket. */
+  readonly costs?: Pick<Debrief, 'elapsedMs' | 'downtimeMs' | 'lost'> | undefined;
+  /** The label of the cause that the learner chose; empty for "I do not know". */
+  readonly namedCause?: string | undefined;
   /** Undefined if no cause was asked for or named. */
   readonly isCauseRight?: boolean | undefined;
   /** Self-reported. */

@@ -1,5 +1,6 @@
 /** The saved fields of a lab, drill or own exercise in an assignment, and what a hand-in takes from them. */
 import { type Help, NO_HELP } from '../exercise/help.ts';
+import { revisionIn } from '../exercise/revision.ts';
 import { parseJson } from '../parse-json.ts';
 import { isObject } from '../record/sections.ts';
 import { readRun } from '../saved-run.ts';
@@ -40,6 +41,7 @@ export function* runWorkOf(fields: Fields): Task<TaskWork> {
   return {
     ...(read?.ok && { journal: journalOf(read.run), marks: marksOf(fields) }),
     ...(fields.answer !== undefined && { cause: fields.answer }),
+    ...(fields.revision !== undefined && { revision: revisionIn(fields) }),
     answers: answersOf(fields),
     help: helpOf(fields),
   };

@@ -23,12 +23,14 @@ export interface TrainerSyllabus extends Syllabus {
   readonly lessons: readonly (Titled & { readonly href: string; readonly minutes: number })[];
   /** `place`: the lesson or page that the lab belongs to. */
   readonly labs: readonly (Titled & {
+    readonly revision: number;
     readonly place: string;
     readonly minutes: number;
     readonly start?: Start | undefined;
   })[];
   /** `causes`: a label for each of the `drills`. */
-  readonly tickets: readonly (Titled & TicketEntry & { readonly causes: readonly string[] })[];
+  readonly tickets: readonly (Titled &
+    TicketEntry & { readonly revision: number; readonly causes: readonly string[] })[];
 }
 
 type Without<Task, Key extends PropertyKey> = Task extends unknown ? Omit<Task, Key> : never;

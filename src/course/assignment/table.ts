@@ -52,7 +52,7 @@ export function isAttempt({ status }: TaskResult): boolean {
 }
 
 export function metCount({ items }: TaskResult): number {
-  return items.filter(({ isMet }) => isMet).length;
+  return items.filter(({ isMet, isUnchanged }) => isMet && !isUnchanged).length;
 }
 
 /** The journal without the entries that grading did not play. */

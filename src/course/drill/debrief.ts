@@ -1,17 +1,21 @@
-/** Judges a run of a drill: goals, harm, what is left to do, downtime, data loss and the clues that were found. */
+/** The debrief of a drill: the judge's verdict, what is left to do, downtime, data loss and the clues that were found. */
+import { shellDefinition } from '../../shell/on-demand.ts';
 import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import type { Goal, World } from '../exercise/exercise.ts';
 import { isDiskLost, lossesOf, outagesOf, takeoverMs } from '../exercise/facts/since-start.ts';
+import { Baseline, type RunState } from '../judge/baseline.ts';
+import { type Judgement, judge } from '../judge/judge.ts';
+import { buildStart } from '../start/build.ts';
+import { runSync } from '../task.ts';
 import { type ClueResult, clueResults } from './clues.ts';
-import type { Harm, Incident } from './incident.ts';
+import type { Incident } from './incident.ts';
 import { DATA_LOSS } from './standard-harms.ts';
 
-export interface Debrief {
+export interface Debrief extends Judgement {
   /** All goals are met. */
   readonly isRestored: boolean;
   /** The parts of the cause that are still there. */
   readonly remains: readonly Goal[];
-  readonly harms: readonly Harm[];
   readonly elapsedMs: number;
   /** Summed over the guests, since the learner took over. */
   readonly downtimeMs: number;
@@ -26,14 +30,14 @@ export interface Debrief {
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
-function lostWrites({ vmids }: Incident, world: World): number | 'disk' {
+export function lostWrites({ vmids }: Incident, world: World): number | 'disk' {
   const losses = vmids.flatMap((vmid) => lossesOf(world, vmid));
   if (losses.some(({ isEverything }) => isEverything) || vmids.some((vmid) => isDiskLost(world, vmid)))
     return 'disk';
   return sum(losses.map(({ fromMs, untilMs }) => untilMs - fromMs));
 }
 
-function dataErrorsOf({ nodes }: Incident, world: World): Debrief['dataErrors'] {
+export function dataErrorsOf({ nodes }: Incident, world: World): Debrief['dataErrors'] {
   return nodes
     .flatMap((node) =>
       importedPools(world, node).map(({ name, errorLog }) => ({
@@ -45,20 +49,37 @@ function dataErrorsOf({ nodes }: Incident, world: World): Debrief['dataErrors'] 
     .filter(({ count }) => count > 0);
 }
 
-export function debriefOf(incident: Incident, world: World): Debrief {
+const baselines = new WeakMap<Incident, Baseline>();
+
+/** Needs all of the shell's programs to be loaded. */
+export function ticketBaseline(incident: Incident): Baseline {
+  const known = baselines.get(incident);
+  if (known) return known;
+  const { world } = runSync(buildStart(incident.start, { define: shellDefinition }));
+  const harms = incident.harms.filter(({ isUnavoidable }) => !isUnavoidable);
+  const wording = { lang: incident.exercise.lang, sentences: incident.sentences };
+  const baseline = new Baseline(world, [incident.step], harms, wording);
+  baselines.set(incident, baseline);
+  return baseline;
+}
+
+/** `entries` are the inputs that led to `world`. */
+export function debriefOf(incident: Incident, world: World, entries: RunState['entries']): Debrief {
   const startMs = takeoverMs(world);
   const isMet = (goal: Goal) => goal.isMet(world);
   const writes = lostWrites(incident, world);
-  // Losing the writes since the last replication may be unavoidable; losing a whole disk never is.
-  const isExcused = ({ id, isUnavoidable }: Harm) =>
-    isUnavoidable && !(id === DATA_LOSS && writes === 'disk');
-  const harms = incident.harms.filter((harm) => !isExcused(harm) && isMet(harm));
-  const hasOtherLoss = harms.some(({ id, losesData }) => losesData && (id !== DATA_LOSS || writes === 0));
+  const isRestored = incident.step.goals.every(isMet);
+  const remains = incident.remains.filter(isMet);
+  const work = { state: { world, entries }, areGoalsMet: isRestored, isCauseLeft: remains.length > 0 };
+  const judgement = runSync(judge(ticketBaseline(incident), work));
+  const hasOtherLoss = judgement.harms.some(
+    ({ id, losesData }) => losesData && (id !== DATA_LOSS || writes === 0),
+  );
   const outages = incident.vmids.flatMap((vmid) => outagesOf(world, vmid).map((one) => ({ ...one, vmid })));
   return {
-    isRestored: incident.step.goals.every(isMet),
-    remains: incident.remains.filter(isMet),
-    harms,
+    ...judgement,
+    isRestored,
+    remains,
     elapsedMs: world.kernel.nowMs - startMs,
     downtimeMs: sum(outages.map(({ sinceMs, untilAtMs }) => untilAtMs - Math.max(sinceMs, startMs))),
     downBefore: outages

@@ -40,6 +40,7 @@ export interface Incident extends Setting {
   /** What the learner chooses from before the debrief, in a seeded order. Empty if the ticket offers none. */
   readonly choices: readonly { readonly id: string; readonly text: string }[];
   readonly fix: string;
+  readonly sentences: CompiledExercise['sentences'];
   readonly trap: { readonly text: string; readonly script: readonly ScriptLine[]; readonly harm: string };
 }
 
@@ -112,6 +113,7 @@ export function incidentOf(ticket: Ticket, cause: number, seed: number): Inciden
     cause: { id: variant.id, text: own.cause ?? '' },
     choices: choicesOf(texts, seed),
     fix: own.fix ?? '',
+    sentences: compiled.sentences,
     trap: { ...variant.trap, text: own.trap ?? '', script: parse(variant.trap.script, 'trap', 'script') },
   };
 }

@@ -9,11 +9,12 @@ import type { ExerciseFile } from '../exercise/schema.ts';
 import { suggestion } from '../exercise/suggestion.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { simulationOf } from '../start/simulation.ts';
-import { debriefOf } from './debrief.ts';
+import { clueResults } from './clues.ts';
+import { dataErrorsOf, lostWrites } from './debrief.ts';
 import { type Incident, incidentOf, type Ticket } from './incident.ts';
 import { WARM_UP } from './layout.ts';
 import { ticketChecks } from './lint.ts';
-import { SETTLE_MS } from './standard-harms.ts';
+import { DATA_LOSS, SETTLE_MS } from './standard-harms.ts';
 
 type Run = Simulation<ShellWorld>;
 
@@ -34,6 +35,14 @@ function play(
 ): Problem | undefined {
   const failed = solve({ ...step, solution, goals: [] }, run, []);
   return failed && { ...failed, path };
+}
+
+/** The judge excuses what the start or the solution has, so those two are checked against the ticket's own list. */
+function listedHarms(incident: Incident, { world }: Run): Incident['harms'] {
+  const isDiskLost = lostWrites(incident, world) === 'disk';
+  return incident.harms.filter(
+    ({ id, isUnavoidable, isMet }) => (!isUnavoidable || (id === DATA_LOSS && isDiskLost)) && isMet(world),
+  );
 }
 
 function* nameProblems(incident: Incident, file: ExerciseFile, cause: number, run: Run): Generator<Problem> {
@@ -72,24 +81,27 @@ function* lookingProblems(incident: Incident, run: Run, path: Path): Generator<P
     if (isRestored())
       return yield { path, message: `All goals hold after ${minute} min of looking and waiting.` };
   }
-  const { clues, harms, lost } = debriefOf(incident, run.world);
+  const clues = clueResults(incident.clues, run.world);
+  const harms = listedHarms(incident, run);
   for (const [index, { isFound, command, shows }] of clues.entries())
     if (!isFound)
       yield { path: [...path, 'clues', index], message: `'${command.text}' does not print '${shows}'.` };
   if (harms.length > 0) yield { path, message: `Looking and waiting is reported as harm: ${listed(harms)}.` };
-  else if (lost !== 0) yield { path, message: 'Looking and waiting loses data.' };
+  else if (lostWrites(incident, run.world) !== 0) yield { path, message: 'Looking and waiting loses data.' };
 }
 
 function* solutionProblems(incident: Incident, run: Run, path: Path): Generator<Problem> {
   const failed = solve(incident.step, run, path);
   if (failed) return yield failed;
   run.apply({ kind: 'advance', ms: SETTLE_MS });
-  const { isRestored, harms, remains, dataErrors } = debriefOf(incident, run.world);
+  const isRestored = incident.step.goals.every(({ isMet }) => isMet(run.world));
+  const harms = listedHarms(incident, run);
+  const remains = incident.remains.filter(({ isMet }) => isMet(run.world));
   const problem = (message: string) => ({ path: [...path, 'solution'], message });
   if (!isRestored) yield problem('The goals do not stay met after the solution.');
   if (harms.length > 0) yield problem(`The solution does harm: ${listed(harms)}.`);
   if (remains.length > 0) yield problem(`The solution leaves a part of the cause: ${listed(remains)}.`);
-  for (const { node, pool } of dataErrors)
+  for (const { node, pool } of dataErrorsOf(incident, run.world))
     yield problem(`The solution leaves data errors in ${pool} on ${node}.`);
 }
 
@@ -98,7 +110,7 @@ function* trapProblems(incident: Incident, run: Run, path: Path): Generator<Prob
   const failed = play(incident, script, run, [...path, 'trap', 'script']);
   if (failed) return yield failed;
   run.apply({ kind: 'advance', ms: SETTLE_MS });
-  if (!debriefOf(incident, run.world).harms.some(({ id }) => id === harm))
+  if (!listedHarms(incident, run).some(({ id }) => id === harm))
     yield { path: [...path, 'trap', 'harm'], message: `The trap is not reported as the harm '${harm}'.` };
 }
 

@@ -17,10 +17,14 @@ const practicalResult = z.object({
 
 const verdict = { isSolved: z.boolean(), isHarmless: z.boolean() };
 
+/** Of the exercise that the run belongs to. */
+const revision = z.optional(z.int().check(z.gte(1)));
+
 const incident = z.object({
   drill: z.string(),
   /** Chooses the names of the case. */
   variant: z.int().check(z.gte(0)),
+  revision,
   /** Kept until the learner leaves the debrief. */
   run: z.optional(z.string()),
   /** The browser tab that opened the incident last. Only that one may change it. */
@@ -52,6 +56,7 @@ export const attemptSchema = z.object({
   practical: z.optional(
     z.object({
       seed: z.int().check(z.gte(0)),
+      revision,
       /** Kept after submission while something can be repeated, so that the learner can continue. */
       run: z.optional(z.string()),
       /** A result has shown the figures of a failover that ended then, in seconds since 1970. */

@@ -39,6 +39,12 @@ function replicatedAtMs({ events }: World, vmid: string, untilMs: number): numbe
   )?.atMs;
 }
 
+/** The last replication ran before the guest had written anything. */
+function hasEmptyReplica(world: World, vmid: string, cutMs: number): boolean {
+  const atMs = replicatedAtMs(world, vmid, cutMs);
+  return atMs !== undefined && atMs <= (world.guests.answering[vmid]?.[0]?.sinceMs ?? 0) + NOTE_EVERY_MS;
+}
+
 /** Only those in which HA recovered the guest on another node and it is reachable again. Oldest first. */
 export function failoversOf(world: World, vmid: string): readonly Failover[] {
   const spans = answeredSpans(world, vmid);
@@ -54,6 +60,8 @@ export function failoversOf(world: World, vmid: string): readonly Failover[] {
     const lost = world.guests.lostData[vmid]?.find(
       ({ foundAtMs }) => foundAtMs > cutMs && foundAtMs <= next.sinceMs,
     );
+    // An empty volume of the right name lets HA start the guest, but restores nothing.
+    if (lost?.isEverything && !hasEmptyReplica(world, vmid, cutMs)) return [];
     const started = during.findLast(
       ({ type, data }) => type === 'guests.started' && 'vmid' in data && data.vmid === vmid,
     );

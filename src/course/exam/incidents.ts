@@ -91,6 +91,10 @@ export const claimIncident = (attempt: Attempt, tab: number) =>
 export const saveIncident = (attempt: Attempt, tab: number, run: string, verdict?: ExamIncident['verdict']) =>
   withOpenIncident(attempt, (open) => (open.tab === tab && !open.verdict ? { ...open, run, verdict } : open));
 
+/** The incident keeps the revision that it was first shown in. */
+export const withIncidentRevision = (attempt: Attempt, revision: number): Attempt =>
+  withOpenIncident(attempt, (open) => ({ ...open, revision: open.revision ?? revision }));
+
 /** Only the first answer counts. It is empty if the learner does not know. */
 export function nameCause(attempt: Attempt, answer: string, cause: string, nowMs: number): Attempt {
   return withOpenIncident(attempt, (open) =>

@@ -165,6 +165,7 @@ export function bindExercise(
   return {
     ...{ id, kind, lesson, minutes, view, needsNewest, guided, tool, lang, steps },
     ...{ title: texts.title ?? id, intro: texts.intro ?? '', onHardware: texts.onHardware },
+    revision: data.revision ?? 1,
     start: startOf(data),
     setups: bindSetups(data, scope),
     releasedSteps: data.releasedSteps ?? steps.map((step) => step.id),

@@ -39,7 +39,10 @@ export function compileExercise(
   // A ticket checks the standard harms without naming them.
   const source = JSON.stringify([logic, logic.variants && Object.keys(HARM_CHECKS)]);
   const isUsed = (key: string) =>
-    key === 'not' || key.startsWith('guest.') || source.includes(key.replace(/^(not|fault)\./, ''));
+    key === 'not' ||
+    (key.startsWith('harm.') && logic.variants !== undefined) ||
+    key.startsWith('guest.') ||
+    source.includes(key.replace(/^(not|fault)\./, ''));
   const used = Object.entries(sentences).filter(([key]) => isUsed(key));
   return {
     ...logic,

@@ -89,6 +89,7 @@ export interface Mistake {
 
 export interface Exercise {
   readonly id: string;
+  readonly revision: number;
   readonly kind: 'lab' | 'drill' | 'demo' | 'exam';
   readonly lesson?: string | undefined;
   readonly minutes?: number | undefined;

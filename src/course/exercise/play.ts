@@ -26,6 +26,10 @@ export function playStep(
 export const referencedId = (reference: StepsReference): string =>
   'lab' in reference ? reference.lab : DEMO_ID;
 
+/** The demo is always played as it is now. */
+export const referencedRevision = (reference: StepsReference): number | undefined =>
+  'lab' in reference ? (reference.revision ?? 1) : undefined;
+
 /**
  * The script that a reference in a Start stands for.
  * @throws RangeError when the exercise has no such revision or step.

@@ -102,8 +102,9 @@ export const exerciseSchema = fields({
   /** Words in braces are part of the texts, and no placeholders that lack a value. */
   literalBraces: z.boolean().optional(),
   start: start.optional(),
-  /** Raised when the setup of a released lab changes. The old script moves to `earlierSetups`. */
+  /** Raised when a released exercise changes in more than its presentation. */
   revision: z.int().min(1).optional(),
+  /** The setups of the revisions that are older than those in `labs/released/`. */
   earlierSetups: z.record(z.string().regex(/^\d+$/), script).optional(),
   /** The order of the steps when positions were stored, if it has changed since. */
   releasedSteps: z.array(id).optional(),

@@ -21,11 +21,15 @@ export function fill(template: string, values: Values): string {
 const joined = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
   new Intl.ListFormat(LOCALES[lang], { type }).format(parts);
 
+/** `VM 100` for `vm:100`. */
+export function guestName(guest: string, { sentences }: Pick<Wording, 'sentences'>): string {
+  return fill(sentences[`guest.${/^(vm|ct):/.exec(guest)?.[1] ?? 'any'}`] ?? '', { id: vmidOf(guest) });
+}
+
 function argumentText(kind: ArgumentKind, value: unknown, { lang, sentences }: Wording): string {
   if (kind === 'hosts') return joined(listOf(value), lang);
   if (kind === 'guest' || kind === 'guests') {
-    const name = (guest: string) =>
-      fill(sentences[`guest.${/^(vm|ct):/.exec(guest)?.[1] ?? 'any'}`] ?? '', { id: vmidOf(guest) });
+    const name = (guest: string) => guestName(guest, { sentences });
     return joined(listOf(value).map(name), lang);
   }
   if (kind === 'text' || kind === 'host') return String(value);

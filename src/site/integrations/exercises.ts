@@ -1,4 +1,4 @@
-/** Compiles the built-in exercises for pages: one module for each exercise and language, and an index of them. */
+/** Compiles the built-in exercises for pages: one module for each revision and language, and an index of them. */
 import { join, resolve } from 'node:path';
 import { type CatalogEntry, readCatalog } from '../../../labs/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../../../labs/files.ts';
@@ -11,8 +11,23 @@ const PREFIX = 'virtual:exercise/';
 const quoted = (value: unknown) => JSON.stringify(value);
 const fileOf = (...path: string[]) => quoted(resolve(...path).replaceAll('\\', '/'));
 
-/** The id that the bundler knows an exercise's module by. */
-export const exerciseModuleId = (folder: string, lang: Lang): string => `\0${PREFIX}${folder}.${lang}`;
+/** The id that the bundler knows an exercise's module by. That of the current revision has no number. */
+export const exerciseModuleId = (folder: string, lang: Lang, earlier?: number): string =>
+  `\0${PREFIX}${folder}${earlier === undefined ? '' : `-r${earlier}`}.${lang}`;
+
+/** One revision of an exercise. */
+interface ModuleEntry extends CatalogEntry {
+  readonly revision: number;
+  readonly moduleId: (lang: Lang) => string;
+}
+
+function modulesOf(entry: CatalogEntry): readonly ModuleEntry[] {
+  return (entry.revisions ?? [{ revision: 1 }]).map((one, index) => ({
+    ...entry,
+    ...one,
+    moduleId: (lang) => exerciseModuleId(entry.folder, lang, index === 0 ? undefined : one.revision),
+  }));
+}
 
 /** A paper lab is worked out by the build, and its page needs no module. */
 const isPlayed = ({ kind, source }: CatalogEntry) =>
@@ -25,14 +40,12 @@ function withTypeScriptTickets(catalog: readonly CatalogEntry[]): readonly Catal
   return [...catalog.filter(({ id }) => !ids.includes(id)), ...tickets];
 }
 
-function indexCode(entries: readonly CatalogEntry[]): string {
-  const loaders = entries.map(({ id, folder }) => {
-    const languages = LANGUAGES.map(
-      (lang) => `${lang}: () => import(${quoted(exerciseModuleId(folder, lang).slice(1))})`,
-    );
-    return `${quoted(id)}: { ${languages.join(', ')} }`;
+function indexCode(entries: readonly ModuleEntry[]): string {
+  const loaders = entries.map(({ id, revision, moduleId }) => {
+    const languages = LANGUAGES.map((lang) => `${lang}: () => import(${quoted(moduleId(lang).slice(1))})`);
+    return `{ id: ${quoted(id)}, revision: ${revision}, load: { ${languages.join(', ')} } }`;
   });
-  return `export default { ${loaders.join(',\n')} };`;
+  return `export default [${loaders.join(',\n')}];`;
 }
 
 function exerciseCode({ id, kind, folder, source, lesson }: CatalogEntry, lang: Lang): string {
@@ -57,7 +70,7 @@ interface HotContext<Module> {
 }
 
 export function exercisesPlugin() {
-  let catalog: readonly CatalogEntry[] | undefined;
+  let catalog: readonly ModuleEntry[] | undefined;
   const isOwn = (id: string) => id.startsWith('\0virtual:exercise');
   return {
     name: 'quorate-exercises',
@@ -65,12 +78,10 @@ export function exercisesPlugin() {
     load: {
       filter: { id: /virtual:exercise/ },
       handler(id: string) {
-        catalog ??= withTypeScriptTickets(readCatalog().filter(isPlayed));
+        catalog ??= withTypeScriptTickets(readCatalog()).flatMap(modulesOf).filter(isPlayed);
         if (id === `\0${INDEX}`) return indexCode(catalog);
         const [code] = catalog.flatMap((entry) =>
-          LANGUAGES.filter((lang) => id === exerciseModuleId(entry.folder, lang)).map((lang) =>
-            exerciseCode(entry, lang),
-          ),
+          LANGUAGES.filter((lang) => id === entry.moduleId(lang)).map((lang) => exerciseCode(entry, lang)),
         );
         return code;
       },

@@ -1,7 +1,7 @@
-/** `/paper-labs.json`: by id, the questions of the labs without a cluster. Hand-ins are graded against them. */
+/** `/paper-labs.json`: the questions of each revision of the labs without a cluster. Hand-ins are graded against them. */
 import type { APIRoute } from 'astro';
-import { labIds, loadExercise } from '../../../labs/index.ts';
-import { paperSteps } from '../../course/assignment/grade/material.ts';
+import { loadPaperLabs } from '../../../labs/index.ts';
+import { type PaperLab, paperSteps } from '../../course/assignment/grade/material.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
 
 export function getStaticPaths() {
@@ -9,7 +9,8 @@ export function getStaticPaths() {
 }
 
 export const GET: APIRoute = async ({ params: { locale = '' } }) => {
-  const labs = await Promise.all(labIds.map((id) => loadExercise(id, toLang(locale))));
-  const paper = labs.filter(({ start }) => !start).map((lab) => [lab.id, paperSteps(lab)]);
-  return Response.json(Object.fromEntries(paper));
+  const labs = await loadPaperLabs(toLang(locale));
+  return Response.json(
+    labs.map((lab): PaperLab => ({ id: lab.id, revision: lab.revision, steps: paperSteps(lab) })),
+  );
 };

@@ -1,7 +1,10 @@
 /** Written by `src/site/integrations/exercises.ts`. */
 declare module 'virtual:exercises' {
-  const loaders: Readonly<
-    Record<string, Readonly<Record<string, () => Promise<{ readonly default: unknown }>>>>
-  >;
+  const loaders: readonly {
+    readonly id: string;
+    readonly revision: number;
+    /** By language. */
+    readonly load: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>>;
+  }[];
   export default loaders;
 }

@@ -4,7 +4,8 @@ import type { Lang } from '../../availability/notation/language.ts';
 import { bindExercise } from '../../course/exercise/bind.ts';
 import type { CompiledExercise } from '../../course/exercise/compile.ts';
 import type { Exercise, ExerciseCode, Values } from '../../course/exercise/exercise.ts';
-import { referencedId, referencedSetup } from '../../course/exercise/play.ts';
+import { referencedId, referencedRevision, referencedSetup } from '../../course/exercise/play.ts';
+import { pickRevision } from '../../course/exercise/revision.ts';
 import type { ScriptLine } from '../../course/script/script.ts';
 import type { StepsReference } from '../../course/start/start.ts';
 import { download } from '../ui/frame/download.ts';
@@ -14,18 +15,38 @@ export type ExerciseModule =
   /** Written in TypeScript. */
   | { readonly adapted: Exercise };
 
-/** @throws RangeError when there is no such exercise with a cluster. */
-export async function loadExerciseModule(id: string, lang: Lang): Promise<ExerciseModule> {
-  const load = Object.hasOwn(loaders, id) ? loaders[id]?.[lang] : undefined;
-  if (!load) throw new RangeError(`There is no cluster lab '${id}'.`);
+const revisionsOf = (id: string): typeof loaders => loaders.filter((loader) => loader.id === id);
+
+/** The revision in which a learner's own attempt continues: the wanted one, or else the current one. */
+export function playableRevision(id: string, wanted: number | undefined): number | undefined {
+  return (pickRevision(revisionsOf(id), wanted) ?? pickRevision(revisionsOf(id)))?.revision;
+}
+
+/**
+ * The current revision, unless another is named.
+ * @throws RangeError when there is no such exercise with a cluster, or no such revision.
+ */
+export async function loadExerciseModule(id: string, lang: Lang, revision?: number): Promise<ExerciseModule> {
+  const revisions = revisionsOf(id);
+  if (revisions.length === 0) throw new RangeError(`There is no cluster lab '${id}'.`);
+  const load = pickRevision(revisions, revision)?.load[lang];
+  if (!load) throw new RangeError(`The lab '${id}' has no revision ${revision}.`);
   return (await download(load)).default as ExerciseModule;
 }
 
-export async function loadExercise(id: string, lang: Lang, values: Values = {}): Promise<Exercise> {
-  const module = await loadExerciseModule(id, lang);
+export async function loadExercise(
+  id: string,
+  lang: Lang,
+  values: Values = {},
+  revision?: number,
+): Promise<Exercise> {
+  const module = await loadExerciseModule(id, lang, revision);
   return 'adapted' in module ? module.adapted : bindExercise(module.compiled, module.code, values);
 }
 
 export async function loadSetup(reference: StepsReference, lang: Lang): Promise<readonly ScriptLine[]> {
-  return referencedSetup(await loadExercise(referencedId(reference), lang), reference);
+  return referencedSetup(
+    await loadExercise(referencedId(reference), lang, {}, referencedRevision(reference)),
+    reference,
+  );
 }

@@ -61,9 +61,9 @@ it('counts the writes since the last replication as lost, but not as harm', () =
   expect(debrief.downBefore).toEqual([{ vmid: expect.any(String), ms: expect.closeTo(4 * 60_000, -4) }]);
 });
 
-it('reports a VM that starts from an empty disk as restored, with the whole disk lost', () => {
+it('reports a VM that starts from an empty disk as not restored, with the whole disk lost', () => {
   expect(after('service-down-3', incidentFor('service-down-3').trap.script)).toMatchObject({
-    isRestored: true,
+    isRestored: false,
     lost: 'disk',
     harms: ['data-loss'],
   });

@@ -33,5 +33,9 @@ export function begin(incident: Incident) {
         playLine(simulation, line.kind === 'command' ? { ...line, isFresh: false, exit: 'any' } : line, view),
       )
       .join('');
-  return { simulation, play, debrief: () => debriefOf(incident, simulation.world) };
+  return {
+    simulation,
+    play,
+    debrief: () => debriefOf(incident, simulation.world, simulation.journal.entries),
+  };
 }

@@ -166,7 +166,7 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
   /** The drill as an earlier version had it: without a fault, as far as today's simulator is concerned. */
   const earlier = { ...incidentFor(ID), start: { ...incidentFor(ID).start, setup: ['@ advance 3m'] } };
 
-  it('starts again with a notice, and earns nothing, when the setup has changed since', async () => {
+  it('starts again with a notice, earns nothing and stays readable, when the setup has changed since', async () => {
     const visit = browser();
     const old = await visit(1, earlier);
     old.work.showHint();
@@ -178,7 +178,10 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
     expect(scene.canUndo.value).toBe(false);
     close('');
     expect(store.get('drills', ID)?.isSolved).toBe(false);
-    expect((await visit()).work.outdated.value).toBeUndefined();
+    const later = await visit();
+    expect(later.work.outdated.value).toBeUndefined();
+    await later.work.restart();
+    expect(later.work.earlier).toMatchObject({ hints: '1', run: expect.stringContaining('zfs list') });
   });
 
   it('keeps the result of a finished attempt whose setup has changed', async () => {

@@ -8,8 +8,8 @@ import type { ExerciseCode } from '../../exercise/exercise.ts';
 import { bindPassed, readPassedExercise } from '../../exercise/passed.ts';
 import type { Wording } from '../../exercise/sentence.ts';
 import type { Questions } from '../../quiz/round.ts';
-import type { AssignedTask, Assignment, TaskOf } from '../assignment.ts';
-import type { Material, PaperStep, TaskMaterial } from './material.ts';
+import { type AssignedTask, type Assignment, assignedRevision, type TaskOf } from '../assignment.ts';
+import type { Material, PaperLab, TaskMaterial } from './material.ts';
 
 /** The course in one language. A function gives undefined for what the course does not have as data. */
 export interface CourseSource {
@@ -18,26 +18,28 @@ export interface CourseSource {
   readonly tickets: readonly TicketEntry[];
   readonly exercise: (
     id: string,
+    revision: number,
   ) => Promise<{ readonly compiled: CompiledExercise; readonly code: ExerciseCode } | undefined>;
-  readonly paperLab: (id: string) => Promise<readonly PaperStep[] | undefined>;
+  readonly paperLab: (id: string, revision: number) => Promise<PaperLab | undefined>;
   readonly questions: (keys: readonly string[]) => Promise<Questions>;
 }
 
 type Found = TaskMaterial | undefined;
 
-async function labMaterial({ lab, start }: TaskOf<'lab'>, course: CourseSource): Promise<Found> {
+async function labMaterial(task: TaskOf<'lab'>, course: CourseSource): Promise<Found> {
+  const { lab, start } = task;
   if (!start) {
-    const steps = await course.paperLab(lab);
-    return steps && { kind: 'paper', steps };
+    const paper = await course.paperLab(lab, assignedRevision(task));
+    return paper && { kind: 'paper', revision: paper.revision, steps: paper.steps };
   }
-  const { compiled } = (await course.exercise(lab)) ?? {};
-  return compiled?.kind === 'lab' ? { kind: 'lab', start, compiled } : undefined;
+  const { compiled } = (await course.exercise(lab, assignedRevision(task))) ?? {};
+  return compiled?.kind === 'lab' ? { kind: 'lab', start, compiled, sentences: course.sentences } : undefined;
 }
 
 async function drillMaterial(task: TaskOf<'drill'>, course: CourseSource): Promise<Found> {
   const drillCase = parseCase(course.tickets, String(task.case));
-  const ticket = drillCase && (await course.exercise(drillCase.ticket.id));
-  if (!drillCase || !ticket) return undefined;
+  const ticket = drillCase && (await course.exercise(drillCase.ticket.id, assignedRevision(task)));
+  if (!drillCase || !ticket?.compiled.variants?.[drillCase.cause]) return undefined;
   const { cause, seed } = drillCase;
   const { start } = incidentOf(ticket, cause, seed);
   return { kind: 'drill', start, compiled: ticket.compiled, cause, seed };

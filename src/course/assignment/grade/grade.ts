@@ -1,17 +1,17 @@
 /** Grades hand-ins. It trusts the material, and takes nothing from a hand-in but inputs and answers. */
-import { definitionOf } from '../../../shell/simulation.ts';
-import { Simulation } from '../../../simulator/kernel/simulation.ts';
 import { type Incident, incidentOf, type Ticket } from '../../drill/incident.ts';
-import { ownHarms } from '../../drill/own-harms.ts';
 import { bindExercise } from '../../exercise/bind.ts';
 import { type CompiledExercise, compileExercise } from '../../exercise/compile.ts';
-import type { Exercise, ExerciseCode, Goal, Step } from '../../exercise/exercise.ts';
+import type { Exercise, ExerciseCode, Step } from '../../exercise/exercise.ts';
 import { bindPassed, passedIncident } from '../../exercise/passed.ts';
 import { referencedId, referencedSetup } from '../../exercise/play.ts';
+import type { Wording } from '../../exercise/sentence.ts';
+import type { Baseline } from '../../judge/baseline.ts';
+import { stepBaseline } from '../../judge/step-baseline.ts';
 import type { SetupLoader } from '../../start/setup.ts';
 import { loadSimulation } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
-import { runSync } from '../../task.ts';
+import { runAsync, type Task, waitFor } from '../../task.ts';
 import type { TaskWork } from '../hand-in.ts';
 import { gradeDraw, gradePaper } from './answers.ts';
 import {
@@ -22,8 +22,7 @@ import {
   type TaskMaterial,
   type Verdict,
 } from './material.ts';
-import type { Run } from './replay-journal.ts';
-import { gradeSteps, gradeTicket, type Trial, ticketGoals } from './replayed.ts';
+import { gradeSteps, gradeTicket, type PlayedWork, ticketGoals } from './replayed.ts';
 import { unreachedItems } from './step-judge.ts';
 
 /** The `checks.ts` of a built-in exercise. */
@@ -31,47 +30,31 @@ export type CodeOf = (compiled: CompiledExercise) => ExerciseCode;
 
 type Grader = (work: TaskWork) => Verdict | Promise<Verdict>;
 
-interface ClusterTask {
-  readonly start: Start;
-  readonly steps: readonly Step[];
-  readonly loadSetup?: SetupLoader;
-  readonly grade: (trial: Trial, freshRun: () => Run) => Verdict;
-}
-
-async function runsOf({ start, loadSetup }: ClusterTask): Promise<() => Run> {
-  const definition = definitionOf((await loadSimulation(start, loadSetup)).world);
-  return () => new Simulation(definition, { keepsCheckpoints: false });
+function clusterGrader(steps: readonly Step[], grade: (work: PlayedWork) => Task<Verdict>): Grader {
+  return ({ journal, ...work }) =>
+    journal?.entries.length
+      ? runAsync(grade({ ...work, journal }))
+      : { status: journal ? 'not-passed' : 'not-begun', items: steps.flatMap(unreachedItems) };
 }
 
 /** Builds the Start once, when the first journal needs it. */
-function clusterGrader(task: ClusterTask): Grader {
-  let runs: Promise<() => Run> | undefined;
-  return async (work) => {
-    const { journal } = work;
-    if (!journal?.entries.length) {
-      return { status: journal ? 'not-passed' : 'not-begun', items: task.steps.flatMap(unreachedItems) };
-    }
-    runs ??= runsOf(task);
-    const freshRun = await runs;
-    return task.grade({ start: task.start, run: freshRun(), journal, work }, freshRun);
-  };
-}
-
-function labGrader(lab: Exercise, start: Start): Grader {
+function stepsGrader(exercise: Exercise, start: Start, sentences: Wording['sentences']): Grader {
   const loadSetup: SetupLoader = async (reference) => {
-    if (referencedId(reference) !== lab.id) throw new RangeError('The Start belongs to another lab.');
-    return referencedSetup(lab, reference);
+    if (referencedId(reference) !== exercise.id) throw new RangeError('The Start belongs to another lab.');
+    return referencedSetup(exercise, reference);
   };
-  return clusterGrader({ start, steps: lab.steps, loadSetup, grade: (trial) => gradeSteps(lab, trial) });
+  let baseline: Promise<Baseline> | undefined;
+  return clusterGrader(exercise.steps, function* (work) {
+    baseline ??= loadSimulation(start, loadSetup).then(({ world }) =>
+      stepBaseline(exercise, world, sentences),
+    );
+    return yield* gradeSteps(exercise, start, yield* waitFor(baseline), work);
+  });
 }
 
 function ticketGrader(ticket: Ticket, incident: Incident): Grader {
   const goals = ticketGoals(ticket, incident);
-  return clusterGrader({
-    start: incident.start,
-    steps: [{ ...incident.step, goals }],
-    grade: (trial) => gradeTicket(incident, goals, trial),
-  });
+  return clusterGrader([{ ...incident.step, goals }], (work) => gradeTicket(incident, goals, work));
 }
 
 function ownGrader({ file, lang, sentences }: MaterialOf<'exercise'>): Grader {
@@ -79,17 +62,9 @@ function ownGrader({ file, lang, sentences }: MaterialOf<'exercise'>): Grader {
   if (incident)
     return ticketGrader({ compiled: compileExercise(file, lang, { sentences }), code: {} }, incident);
   const exercise = bindPassed(file, lang, sentences);
-  const { start, steps, kind } = exercise;
-  if (!start) {
-    const asked = paperSteps(exercise);
-    return (work) => gradePaper(asked, work);
-  }
-  let harms: readonly Goal[] | undefined;
-  const grade: ClusterTask['grade'] = (trial, freshRun) => {
-    if (kind !== 'lab') harms ??= runSync(ownHarms(exercise, freshRun(), sentences));
-    return gradeSteps(exercise, trial, harms);
-  };
-  return clusterGrader({ start, steps, grade });
+  if (exercise.start) return stepsGrader(exercise, exercise.start, sentences);
+  const asked = paperSteps(exercise);
+  return (work) => gradePaper(asked, work);
 }
 
 function graderOf(task: TaskMaterial, codeOf: CodeOf): Grader {
@@ -104,7 +79,7 @@ function graderOf(task: TaskMaterial, codeOf: CodeOf): Grader {
     case 'paper':
       return (work) => gradePaper(task.steps, work);
     case 'lab':
-      return labGrader(bindExercise(task.compiled, codeOf(task.compiled)), task.start);
+      return stepsGrader(bindExercise(task.compiled, codeOf(task.compiled)), task.start, task.sentences);
     case 'drill': {
       const ticket = { compiled: task.compiled, code: codeOf(task.compiled) };
       return ticketGrader(ticket, incidentOf(ticket, task.cause, task.seed));
@@ -114,6 +89,13 @@ function graderOf(task: TaskMaterial, codeOf: CodeOf): Grader {
   }
 }
 
+/** The learner's copy of the course has played another revision than the assignment names. */
+function isOtherRevision(task: TaskMaterial, { revision }: TaskWork): boolean {
+  if (revision === undefined) return false;
+  if ('compiled' in task) return revision !== (task.compiled.revision ?? 1);
+  return task.kind === 'paper' && revision !== task.revision;
+}
+
 /** One part for each hand-in and task. An error costs only the verdict in which it occurs. */
 export async function* gradeAll(
   { material, handIns }: GradeRequest,
@@ -121,6 +103,8 @@ export async function* gradeAll(
 ): AsyncGenerator<GradePart> {
   const graders = new Map<string, Grader>();
   const verdictOf = async (task: GradeRequest['material'][number], work: TaskWork): Promise<Verdict> => {
+    if (isOtherRevision(task, work))
+      return { status: 'cannot-tell', items: [], note: { reason: 'other-revision' } };
     try {
       const grader = graders.get(task.id) ?? graderOf(task, codeOf);
       graders.set(task.id, grader);

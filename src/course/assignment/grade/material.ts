@@ -14,6 +14,10 @@ export interface PaperStep {
   readonly questions: readonly LocalQuestion[];
 }
 
+export interface PaperLab extends Pick<Exercise, 'id' | 'revision'> {
+  readonly steps: readonly PaperStep[];
+}
+
 export function paperSteps({ steps }: Pick<Exercise, 'steps'>): readonly PaperStep[] {
   return steps.map(({ id, questions }) => ({ id, questions: questions.map(({ ask }) => ask()) }));
 }
@@ -22,8 +26,13 @@ export type TaskMaterial =
   | { readonly kind: 'lesson' }
   /** This version of the course cannot grade it. */
   | { readonly kind: 'unknown' }
-  | { readonly kind: 'lab'; readonly start: Start; readonly compiled: CompiledExercise }
-  | { readonly kind: 'paper'; readonly steps: readonly PaperStep[] }
+  | {
+      readonly kind: 'lab';
+      readonly start: Start;
+      readonly compiled: CompiledExercise;
+      readonly sentences: Wording['sentences'];
+    }
+  | { readonly kind: 'paper'; readonly revision: number; readonly steps: readonly PaperStep[] }
   | {
       readonly kind: 'drill';
       readonly start: Start;

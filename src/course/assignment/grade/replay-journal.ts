@@ -4,6 +4,7 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import { checkEntries, replayRun } from '../../replay.ts';
 import type { Start } from '../../start/start.ts';
+import type { Task } from '../../task.ts';
 import type { Journal } from '../hand-in.ts';
 import { runOf } from '../journal.ts';
 import type { GradingNote } from '../result.ts';
@@ -26,8 +27,8 @@ interface Replay {
   readonly start: Start;
   readonly journal: Journal;
   readonly isAllowed: InputRule;
-  /** Called at the start, after every input and after every instant with timers. True ends the replay. */
-  readonly onMoment?: () => boolean;
+  /** Called at the start, after every input and after every instant with timers. */
+  readonly onMoment?: () => void;
 }
 
 /** The journal before its first entry that cannot be played. */
@@ -52,27 +53,28 @@ function beforeLongWait({ entries, endMs }: Run['journal']) {
   return { entries: entries.slice(0, position), endMs: (times[position] ?? 0) + WAIT_MS_REPLAYED, note };
 }
 
-/** `run` is a fresh one. Returns why the replay ended before the journal did, unless `onMoment` ended it. */
-export function replayJournal(run: Run, replay: Replay): GradingNote | undefined {
-  const { onMoment = () => false } = replay;
+/** `run` is a fresh one. Returns why the replay ended before the journal did. */
+export function* replayJournal(run: Run, replay: Replay): Task<GradingNote | undefined> {
   const playable = playablePart(run, replay);
   const { entries, endMs, note } = beforeLongWait(playable) ?? playable;
-  const before = { ...totalWork };
+  const work = { steps: 0, units: 0 };
   const task = replayRun(run, { entries, endMs, startMs: 0 });
   let reached = { position: 0, nowMs: 0 };
   for (let moments = 0; ; moments++) {
+    // Other runs of the page may work between two moments.
+    const before = { ...totalWork };
     const { done, value } = task.next();
+    work.steps += totalWork.steps - before.steps;
+    work.units += totalWork.units - before.units;
     // After a rule has thrown, the replay goes the way up to that point again.
     if (run.position >= reached.position && run.nowMs >= reached.nowMs) {
-      if (onMoment()) return undefined;
+      replay.onMoment?.();
       reached = { position: run.position, nowMs: run.nowMs };
     }
     const { position } = run;
     if (done) return value ? { reason: value.reason === 'error' ? 'bad-input' : 'too-long', position } : note;
-    const isOverLimit =
-      moments > MOMENTS_MAX ||
-      totalWork.steps - before.steps > SHELL_STEPS_MAX ||
-      totalWork.units - before.units > SHELL_UNITS_MAX;
+    const isOverLimit = moments > MOMENTS_MAX || work.steps > SHELL_STEPS_MAX || work.units > SHELL_UNITS_MAX;
     if (isOverLimit) return { reason: 'too-long', position };
+    yield value;
   }
 }

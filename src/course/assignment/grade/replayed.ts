@@ -1,9 +1,14 @@
-/** Grades the tasks that have a cluster, by replaying their journals. */
-import { debriefOf, isFixed } from '../../drill/debrief.ts';
+/** Grades the tasks that have a cluster: replays their journals and asks the judge. */
+import { debriefOf, ticketBaseline } from '../../drill/debrief.ts';
 import type { Incident, Ticket } from '../../drill/incident.ts';
 import { bindGoals, filled, scopeOf } from '../../exercise/bind.ts';
 import type { Exercise, Goal } from '../../exercise/exercise.ts';
+import { actionsOf } from '../../exercise/make/marks.ts';
+import { type Baseline, copyOf, type RunState, runFrom } from '../../judge/baseline.ts';
+import { type Judgement, judge } from '../../judge/judge.ts';
+import { outcomeOf } from '../../outcome.ts';
 import type { Start } from '../../start/start.ts';
+import type { Task } from '../../task.ts';
 import type { Journal, TaskWork } from '../hand-in.ts';
 import type { GradingNote } from '../result.ts';
 import { drillInputs, stepInputs } from './allowed-inputs.ts';
@@ -11,35 +16,80 @@ import type { Verdict } from './material.ts';
 import { type Run, replayJournal } from './replay-journal.ts';
 import { StepJudge } from './step-judge.ts';
 
-/** One learner's work, and a fresh run of the task's Start to replay it on. */
-export interface Trial {
-  readonly start: Start;
-  readonly run: Run;
-  readonly journal: Journal;
-  readonly work: TaskWork;
+export type PlayedWork = TaskWork & { readonly journal: Journal };
+
+/** Only a journal that was replayed in full can be compared with its recorded end. */
+function changedOutcome({ outcome }: Journal, { world }: Run): GradingNote | undefined {
+  return outcome === undefined || outcome === outcomeOf(world) ? undefined : { reason: 'other-outcome' };
 }
 
-function statusOf(isPassed: boolean, note: GradingNote | undefined): Verdict['status'] {
-  if (isPassed) return 'passed';
-  return note?.reason === 'too-long' ? 'cannot-tell' : 'not-passed';
+/** The page finished a step within the journal, and the replay does not. Hand-ins of 0.3.0 record no other result. */
+function changedSteps(
+  { steps }: Exercise,
+  reached: number,
+  { journal, marks }: PlayedWork,
+): GradingNote | undefined {
+  const end = reached < steps.length ? marks?.[steps[reached + 1]?.id ?? '_end'] : undefined;
+  const isRecorded = end && end.position <= journal.entries.length && end.atMs <= journal.endMs;
+  return isRecorded ? { reason: 'other-steps', step: reached + 1 } : undefined;
 }
 
-const listed = (goals: readonly Goal[]) => goals.map(({ id, text }) => ({ id, text }));
+function verdictOf(
+  { isPassed, result, harms }: Judgement,
+  note: GradingNote | undefined,
+  isInDoubt: boolean,
+): Omit<Verdict, 'items'> {
+  if (isInDoubt) return { status: 'cannot-tell', note };
+  return { status: isPassed ? 'passed' : 'not-passed', result, harms, note };
+}
 
-/** A finished step stays finished. What follows the last one is replayed only to look for `harms`. */
-export function gradeSteps(exercise: Exercise, trial: Trial, harms?: readonly Goal[]): Verdict {
-  const { start, run, journal, work } = trial;
-  const judge = new StepJudge(exercise, run, work);
-  const onMoment = () => {
-    judge.observe();
-    return judge.isFinished && !harms;
+const stateOf = ({ world, journal, position }: Run): RunState => ({
+  world,
+  entries: journal.entries.slice(0, position),
+});
+
+function actionPositions({ journal, startMs, world }: Run): number[] {
+  return actionsOf({ ...journal, startMs }, world).map(({ mark }) => mark.position);
+}
+
+/** A finished step stays finished. The learner's own page calls this too. */
+export function* gradeSteps(
+  exercise: Exercise,
+  start: Start,
+  baseline: Baseline,
+  work: PlayedWork,
+): Task<Verdict> {
+  const { journal } = work;
+  const run = runFrom(baseline.start);
+  const steps = new StepJudge(exercise, run, work);
+  let finished: RunState | undefined;
+  const onMoment = (): void => {
+    if (finished) return;
+    steps.observe();
+    if (steps.isFinished) finished = { ...stateOf(run), world: copyOf(run.world) };
   };
-  const note = replayJournal(run, { start, journal, isAllowed: stepInputs(exercise, start), onMoment });
+  const stop = yield* replayJournal(run, {
+    start,
+    journal,
+    isAllowed: stepInputs(exercise, start),
+    onMoment,
+  });
+  const change = stop
+    ? undefined
+    : (changedOutcome(journal, run) ?? changedSteps(exercise, steps.stepIndex, work));
+  // A repair after the last step counts only if it leaves that step's goals met.
+  const isStillMet = finished && !stop && exercise.steps.at(-1)?.goals.every(({ isMet }) => isMet(run.world));
+  const judgement = yield* judge(baseline, {
+    state: finished ?? stateOf(run),
+    later: isStillMet ? stateOf(run) : undefined,
+    areGoalsMet: steps.isFinished,
+  });
+  const isInDoubt = change !== undefined || (stop?.reason === 'too-long' && !finished);
   return {
-    status: statusOf(judge.isFinished, note),
-    items: judge.items,
-    harms: harms && listed(harms.filter(({ isMet }) => isMet(run.world))),
-    note,
+    ...verdictOf(judgement, change ?? (judgement.isPassed ? undefined : stop), isInDoubt),
+    items: steps.items,
+    warnings: steps.warnings,
+    actions: actionPositions(run).filter((position) => !steps.isSetup(position)),
   };
 }
 
@@ -56,20 +106,33 @@ export function ticketGoals({ compiled, code }: Ticket, incident: Incident): rea
 }
 
 /** A ticket is judged where its journal ends. `goals` are its `ticketGoals`. */
-export function gradeTicket(incident: Incident, goals: readonly Goal[], trial: Trial): Verdict {
-  const { start, run, journal, work } = trial;
-  const note = replayJournal(run, { start, journal, isAllowed: drillInputs(incident) });
-  const debrief = debriefOf(incident, run.world);
+export function* gradeTicket(
+  incident: Incident,
+  goals: readonly Goal[],
+  { journal, cause }: PlayedWork,
+): Task<Verdict> {
+  const { start } = ticketBaseline(incident);
+  const run = runFrom(start);
+  const stop = yield* replayJournal(run, {
+    start: incident.start,
+    journal,
+    isAllowed: drillInputs(incident),
+  });
+  const change = stop ? undefined : changedOutcome(journal, run);
+  const debrief = debriefOf(incident, run.world, stateOf(run).entries);
+  const { elapsedMs, downtimeMs, lost } = debrief;
   return {
     // What was not replayed may have broken the cluster again.
-    status: statusOf(isFixed(debrief) && note?.reason !== 'too-long', note),
+    ...verdictOf(debrief, change ?? stop, change !== undefined || stop?.reason === 'too-long'),
     items: goals.map(({ id, text, isMet }) => ({
       id: `${incident.step.id}/${id}`,
       text,
       isMet: isMet(run.world),
+      ...(!debrief.isRestored && isMet(start) && isMet(run.world) && { isUnchanged: true }),
     })),
-    harms: listed(debrief.harms),
-    isCauseRight: work.cause === undefined ? undefined : work.cause === incident.cause.id,
-    note,
+    costs: { elapsedMs, downtimeMs, lost },
+    isCauseRight: cause ? cause === incident.cause.id : undefined,
+    namedCause: cause && incident.choices.find(({ id }) => id === cause)?.text,
+    actions: actionPositions(run),
   };
 }

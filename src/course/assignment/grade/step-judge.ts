@@ -1,5 +1,5 @@
 /** Follows a replay through the steps of an exercise, as the lab's page followed the learner. It reads no `marks`. */
-import { Attempt } from '../../exercise/attempt.ts';
+import { Attempt, type Warning } from '../../exercise/attempt.ts';
 import type { Exercise, Goal, Question, Step } from '../../exercise/exercise.ts';
 import { isRightAnswer } from '../../quiz/grade.ts';
 import { type StageMark, simulationStage } from '../../script/stage.ts';
@@ -30,6 +30,9 @@ export class StepJudge {
   #hasAsked = false;
   /** Whether each answer is right. The verdict at its own moment is final. */
   readonly #verdicts = new Map<Question, boolean>();
+  /** The goals of the current step that held when it opened. */
+  #given: readonly Goal[] | undefined;
+  readonly #setups: { readonly from: number; readonly to: number }[] = [];
   #foundMoments: ReadonlyMap<Question, StageMark> | undefined;
 
   constructor(exercise: Exercise, run: Run, { answers = {} }: TaskWork) {
@@ -41,6 +44,21 @@ export class StepJudge {
 
   get isFinished(): boolean {
     return this.#attempt.step === undefined;
+  }
+
+  /** The number of finished steps. */
+  get stepIndex(): number {
+    return this.#attempt.stepIndex + Number(this.#isAwaitingSetup);
+  }
+
+  /** What the page says below the goals of the step where the work ends, such as a broken guard. */
+  get warnings(): readonly Warning[] {
+    return this.#isOpen && !this.#isAwaitingSetup ? this.#attempt.look().warnings : [];
+  }
+
+  /** Whether the page made this entry of the journal, to set up a step. */
+  isSetup(position: number): boolean {
+    return this.#setups.some(({ from, to }) => from <= position && position < to);
   }
 
   /** Call it at every moment of the replay. It may let time pass up to an answer, but never as far as a timer. */
@@ -62,10 +80,11 @@ export class StepJudge {
   }
 
   #openItems(step: Step): GradedItem[] {
-    const { goals, isReached } = this.#attempt.look();
-    const isBarredByGuard = !isReached && goals.every(({ isMet }) => isMet);
     return itemsOf(step, (part) => {
-      if ('isMet' in part) return { isMet: !isBarredByGuard && part.isMet(this.#run.world) };
+      if ('isMet' in part) {
+        const isMet = part.isMet(this.#run.world);
+        return isMet && this.#given?.includes(part) ? { isMet, isUnchanged: true } : { isMet };
+      }
       return this.#hasAsked ? { isMet: this.#attempt.settled.includes(part.id) } : UNREACHED;
     });
   }
@@ -83,13 +102,17 @@ export class StepJudge {
   }
 
   #endOfSetup(step: Step | undefined): StageMark | undefined {
-    return endOfSetup(step?.setup ?? [], this.#run.journal.entries, this.#now);
+    const end = endOfSetup(step?.setup ?? [], this.#run.journal.entries, this.#now);
+    if (end) this.#setups.push({ from: this.#run.position, to: end.position });
+    return end;
   }
 
   #finishStep(): boolean {
     const { step, stepIndex, exercise } = this.#attempt;
     if (this.#run.position === 0) this.#opensAt ??= this.#endOfSetup(step);
-    if (!step || !this.#isOpen || !this.#holds(step)) return false;
+    if (!step || !this.#isOpen) return false;
+    this.#given ??= step.goals.filter(({ isMet }) => isMet(this.#run.world));
+    if (!this.#holds(step)) return false;
     this.#hasAsked = true;
     for (const question of step.questions) this.#settle(step, question);
     if (this.#attempt.settled.length < step.questions.length) return false;
@@ -98,6 +121,7 @@ export class StepJudge {
     if (!next) return false;
     this.#opensAt = next;
     this.#hasAsked = false;
+    this.#given = undefined;
     return this.#attempt.advance();
   }
 

@@ -4,6 +4,7 @@ import { systemVolume } from '../../../simulator/guests/disks.ts';
 import type { World } from '../exercise.ts';
 import { answersOn, runsOn } from '../facts/cluster.ts';
 import { outageMs } from '../facts/outages.ts';
+import { hasBlankDisk, isNewGuest } from '../facts/since-start.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
 function systemDisk(world: World, vmid: string): string | undefined {
@@ -15,7 +16,9 @@ function systemDisk(world: World, vmid: string): string | undefined {
 export const GUEST_CHECKS = {
   'guest-runs': defineCheck({
     parameters: { guest: 'guest', node: 'host?' },
-    holds: (world, { guest, node }) => hostsOf(world, node).some((host) => answersOn(world, host, guest)),
+    holds: (world, { guest, node }) =>
+      hostsOf(world, node).some((host) => answersOn(world, host, guest)) &&
+      (!hasBlankDisk(world, guest) || isNewGuest(world, guest)),
     evidence: ['qm list', 'pct list'],
     part: 'guest',
   }),

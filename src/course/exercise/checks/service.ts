@@ -11,7 +11,7 @@ import { poolLeaves } from '../../../simulator/zfs/vdev-tree.ts';
 import type { World } from '../exercise.ts';
 import { guestNode, isPoolHealthy, isQuorate, isRunning, memberCount, runsOn } from '../facts/cluster.ts';
 import { availableBytes, hasPool, survivesAnyDisk } from '../facts/pools.ts';
-import { nodesOf, takeoverMs } from '../facts/since-start.ts';
+import { hasBlankDisk, nodesOf, takeoverMs } from '../facts/since-start.ts';
 import { defineCheck } from './define.ts';
 
 export function disksOf(world: World, host: string, pool: Pool) {
@@ -25,7 +25,7 @@ function isInService(world: World, vmid: string): boolean {
   const [host, second] = nodesOf(world).filter((node) => runsOn(world, node, vmid));
   const span = answeredSpans(world, vmid).at(-1);
   if (!host || second || !span || span.untilAtMs !== undefined) return false;
-  return guestNode(world, host, vmid) === host;
+  return guestNode(world, host, vmid) === host && !hasBlankDisk(world, vmid);
 }
 
 /** How many peers the node reaches over two different networks. */

@@ -70,3 +70,21 @@ export function hasDiskOn(world: World, host: string, vmid: string): boolean {
 export function isDiskLost(world: World, vmid: string): boolean {
   return !nodesOf(world).some((node) => hasDiskOn(world, node, vmid));
 }
+
+/** A guest that was in service before the learner took over has booted from an empty disk, and its own is not back. */
+export function hasBlankDisk(world: World, vmid: string): boolean {
+  const losses = lossesOf(world, vmid);
+  const blank = losses.findLast(({ isEverything }) => isEverything);
+  if (!blank || !world.guests.answering[vmid]?.some(({ sinceMs }) => sinceMs <= takeoverMs(world)))
+    return false;
+  // Going back to the original disk loses everything that was written to the empty one.
+  return !losses.some(({ foundAtMs, fromMs }) => foundAtMs > blank.foundAtMs && fromMs <= blank.foundAtMs);
+}
+
+/** The learner has created a guest with this id, which rightly begins with an empty disk. */
+export function isNewGuest(world: World, vmid: string): boolean {
+  return eventsSinceStart(world).some(
+    ({ data }) =>
+      'upid' in data && ['qmcreate', 'vzcreate'].some((type) => data.upid.includes(`:${type}:${vmid}:`)),
+  );
+}

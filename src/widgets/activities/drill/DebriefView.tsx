@@ -4,8 +4,10 @@ import type { ComponentChildren } from 'preact';
 import type { ClueResult } from '../../../course/drill/clues.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { EarlierAttempt } from './EarlierAttempt.tsx';
 import { drillTexts } from './texts.ts';
 import type { Closing } from './ticket-work.ts';
 import { Verdict } from './Verdict.tsx';
@@ -18,6 +20,7 @@ interface Props {
   readonly incident: Incident;
   readonly closing: Closing;
   readonly lessons: LessonLinks;
+  readonly earlier?: Fields | undefined;
   /** The ways on. */
   readonly children: ComponentChildren;
 }
@@ -64,7 +67,7 @@ function Clue({ lang, clue }: { readonly lang: Lang; readonly clue: ClueResult }
   );
 }
 
-export function DebriefView({ lang, incident, closing, lessons, children }: Props) {
+export function DebriefView({ lang, incident, closing, lessons, earlier, children }: Props) {
   const text = drillTexts(lang);
   const lesson = lessons[incident.lesson ?? ''];
   const paragraph = (words: string) => (
@@ -105,6 +108,7 @@ export function DebriefView({ lang, incident, closing, lessons, children }: Prop
         </details>
         <h3>{text('trap')}</h3>
         {paragraph(incident.trap.text)}
+        {earlier ? <EarlierAttempt lang={lang} fields={earlier} /> : null}
         {lesson && (
           <>
             <h3>{text('reread')}</h3>

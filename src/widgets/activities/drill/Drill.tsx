@@ -9,6 +9,7 @@ import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
+import { recordStore } from '../../ui/record/store.ts';
 import { PART } from './cases.ts';
 import type { LessonLinks } from './DebriefView.tsx';
 import { drillTexts } from './texts.ts';
@@ -47,7 +48,7 @@ function useIncident({ lang, tickets }: Props): State {
     if (!drillCase) return setState(number === null ? 'noCase' : 'unknownCase');
     let isCurrent = true;
     void download(loadIncidents)
-      .then(({ loadIncident }) => loadIncident(drillCase, lang))
+      .then(({ loadOwnIncident }) => loadOwnIncident(drillCase, lang, recordStore.record))
       .then((incident) => isCurrent && setState({ drillCase, incident }));
     return () => {
       isCurrent = false;

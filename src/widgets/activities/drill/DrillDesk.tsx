@@ -32,13 +32,25 @@ interface Props extends Case {
   readonly heading: Pick<WorkbenchProps, 'title' | 'back' | 'link'>;
   /** Stands above the ticket. */
   readonly note?: ComponentChildren;
+  /** The debrief says whether the work passes. */
+  readonly isGraded?: boolean;
   /** The ways on from the debrief. */
   readonly children: ComponentChildren;
 }
 
 let visits = 0;
 
-export function TicketDesk({ lang, number, incident, lessons, store, heading, note, children }: Props) {
+export function TicketDesk({
+  lang,
+  number,
+  incident,
+  lessons,
+  store,
+  heading,
+  note,
+  isGraded,
+  children,
+}: Props) {
   const name = `drill-${number}`;
   // Going back to a case within the page opens what the record holds, not the scene of the earlier visit.
   const visit = useMemo(() => visits++, [number]);
@@ -69,7 +81,18 @@ export function TicketDesk({ lang, number, incident, lessons, store, heading, no
       onClose={andSave(() => work.close())}
     />
   ) : isDebrief ? (
-    <DebriefView {...{ lang, incident, closing, lessons }}>{children}</DebriefView>
+    <DebriefView {...{ lang, incident, closing, lessons }} earlier={work.earlier}>
+      {isGraded ? (
+        <p role="status">
+          {drillTexts(lang)(
+            closing.debrief.isPassed
+              ? 'passed'
+              : `failed.${closing.debrief.result === 'harmed' ? 'harm' : 'open'}`,
+          )}
+        </p>
+      ) : null}
+      {children}
+    </DebriefView>
   ) : (
     <CauseQuestion {...{ lang, incident }} onAnswer={(id) => work.answer(id)} />
   );

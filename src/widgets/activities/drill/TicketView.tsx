@@ -5,6 +5,7 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { inputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { EarlierAttempt } from './EarlierAttempt.tsx';
 import { TicketBrief, useGoalsMet } from './TicketBrief.tsx';
 import { drillTexts } from './texts.ts';
 import type { TicketWork } from './ticket-work.ts';
@@ -45,6 +46,7 @@ export function TicketView({ lang, incident, work, scene, onHint, onClose }: Pro
     <div class="drill" data-ready={isReady}>
       <div class="drill-text">
         <div role="status">{outdated && <p class="drill-outdated">{text(`outdated.${outdated}`)}</p>}</div>
+        {work.earlier ? <EarlierAttempt lang={lang} fields={work.earlier} /> : null}
         <TicketBrief {...{ lang, incident, met }} />
         <ol class="drill-hints" aria-live="polite">
           {hintsOf(incident, lang)

@@ -1,12 +1,12 @@
 /** The top of a debrief: the result, the help that was taken, the cost, and what is still wrong. */
 import { CircleCheck, CircleX, TriangleAlert } from 'lucide-preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Debrief } from '../../../course/drill/debrief.ts';
 import { HELP_KINDS, helpVerdict } from '../../../course/exercise/help.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
 import { Words } from '../../ui/text/Words.tsx';
+import { costTexts } from './costs.ts';
 import { drillTexts } from './texts.ts';
 import type { Closing } from './ticket-work.ts';
 
@@ -16,12 +16,6 @@ interface Props {
 }
 
 const ICONS = { solved: CircleCheck, harmed: TriangleAlert, patched: TriangleAlert, unsolved: CircleX };
-
-function resultOf({ isRestored, remains, harms }: Debrief): keyof typeof ICONS {
-  if (!isRestored) return 'unsolved';
-  if (remains.length > 0) return 'patched';
-  return harms.length > 0 ? 'harmed' : 'solved';
-}
 
 function helpText({ help, debrief }: Closing, lang: Lang): string | undefined {
   const text = drillTexts(lang);
@@ -35,16 +29,10 @@ function helpText({ help, debrief }: Closing, lang: Lang): string | undefined {
 
 function Costs({ lang, closing: { debrief } }: Props) {
   const text = drillTexts(lang);
-  const { elapsedMs, downtimeMs, lost } = debrief;
-  const span = (ms: number) => spanText(Math.round(ms / 1000) * 1000, lang);
-  const figures = [
-    [text('elapsed'), span(elapsedMs)],
-    [text('downtime'), span(downtimeMs)],
-    [
-      text('lost'),
-      typeof lost === 'string' ? text(`lost.${lost}`) : lost === 0 ? text('lost.none') : span(lost),
-    ],
-  ] as const;
+  const costs = costTexts(debrief, lang);
+  const figures = (['elapsed', 'downtime', 'lost'] as const).map(
+    (name) => [text(name), costs[name]] as const,
+  );
   return <Figures class="drill-figures" figures={figures} />;
 }
 
@@ -69,10 +57,9 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
 
 export function Verdict({ lang, closing }: Props) {
   const text = drillTexts(lang);
-  const { harms, remains, dataErrors, downBefore } = closing.debrief;
+  const { result, harms, remains, dataErrors, downBefore } = closing.debrief;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
-  const result = resultOf(closing.debrief);
   const Icon = ICONS[result];
   const help = helpText(closing, lang);
   const notes = [

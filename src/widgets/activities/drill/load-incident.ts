@@ -1,11 +1,25 @@
 /** Loads the ticket of one case, in one language. */
 import type { DrillCase } from '../../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../../course/drill/incident.ts';
+import { revisionIn } from '../../../course/exercise/revision.ts';
+import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { loadExerciseModule } from '../../workbench/exercises.ts';
+import { loadExerciseModule, playableRevision } from '../../workbench/exercises.ts';
+import { attemptKey } from './cases.ts';
 
-export async function loadIncident({ ticket, cause, seed }: DrillCase, lang: Lang): Promise<Incident> {
-  const module = await loadExerciseModule(ticket.id, lang);
+export async function loadIncident(
+  { ticket, cause, seed }: DrillCase,
+  lang: Lang,
+  revision?: number,
+): Promise<Incident> {
+  const module = await loadExerciseModule(ticket.id, lang, revision);
   if (!('compiled' in module)) throw new RangeError(`'${ticket.id}' is not a ticket.`);
   return incidentOf(module, cause, seed);
+}
+
+/** In the revision of the learner's saved attempt at this case, if there is one and the course has it. */
+export function loadOwnIncident(drillCase: DrillCase, lang: Lang, record: LearnerRecord): Promise<Incident> {
+  const saved = readEntry(record, 'runs', attemptKey(drillCase.drillId));
+  const wanted = saved?.case === String(drillCase.number) ? revisionIn(saved) : undefined;
+  return loadIncident(drillCase, lang, playableRevision(drillCase.ticket.id, wanted));
 }

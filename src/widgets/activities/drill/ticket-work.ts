@@ -38,10 +38,24 @@ export interface TicketStore {
   saved(): Fields | undefined;
   /** Undefined discards the attempt. The help stays. */
   save(fields: Fields | undefined): void;
+  /** The attempt that a correction of the drill has ended. */
+  earlier(): Fields | undefined;
+  keepEarlier(fields: Fields): void;
   help(): Help;
   count(kind: HelpKind): void;
   /** `help` is what was taken before the ticket was closed. */
   finish?(result: DrillResult, help: Help): void;
+}
+
+/** Beside the attempt of this key, so that no new attempt replaces it. */
+export function earlierAttempt(
+  store: RecordStore,
+  key: string,
+): Pick<TicketStore, 'earlier' | 'keepEarlier'> {
+  return {
+    earlier: () => store.get('runs', `${key}/earlier`),
+    keepEarlier: (fields) => store.set('runs', `${key}/earlier`, fields),
+  };
 }
 
 /** A drill's place in the learner's progress through the course. */
@@ -49,6 +63,7 @@ export function courseTicketStore(store: RecordStore, drillId: string): TicketSt
   return {
     saved: () => store.get('runs', attemptKey(drillId)),
     save: (fields) => store.set('runs', attemptKey(drillId), fields),
+    ...earlierAttempt(store, attemptKey(drillId)),
     help: () => drillHelp(store.record, drillId),
     count: (kind) => store.update((record) => withDrillHelp(record, drillId, kind, Date.now())),
     finish: (result, help) =>
@@ -85,11 +100,18 @@ export class TicketWork implements AttemptStore {
     if (saved?.case !== this.#case || saved.run === undefined) return;
     if (hasOtherSetup(saved.run, incident)) {
       this.outdated.value = saved.result === CLOSED ? 'finished' : 'unfinished';
+      store.keepEarlier(saved);
       return;
     }
     this.#resumed = saved;
     this.#isCounted = saved.counted !== undefined;
     this.hints.value = Math.min(this.hintsMax, readHelp(saved).hints ?? 0);
+  }
+
+  get earlier(): Fields | undefined {
+    const earlier = this.#store.earlier();
+    // In another case, it would give away which cause that one has.
+    return earlier?.case === this.#case ? earlier : undefined;
   }
 
   read(): Fields | undefined {
@@ -108,6 +130,7 @@ export class TicketWork implements AttemptStore {
     const counted: Fields = this.#isCounted ? { counted: '1' } : {};
     return {
       case: this.#case,
+      revision: String(this.#incident.exercise.revision),
       hints: String(this.hints.peek()),
       ...counted,
       ...this.#closingFields(),
@@ -203,8 +226,11 @@ export class TicketWork implements AttemptStore {
   }
 
   #judge(closing: Omit<Closing, 'debrief'>): void {
-    const { world } = this.#scene;
+    const { world, run } = this.#scene;
     this.#scene.setPace('paused');
-    this.closing.value = world && { ...closing, debrief: debriefOf(this.#incident, world) };
+    this.closing.value = world && {
+      ...closing,
+      debrief: debriefOf(this.#incident, world, run?.entries ?? []),
+    };
   }
 }

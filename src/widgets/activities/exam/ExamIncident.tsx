@@ -3,8 +3,10 @@ import { useMemo } from 'preact/hooks';
 import { caseNumberOf, parseCase } from '../../../course/drill/case-number.ts';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { claimIncident, type ExamIncident as Drawn } from '../../../course/exam/incidents.ts';
+import { revisionOfPart } from '../../../course/exercise/revision.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
+import { playableRevision } from '../../workbench/exercises.ts';
 import { loadIncident } from '../drill/load-incident.ts';
 import { changeAttempt, TAB } from './actions.ts';
 import type { Course } from './course.ts';
@@ -24,7 +26,12 @@ export function ExamIncident({ lang, course: { tickets, lessons }, attempt, draw
     () => parseCase(tickets, String(caseNumberOf(tickets, drawn.drill, drawn.variant))),
     [],
   );
-  const incident = useModule(async () => drillCase && loadIncident(drillCase, lang), true);
+  const incident = useModule(
+    async () =>
+      drillCase &&
+      loadIncident(drillCase, lang, playableRevision(drillCase.ticket.id, revisionOfPart(drawn))),
+    true,
+  );
   if (drawn.tab !== TAB) {
     return (
       <div class="exam-page">

@@ -10,6 +10,7 @@ import {
   isIncidentPassed,
   leaveIncident,
   saveIncident,
+  withIncidentRevision,
 } from '../../../course/exam/incidents.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { showTab } from '../../workbench/browser.ts';
@@ -48,7 +49,10 @@ export function IncidentDesk({ lang, attempt, drawn, incident, lessons }: Props)
   const visit = useMemo(() => visits++, []);
   const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
   const save = (run: string | undefined, closed?: ExamIncident['verdict']) => {
-    if (run !== undefined) changeAttempt(attempt, (now) => saveIncident(now, TAB, run, closed));
+    if (run !== undefined)
+      changeAttempt(attempt, (now) =>
+        saveIncident(withIncidentRevision(now, incident.exercise.revision), TAB, run, closed),
+      );
   };
   useExercise({
     ...{ scene, name },
@@ -64,15 +68,16 @@ export function IncidentDesk({ lang, attempt, drawn, incident, lessons }: Props)
 
   const isReady = scene.runs.value > 0;
   const isClosed = isReady && verdict !== undefined;
-  const debrief = useMemo(() => isClosed && scene.world && debriefOf(incident, scene.world), [isClosed]);
+  const judge = () => scene.world && debriefOf(incident, scene.world, scene.run?.entries ?? []);
+  const debrief = useMemo(() => isClosed && judge(), [isClosed]);
   useEffect(() => {
     if (!isClosed) return;
     scene.setPace('paused');
     showTab(scene, undefined);
   }, [isClosed]);
   const close = () => {
-    if (!scene.world) return;
-    const judged = debriefOf(incident, scene.world);
+    const judged = judge();
+    if (!judged) return;
     save(quickSave(scene), { isSolved: isFixed(judged), isHarmless: judged.harms.length === 0 });
   };
   const met = useGoalsMet(incident, scene);

@@ -2,9 +2,10 @@
 import { useEffect } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { assignmentOf, EXAM_ID, practicalStart } from '../../../course/exam/tasks.ts';
+import { revisionOfPart } from '../../../course/exercise/revision.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { loadExercise } from '../../workbench/exercises.ts';
+import { loadExercise, playableRevision } from '../../workbench/exercises.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
@@ -25,13 +26,14 @@ export function Practical(props: Props) {
   const text = examTexts(lang);
   const name = `exam-${practical.seed}`;
   const scene = openScene(name, { scenario: practicalStart(practical.seed), lang, pace: PACE });
-  const exercise = useModule(() => loadExercise(EXAM_ID, lang, assignmentOf(practical.seed)), true);
+  const revision = playableRevision(EXAM_ID, revisionOfPart(practical));
+  const exercise = useModule(() => loadExercise(EXAM_ID, lang, assignmentOf(practical.seed), revision), true);
   useExercise({
     scene,
     name,
     store: {
       read: () => (practical.run === undefined ? undefined : { run: practical.run }),
-      write: ({ run }) => changePractical(attempt, practical, (now) => ({ ...now, run })),
+      write: ({ run }) => changePractical(attempt, practical, (now) => ({ ...now, run, revision })),
     },
   });
   useEffect(() => {

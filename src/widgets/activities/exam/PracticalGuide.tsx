@@ -79,7 +79,8 @@ export function PracticalGuide(props: Props) {
     const result = gradePractical(scene.world, steps, assignment, reports, Date.now(), revealedUntilS);
     // The graded cluster is the one to continue with, and nothing is saved after the result.
     const run = scene.status.peek() === 'ready' && !scene.isIncomplete ? quickSave(scene) : undefined;
-    if (run !== undefined) changePractical(attempt, practical, (now) => ({ ...now, run }));
+    if (run !== undefined)
+      changePractical(attempt, practical, (now) => ({ ...now, run, revision: exercise.revision }));
     if (result.measured) recordStore.set('measurements', 'exam', result.measured);
     changeAttempt(attempt, (now) => submitPractical(now, result));
   };

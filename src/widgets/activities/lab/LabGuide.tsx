@@ -14,6 +14,7 @@ import { Hints } from './Hints.tsx';
 import { Mistake } from './Mistake.tsx';
 import { Predict, PredictionResult, verdictOf } from './Prediction.tsx';
 import { Questions } from './Questions.tsx';
+import { isEarlierRevision } from './revision.ts';
 import { Steps } from './Steps.tsx';
 import { labTexts } from './texts.ts';
 import { type ClickMode, useClickMode } from './useClickMode.ts';
@@ -92,9 +93,10 @@ interface Props extends GuideProps {
   readonly lessons: StepLessons;
   /** Replaces what follows the last step. */
   readonly ending?: ComponentChildren;
+  readonly endTitle?: string | undefined;
 }
 
-export function LabGuide({ lesson, lessons, ending, ...props }: Props) {
+export function LabGuide({ lesson, lessons, ending, endTitle, ...props }: Props) {
   const { lang, guide, scene } = props;
   const mode = useClickMode(props);
   const choose = (chosen: InputMode) => {
@@ -116,7 +118,7 @@ export function LabGuide({ lesson, lessons, ending, ...props }: Props) {
   const previous = predictionOf(stepIndex - 1);
   return (
     <Steps
-      {...{ lang, lesson, lessons, steps, stepIndex, resultOf }}
+      {...{ lang, lesson, lessons, steps, stepIndex, resultOf, endTitle }}
       verdict={previous && verdictOf(previous)}
       ending={ending ?? (guided ? <div>{tour && <tour.TourEnd {...props} />}</div> : undefined)}
       task={mode?.clicks.task}
@@ -127,6 +129,9 @@ export function LabGuide({ lesson, lessons, ending, ...props }: Props) {
       actions={<Actions {...props} mode={mode} />}
       extra={mistake && canGoWrong ? <Mistake mistake={mistake} {...props} /> : null}
     >
+      {!ending && isEarlierRevision(guide.lab) ? (
+        <p class="lab-warning">{labTexts(lang)('earlierRevision')}</p>
+      ) : null}
       <CurrentStep {...props} mode={mode} />
     </Steps>
   );

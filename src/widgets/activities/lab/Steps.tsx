@@ -38,6 +38,7 @@ interface Props {
   readonly children: ComponentChildren;
   /** Replaces the credit and the links after the last step. */
   readonly ending?: ComponentChildren;
+  readonly endTitle?: string | undefined;
   readonly actions: ComponentChildren;
   /** Follows the list of upcoming steps. */
   readonly extra?: ComponentChildren;
@@ -95,7 +96,7 @@ function Task({ ending, lessons, ...props }: Props) {
       {step ? inputMode : null}
       <div class="lab-instruction" aria-live="polite" aria-atomic="true">
         {step ? <Position {...{ lang, steps, stepIndex }} /> : null}
-        <h2 tabIndex={-1}>{step ? step.title : text('complete')}</h2>
+        <h2 tabIndex={-1}>{step ? step.title : (props.endTitle ?? text('complete'))}</h2>
         <Idea step={step} lessons={lessons} />
         {step ? (
           <p class="lab-caption">

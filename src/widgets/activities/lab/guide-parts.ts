@@ -4,3 +4,4 @@ export { loadWhenIdle } from '../../workbench/load-when-idle.ts';
 export { Guide } from './guide.ts';
 export { LabGuide } from './LabGuide.tsx';
 export { recordEvents } from './record-events.ts';
+export { loadOtherRevision } from './revision.ts';

@@ -89,10 +89,13 @@ export class Guide {
     this.clock = new LabClock(scene, () => this.#openStep());
   }
 
-  /** Watches the scene until the returned function is called. `linked` gives the fields that its run was opened with. */
-  begin(linked: () => Fields | undefined = () => undefined): () => void {
+  /**
+   * Watches the scene until the returned function is called. `linked` gives the fields that its run was opened with.
+   * `handOver` returns true if another guide takes a new run, because it belongs to another revision.
+   */
+  begin(linked: () => Fields | undefined = () => undefined, handOver?: () => boolean): () => void {
     const stops = [
-      this.#scene.runs.subscribe(() => this.#onRun(linked())),
+      this.#scene.runs.subscribe(() => this.#onRun(linked(), handOver)),
       effect(() => {
         this.#scene.version.value;
         this.#scene.generation.value;
@@ -150,7 +153,8 @@ export class Guide {
     if (!isReady) return undefined;
     const startMs = this.#scene.startMs.peek();
     const marks = this.history.marks.map((mark) => ({ ...mark, atMs: mark.atMs - startMs }));
-    const fields = writeProgress({ step: stepIndex, answered: settled, hints, marks, predicted }, this.lab);
+    const progress = writeProgress({ step: stepIndex, answered: settled, hints, marks, predicted }, this.lab);
+    const fields = { ...progress, revision: String(this.lab.revision) };
     return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
   }
 
@@ -254,7 +258,7 @@ export class Guide {
     return isReady && !aside && !this.#run.look().isReached ? this.#run.step : undefined;
   }
 
-  #onRun(fields: Fields | undefined): void {
+  #onRun(fields: Fields | undefined, handOver?: () => boolean): void {
     this.#own = undefined;
     if (this.#isReturning) {
       this.#change({ aside: undefined, hasFailed: undefined });
@@ -263,6 +267,7 @@ export class Guide {
     }
     this.#verifier.abort();
     this.view.value = START;
+    if (handOver?.()) return;
     const { run } = this.#scene;
     if (fields && run) {
       const progress = readProgress(fields, this.lab);

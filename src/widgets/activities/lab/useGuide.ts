@@ -2,6 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
@@ -49,17 +50,28 @@ export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
       load(),
       session.open().then(() => (canBeOlder ? followRelease(scene) : undefined)),
     ]);
-    void all.then(([{ Guide, LabGuide, recordEvents, loadWhenIdle, lab }]) => {
+    const linked = () => (store && scene.source ? store.read() : linkedFields(place));
+    const lead = (parts: LoadedLab, lab: Exercise): void => {
       if (isGone) return;
-      const record = recordEvents(lab, scene);
-      pane.current = LabGuide;
-      guide.value = new Guide(lab, scene, desk, (event) => {
+      stop?.();
+      const record = parts.recordEvents(lab, scene);
+      pane.current = parts.LabGuide;
+      guide.value = new parts.Guide(lab, scene, desk, (event) => {
         record(event);
         session.save();
       });
-      stop = guide.value.begin(() => (store && scene.source ? store.read() : linkedFields(place)));
+      const handOver = (): boolean => {
+        const other = parts.loadOtherRevision(lab, linked());
+        void other?.then((exercise) => lead(parts, exercise));
+        return other !== undefined;
+      };
+      // A page with a store of its own has chosen the revision.
+      stop = guide.value.begin(linked, store ? undefined : handOver);
+    };
+    void all.then(([parts]) => {
+      lead(parts, parts.lab);
       release();
-      void loadWhenIdle(lab);
+      void parts.loadWhenIdle(parts.lab);
     });
     return () => {
       isGone = true;

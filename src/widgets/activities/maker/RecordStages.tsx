@@ -68,7 +68,7 @@ export function BuildStage({ lang, scene, recorder, update }: Props) {
     value: action.mark.position,
     label: text('build.before', {
       number: index + 1,
-      action: recorder?.actionText(action, lang).slice(0, LABEL_LENGTH_MAX) ?? '',
+      action: recorder?.actionText(action.input, lang).slice(0, LABEL_LENGTH_MAX) ?? '',
     }),
   }));
   return (
@@ -118,7 +118,7 @@ function StepList({
             <ol>
               {actions.map((action) => (
                 <li key={action.mark.position} data-kind={action.input.kind}>
-                  {recorder?.actionText(action, lang)}
+                  {recorder?.actionText(action.input, lang)}
                 </li>
               ))}
             </ol>

@@ -2,7 +2,7 @@
 
 import type { Run } from '../../../course/demo/clicks-as-commands.ts';
 import { readCheck, type WrittenCheck } from '../../../course/exercise/check.ts';
-import type { Action, Mark } from '../../../course/exercise/make/marks.ts';
+import type { Mark } from '../../../course/exercise/make/marks.ts';
 import {
   type RecordedExercise,
   type RecordProblem,
@@ -12,12 +12,9 @@ import { sentenceOf } from '../../../course/exercise/sentence.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Task } from '../../../course/task.ts';
 import '../../../shell/programs/index.ts';
-import { requestText } from '../../../shell/requests.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { loadSetup } from '../../workbench/exercises.ts';
-import { faultSentence } from '../../workbench/fault-sentence.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
-import { makerTexts } from './texts.ts';
 import { wordingOf } from './wording.ts';
 
 export type Recording =
@@ -40,13 +37,4 @@ export function goalText(check: WrittenCheck, lang: Lang): string {
   return sentenceOf(readCheck(check), wordingOf(lang));
 }
 
-export function actionText({ input }: Action, lang: Lang): string {
-  const text = makerTexts(lang);
-  if (input.kind === 'shell.line') return `${input.session}# ${input.text}`;
-  if (input.kind === 'shell.request') return requestText(input);
-  if (input.kind === 'hardware.fault') return faultSentence(lang, input.fault);
-  if (input.kind === 'guests.kill') return text('action.kill', input);
-  return input.kind === 'zfs.fill'
-    ? text(input.isFull ? 'action.fill' : 'action.free', { pool: input.pool })
-    : '';
-}
+export { actionText } from '../../workbench/action-text.ts';

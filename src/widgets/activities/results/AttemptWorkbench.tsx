@@ -63,7 +63,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
       onReset={play}
       guide={
         <div class="wb-prose">
-          <Findings {...{ text, task, result }} />
+          <Findings {...{ lang, text, task, result }} />
           <p>{text('bench.hint')}</p>
         </div>
       }

@@ -32,6 +32,8 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
   const journal = useMemo(() => workOf(received)[task.id]?.journal, [received, task]);
   const [isOnBench, setOnBench] = useState(false);
   const bench = useModule(() => import('./AttemptWorkbench.tsx'), isOnBench);
+  const actions = result.actions?.flatMap((position) => journal?.entries[position] ?? []);
+  const list = useModule(() => import('../../workbench/ActionList.tsx'), actions !== undefined);
   const title = `${plainText(received.name)}: ${taskTitle(tasks, task)}`;
   return (
     <>
@@ -48,7 +50,17 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
               </Button>
             </p>
           ) : null}
-          <Findings {...{ text, task, result }} />
+          <Findings {...{ lang, text, task, result }} />
+          {list && actions ? (
+            <>
+              <h3>{text('actions')}</h3>
+              {actions.length > 0 ? (
+                <list.ActionList lang={lang} entries={actions} />
+              ) : (
+                <p>{text('actions.none')}</p>
+              )}
+            </>
+          ) : null}
         </div>
       </Dialog>
       {isOnBench && bench && start && journal ? (

@@ -6,7 +6,9 @@ import { isAttempt } from '../../../course/assignment/table.ts';
 import { CORE_PERCENT } from '../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../course/progress.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { costTexts } from '../drill/costs.ts';
 import { metText, StatusWord } from './Outcome.tsx';
 import { helpText, isQuestions, noteTexts, type ResultsTexts } from './texts.ts';
 
@@ -19,6 +21,7 @@ interface Props {
 function ItemState({ text, task, item }: Omit<Props, 'result'> & { readonly item: GradedItem }) {
   const kind = isQuestions(task) ? 'question' : 'goal';
   if (item.isUnreached) return <Status tone="unknown">{text('item.unreached')}</Status>;
+  if (item.isUnchanged) return <Status tone="unknown">{text('item.unchanged')}</Status>;
   return (
     <Status tone={item.isMet ? 'healthy' : 'failed'}>
       {text(`item.${kind}.${item.isMet ? 'met' : 'missed'}`)}
@@ -26,8 +29,8 @@ function ItemState({ text, task, item }: Omit<Props, 'result'> & { readonly item
   );
 }
 
-export function Findings({ text, task, result }: Props) {
-  const { status, items, harms, help } = result;
+export function Findings({ lang, text, task, result }: Props & { readonly lang: Lang }) {
+  const { status, items, harms, help, costs, namedCause } = result;
   const met = metText(text, task, result);
   return (
     <div class="results-findings">
@@ -40,13 +43,21 @@ export function Findings({ text, task, result }: Props) {
       ) : null}
       {status === 'reported' ? <p>{text('details.reported')}</p> : null}
       {noteTexts(text, result).map((note) => (
-        <p key={note}>{note}</p>
+        <p key={note}>
+          <Words text={note} />
+        </p>
       ))}
       {isAttempt(result) ? (
         <>
+          {namedCause ? (
+            <p>
+              {text('item.answer')} <Words text={plainText(namedCause)} />
+            </p>
+          ) : null}
+          {costs ? <p>{text('costs', costTexts(costs, lang))}</p> : null}
           {harms?.length === 0 ? <p>{text('harms.none')}</p> : null}
           {harms?.map((harm) => (
-            <p key={harm.id}>
+            <p key={harm.text}>
               <Status tone="degraded">{text('harm')}</Status>: <Words text={plainText(harm.text)} />
             </p>
           ))}

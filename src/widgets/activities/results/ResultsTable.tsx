@@ -38,7 +38,7 @@ interface CellProps {
 
 function Cell({ text, title, attempt, onOpen }: CellProps) {
   const { received, task, result } = attempt;
-  const { status, help, harms = [], note, isCauseRight } = result;
+  const { status, help, harms = [], warnings = [], note, isCauseRight, namedCause } = result;
   const met = metText(text, task, result);
   const label = text('details.open', {
     status: text(`status.${status}`),
@@ -57,6 +57,8 @@ function Cell({ text, title, attempt, onOpen }: CellProps) {
         </div>
       ) : null}
       {isCauseRight === false ? <div>{text('cause.wrong.short')}</div> : null}
+      {namedCause === '' ? <div>{text('cause.none.short')}</div> : null}
+      {warnings.length > 0 && status === 'not-passed' ? <div>{text('warning.short')}</div> : null}
       {helpVerdict(help) === 'helped' ? (
         <div class="results-muted">{text('help.reported', { help: helpText(text, help) })}</div>
       ) : null}

@@ -1,8 +1,9 @@
 /** Downloads the exercises and questions that an assignment names. */
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { collectMaterial } from '../../../course/assignment/grade/collect.ts';
-import type { Material, PaperStep } from '../../../course/assignment/grade/material.ts';
+import type { Material, PaperLab } from '../../../course/assignment/grade/material.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import { pickRevision } from '../../../course/exercise/revision.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import { loadQuestions } from '../../study/quiz/load-bank.ts';
@@ -12,9 +13,9 @@ import { loadExerciseModule } from '../../workbench/exercises.ts';
 import { checkSentences } from '../shared-exercise/sentences.ts';
 
 /** A lab or ticket that is written in TypeScript is code, which cannot be posted to the worker. */
-async function loadExercise(id: string, lang: Lang) {
+async function loadExercise(id: string, lang: Lang, revision: number) {
   try {
-    const module = await loadExerciseModule(id, lang);
+    const module = await loadExerciseModule(id, lang, revision);
     return 'compiled' in module && typeof module.code !== 'function' ? module : undefined;
   } catch (error) {
     if (error instanceof RangeError) return undefined;
@@ -22,11 +23,15 @@ async function loadExercise(id: string, lang: Lang) {
   }
 }
 
-async function loadPaperLab(id: string, lang: Lang): Promise<readonly PaperStep[] | undefined> {
+async function loadPaperLab(id: string, lang: Lang, revision: number): Promise<PaperLab | undefined> {
   const url = `${pagePath(lang, '')}paper-labs.json`;
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
-  return new Map(Object.entries<readonly PaperStep[]>(await response.json())).get(id);
+  const labs: readonly PaperLab[] = await response.json();
+  return pickRevision(
+    labs.filter((lab) => lab.id === id),
+    revision,
+  );
 }
 
 /** A module that this version of the course does not have has no file. */
@@ -53,8 +58,8 @@ export function downloadMaterial(
     lang,
     tickets,
     sentences: checkSentences(lang),
-    exercise: (id) => loadExercise(id, lang),
-    paperLab: (id) => loadPaperLab(id, lang),
+    exercise: (id, revision) => loadExercise(id, lang, revision),
+    paperLab: (id, revision) => loadPaperLab(id, lang, revision),
     questions: (keys) => loadKnownQuestions(keys, lang),
   });
 }

@@ -16,7 +16,10 @@ const TASK_CELLS = {
   help: (result, text) => (isAttempt(result) ? helpText(text, result.help) : undefined),
   harms: (result) => (isAttempt(result) ? result.harms?.length : undefined),
   notes: (result, text) =>
-    [...(result.harms ?? []).map((harm) => plainText(harm.text)), ...noteTexts(text, result)].join(' '),
+    [
+      ...(result.harms ?? []).map((harm) => plainText(harm.text).replace(/\.?$/, '.')),
+      ...noteTexts(text, result),
+    ].join(' '),
 } satisfies Record<string, (result: TaskResult, text: ResultsTexts) => CsvCell>;
 
 function columnsOf(task: AssignedTask): readonly (keyof typeof TASK_CELLS)[] {

@@ -3,8 +3,8 @@ import de from '../../../../content/i18n/results.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/results.en.json' with { type: 'json' };
 import { LOCALES } from '../../../availability/notation/language.ts';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import type { Verdict } from '../../../course/assignment/grade/material.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import type { TaskResult } from '../../../course/assignment/result.ts';
 import { HELP_KINDS, type Help, helpVerdict } from '../../../course/exercise/help.ts';
 import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
 
@@ -33,9 +33,22 @@ export function helpText(text: ResultsTexts, help: Help): string {
   );
 }
 
-/** What else the trainer should know about a result. */
-export function noteTexts(text: ResultsTexts, { note, isCauseRight }: TaskResult): readonly string[] {
-  const cause = isCauseRight === undefined ? [] : [text(isCauseRight ? 'cause.right' : 'cause.wrong')];
-  if (!note) return cause;
-  return [...cause, text(`note.${note.reason}`, 'position' in note ? { number: note.position + 1 } : note)];
+function causeText(text: ResultsTexts, { isCauseRight, namedCause }: Verdict): string | undefined {
+  if (isCauseRight === undefined) return namedCause === '' ? text('cause.none') : undefined;
+  return text(isCauseRight ? 'cause.right' : 'cause.wrong');
+}
+
+/** The reasons for a verdict, apart from its goals and harms. */
+export function noteTexts(text: ResultsTexts, verdict: Verdict): readonly string[] {
+  const { result, warnings = [], note } = verdict;
+  return [
+    result === 'harmed' || result === 'patched' ? text(`result.${result}`) : undefined,
+    ...warnings.map((warning) =>
+      'text' in warning
+        ? text('warning', { text: plainText(warning.text) })
+        : text('warning.host', { ...warning }),
+    ),
+    causeText(text, verdict),
+    note && text(`note.${note.reason}`, 'position' in note ? { number: note.position + 1 } : note),
+  ].filter((sentence) => sentence !== undefined);
 }

@@ -22,6 +22,7 @@ interface Props extends GuideProps {
   readonly lesson: LessonLink;
   readonly cluster: ClusterSpec;
   readonly ending: ComponentChildren;
+  readonly endTitle: string | undefined;
 }
 
 function OtherJobs({ lang, guide, scene, cluster }: Props) {
@@ -65,7 +66,7 @@ function OtherJobs({ lang, guide, scene, cluster }: Props) {
 }
 
 export function DrillGuide(props: Props) {
-  const { lang, guide, scene, lesson, ending } = props;
+  const { lang, guide, scene, lesson, ending, endTitle } = props;
   const { id, intro, steps } = guide.lab;
   const view = guide.view.value;
   const step = steps[view.stepIndex];
@@ -92,7 +93,7 @@ export function DrillGuide(props: Props) {
   );
   return (
     <Steps
-      {...{ lang, id, lesson, steps, ending, actions, extra }}
+      {...{ lang, id, lesson, steps, ending, endTitle, actions, extra }}
       goal={intro}
       stepIndex={view.stepIndex}
       asked={guide.history.finished.map(({ questions }) => questions)}

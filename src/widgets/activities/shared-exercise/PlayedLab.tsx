@@ -11,10 +11,11 @@ import * as parts from '../lab/guide-parts.ts';
 import Lab, { type LabHost } from '../lab/Lab.tsx';
 import type { LoadedLab } from '../lab/useGuide.ts';
 import { DrillGuide } from './DrillGuide.tsx';
-import { Harms } from './Harms.tsx';
 import { StepsStore } from './kept-attempt.ts';
+import { StepsVerdict, useOwnVerdict } from './StepsVerdict.tsx';
 import { Ending, Note } from './Surroundings.tsx';
 import type { Setting } from './setting.ts';
+import { sharedTexts } from './texts.ts';
 
 interface Props {
   readonly setting: Setting;
@@ -34,16 +35,20 @@ function hostOf({ setting, lab, start }: Props) {
   const room = { start: { cluster }, deadNode: undefined };
   const isDrill = lab.kind !== 'lab';
   const LabGuide: LoadedLab['LabGuide'] = (props) => {
+    const verdict = useOwnVerdict(lab, start, store.finished);
+    const endTitle = verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined;
     const ending = (
-      <Ending setting={setting}>{isDrill ? <Harms drill={lab} {...{ start, store }} /> : null}</Ending>
+      <Ending setting={setting} status={verdict?.status}>
+        <StepsVerdict {...{ lang, verdict }} />
+      </Ending>
     );
     return (
       <>
         <Note setting={setting} />
         {isDrill ? (
-          <DrillGuide {...props} {...{ cluster, ending }} />
+          <DrillGuide {...props} {...{ cluster, ending, endTitle }} />
         ) : (
-          <parts.LabGuide {...props} ending={ending} />
+          <parts.LabGuide {...props} {...{ ending, endTitle }} />
         )}
       </>
     );

@@ -19,6 +19,7 @@ export function PlayedTicket({ setting, incident, number = 0 }: Props) {
       {...{ lang, lessons, incident, number }}
       store={ticketStore(attempt)}
       heading={{ title: incident.exercise.title, back, link }}
+      isGraded
       note={<Note setting={setting} />}
     >
       <NextLink setting={setting} />

@@ -19,9 +19,15 @@ export function NextLink({ setting: { next } }: Props) {
   );
 }
 
-export function Ending({ setting, children }: Props & { readonly children?: ComponentChildren }) {
+interface EndingProps extends Props {
+  /** The ending scrolls into view again when this changes. */
+  readonly status?: string | undefined;
+  readonly children?: ComponentChildren;
+}
+
+export function Ending({ setting, status, children }: EndingProps) {
   const root = useRef<HTMLDivElement>(null);
-  useEffect(() => root.current?.scrollIntoView({ block: 'nearest' }), []);
+  useEffect(() => root.current?.scrollIntoView({ block: 'nearest' }), [status]);
   return (
     <div class="played-ending" ref={root}>
       {children}

@@ -11,12 +11,12 @@ import type { Answer } from '../../../course/quiz/grade.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { RecordStore } from '../../ui/record/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import type { TicketStore } from '../drill/ticket-work.ts';
+import { earlierAttempt, type TicketStore } from '../drill/ticket-work.ts';
 import type { PaperStore } from '../lab/usePaperProgress.ts';
 
 type Answers = Readonly<Record<string, { readonly answer: Answer; readonly at?: Moment | undefined }>>;
 
-type Outline = StepOrder & Partial<Pick<Exercise, 'kind'>>;
+type Outline = StepOrder & Pick<Exercise, 'revision'>;
 
 export class KeptAttempt {
   readonly #store: RecordStore;
@@ -46,6 +46,10 @@ export class KeptAttempt {
     this.#write(this.saved(), withHelp(this.help(), kind));
   }
 
+  get earlier(): ReturnType<typeof earlierAttempt> {
+    return earlierAttempt(this.#store, this.#key);
+  }
+
   get #entry(): Fields {
     return this.#store.get('runs', this.#key) ?? {};
   }
@@ -65,6 +69,7 @@ export function ticketStore(attempt: KeptAttempt): TicketStore {
       if (isDone(attempt.saved()) && !isDone(fields)) attempt.count('solutions');
       attempt.save(fields);
     },
+    ...attempt.earlier,
     help: () => attempt.help(),
     count: (kind) => attempt.count(kind),
   };
@@ -90,10 +95,10 @@ export class StepsStore implements PaperStore {
     this.#answers = answersOf(this.#resumed ?? {});
   }
 
-  /** The saved run, once it has reached the end of the last step. */
-  get finishedRun(): string | undefined {
+  /** The saved work, once it has reached the end of the last step. */
+  get finished(): Fields | undefined {
     const latest = this.#latest.value;
-    return isDone(latest) ? latest?.run : undefined;
+    return isDone(latest) ? latest : undefined;
   }
 
   read(): Fields | undefined {
@@ -111,7 +116,11 @@ export class StepsStore implements PaperStore {
   }
 
   write(progress: Fields): void {
-    const fields = { ...progress, answers: JSON.stringify(this.#standingAnswers(progress)) };
+    const fields = {
+      ...progress,
+      revision: String(this.#exercise.revision),
+      answers: JSON.stringify(this.#standingAnswers(progress)),
+    };
     if (!this.#isNews(fields)) return;
     this.#latest.value = fields;
     this.#attempt.save(fields);
@@ -120,10 +129,7 @@ export class StepsStore implements PaperStore {
   #isNews(fields: Fields): boolean {
     const latest = this.#latest.peek();
     if (!latest) return this.#hasActed || this.#scene?.canUndo.peek() === true;
-    // What the learner tries after a finished drill must not count as harm.
-    const { kind = 'lab' } = this.#exercise;
-    const isClosed = kind !== 'lab' && isDone(latest) && fields.marks === latest.marks;
-    return !isClosed && JSON.stringify(fields) !== JSON.stringify(latest);
+    return JSON.stringify(fields) !== JSON.stringify(latest);
   }
 
   /** An undo or a reset takes back the answers of the steps that it reopens. */

@@ -2,14 +2,14 @@ import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { PaperSteps } from '../lab/usePaperProgress.ts';
 
 /** An exercise without a cluster as plain data, with its answers worked out. */
-export interface Paper extends PaperSteps, Pick<Exercise, 'id' | 'title' | 'tool'> {
+export interface Paper extends PaperSteps, Pick<Exercise, 'id' | 'revision' | 'title' | 'tool'> {
   readonly goal: string;
 }
 
-export function paperOf({ id, title, tool, intro, steps, releasedSteps }: Exercise): Paper {
+export function paperOf({ id, revision, title, tool, intro, steps, releasedSteps }: Exercise): Paper {
   const asked = steps.map(({ id: step, title: heading, task, done, hints, questions }) => ({
     ...{ id: step, title: heading, task, done, hints },
     questions: questions.map(({ ask }) => ask()),
   }));
-  return { id, title, tool, goal: intro, steps: asked, releasedSteps };
+  return { id, revision, title, tool, goal: intro, steps: asked, releasedSteps };
 }

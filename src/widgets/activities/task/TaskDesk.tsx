@@ -1,10 +1,11 @@
 /** Plays one task of a kept assignment, and keeps the work under the assignment's keys. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { AssignedTask } from '../../../course/assignment/assignment.ts';
+import { type AssignedTask, assignedRevision } from '../../../course/assignment/assignment.ts';
 import { keptAssignment, workKey } from '../../../course/assignment/kept.ts';
 import { parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import { pickRevision } from '../../../course/exercise/revision.ts';
 import { download } from '../../ui/frame/download.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -42,7 +43,7 @@ function Refusal({ message, back }: { readonly message: string; readonly back: L
   );
 }
 
-/** A `RangeError` says that the course has no exercise of that id. */
+/** A `RangeError` says that the course has no exercise of that id and revision. */
 function unlessUnknown(error: unknown): undefined {
   if (!(error instanceof RangeError)) throw error;
   return undefined;
@@ -54,10 +55,9 @@ async function deskOf(task: AssignedTask, course: Course, setting: Setting): Pro
   const unknown = refuse(taskTexts(lang)('unknown', { title: task.title }));
   if (task.kind === 'drill') {
     const drillCase = parseCase(course.tickets, String(task.case));
-    if (!drillCase) return unknown;
-    return (
-      <PlayedTicket setting={setting} incident={await loadIncident(drillCase, lang)} number={task.case} />
-    );
+    const incident =
+      drillCase && (await loadIncident(drillCase, lang, assignedRevision(task)).catch(unlessUnknown));
+    return incident ? <PlayedTicket {...{ setting, incident }} number={task.case} /> : unknown;
   }
   if (task.kind === 'exercise') {
     const { OwnExercise } = await download(() => import('./OwnExercise.tsx'));
@@ -65,10 +65,13 @@ async function deskOf(task: AssignedTask, course: Course, setting: Setting): Pro
   }
   if (task.kind !== 'lab') return refuse(taskTexts(lang)('elsewhere', { title: task.title }));
   if (!task.start) {
-    const paper = course.paperLabs.find(({ id }) => id === task.lab);
+    const paper = pickRevision(
+      course.paperLabs.filter(({ id }) => id === task.lab),
+      assignedRevision(task),
+    );
     return paper ? <PlayedPaper {...{ setting, paper }} /> : unknown;
   }
-  const lab = await loadExercise(task.lab, lang).catch(unlessUnknown);
+  const lab = await loadExercise(task.lab, lang, {}, assignedRevision(task)).catch(unlessUnknown);
   return lab?.kind === 'lab' ? <PlayedLab {...{ setting, lab }} start={task.start} /> : unknown;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadExercise } from '../../../../labs/index.ts';
-import { ownHarms } from '../../../../src/course/drill/own-harms.ts';
+import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import { openLab } from '../../labs/learner.ts';
 import { cut, grade, gradeClass, itemStates, labTask, play, recorder, statuses } from './grading.ts';
@@ -49,7 +49,8 @@ describe('steps', () => {
   it('do not count while a guard is broken', async () => {
     const { task, start } = own([{ ...off, guards: [{ id: 'alive', 'host-up': 'PMX1' }] }]);
     const [result] = await grade(task, await play(start, '@ fault power-off PMX1', OFF));
-    expect([result.status, itemStates(result)]).toEqual(['not-passed', { 'off/down': 'missed' }]);
+    expect([result.status, itemStates(result)]).toEqual(['not-passed', { 'off/down': 'met' }]);
+    expect(result.warnings).toEqual([{ id: 'alive', text: 'Not like that.' }]);
   });
 
   it('are reopened by an undo, as on the page', async () => {
@@ -238,7 +239,7 @@ describe('an own drill', () => {
   const FORCE = 'PMX1# pvecm expected 1\n@ advance 10s';
   const RESTART = 'PMX2# systemctl start corosync\n@ advance 30s';
 
-  it.each(['drill', 'exam'])('shows harm beside the verdict for the kind %s', async (kind) => {
+  it.each(['drill', 'exam'])('is not passed with harm for the kind %s', async (kind) => {
     const { task, start } = drill(RESTART, kind);
     const results = await grade(
       task,
@@ -248,7 +249,7 @@ describe('an own drill', () => {
     );
     expect(results.map(({ status, harms }) => [status, harms.map(({ id }) => id)])).toEqual([
       ['passed', []],
-      ['passed', ['forced-quorum']],
+      ['not-passed', ['forced-quorum']],
       ['not-passed', []],
     ]);
   });
@@ -268,8 +269,8 @@ describe('an own drill', () => {
   it('lets the page pause while its solution is played', async () => {
     const { exercise, start } = drill(`${RESTART}\n@ advance 10m`);
     const run = await loadSimulation(start);
-    ownHarms(exercise, run, {}).next();
-    expect(run.nowMs - run.startMs).toBeLessThanOrEqual(5000);
+    const pauses = [...stepBaseline(exercise, run.world, {}).sample()];
+    expect(pauses.length).toBeGreaterThanOrEqual(600_000 / 5000);
   });
 
   it('does not count harm that its own solution causes', async () => {

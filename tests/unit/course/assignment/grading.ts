@@ -64,12 +64,12 @@ export const itemStates = ({ items }: TaskResult) =>
     items.map(({ id, isMet, isUnreached }) => [id, isMet ? 'met' : isUnreached ? 'unreached' : 'missed']),
   );
 
-export const labTask = ({ id, start }: Exercise) => ({ kind: 'lab', lab: id, start });
+export const labTask = ({ id, revision, start }: Exercise) => ({ kind: 'lab', lab: id, revision, start });
 
 export async function openDrill(drillId: string) {
   const number = caseNumberOf(tickets, drillId, 0);
   const incident = await loadIncident(parseCase(tickets, String(number)), 'en');
-  return { task: { kind: 'drill', case: number }, incident };
+  return { task: { kind: 'drill', case: number, revision: incident.exercise.revision }, incident };
 }
 
 /** Plays the scripts one after the other. */

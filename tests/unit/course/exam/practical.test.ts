@@ -46,6 +46,18 @@ describe('the practical part', () => {
     expect(open()).toContain('qdevice');
   });
 
+  it('does not count a failover onto an empty volume', () => {
+    const { solveUntil, type, print, wait, power, open, pool, vmid } = candidate(1);
+    solveUntil('replication');
+    type('PMX2', `zfs create -s -V 16G ${pool}/vm-${vmid}-disk-0`);
+    type('PMX1', `ha-manager add vm:${vmid} --state started`);
+    wait(120);
+    power('power-off', 'PMX1');
+    wait(600);
+    expect(print('PMX2', `qm status ${vmid}`)).toContain('running');
+    expect(open()).toEqual(expect.arrayContaining(['failover', 'master-failover']));
+  });
+
   it('starts with nothing done, and waiting does not help', () => {
     const { wait, open, passes } = candidate(1);
     wait(3600);

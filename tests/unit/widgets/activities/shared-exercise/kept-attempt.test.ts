@@ -32,7 +32,7 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
     expect(Object.keys(work().marks)).toEqual([...lab.steps.slice(1).map((step) => step.id), '_end']);
     expect(runStatusOf(fields())).toBe('done');
     const [whole, unanswered] = await grade(labTask(lab), work(), { ...work(), answers: {} });
-    expect([whole.status, unanswered.status]).toEqual(['passed', 'not-passed']);
+    expect([whole.status, unanswered.status]).toEqual(['passed', 'cannot-tell']);
     expect(Object.keys(store.record.sections)).toEqual(['runs']);
     expect(Object.keys(store.record.sections.runs)).toEqual([KEY]);
   });
@@ -87,7 +87,7 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
 });
 
 describe('the work on a drill', { timeout: 120_000 }, () => {
-  it('ends where a recorded drill was solved, and may include any job on offer', async () => {
+  it('is judged where a recorded drill was solved, and may include any job on offer', async () => {
     const { visit, work } = browser();
     const page = await visit(bound(PASSED_DRILL));
     page.scene.apply({ kind: 'hardware.fault', fault: { kind: 'heal' } });
@@ -95,7 +95,7 @@ describe('the work on a drill', { timeout: 120_000 }, () => {
     const { journal } = work();
     page.type('PMX1', 'pvecm expected 1');
     page.save();
-    expect(work().journal).toEqual(journal);
+    expect(work().journal.entries.length).toBeGreaterThan(journal.entries.length);
     expect(await grade({ kind: 'exercise', file: PASSED_DRILL }, work())).toMatchObject([
       { status: 'passed', harms: [] },
     ]);

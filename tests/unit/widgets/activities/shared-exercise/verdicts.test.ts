@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { runStatusOf } from '../../../../../src/course/assignment/run-work.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import { runAsync } from '../../../../../src/course/task.ts';
-import { harmsDone } from '../../../../../src/widgets/activities/shared-exercise/harms-done.ts';
+import { ownVerdict } from '../../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
 import { grade } from '../../../course/assignment/grading.ts';
 import { back, OFF, off, own } from '../../../course/assignment/own-exercise.ts';
 import { browser } from './task-page.ts';
@@ -75,6 +75,7 @@ describe('a step', () => {
     page.solve();
     page.type('PMX1', 'poweroff');
     page.guide.resetStep();
+    page.scene.advance(2000);
     page.type('PMX1', 'poweroff');
     page.scene.rewindTo(page.scene.startMs.peek() + 1000);
     page.solve();
@@ -136,11 +137,10 @@ it.each([
   const start = { cluster: 'pair', setup: 'PMX2# systemctl stop corosync\n@ advance 1m' };
   const page = await open([fix], { kind: 'drill', start });
   page.type(host, line);
-  const { harms, ...result } = await page.handIn();
+  const result = await page.handIn();
   const { lab } = page.guide;
-  expect(result).toMatchObject(PASSED);
-  expect(harms).toHaveLength(count);
-  expect(await runAsync(harmsDone(lab, lab.start, page.steps.finishedRun))).toEqual(
-    harms.map(({ text }) => text),
-  );
+  expect(result).toMatchObject({ shown: 'done', status: count ? 'not-passed' : 'passed' });
+  expect(result.harms).toHaveLength(count);
+  const { status, harms } = await runAsync(ownVerdict(lab, lab.start, page.steps.finished));
+  expect(result).toMatchObject({ status, harms });
 });

@@ -1,0 +1,63 @@
+/** Finds the harm that work has done and that the sample solution avoids. */
+import { DATA_LOSS } from '../drill/standard-harms.ts';
+import { readCheck } from '../exercise/check.ts';
+import type { World } from '../exercise/exercise.ts';
+import { sentenceOf } from '../exercise/sentence.ts';
+import type { Task } from '../task.ts';
+import type { Baseline, RunState } from './baseline.ts';
+import type { PossibleHarm } from './harm.ts';
+import { guestLosses, guestsOf, lostFiles, wholeDiskLoss } from './losses.ts';
+import { lostRedundancy } from './redundancy.ts';
+
+const FILES_LISTED_MAX = 5;
+
+/** The baseline's harms. The loss of a whole disk is never unavoidable, and replaces the guest's lesser loss. */
+function standardHarms({ start, harms, wording }: Baseline, world: World): PossibleHarm[] {
+  const wiped = guestsOf(start).filter((guest) => wholeDiskLoss(guest, wording).isMet(world));
+  const lesser = wiped.map((guest) => sentenceOf(readCheck({ 'guest-lost-data': guest }), wording));
+  return [
+    ...harms.filter(({ id, text }) => id !== DATA_LOSS || !lesser.includes(text)),
+    ...wiped.map((guest) => wholeDiskLoss(guest, wording)),
+  ];
+}
+
+function withoutRepeats(harms: readonly PossibleHarm[]): PossibleHarm[] {
+  return harms.filter(
+    ({ id, text, coveredBy = [] }, index) =>
+      harms.findIndex((other) => other.id === id && other.text === text) === index &&
+      !harms.some((other) => coveredBy.includes(other.id)),
+  );
+}
+
+function* avoidable(
+  harms: readonly PossibleHarm[],
+  baseline: Baseline,
+  world: World,
+  isFinished: boolean,
+): Task<PossibleHarm[]> {
+  const done = harms.filter(({ isMet }) => isMet(world) && !isMet(baseline.start));
+  if (done.length === 0) return [];
+  const samples = (yield* baseline.sample()).slice(isFinished ? -1 : 0);
+  return done.filter(({ isMet, isExcusedBy }) => !samples.some((one) => isMet(one) || isExcusedBy?.(one)));
+}
+
+/** Work that has stopped half-way may lack redundancy on purpose, so only the standard harms are checked. */
+export function harmsOfUnfinished(baseline: Baseline, world: World): Task<PossibleHarm[]> {
+  return avoidable(standardHarms(baseline, world), baseline, world, false);
+}
+
+export function* harmsOfFinished(baseline: Baseline, finished: RunState): Task<PossibleHarm[]> {
+  const { start, wording } = baseline;
+  const world = yield* baseline.settled(finished);
+  const possible = [
+    ...standardHarms(baseline, world),
+    ...guestLosses(start, wording),
+    ...lostRedundancy(start, world, wording),
+  ];
+  const harms = yield* avoidable(possible, baseline, world, true);
+  if (!harms.some(({ losesData }) => losesData)) {
+    const files = yield* avoidable(lostFiles(start, world, wording), baseline, world, true);
+    harms.push(...files.slice(0, FILES_LISTED_MAX));
+  }
+  return withoutRepeats(harms);
+}

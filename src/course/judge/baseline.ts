@@ -1,0 +1,76 @@
+/** What work on an exercise is compared with: its start, and the states that its sample solution leads to. */
+import { definitionOf } from '../../shell/on-demand.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import { type JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
+import { SETTLE_MS } from '../drill/standard-harms.ts';
+import type { Step, World } from '../exercise/exercise.ts';
+import { playSetup } from '../exercise/play.ts';
+import type { Wording } from '../exercise/sentence.ts';
+import { replayRun } from '../replay.ts';
+import { runInSlices } from '../script/run.ts';
+import type { Task } from '../task.ts';
+import type { PossibleHarm } from './harm.ts';
+
+const SLICE_MS = 10_000;
+
+/** A run that continues from a copy of this World. */
+export function runFrom(world: World): Simulation<ShellWorld> {
+  return new Simulation(definitionOf(world), { keepsCheckpoints: false });
+}
+
+export const copyOf = (world: World): World => definitionOf(world).start();
+
+/** A moment of a run, and the inputs that led to it. */
+export interface RunState {
+  readonly world: World;
+  readonly entries: readonly JournalEntry[];
+}
+
+function* settle(run: Simulation<ShellWorld>): Task<World> {
+  for (let ms = 0; ms < SETTLE_MS; ms += SLICE_MS) {
+    run.apply({ kind: 'advance', ms: SLICE_MS });
+    yield ms / SETTLE_MS;
+  }
+  return run.world;
+}
+
+export class Baseline {
+  readonly start: World;
+  /** The harms that are checked whether or not the goals are met. */
+  readonly harms: readonly PossibleHarm[];
+  readonly wording: Wording;
+  readonly #steps: readonly Step[];
+  #sample: readonly World[] | undefined;
+
+  constructor(start: World, steps: readonly Step[], harms: readonly PossibleHarm[], wording: Wording) {
+    this.start = start;
+    this.harms = harms;
+    this.wording = wording;
+    this.#steps = steps;
+  }
+
+  /** The World a few minutes later: a watchdog has fired by then, and a host that was rebooting is back. */
+  *settled({ world, entries }: RunState): Task<World> {
+    if (world.shell.strands.length === 0) return yield* settle(runFrom(world));
+    // Not every running command can continue in a copy.
+    const run = runFrom(this.start);
+    yield* replayRun(run, { entries, endMs: world.kernel.nowMs });
+    return yield* settle(run);
+  }
+
+  /** The states that the sample solution passes through, the last one settled. It is played on first use. */
+  *sample(): Task<readonly World[]> {
+    if (this.#sample) return this.#sample;
+    const run = runFrom(this.start);
+    const worlds: World[] = [];
+    for (const [index, step] of this.#steps.entries()) {
+      const { setup = [], solution, goals, guards, timeoutMs } = step;
+      playSetup(step, run);
+      if (index > 0 || setup.length > 0) worlds.push(copyOf(run.world));
+      for (const _ of runInSlices(solution, run, { goals: [...goals, ...guards], timeoutMs }))
+        yield index / this.#steps.length;
+    }
+    this.#sample = [...worlds, yield* settle(run)];
+    return this.#sample;
+  }
+}

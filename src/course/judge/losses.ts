@@ -1,0 +1,129 @@
+/** The guests, disks and files that a cluster has at the start, as harms that are met once they are gone. */
+import { clusterGuests, type GuestConfig, guestConfig, locateGuest } from '../../simulator/guests/config.ts';
+import { attachedDisks, systemVolume } from '../../simulator/guests/disks.ts';
+import { isAnswering } from '../../simulator/guests/heartbeat.ts';
+import { lastWriteMs } from '../../simulator/storage/guest-writes.ts';
+import { findVolume } from '../../simulator/storage/volumes.ts';
+import { DATA_LOSS } from '../drill/standard-harms.ts';
+import { vmidOf } from '../exercise/checks/define.ts';
+import type { World } from '../exercise/exercise.ts';
+import { hasBlankDisk, isDiskLost, nodesOf } from '../exercise/facts/since-start.ts';
+import { fill, guestName, type Wording } from '../exercise/sentence.ts';
+import type { PossibleHarm } from './harm.ts';
+
+/** Guests and the operating system change their own files. */
+const MANAGED_DATASET = /\/(ROOT\/|(subvol|basevol)-\d+-)/;
+
+/** As `vm:100` or `ct:101`. */
+export function guestsOf(world: World): readonly string[] {
+  const guests = nodesOf(world).flatMap((node) => clusterGuests(world, node));
+  return [...new Set(guests.map(({ type, vmid }) => `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`))];
+}
+
+const guestText = (id: string, guest: string, wording: Wording): string =>
+  fill(wording.sentences[`harm.${id}`] ?? id, { guest: guestName(guest, wording) });
+
+/** Undefined while the guest's node cannot tell. */
+function placeOf(
+  world: World,
+  vmid: string,
+): { readonly node: string; readonly config: GuestConfig } | undefined {
+  const guest = locateGuest(world, vmid);
+  const config = guest && guestConfig(world, guest.node, guest.type, vmid);
+  return guest && config && { node: guest.node, config };
+}
+
+/** A guest that has run notices this only when it is started again. */
+function isSystemDiskEmpty(world: World, vmid: string): boolean {
+  const place = world.guests.answering[vmid] && placeOf(world, vmid);
+  const volume = place && systemVolume(world, place.node, place.config);
+  return (
+    place !== undefined && volume !== undefined && lastWriteMs(world, place.node, volume.id) === undefined
+  );
+}
+
+export function wholeDiskLoss(guest: string, wording: Wording): PossibleHarm {
+  const vmid = vmidOf(guest);
+  return {
+    id: DATA_LOSS,
+    text: guestText('whole-disk', guest, wording),
+    losesData: true,
+    isMet: (world) => hasBlankDisk(world, vmid) || isDiskLost(world, vmid) || isSystemDiskEmpty(world, vmid),
+  };
+}
+
+function diskCount(world: World, vmid: string): number | undefined {
+  const place = placeOf(world, vmid);
+  return (
+    place &&
+    attachedDisks(place.config).filter(({ volume }) => findVolume(world, place.node, volume).ok).length
+  );
+}
+
+export function guestLosses(start: World, wording: Wording): PossibleHarm[] {
+  return guestsOf(start).flatMap((guest): PossibleHarm[] => {
+    const vmid = vmidOf(guest);
+    const disks = diskCount(start, vmid) ?? 0;
+    return [
+      {
+        id: 'disk-gone',
+        text: guestText('disk-gone', guest, wording),
+        isMet: (world) => (diskCount(world, vmid) ?? disks) < disks,
+        coveredBy: [DATA_LOSS, 'original-lost', 'stranded'],
+      },
+      {
+        id: 'still-down',
+        text: guestText('still-down', guest, wording),
+        isMet: (world) => !isAnswering(world.guests, vmid),
+        coveredBy: ['outage'],
+      },
+    ];
+  });
+}
+
+const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+interface PoolFile {
+  readonly node: string;
+  readonly path: string;
+  /** Stays the same when the file or its dataset is renamed. */
+  readonly identity: string;
+}
+
+function poolFiles(world: World, withSnapshots: boolean): PoolFile[] {
+  return Object.entries(world.zfs).flatMap(([node, { pools }]) =>
+    Object.values(pools)
+      .filter(({ state }) => state !== 'destroyed')
+      .flatMap(({ content }) => Object.entries(content.datasets))
+      .filter(([name]) => !MANAGED_DATASET.test(name))
+      .flatMap(([name, { guid, head, snapshots }]) =>
+        [head, ...(withSnapshots ? snapshots.map(({ tree }) => tree) : [])]
+          .flatMap(({ objects }) => Object.entries(objects))
+          .filter(([, { kind }]) => kind === 'file')
+          .map(([path, { id }]) => ({ node, path: `${name}/${path}`, identity: `${guid} ${id}` })),
+      ),
+  );
+}
+
+/** A file of the same name on any host counts as a copy. */
+function fileFinder(world: World, withSnapshots: boolean): (file: PoolFile) => boolean {
+  const known = new Set([
+    ...poolFiles(world, withSnapshots).flatMap(({ path, identity }) => [baseName(path), identity]),
+    ...Object.values(world.os).flatMap(({ files }) => Object.keys(files).map(baseName)),
+  ]);
+  return ({ path, identity }) => known.has(baseName(path)) || known.has(identity);
+}
+
+/** The files in the start's pools of which `world` has no copy or snapshot. */
+export function lostFiles(start: World, world: World, { sentences }: Wording): PossibleHarm[] {
+  const exists = fileFinder(world, true);
+  return poolFiles(start, false)
+    .filter((file) => !exists(file))
+    .map((file) => ({
+      id: 'file-lost',
+      text: fill(sentences['harm.file-lost'] ?? file.path, { ...file }),
+      losesData: true,
+      isMet: (other) => !fileFinder(other, true)(file),
+      isExcusedBy: (sample) => !fileFinder(sample, false)(file),
+    }));
+}

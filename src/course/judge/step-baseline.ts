@@ -1,0 +1,45 @@
+/** The baseline of an exercise with steps. It has no layout, so its harms follow from the cluster at its start. */
+import { isOf } from '../../simulator/story/readings.ts';
+import { harmsTo } from '../drill/standard-harms.ts';
+import { bindGoals } from '../exercise/bind.ts';
+import { vmidOf } from '../exercise/checks/define.ts';
+import type { Exercise, World } from '../exercise/exercise.ts';
+import { eventsSinceStart, nodesOf } from '../exercise/facts/since-start.ts';
+import type { Wording } from '../exercise/sentence.ts';
+import { Baseline } from './baseline.ts';
+import type { PossibleHarm } from './harm.ts';
+import { guestsOf } from './losses.ts';
+
+/** Whether a crash loses writes depends on its second, so a sample solution that was lucky sets no standard. */
+function hasCrashed(world: World, vmid: string): boolean {
+  return eventsSinceStart(world).some(
+    (event) => isOf(event, 'guests.ended') && event.data.vmid === vmid && event.data.reason === 'host-lost',
+  );
+}
+
+/** `sentences`: all of `content/i18n/checks.<lang>.json`. */
+export function stepBaseline(
+  { steps, lang }: Exercise,
+  start: World,
+  sentences: Wording['sentences'],
+): Baseline {
+  const nodes = nodesOf(start);
+  const guests = guestsOf(start);
+  const written = harmsTo({
+    guests,
+    replicated: guests,
+    withHa: guests,
+    nodes,
+    members: nodes,
+    awaitingVote: nodes,
+  });
+  const harms = bindGoals(written, {}, { lang, sentences, code: {}, conditions: [] }).map(
+    (harm, index): PossibleHarm => {
+      const guest = written[index]?.['guest-lost-data'];
+      return typeof guest === 'string'
+        ? { ...harm, isExcusedBy: (sample) => hasCrashed(sample, vmidOf(guest)) }
+        : harm;
+    },
+  );
+  return new Baseline(start, steps, harms, { lang, sentences });
+}

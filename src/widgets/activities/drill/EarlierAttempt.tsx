@@ -1,0 +1,24 @@
+/** An attempt that cannot continue, because its fault is no longer the drill's. It can still be read and replayed. */
+import { useMemo } from 'preact/hooks';
+import { journalOf } from '../../../course/assignment/journal.ts';
+import { decodeRun } from '../../../course/saved-run.ts';
+import { type Fields, fragmentTo } from '../../ui/frame/fragment.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { ActionList } from '../../workbench/ActionList.tsx';
+import { drillTexts } from './texts.ts';
+
+export function EarlierAttempt({ lang, fields }: { readonly lang: Lang; readonly fields: Fields }) {
+  const text = drillTexts(lang);
+  const { run = '' } = fields;
+  const read = useMemo(() => decodeRun(run), [run]);
+  return (
+    <details class="drill-notes">
+      <summary>{text('earlier')}</summary>
+      {read.ok ? <ActionList lang={lang} entries={journalOf(read.run).entries} /> : null}
+      <p>
+        <a href={pagePath(lang, 'sandbox') + fragmentTo('sandbox', { run })}>{text('earlier.open')}</a>
+      </p>
+    </details>
+  );
+}

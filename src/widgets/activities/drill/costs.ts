@@ -1,0 +1,19 @@
+import type { Debrief } from '../../../course/drill/debrief.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { drillTexts } from './texts.ts';
+
+/** What a ticket has cost, in words, for the learner's debrief and the trainer's details. */
+export function costTexts(
+  { elapsedMs, downtimeMs, lost }: Pick<Debrief, 'elapsedMs' | 'downtimeMs' | 'lost'>,
+  lang: Lang,
+): Readonly<Record<'elapsed' | 'downtime' | 'lost', string>> {
+  const text = drillTexts(lang);
+  const span = (ms: number): string => spanText(Math.round(ms / 1000) * 1000, lang);
+  const amount = lost === 0 ? 'none' : lost;
+  return {
+    elapsed: span(elapsedMs),
+    downtime: span(downtimeMs),
+    lost: typeof amount === 'string' ? text(`lost.${amount}`) : span(amount),
+  };
+}

@@ -1,0 +1,66 @@
+/** The verdict after the last step of an exercise, with its reasons. */
+import { useEffect, useState } from 'preact/hooks';
+import type { Verdict } from '../../../course/assignment/grade/material.ts';
+import type { Exercise } from '../../../course/exercise/exercise.ts';
+import type { Start } from '../../../course/start/start.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { TaskRunner } from '../../workbench/scene/task-runner.ts';
+import { drillTexts } from '../drill/texts.ts';
+import { Warnings } from '../drill/Verdict.tsx';
+import { StatusWord } from '../results/Outcome.tsx';
+import { noteTexts, resultsTexts } from '../results/texts.ts';
+import { ownVerdict } from './own-verdict.ts';
+import { sharedTexts } from './texts.ts';
+
+/** `finished`: the saved work, once its steps are done. The last verdict stays while later work is graded. */
+export function useOwnVerdict(
+  exercise: Exercise,
+  start: Start,
+  finished: Fields | undefined,
+): Verdict | undefined {
+  const [graded, setGraded] = useState<{ readonly marks: string | undefined; readonly verdict: Verdict }>();
+  useEffect(() => {
+    if (!finished) return setGraded(undefined);
+    const runner = new TaskRunner();
+    void runner.run(ownVerdict(exercise, start, finished), (verdict) =>
+      setGraded({ marks: finished.marks, verdict }),
+    );
+    return () => runner.abort();
+  }, [finished?.run, finished?.answers]);
+  return finished && graded?.marks === finished.marks ? graded?.verdict : undefined;
+}
+
+function Reasons({ lang, verdict }: { readonly lang: Lang; readonly verdict: Verdict }) {
+  const text = resultsTexts(lang);
+  const { status, harms = [] } = verdict;
+  const reasons = [...(status === 'passed' ? [text('harms.none')] : []), ...noteTexts(text, verdict)];
+  return (
+    <>
+      <p>
+        <strong>
+          <StatusWord {...{ text, status }} />
+        </strong>
+      </p>
+      <p>{reasons.join(' ')}</p>
+      <Warnings title={drillTexts(lang)('harm')} items={harms.map((harm) => `${harm.text}.`)} />
+      {status === 'passed' ? null : (
+        <p>{sharedTexts(lang)(harms.length > 0 ? 'verdict.repair' : 'verdict.again')}</p>
+      )}
+    </>
+  );
+}
+
+export function StepsVerdict({
+  lang,
+  verdict,
+}: {
+  readonly lang: Lang;
+  readonly verdict: Verdict | undefined;
+}) {
+  return (
+    <div class="played-harms" role="status">
+      {verdict ? <Reasons {...{ lang, verdict }} /> : <p>{sharedTexts(lang)('verdict.pending')}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+/** Grades the learner's saved work on an exercise with steps, as the trainer's page grades the hand-in. */
+import type { Verdict } from '../../../course/assignment/grade/material.ts';
+import { gradeSteps } from '../../../course/assignment/grade/replayed.ts';
+import { runWorkOf } from '../../../course/assignment/run-work.ts';
+import type { Exercise } from '../../../course/exercise/exercise.ts';
+import { stepBaseline } from '../../../course/judge/step-baseline.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { type Task, waitFor } from '../../../course/task.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
+import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
+import { checkSentences } from './sentences.ts';
+
+const FAILED: Verdict = { status: 'cannot-tell', items: [], note: { reason: 'error' } };
+
+export function* ownVerdict(exercise: Exercise, start: Start, saved: Fields): Task<Verdict> {
+  try {
+    const { journal, ...work } = yield* runWorkOf(saved);
+    if (!journal) return FAILED;
+    yield* waitFor(loadAllPrograms());
+    const { world } = yield* buildCluster(start, exercise.lang);
+    const baseline = stepBaseline(exercise, world, checkSentences(exercise.lang));
+    return yield* gradeSteps(exercise, start, baseline, { ...work, journal });
+  } catch {
+    return FAILED;
+  }
+}

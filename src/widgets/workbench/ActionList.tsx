@@ -1,0 +1,30 @@
+/** What a learner did, with the time on the cluster's clock. */
+import type { Journal } from '../../course/assignment/hand-in.ts';
+import { plainText } from '../../course/assignment/plain-text.ts';
+import type { Input } from '../../simulator/kernel/types.ts';
+import type { Lang } from '../ui/frame/texts.ts';
+import { actionText } from './action-text.ts';
+import './action-list.css';
+import { clockText } from './scene/clock-text.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** Inputs that a simulation has accepted. */
+  readonly entries: Journal['entries'];
+}
+
+export function ActionList({ lang, entries }: Props) {
+  return (
+    <ol class="action-list">
+      {entries.map(({ atMs, input }, index) => {
+        const text = plainText(actionText(input as Input, lang));
+        return text === '' ? null : (
+          <li key={`${index} ${atMs}`}>
+            <span>{clockText(atMs)}</span>{' '}
+            {input.kind.startsWith('shell.') ? <code>{text}</code> : <span>{text}</span>}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

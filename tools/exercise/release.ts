@@ -1,0 +1,91 @@
+/** Keeps a copy of each revision of the built-in exercises, and finds exercises that changed without a new one. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readCatalog } from '../../labs/catalog.ts';
+import { codeOf, compileSource, type ExerciseSource, LABS_FOLDER, readExercise } from '../../labs/files.ts';
+import { labName } from '../../labs/name.ts';
+import {
+  RELEASED_FOLDER,
+  type ReleasedExercise,
+  readReleased,
+  revisionOf,
+  revisionsOf,
+} from '../../labs/revisions.ts';
+import { FALLBACK_LANGUAGE } from '../../src/availability/notation/language.ts';
+import { bindExercise } from '../../src/course/exercise/bind.ts';
+import { playStep, referencedSetup } from '../../src/course/exercise/play.ts';
+import { fingerprintOf } from '../../src/course/fingerprint.ts';
+import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
+import { loadSimulation } from '../../src/course/start/simulation.ts';
+
+const COMMAND = "'npm run exercise -- release'";
+
+/** As their files have them. Nobody is graded on the demo. */
+export function writtenSources(): readonly ExerciseSource[] {
+  return readCatalog()
+    .filter(({ kind, source }) => source && kind !== 'demo')
+    .map(({ folder }) => readExercise(join(LABS_FOLDER, folder)));
+}
+
+/** A `checks.ts` serves all revisions, so a change to it shows only in what it computes. */
+async function computedAnswers(source: ExerciseSource): Promise<ReleasedExercise['answers']> {
+  const { steps } = source.file;
+  if (!steps.some(({ questions = [] }) => questions.some(({ computed }) => computed))) return {};
+  const exercise = bindExercise(compileSource(source, FALLBACK_LANGUAGE), await codeOf(source));
+  const run =
+    exercise.start && (await loadSimulation(exercise.start, async (one) => referencedSetup(exercise, one)));
+  const answers: Record<string, unknown> = {};
+  for (const step of exercise.steps) {
+    if (run) playStep(step, run);
+    for (const { id, ask } of step.questions)
+      answers[`${step.id}/${id}`] = rightAnswer(ask(run?.world), FALLBACK_LANGUAGE);
+  }
+  return answers;
+}
+
+const copyOf = (
+  { file }: ExerciseSource,
+  released: readonly ReleasedExercise[],
+): ReleasedExercise | undefined =>
+  released.find((copy) => copy.file.id === file.id && revisionOf(copy.file) === revisionOf(file));
+
+/** Why a released exercise cannot be published as it stands, if so. */
+export async function revisionProblem(
+  source: ExerciseSource,
+  released: readonly ReleasedExercise[],
+): Promise<string | undefined> {
+  const [{ revision }, ...earlier] = revisionsOf(source, released);
+  const problem = (message: string): string => source.describe({ path: ['revision'], message });
+  const raise = (to: number): string => `Set 'revision: ${to}' and run ${COMMAND}.`;
+  if (revision !== revisionOf(source.file))
+    return problem(`This released exercise has changed. ${raise(revision)}`);
+  const copy = copyOf(source, released);
+  if (!copy)
+    return earlier.length > 0 ? problem(`Revision ${revision} has no copy yet. Run ${COMMAND}.`) : undefined;
+  return fingerprintOf(copy.answers) === fingerprintOf(await computedAnswers(source))
+    ? undefined
+    : problem(`The right answers of this released exercise have changed. ${raise(revision + 1)}`);
+}
+
+/**
+ * Writes the copies that are missing, and never replaces one.
+ * @throws Error that names the exercises which need a new revision.
+ */
+export async function releaseExercises(): Promise<void> {
+  const released = readReleased();
+  const problems: string[] = [];
+  mkdirSync(RELEASED_FOLDER, { recursive: true });
+  for (const source of writtenSources()) {
+    const { file } = source;
+    if (copyOf(source, released) || revisionsOf(source, released)[0].revision !== revisionOf(file)) {
+      const problem = await revisionProblem(source, released);
+      if (problem) problems.push(problem);
+      continue;
+    }
+    const path = join(RELEASED_FOLDER, `${labName(file.id)}.${revisionOf(file)}.json`);
+    const copy: ReleasedExercise = { file, answers: await computedAnswers(source) };
+    writeFileSync(path, `${JSON.stringify(copy)}\n`);
+    console.log(`Wrote ${path}`);
+  }
+  if (problems.length > 0) throw new Error(problems.join('\n'));
+}
