@@ -4,6 +4,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import de from '../content/i18n/checks.de.json' with { type: 'json' };
 import en from '../content/i18n/checks.en.json' with { type: 'json' };
 import { inLanguage, type Lang } from '../src/availability/notation/language.ts';
+import { decodeFile } from '../src/course/decode-file.ts';
 import { type CompiledExercise, compileExercise } from '../src/course/exercise/compile.ts';
 import type { ExerciseCode } from '../src/course/exercise/exercise.ts';
 import { lintExercise } from '../src/course/exercise/lint.ts';
@@ -12,7 +13,6 @@ import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../src/course/exe
 import type { ExerciseFile } from '../src/course/exercise/schema.ts';
 import { validateExercise } from '../src/course/exercise/validate.ts';
 import { isObject } from '../src/course/record/sections.ts';
-import { decodeScript } from '../src/course/script/decode.ts';
 import { loadCode } from './code.ts';
 
 export const LABS_FOLDER = 'labs';
@@ -34,7 +34,7 @@ function readFile(path: string): YamlFile {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (!stat?.isFile()) throw new Error('There is no such file.');
     if (stat.size > BYTES_MAX) throw new Error('The file is larger than 1 MB.');
-    return readYaml(decodeScript(readFileSync(path)));
+    return readYaml(decodeFile(readFileSync(path)));
   } catch (cause) {
     const line = cause instanceof YamlError ? `:${cause.line}` : '';
     throw new Error(`${path}${line}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeScript } from '../../src/course/script/decode.ts';
+import { decodeFile } from '../../src/course/decode-file.ts';
 import type { Start } from '../../src/course/start/start.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { converse } from './conversation.ts';
@@ -30,5 +30,5 @@ export async function runShell(args: readonly string[]): Promise<void> {
   const simulation = startSimulation(cluster, Number(values.seed));
   const [firstHost = 'PMX1'] = Object.keys(simulation.world.hardware.hosts);
   if (values.script === undefined) await converse(simulation, firstHost);
-  else process.stdout.write(playScript(simulation, decodeScript(readFileSync(values.script)), firstHost));
+  else process.stdout.write(playScript(simulation, decodeFile(readFileSync(values.script)), firstHost));
 }

@@ -29,6 +29,7 @@ describe('a sound exercise passes', () => {
   it.each([
     ['as the manual has it', EXAMPLE],
     ['with a BOM and CRLF', `\ufeff${EXAMPLE.replaceAll('\n', '\r\n')}`],
+    ['in Windows-1252', Buffer.from(EXAMPLE.replace('Keep', 'Kää'), 'latin1')],
     ['in UTF-16', Buffer.from(`\ufeff${EXAMPLE}`, 'utf16le')],
     [
       'pasted from a chat',
@@ -188,7 +189,6 @@ describe('a file is refused before it is built', () => {
     ['too many entries', Array.from({ length: 80_000 }, (_, key) => `k${key}: 1`).join('\n')],
     ['not an exercise', ''],
     ['more than one document', `${EXAMPLE}---\n${EXAMPLE}`],
-    ['Save it as UTF-8', Buffer.from(EXAMPLE.replace('Keep', 'Kää'), 'latin1')],
   ])('%s', async (cause, content) => {
     expect(await check(content)).toEqual([expect.stringContaining(cause)]);
   });
