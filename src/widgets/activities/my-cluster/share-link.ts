@@ -1,13 +1,15 @@
 /** A cluster in a link: the inventory and the assumptions as compressed JSON. */
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { inflateSync, strFromU8 } from 'fflate';
 import * as z from 'zod/mini';
 import { migrateClusterLink } from '../../../compat/my-cluster-link.ts';
+import { packFile, unpackFile } from '../../../course/files/packed.ts';
 import { anonymise } from '../../../course/inspect/anonymise.ts';
 import { assumptionsSchema, type Cluster, inventorySchema } from '../../../course/inspect/inventory.ts';
+import { fromBase64Url } from '../../../course/packing/base64-url.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 
 export const WIDGET_ID = 'my-cluster';
-const FORMAT = '2';
+const FORMAT = '3';
 const DATA_LENGTH_MAX = 200_000;
 const JSON_BYTES_MAX = 4_000_000;
 
@@ -15,20 +17,24 @@ const clusterSchema = z.object({ inventory: inventorySchema, assumptions: assump
 
 export function encodeCluster({ inventory, assumptions }: Cluster, keepsNames: boolean): Fields {
   const json = JSON.stringify({ inventory: keepsNames ? inventory : anonymise(inventory), assumptions });
-  const base64 = btoa(strFromU8(deflateSync(strToU8(json), { level: 9 }), true));
-  return { v: FORMAT, data: base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '') };
+  return { v: FORMAT, data: packFile(json) };
+}
+
+/** Versions 1 and 2 are deflated without a checksum. */
+function unpackReleased(data: string, bytesMax: number): ReturnType<typeof unpackFile> {
+  const json = inflateSync(fromBase64Url(data), { out: new Uint8Array(bytesMax + 1) });
+  return json.length > bytesMax ? { problem: 'too-large', bytesMax } : { text: strFromU8(json) };
 }
 
 /** Undefined for a damaged link. */
 export function decodeCluster({ v, data = '' }: Fields): Cluster | 'too-large' | undefined {
-  if (v !== FORMAT && v !== '1') return undefined;
+  if (v !== FORMAT && v !== '2' && v !== '1') return undefined;
   if (data.length > DATA_LENGTH_MAX) return 'too-large';
   try {
-    const packed = strToU8(atob(data.replaceAll('-', '+').replaceAll('_', '/')), true);
-    const json = inflateSync(packed, { out: new Uint8Array(JSON_BYTES_MAX + 1) });
-    if (json.length > JSON_BYTES_MAX) return 'too-large';
-    const content: unknown = JSON.parse(strFromU8(json));
-    return clusterSchema.safeParse(v === FORMAT ? content : migrateClusterLink(content)).data;
+    const json = (v === FORMAT ? unpackFile : unpackReleased)(data, JSON_BYTES_MAX);
+    if ('problem' in json) return json.problem === 'too-large' ? json.problem : undefined;
+    const content: unknown = JSON.parse(json.text);
+    return clusterSchema.safeParse(v === '1' ? migrateClusterLink(content) : content).data;
   } catch {
     return undefined;
   }

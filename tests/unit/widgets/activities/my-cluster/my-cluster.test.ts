@@ -1,3 +1,4 @@
+import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { gapsOf } from '../../../../../src/course/inspect/report/gaps.ts';
 import { risksOf } from '../../../../../src/course/inspect/risks/risks.ts';
@@ -49,8 +50,30 @@ describe('share links', () => {
       { ...cluster, inventory: { ...cluster.inventory, master: 'a; reboot' } },
       true,
     );
-    for (const fields of [{ v: '2', data: data.slice(0, 200) }, { v: '3', data }, {}, unsafe])
+    for (const fields of [
+      { v: '3', data: data.slice(0, 200) },
+      { v: '2', data },
+      { v: '4', data },
+      {},
+      unsafe,
+    ])
       expect(decodeCluster(fields)).toBeUndefined();
+  });
+
+  it('never open as another cluster when one character is changed', () => {
+    const { data = '', ...fields } = encodeCluster(cluster, true);
+    const opened = [...data].flatMap((character, at) => {
+      const changed = data.slice(0, at) + (character === 'A' ? 'B' : 'A') + data.slice(at + 1);
+      return decodeCluster({ ...fields, data: changed }) ?? [];
+    });
+    // A few characters, such as the time in the gzip header, carry no data.
+    expect(opened).toEqual(opened.map(() => cluster));
+    expect(opened.length).toBeLessThan(data.length / 50);
+  });
+
+  it('of version 2 still open', () => {
+    const data = deflateRawSync(JSON.stringify(cluster)).toString('base64url');
+    expect(decodeCluster({ v: '2', data })).toEqual(cluster);
   });
 
   it('are told from damaged ones when they are too large', () => {
