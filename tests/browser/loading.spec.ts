@@ -203,3 +203,17 @@ test('a job continues after a failed download of the worker', async ({ page, net
   await noticeButton(page, 'Try again').click();
   await expect(page.locator('.job-bar progress')).toHaveAttribute('value', /^0\.\d/, { timeout: 60_000 });
 });
+
+test('a worker that stays missing leads to a reload, which keeps the report', async ({ page, network }) => {
+  const restore = await network.fail('**/worker-*.js');
+  await page.goto('/en/my-cluster/');
+  await page
+    .locator('astro-island:not([ssr]) #my-cluster')
+    .getByRole('button', { name: /example/i })
+    .click();
+  await noticeButton(page, 'Try again').click();
+  await expect(noticeButton(page, 'Reload page')).toBeVisible();
+  restore();
+  await noticeButton(page, 'Reload page').click();
+  await expect(page.getByText('Simulation finished')).toBeAttached({ timeout: 60_000 });
+});

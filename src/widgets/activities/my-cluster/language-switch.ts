@@ -1,20 +1,25 @@
-/** Carries the report to the page in the other language. The tab holds it only until that page has opened. */
+/** Carries the report to the page in the other language, or across the reload after a failed download. The tab holds it only until that page has opened. */
 import type { Cluster } from '../../../course/inspect/inventory.ts';
 import { rememberByTab, rememberedByTab } from '../../ui/browser/browser-memory.ts';
+import { RELOAD_EVENT } from '../../ui/frame/download-notice.ts';
 import { fragmentTo, parseFragment, readPart } from '../../ui/frame/fragment.ts';
 import { decodeCluster, encodeCluster, WIDGET_ID } from './share-link.ts';
 
 const KEY = 'quorate-my-cluster-switch';
 
-/** Saves the cluster when the language link is clicked. Returns a function that removes the listener. */
+/** Saves the cluster when the language link or that reload is chosen. Returns a function that removes the listeners. */
 export function carryOnLanguageSwitch(cluster: Cluster): () => void {
+  const carry = () => rememberByTab(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
   const onClick = ({ target, ctrlKey, metaKey, shiftKey, altKey }: MouseEvent): void => {
     const staysInTab = !(ctrlKey || metaKey || shiftKey || altKey);
-    if (staysInTab && target instanceof Element && target.closest('a[data-keep-fragment]'))
-      rememberByTab(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
+    if (staysInTab && target instanceof Element && target.closest('a[data-keep-fragment]')) carry();
   };
   addEventListener('click', onClick);
-  return () => removeEventListener('click', onClick);
+  addEventListener(RELOAD_EVENT, carry);
+  return () => {
+    removeEventListener('click', onClick);
+    removeEventListener(RELOAD_EVENT, carry);
+  };
 }
 
 export function takeCarriedCluster(): Cluster | undefined {

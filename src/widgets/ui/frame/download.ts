@@ -12,13 +12,16 @@ export function isDownloadError(error: unknown): boolean {
  * Wraps a dynamic import. After a network error the promise stays pending until a retry succeeds, so the caller
  * keeps its state and continues where it was. Other errors reject as usual.
  */
-export async function download<T>(load: () => Promise<T>): Promise<T> {
+export async function download<T>(load: () => Promise<T>, canRetry = isDownloadError): Promise<T> {
   for (let isRepeat = false; ; isRepeat = true) {
     try {
       return await load();
     } catch (error) {
-      if (!isDownloadError(error)) throw error;
+      if (!canRetry(error)) throw error;
       await waitForRetry(isRepeat);
     }
   }
 }
+
+/** The same for a data file or a worker, where `load` rejects only if the download has failed. */
+export const downloadFile = <T>(load: () => Promise<T>) => download(load, () => true);

@@ -1,7 +1,7 @@
 /** A long computation in a worker: the page goes on, shows each part as it comes, and may call it off. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { waitForRetry } from '../frame/download-notice.ts';
+import { downloadFile, isDownloadError } from '../frame/download.ts';
 import type { JobMessage, JobName, JobRequest } from './messages.ts';
 
 /** `broken`: the worker stopped with an error. */
@@ -31,7 +31,7 @@ export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}
   };
   useEffect(() => stop, []);
 
-  const start = (retry: () => void) => {
+  const start = () => {
     const fresh = {
       worker: new Worker(new URL('../../worker.ts', import.meta.url), { type: 'module' }),
       isBusy: false,
@@ -44,26 +44,30 @@ export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}
         parts: data.isDone ? before.parts : [...before.parts, data.part],
       }));
     });
-    fresh.worker.addEventListener('error', async (event: Event) => {
-      if (event instanceof ErrorEvent) {
-        stop();
-        setState((before) => ({ ...before, phase: 'broken' }));
-        return;
-      }
-      // A plain event means that the script could not be downloaded.
-      await waitForRetry(false);
-      if (worker.current === fresh) retry();
-    });
     worker.current = fresh;
     return fresh;
   };
 
   const run = (request: Request) => {
-    if (worker.current?.isBusy) stop();
-    const ready = worker.current ?? start(() => run(request));
-    ready.isBusy = true;
-    setState({ phase: 'running', parts: [] });
-    ready.worker.postMessage({ name, request } satisfies JobRequest<JobName, Request>);
+    let used = worker.current;
+    const send = (onDone: () => void, onFailed: (event: Event) => void) => {
+      // The job was cancelled or replaced while it waited for a retry.
+      if (worker.current !== used) return onDone();
+      if (used?.isBusy) stop();
+      used = worker.current ?? start();
+      used.isBusy = true;
+      used.worker.onmessage = ({ data }: MessageEvent<JobMessage<Part>>) => data.isDone && onDone();
+      used.worker.onerror = (event: Event) => {
+        // A plain event means that the script could not be downloaded.
+        if (!(event instanceof ErrorEvent) || isDownloadError(new Error(event.message)))
+          return onFailed(event);
+        stop();
+        setState((before) => ({ ...before, phase: 'broken' }));
+      };
+      setState({ phase: 'running', parts: [] });
+      used.worker.postMessage({ name, request } satisfies JobRequest<JobName, Request>);
+    };
+    void downloadFile(() => new Promise<void>(send));
   };
 
   const end = (phase: Phase) => {
