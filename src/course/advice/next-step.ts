@@ -4,7 +4,7 @@ import { scoreWritten } from '../exam/blueprint.ts';
 import { cardsDue, isQuizPassed, placedLessons } from '../progress.ts';
 import { type LearnerRecord, readEntry, readSection, writtenAt } from '../record/record.ts';
 import { isObject } from '../record/sections.ts';
-import { bestExam } from '../record/summary.ts';
+import { bestExam } from '../record/standing.ts';
 import { skippableLessons, type TopicLevel, weakestTopics } from './levels.ts';
 import type { CourseOutline } from './outline.ts';
 import { PLACEMENT_QUIZ } from './placement.ts';

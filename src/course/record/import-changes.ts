@@ -1,7 +1,7 @@
 /** What importing a file would do to a record. */
 import { type LearnerRecord, listEntries, withImported } from './record.ts';
 import type { ExamResult, Section } from './sections.ts';
-import { bestExam } from './summary.ts';
+import { bestExam } from './standing.ts';
 
 /** In the order of the preview. Several sections can be one kind to the learner. */
 const KINDS = {

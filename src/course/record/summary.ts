@@ -1,24 +1,14 @@
-/** What a learning management system needs from a record: completion, the exam score and a short summary. */
+/** The results in a record, short enough for a learning management system to store. */
+import { packFile, unpackFile } from '../files/packed.ts';
 import { parseJson } from '../parse-json.ts';
 import { drillResult } from './drills.ts';
 import { type LearnerRecord, readEntry, readSection, recordOf, withImported } from './record.ts';
-import { type ExamResult, isObject, isStorable, type Section } from './sections.ts';
+import { isObject, isStorable, type Section } from './sections.ts';
+import { bestExam } from './standing.ts';
 
 /** The size of `cmi.suspend_data` in SCORM 1.2. */
 export const SUMMARY_LENGTH = 4096;
-
-/** The share of these lessons that were read, from 0 to 1. */
-export function completion(record: LearnerRecord, lessonIds: readonly string[]): number {
-  const read = readSection(record, 'lessons');
-  return lessonIds.filter((id) => read.has(id)).length / Math.max(1, lessonIds.length);
-}
-
-/** The best finished exam with its id: a passed one if there is any. */
-export function bestExam(record: LearnerRecord): (ExamResult & { readonly id: string }) | undefined {
-  return [...readSection(record, 'grades')]
-    .map(([id, result]) => ({ ...result, id }))
-    .toSorted((a, b) => Number(b.isPassed) - Number(a.isPassed) || b.percent - a.percent)[0];
-}
+const UNPACKED_BYTES_MAX = 5_000_000;
 
 /** The sections of a summary, most important first, with the fields that it keeps of each value. */
 const FIELDS: readonly (readonly [Section, readonly string[]])[] = [
@@ -35,28 +25,45 @@ const FIELDS: readonly (readonly [Section, readonly string[]])[] = [
 
 export const isInSummary = (section: string) => FIELDS.some(([name]) => name === section);
 
-/** Results without work in progress, answers or cards. Entries that do not fit are left out. */
-export function summarize(record: LearnerRecord): string {
-  const summary: Record<string, Record<string, unknown>> = {};
+type Result = readonly [section: Section, id: string, value: unknown];
+
+function resultsOf(record: LearnerRecord): readonly Result[] {
   const best = bestExam(record)?.id;
-  let room = SUMMARY_LENGTH - JSON.stringify(FIELDS.map(([section]) => [section, {}])).length;
-  for (const [section, fields] of FIELDS) {
-    const packed: [string, unknown][] = [];
-    for (const [id, value] of readSection(record, section)) {
+  return FIELDS.flatMap(([section, fields]) =>
+    [...readSection(record, section)]
+      .filter(([id]) => section !== 'grades' || id === best)
       // A drill's result says whether help was taken, and that its solution has been seen.
-      if (section === 'help' && readEntry(record, 'drills', id)) continue;
-      const entry: [string, unknown] = [
-        id,
-        pack(section === 'drills' ? drillResult(record, id) : value, fields),
-      ];
-      const { length } = JSON.stringify(entry);
-      if (length > room || (section === 'grades' && id !== best)) continue;
-      room -= length;
-      packed.push(entry);
-    }
-    if (packed.length > 0) summary[section] = Object.fromEntries(packed);
+      .filter(([id]) => section !== 'help' || !readEntry(record, 'drills', id))
+      .map(
+        ([id, value]): Result => [
+          section,
+          id,
+          pack(section === 'drills' ? drillResult(record, id) : value, fields),
+        ],
+      ),
+  );
+}
+
+/** Plain JSON while that fits, because `old-keys.ts` compares it with what released packages wrote. */
+function writeSummary(results: readonly Result[]): string {
+  const sections = FIELDS.flatMap(([section]) => {
+    const entries = results.filter(([name]) => name === section).map(([, id, value]) => [id, value]);
+    return entries.length > 0 ? [[section, Object.fromEntries(entries)]] : [];
+  });
+  const json = JSON.stringify(Object.fromEntries(sections));
+  return hasRoom(json) ? json : JSON.stringify({ packed: packFile(json) });
+}
+
+/** One character stays free: a refused summary is sent again with a space. */
+const hasRoom = (text: string) => text.length < SUMMARY_LENGTH;
+
+/** Results without work in progress, answers or cards. If they do not fit even when compressed, the last are left out. */
+export function summarize(record: LearnerRecord): string {
+  const results = resultsOf(record).filter((result) => hasRoom(JSON.stringify(result)));
+  for (let count = results.length; ; count = Math.floor(count * 0.95)) {
+    const text = writeSummary(results.slice(0, count));
+    if (hasRoom(text)) return text;
   }
-  return JSON.stringify(summary);
 }
 
 /** Fields at the end that an older result lacks are left out. */
@@ -71,9 +78,16 @@ const unpack = (value: unknown, fields: readonly string[]) =>
     ? Object.fromEntries(fields.slice(0, value.length).map((field, at) => [field, value[at]]))
     : value;
 
+function readSummary(text: string): unknown {
+  const summary = parseJson(text);
+  if (!isObject(summary) || typeof summary.packed !== 'string') return summary;
+  const unpacked = unpackFile(summary.packed, UNPACKED_BYTES_MAX);
+  return 'text' in unpacked ? parseJson(unpacked.text) : undefined;
+}
+
 /** Adds what the record lacks. A text that is no summary changes nothing. */
 export function withSummary(record: LearnerRecord, text: string): LearnerRecord {
-  const summary = parseJson(text);
+  const summary = readSummary(text);
   if (!isObject(summary)) return record;
   const entries = FIELDS.flatMap(([section, fields]) => {
     const known = readSection(record, section);

@@ -1,7 +1,7 @@
 /** The status and the score that a learner record earns in an LMS. */
 import { completionOf, isQuizPassed, type ModuleOutline, PASS_PERCENT } from '../../course/progress.ts';
 import type { LearnerRecord } from '../../course/record/record.ts';
-import { bestExam, completion } from '../../course/record/summary.ts';
+import { bestExam, completion } from '../../course/record/standing.ts';
 
 export const COMPLETION_RULES = ['exam', 'reading'] as const;
 

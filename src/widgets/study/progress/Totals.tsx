@@ -6,7 +6,7 @@ import { metTasks, TASKS } from '../../../course/exam/tasks.ts';
 import { cardsDue, completionOf } from '../../../course/progress.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
-import { bestExam } from '../../../course/record/summary.ts';
+import { bestExam } from '../../../course/record/standing.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { TitledCourse } from './outline.ts';

@@ -28,7 +28,8 @@ import { type PracticalResult, TASKS } from '../../../../src/course/exam/tasks.t
 import { withDrillHelp } from '../../../../src/course/record/drills.ts';
 import { parseRecord } from '../../../../src/course/record/format.ts';
 import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/record/record.ts';
-import { bestExam, summarize, withSummary } from '../../../../src/course/record/summary.ts';
+import { bestExam } from '../../../../src/course/record/standing.ts';
+import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
 import { incidentFor, TICKETS } from '../../drills/play.ts';
 import { BLIND_STRATEGIES, playBlindly } from './blind.ts';

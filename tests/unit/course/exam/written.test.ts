@@ -21,7 +21,7 @@ import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
 import { shownOrder, shuffled } from '../../../../src/course/quiz/shuffle.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
-import { bestExam } from '../../../../src/course/record/summary.ts';
+import { bestExam } from '../../../../src/course/record/standing.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 

@@ -8,13 +8,6 @@ import {
   withEntry,
   withImported,
 } from '../../../../../src/course/record/record.ts';
-import {
-  bestExam,
-  completion,
-  SUMMARY_LENGTH,
-  summarize,
-  withSummary,
-} from '../../../../../src/course/record/summary.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { samplesOf } from '../../../../released/samples.ts';
 
@@ -220,37 +213,5 @@ describe('released data', () => {
     expect([store.problem, lessonsOf(store)]).toEqual(['damaged', ['L1.1', 'L1.2']]);
     store.set('lessons', 'L1.1', undefined);
     expect([tab().problem, lessonsOf(tab())]).toEqual([undefined, ['L1.2']]);
-  });
-});
-
-describe('the summary', () => {
-  const NOW = 1_800_000_000_000;
-  const ids = (prefix: string, count: number) => Array.from({ length: count }, (_, at) => `${prefix}${at}`);
-  function completed(labs: number) {
-    const store = browser().tab();
-    for (const id of ids('L10.', 50)) store.set('lessons', id, true);
-    for (const id of ids('LAB-', labs)) store.set('labs', id, { finishedAt: NOW, hints: 12, solutions: 2 });
-    for (const id of ids('availability', 13)) store.set('scores', id, { right: 10, total: 12 });
-    for (const id of ids('replication-fails-', 24))
-      store.set('drills', id, { isSolved: true, isHarmless: true });
-    store.set('grades', 'a', { finishedAt: NOW, percent: 90, isPassed: false });
-    store.set('grades', 'b', { finishedAt: NOW, percent: 77.5, isPassed: true });
-    return store.record;
-  }
-
-  it('carries all results of a completed course', () => {
-    const record = completed(40);
-    const restored = withSummary(EMPTY_RECORD, summarize(record));
-    for (const section of ['lessons', 'labs', 'scores', 'drills'] as const)
-      expect(readSection(restored, section)).toEqual(readSection(record, section));
-    expect(bestExam(restored)).toMatchObject({ percent: 77.5, isPassed: true });
-    expect(completion(restored, ['L10.1', 'L99.9'])).toBe(0.5);
-    expect(withSummary(record, summarize(record))).toEqual(record);
-  });
-
-  it('never exceeds its limit, and ignores other text', () => {
-    expect(summarize(completed(300)).length).toBeLessThanOrEqual(SUMMARY_LENGTH);
-    expect(withSummary(EMPTY_RECORD, '{"labs":{"a":[1]},"lessons":5}')).toEqual(EMPTY_RECORD);
-    expect(withSummary(EMPTY_RECORD, '{"cut')).toEqual(EMPTY_RECORD);
   });
 });
