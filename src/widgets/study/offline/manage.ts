@@ -1,5 +1,7 @@
 /** What a page does to save, update and remove offline copies. */
+
 import { LANGUAGES } from '../../../availability/notation/language.ts';
+import { requestPersistence } from '../../ui/browser/persist.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { OfflineCopies, type Versions } from './copies.ts';
 import type { Catalog } from './pack.ts';
@@ -40,7 +42,7 @@ export async function saveCopy(lang: Lang, onProgress: (bytes: number) => void):
     done += catalog[one].bytes;
   }
   // Asks the browser not to evict the copy. It works without that permission too.
-  navigator.storage?.persist?.().catch(() => false);
+  requestPersistence();
 }
 
 export async function removeCopy(lang: Lang): Promise<void> {

@@ -59,6 +59,7 @@ function Backup({ lang }: { readonly lang: Lang }) {
   };
   return (
     <div class="backup not-content" data-pagefind-ignore>
+      <p class="backup-advice">{text('eviction')}</p>
       <fieldset class="button-row" disabled={!isLoaded} aria-label={text('backup')}>
         <button type="button" class="button" onClick={() => setOutcome(exportRecord())}>
           <Download /> {text('export')}

@@ -1,5 +1,6 @@
 /** What the browser refused to store on this page, apart from the learner record. The storage notice reports it. */
 import { forget, remember, remembered } from '../browser/browser-memory.ts';
+import { requestPersistence } from '../browser/persist.ts';
 
 /** Dispatched on `window` before the page exports or closes. Widgets save what they were about to save. */
 export const SAVE_EVENT = 'quorate:save';
@@ -26,6 +27,7 @@ export function storeOrReport(key: string, text: string, fileName?: string, file
   remember(key, text);
   // Read back, because a refused write of the theme does not throw.
   const isStored = remembered(key) === text;
+  if (isStored && fileName) requestPersistence();
   if (isStored) refusedEntries.delete(key);
   else if (refusedEntries.get(key)?.text !== text)
     refusedEntries.set(key, { text, fileName, fileText, isExported: false });

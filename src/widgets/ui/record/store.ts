@@ -12,6 +12,7 @@ import {
   withEntry,
 } from '../../../course/record/record.ts';
 import type { Section, Values } from '../../../course/record/sections.ts';
+import { requestPersistence } from '../browser/persist.ts';
 import { localBackend, type RecordBackend } from './backend.ts';
 
 /**
@@ -19,6 +20,17 @@ import { localBackend, type RecordBackend } from './backend.ts';
  * In both cases changes last as long as the page. `damaged`: unreadable entries were left out.
  */
 export type RecordProblem = 'unsaved' | 'newer' | 'damaged';
+
+const RESULTS: readonly Section[] = ['lessons', 'labs', 'scores', 'cards', 'drills', 'exams', 'placement'];
+
+/** More than looking around and trying a widget. */
+function holdsWork({ sections }: LearnerRecord): boolean {
+  const idsIn = (section: Section) => Object.keys(sections[section] ?? {});
+  return (
+    RESULTS.some((section) => idsIn(section).length > 0) ||
+    idsIn('runs').some((id) => !id.startsWith('page:'))
+  );
+}
 
 export class RecordStore {
   #createBackend: () => RecordBackend;
@@ -79,6 +91,7 @@ export class RecordStore {
     this.#record = change(latest);
     const mustSave = this.#record !== latest || isBehind || this.#isUnsaved;
     if (mustSave) this.#save(backend);
+    if (this.#record !== latest && holdsWork(this.#record)) requestPersistence();
     if (mustSave || this.#record !== before) this.#notify();
     return !this.#isNewer && !this.#isUnsaved;
   }

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { formatRecord, parseRecord } from '../../../../../src/course/record/format.ts';
 import {
   EMPTY_RECORD,
@@ -89,6 +89,20 @@ describe('the store', () => {
     for (const isHarmless of [true, false]) store.set('drills', 'x', { isSolved: true, isHarmless });
     expect(store.get('scores', 'zfs')?.right).toBe(7);
     expect(store.get('drills', 'x')?.isHarmless).toBe(true);
+  });
+
+  it('asks for persistent storage once, when there is work to lose', () => {
+    const persist = vi.fn(async () => false);
+    const tab = new Map<string, string>();
+    vi.stubGlobal('navigator', { storage: { persist } });
+    vi.stubGlobal('sessionStorage', { getItem: tab.get.bind(tab), setItem: tab.set.bind(tab) });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const store = browser().tab();
+    store.set('visits', 'L1.1', 1);
+    store.set('runs', 'page:sandbox sandbox', { run: 'a' });
+    expect(persist).not.toHaveBeenCalled();
+    for (const id of ['L1.1', 'L1.2']) store.set('lessons', id, true);
+    expect(persist).toHaveBeenCalledOnce();
   });
 
   it('never overwrites a newer record', () => {
