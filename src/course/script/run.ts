@@ -2,6 +2,7 @@
 import type { ShellWorld } from '../../shell/types.ts';
 import { runSync } from '../../simulator/kernel/run-sync.ts';
 import { carryOut, ensureSession } from './directives.ts';
+import { isEndless } from './endless.ts';
 import type { Command, Condition, ScriptLine } from './script.ts';
 import type { Stage } from './stage.ts';
 import { tidySession } from './tidy.ts';
@@ -171,7 +172,9 @@ class Runner {
         return undefined;
       }
       if (mode === 'busy') {
-        if (this.#nowMs >= endMs) return checked && { kind: 'timeout', session: host, ...placeOf(checked) };
+        const cannotEnd = checked && !stopWhen && isEndless(this.#target.world, host, checked.text);
+        if (cannotEnd || this.#nowMs >= endMs)
+          return checked && { kind: 'timeout', session: host, ...placeOf(checked) };
         yield { kind: 'wait', for: 'prompt', session: host, maxMs: endMs - this.#nowMs };
         continue;
       }

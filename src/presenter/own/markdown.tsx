@@ -4,15 +4,20 @@ import { type ComponentChild, h } from 'preact';
 import { type DeckImage, imageName } from './deck.ts';
 
 const parser = new MarkdownIt({ html: false, breaks: true });
+const parserWithoutTables = new MarkdownIt({ html: false, breaks: true }).disable('table');
 // Every address is parsed, so that the builder can say why one is refused. `toElement` decides which are used.
 parser.validateLink = () => true;
+parserWithoutTables.validateLink = parser.validateLink;
+
+/** The parser fills in missing cells, so a short text can make more than the browser lays out in seconds. */
+const CELLS_MAX = 1000;
 
 const WEB_ADDRESS = /^https?:\/\/./i;
 /** More than a file name. */
 const ADDRESS = /[:/\\]/;
 
 export interface MarkdownIssue {
-  readonly issue: 'remote-image' | 'unknown-image' | 'no-alt' | 'link';
+  readonly issue: 'remote-image' | 'unknown-image' | 'no-alt' | 'link' | 'large-table';
   readonly target: string;
 }
 
@@ -113,9 +118,17 @@ const withFiguresApart = (source: string) =>
     fence ? found : `\n${found}\n`,
   );
 
+function parse(source: string, { issues }: Context): readonly Token[] {
+  const tokens = parser.parse(source, {});
+  const cells = tokens.filter(({ type }) => type === 'td_open' || type === 'th_open').length;
+  if (cells <= CELLS_MAX) return tokens;
+  issues.push({ issue: 'large-table', target: String(CELLS_MAX) });
+  return parserWithoutTables.parse(source, {});
+}
+
 export function renderMarkdown(source: string, images: readonly DeckImage[] = []): SlideContent {
   const context: Context = { images, issues: [] };
-  const tree = toTree(parser.parse(withFiguresApart(source), {}));
+  const tree = toTree(parse(withFiguresApart(source), context));
   const toBlock = (branch: Branch) =>
     isFigure(branch) ? (
       <div class="own-figure">{branch.children.filter(isImage).map((one) => toImage(one, context))}</div>

@@ -86,3 +86,13 @@ describe('a text slide of version 1', () => {
     expect(migrated('*\n'.repeat(500))).toBe('<p>*</p>'.repeat(500));
   });
 });
+
+it('shows tables as text when their filled-in cells exceed the limit', () => {
+  const table = (columns: number) =>
+    `${'a|'.repeat(columns)}\n${'-|'.repeat(columns)}\n${'x\n'.repeat(99)}\n`;
+  expect(shown(table(10)).match(/<t[dh]>/g)).toHaveLength(1000);
+  for (const source of [table(100), table(6).repeat(2)]) {
+    expect(shown(source)).toMatch(/^<p>a\|a\|/);
+    expect(renderMarkdown(source).issues).toEqual([{ issue: 'large-table', target: '1000' }]);
+  }
+});

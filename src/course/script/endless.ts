@@ -1,0 +1,16 @@
+/** Recognises a command that would compute until its time limit, which takes a minute of real time. */
+import type { ShellWorld } from '../../shell/types.ts';
+
+/** The shell pauses a command that computes without waiting. This many pauses in a row are about two minutes. */
+const PAUSES_MAX = 120;
+
+const NO_END = /(?:^|[;&|({])\s*(?:yes\s*(?:$|>)|(?:while\s+(?:true|:|\[ 1 \])|until\s+false)\s*;)/;
+const WAY_OUT = /\b(?:break|exit|return|p?kill|killall|timeout|set|head|grep|reboot|poweroff|shutdown)\b/;
+
+/** Work alone does not decide: a loop that polls without `sleep` works just as hard, and may still end. */
+export function isEndless({ shell }: Readonly<ShellWorld>, host: string, line: string): boolean {
+  const isSpinning = shell.strands.some(
+    ({ session, isForeground, exhaustions }) => session === host && isForeground && exhaustions > PAUSES_MAX,
+  );
+  return isSpinning && NO_END.test(line) && !WAY_OUT.test(line);
+}
