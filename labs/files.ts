@@ -12,6 +12,7 @@ import type { Problem } from '../src/course/exercise/problem.ts';
 import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../src/course/exercise/read.ts';
 import type { ExerciseFile } from '../src/course/exercise/schema.ts';
 import { validateExercise } from '../src/course/exercise/validate.ts';
+import { WARNING_MESSAGES } from '../src/course/exercise/yaml-warnings.ts';
 import { isObject } from '../src/course/record/sections.ts';
 import { loadCode } from './code.ts';
 
@@ -27,6 +28,8 @@ export interface ExerciseSource {
   readonly hasCode: boolean;
   /** `file:line: step 'id': cause` */
   readonly describe: (problem: Problem) => string;
+  /** Each as `file:line: warning: cause`. */
+  readonly warnings: () => readonly string[];
 }
 
 function readFile(path: string): YamlFile {
@@ -86,7 +89,11 @@ export function readExercise(path: string): ExerciseSource {
   const problems = 'problems' in result ? result.problems : lintExercise(result.file, folder !== undefined);
   if ('problems' in result || problems.length > 0) throw new Error(problems.map(describe).join('\n'));
   const hasCode = folder !== undefined && existsSync(join(LABS_FOLDER, folder, 'checks.ts'));
-  return { file: result.file, folder, hasCode, describe };
+  const warnings = () =>
+    [{ path: mainPath, ...main }, ...languages.values()].flatMap((yaml) =>
+      yaml.warnings().map(({ line, cause }) => `${yaml.path}:${line}: warning: ${WARNING_MESSAGES[cause]}`),
+    );
+  return { file: result.file, folder, hasCode, warnings, describe };
 }
 
 export async function codeOf({ folder, hasCode }: ExerciseSource): Promise<ExerciseCode> {

@@ -1,6 +1,7 @@
 /** Work that the browser cannot store: the notice, its export, and the question before leaving. */
 import { expect, type Page, test } from '@playwright/test';
 import { nearlyPassedExam } from './support/exam.ts';
+import { DRILL, guideOf, openMaker, pressInGuide, typeCommand } from './support/maker.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom, fillStorage } from './support/storage.ts';
 
 const noticeOf = (page: Page) => page.locator('.progress-notice');
@@ -38,6 +39,34 @@ test('a practical exam is rescued from a full storage, up to its last command', 
   await fresh.goto('/en/exam/final/');
   await expect(fresh.locator('.term-panel')).toContainText('last-42', { timeout: 60_000 });
   await fresh.context().close();
+});
+
+test('drafts are rescued from a full storage, and open again', async ({ page }) => {
+  test.slow();
+  page.on('dialog', (dialog) => page.listenerCount('dialog') === 1 && dialog.accept());
+  const rescue = async () => {
+    expect(await asksBeforeLeaving(page)).toBe(true);
+    const buffer = Buffer.from(await exportFrom(noticeOf(page)));
+    await page.reload();
+    await page
+      .locator('.file-drop[data-state=ready] input')
+      .setInputFiles({ name: 'draft.json', mimeType: 'application/json', buffer });
+  };
+  await openMaker(page);
+  await fillStorage(page);
+  await typeCommand(page, DRILL.fault);
+  await pressInGuide(page, 'Mark the start');
+  await typeCommand(page, DRILL.solution);
+  await rescue();
+  await pressInGuide(page, 'Choose the goals');
+  await expect(guideOf(page).getByRole('checkbox', { name: DRILL.goal })).toBeChecked({ timeout: 60_000 });
+
+  await page.goto('/en/trainer/assignment/');
+  await fillStorage(page);
+  const title = page.getByLabel('Title', { exact: true });
+  await title.fill('Day 1');
+  await rescue();
+  await expect(title).toHaveValue('Day 1');
 });
 
 test('with blocked storage, every page says so and asks only when there is work to lose @main', async ({

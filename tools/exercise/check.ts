@@ -30,10 +30,14 @@ async function play(source: ExerciseSource): Promise<readonly Problem[]> {
   }
 }
 
-/** One line for each problem. */
-export async function checkExercise(path: string): Promise<readonly string[]> {
+/** One line for each problem. A warning is no problem, and is reported before the exercise is played. */
+export async function checkExercise(
+  path: string,
+  onWarning?: (line: string) => void,
+): Promise<readonly string[]> {
   try {
     const source = readExercise(path);
+    for (const warning of source.warnings()) onWarning?.(warning);
     return (await play(source)).map(source.describe);
   } catch (error) {
     return (error instanceof Error ? error.message : String(error)).split('\n');

@@ -15,7 +15,7 @@ export async function exercise([action, ...paths]: readonly string[]): Promise<v
   });
   let failed = 0;
   for (const path of found) {
-    const problems = await checkExercise(path);
+    const problems = await checkExercise(path, console.error);
     if (problems.length === 0) console.log(`${path}: OK`);
     else failed++;
     for (const problem of problems.slice(0, SHOWN_MAX)) console.error(problem);

@@ -1,7 +1,19 @@
 /** Reads one YAML file of an exercise within fixed limits, and finds the line of a place in it. */
-import { isMap, isNode, isScalar, isSeq, Lexer, LineCounter, Parser, parseDocument, visit } from 'yaml';
+import {
+  type Document,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  Lexer,
+  LineCounter,
+  Parser,
+  parseDocument,
+  visit,
+} from 'yaml';
 import { isObject } from '../record/sections.ts';
 import type { Path } from './problem.ts';
+import { type YamlWarning, yamlWarnings } from './yaml-warnings.ts';
 
 export const BYTES_MAX = 1_000_000;
 const TOKENS_MAX = 50_000;
@@ -18,6 +30,10 @@ const QUOTE = 'Put a text in quotes if it contains ": " or begins with a symbol 
 const ADVICE: Readonly<Record<string, string>> = {
   BLOCK_AS_IMPLICIT_KEY: `${QUOTE} Otherwise check the indentation.`,
   BAD_SCALAR_START: QUOTE,
+  BAD_ALIAS: QUOTE,
+  TAG_RESOLVE_FAILED: QUOTE,
+  UNEXPECTED_TOKEN: `${QUOTE} The quotes must enclose the whole text.`,
+  BAD_DQ_ESCAPE: 'Put a text with a backslash in single quotes.',
   MULTILINE_IMPLICIT_KEY: "Check the indentation, and write '|' before a script of several lines.",
 };
 
@@ -32,6 +48,9 @@ export class YamlError extends Error {
 
 export interface YamlFile {
   readonly data: unknown;
+  /** With the author's comments, for editing. */
+  readonly document: Document;
+  readonly warnings: () => readonly YamlWarning[];
   /** The line, from 1, of the place or of the nearest parent that exists. `row` counts within a block of text. */
   readonly lineOf: (path: Path, row?: number) => number;
 }
@@ -109,12 +128,20 @@ export function readYaml(text: string): YamlFile {
       lineCounter.linePos(error.pos[0]).line,
     );
   }
+  const lineAt = (offset = 0) => lineCounter.linePos(offset).line;
   visit(document, {
+    Alias(_, { source: name, range }) {
+      if (!source.includes(`&${name}`))
+        throw new YamlError(
+          `This is not valid YAML: Unresolved alias *${name}. ${QUOTE}`,
+          lineAt(range?.[0]),
+        );
+    },
     Scalar(_, { type, comment = '', range }) {
       if (type === 'PLAIN' && /^\d/.test(comment ?? ''))
         throw new YamlError(
           "YAML drops everything from ' #' on. Put the text in quotes.",
-          lineCounter.linePos(range?.[0] ?? 0).line,
+          lineAt(range?.[0]),
         );
     },
   });
@@ -130,7 +157,7 @@ export function readYaml(text: string): YamlFile {
   checkExpansion(data);
   const lineOf = (path: Path, row?: number) => {
     const { offset = 0, isBlock = false } = offsetOf(document.contents, path) ?? {};
-    return lineCounter.linePos(offset).line + (isBlock && row !== undefined ? row + 1 : 0);
+    return lineAt(offset) + (isBlock && row !== undefined ? row + 1 : 0);
   };
-  return { data, lineOf };
+  return { data, document, lineOf, warnings: () => yamlWarnings(document, source, lineAt) };
 }

@@ -194,6 +194,15 @@ describe('a file is refused before it is built', () => {
   });
 });
 
+it('warns of lost text, and still passes', async () => {
+  const [log, error] = ['log', 'error'].map((name) => vi.spyOn(console, name).mockImplementation(() => {}));
+  const path = write('cut.yaml', EXAMPLE.replace('100 on PMX1.', '100 at the # prompt.'));
+  const printed = [await main(['exercise', 'check', path]), ...log.mock.calls, ...error.mock.calls].flat();
+  vi.restoreAllMocks();
+  const warning = `${path}:${lineOf(EXAMPLE, '100 on PMX1.')}: warning: YAML drops`;
+  expect(printed).toEqual([0, `${path}: OK`, expect.stringContaining(warning)]);
+});
+
 it('exits with 1 only if there is a problem', async () => {
   const spies = ['log', 'error'].map((name) => vi.spyOn(console, name).mockImplementation(() => {}));
   write('set/good.exercise.yaml', EXAMPLE);

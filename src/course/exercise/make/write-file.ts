@@ -1,11 +1,13 @@
 /** Writes a recorded exercise as a file, and changes the texts or the id of an existing one. */
 import { Document, isMap, visit } from 'yaml';
 import type { Lang } from '../../../availability/notation/language.ts';
+import { parseJson } from '../../parse-json.ts';
 import { isObject } from '../../record/sections.ts';
 import type { WrittenCheck } from '../check.ts';
 import { textsIn } from '../compile.ts';
 import { readYaml } from '../read.ts';
 import type { ExerciseFile } from '../schema.ts';
+import { editYaml } from './edit-yaml.ts';
 import type { RecordedExercise } from './record.ts';
 
 const ID_LENGTH_MAX = 50;
@@ -91,7 +93,12 @@ function withWords(
   const title = words.title.trim();
   const steps = words.steps.map((step, index) => {
     const id = ids[index] ?? '';
-    return [id, { ...fieldsOf(fieldsOf(own.steps)[id]), ...stepTexts(step, title) }];
+    const before = fieldsOf(fieldsOf(own.steps)[id]);
+    const { hints } = before;
+    // The form cannot tell a hint of two lines from two hints.
+    const keepsHints =
+      Array.isArray(hints) && hints.map((hint) => String(hint).trim()).join('\n') === step.hints;
+    return [id, { ...before, ...stepTexts(step, title), ...(keepsHints && { hints }) }];
   });
   const hasBraces = !logic.variants && /\{\w+\}/.test(JSON.stringify(words));
   return {
@@ -129,13 +136,20 @@ export function wordsOf(file: ExerciseFile, lang: Lang): Words {
   };
 }
 
+/** A file in JSON has no comments, and becomes ordinary YAML. */
+function rewrite(text: string, change: (data: Readonly<Record<string, unknown>>) => object): string {
+  const { data, document } = readYaml(text);
+  const changed = change(fieldsOf(data));
+  return parseJson(text.trim()) === null ? editYaml(document, changed) : stringify(changed);
+}
+
 /** `file` is `text` as read. A file in one language keeps it, whatever the page's language is. */
 export function rewriteWords(text: string, file: ExerciseFile, lang: Lang, words: Words): string {
   const [only, other] = Object.keys(file.texts ?? {});
   const ids = file.steps.map(({ id }) => id);
-  return stringify(withWords(fieldsOf(readYaml(text).data), ids, only && !other ? only : lang, words));
+  return rewrite(text, (data) => withWords(data, ids, only && !other ? only : lang, words));
 }
 
 export function rewriteId(text: string, id: string): string {
-  return stringify({ ...fieldsOf(readYaml(text).data), id });
+  return rewrite(text, (data) => ({ ...data, id }));
 }

@@ -8,6 +8,7 @@ import { readText } from '../../ui/files/read-text.ts';
 import { ownExercises } from '../../ui/files/shelf.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { exerciseWarningTexts } from '../shared-exercise/read.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import { exerciseDraftFile } from './draft.ts';
 import { importedDraft, keep } from './kept.ts';
@@ -18,6 +19,7 @@ type Tools = typeof import('./files.ts');
 interface Outcome {
   readonly name: string;
   readonly result: CheckResult | 'added' | 'known' | 'renamed';
+  readonly warnings?: readonly string[];
 }
 
 interface Batch {
@@ -67,14 +69,16 @@ export function Import({ lang }: { readonly lang: Lang }) {
     ({ tools, names, files }: Batch) =>
     (checked: CheckResult, index: number) => {
       const result = hasPassed(checked) ? add(tools, files[index] ?? '') : checked;
-      setOutcomes((before) => [...before, { name: names[index] ?? '', result }]);
+      const found = 'refusal' in checked ? [] : tools.readYaml(files[index] ?? '').warnings();
+      const warnings = exerciseWarningTexts(lang, found);
+      setOutcomes((before) => [...before, { name: names[index] ?? '', result, warnings }]);
     };
   return (
     <>
       <FileDrop lang={lang} label={text('import')} accept=".yaml,.yml,.json" isMultiple onFiles={onFiles} />
       {batch?.files.length ? <Check lang={lang} files={batch.files} onResult={onResult(batch)} /> : null}
       <div class="maker-stack maker-notice" aria-live="polite">
-        {outcomes.map(({ name, result }, index) => (
+        {outcomes.map(({ name, result, warnings }, index) => (
           <div key={index}>
             <p>
               <Status tone={typeof result === 'string' ? 'healthy' : 'failed'}>
@@ -82,6 +86,11 @@ export function Import({ lang }: { readonly lang: Lang }) {
               </Status>
             </p>
             {typeof result === 'string' ? null : <Problems lang={lang} result={result} />}
+            {warnings?.map((warning) => (
+              <p key={warning} class="maker-warning">
+                {warning}
+              </p>
+            ))}
           </div>
         ))}
       </div>

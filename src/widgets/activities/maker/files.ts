@@ -7,5 +7,5 @@ export {
   writeExercise,
 } from '../../../course/exercise/make/write-file.ts';
 export { readPassedExercise } from '../../../course/exercise/passed.ts';
-export { BYTES_MAX } from '../../../course/exercise/read.ts';
+export { BYTES_MAX, readYaml } from '../../../course/exercise/read.ts';
 export { wordingOf } from './wording.ts';

@@ -1,5 +1,6 @@
 /** Links to a passed-around exercise, and the messages about one that cannot be used. */
 import type { PassedProblem } from '../../../course/exercise/passed.ts';
+import type { YamlWarning } from '../../../course/exercise/yaml-warnings.ts';
 import { packFile } from '../../../course/files/packed.ts';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
@@ -18,4 +19,11 @@ export function exerciseProblemText(lang: Lang, refusal: PassedProblem): string 
   if (refusal.problem !== 'exercise') return fileProblemText(lang, 'exercise', refusal);
   const { cause, line, field, message } = refusal;
   return `${text(`problem.${cause}`, { line, field })} ${text('problem.detail', { message })}`;
+}
+
+/** One sentence for each cause, with its lines. */
+export function exerciseWarningTexts(lang: Lang, warnings: readonly YamlWarning[]): readonly string[] {
+  return [...Map.groupBy(warnings, ({ cause }) => cause)].map(([cause, found]) =>
+    sharedTexts(lang)(`warning.${cause}`, { line: found.map(({ line }) => line).join(', ') }),
+  );
 }

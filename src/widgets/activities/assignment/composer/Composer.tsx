@@ -93,12 +93,12 @@ function Composer({ lang, syllabus, presets }: Props) {
     (isEmptyDraft(current()) ? replace : setReplacement)({ title, note, tasks });
   const openFiles = async (files: readonly File[]) => {
     const tasks: (NewTask | string)[] = [];
-    for (const file of files) {
-      const read = await readComposerFile(lang, file);
-      if (typeof read === 'string') tasks.push(`${file.name}: ${read}`);
-      else if ('tasks' in read) offer(read);
-      else tasks.push(read);
-    }
+    for (const file of files)
+      for (const read of await readComposerFile(lang, file)) {
+        if (typeof read === 'string') tasks.push(`${file.name}: ${read}`);
+        else if ('tasks' in read) offer(read);
+        else tasks.push(read);
+      }
     if (tasks.length > 0) add(tasks);
   };
   const openPreset = async (name: string) => {

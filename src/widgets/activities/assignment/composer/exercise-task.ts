@@ -2,8 +2,9 @@
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { labMinutes } from '../../../../course/exercise/minutes.ts';
 import { bindPassed, readPassedExercise } from '../../../../course/exercise/passed.ts';
+import { readYaml } from '../../../../course/exercise/read.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { exerciseProblemText } from '../../shared-exercise/read.ts';
+import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/read.ts';
 
 export function readExerciseTask(lang: Lang, file: string): NewTask | string {
   const read = readPassedExercise(file);
@@ -11,3 +12,7 @@ export function readExerciseTask(lang: Lang, file: string): NewTask | string {
   const exercise = bindPassed(read.file, lang, {});
   return { kind: 'exercise', file, title: exercise.title || exercise.id, minutes: labMinutes(exercise) };
 }
+
+/** For a file that `readExerciseTask` has accepted. */
+export const readWarnings = (lang: Lang, file: string) =>
+  exerciseWarningTexts(lang, readYaml(file).warnings());

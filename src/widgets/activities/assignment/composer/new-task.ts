@@ -25,7 +25,7 @@ export async function chosenTask(
   }
 }
 
-export async function exerciseTask(lang: Lang, file: string): Promise<NewTask | string> {
+async function exerciseTask(lang: Lang, file: string): Promise<NewTask | string> {
   const { readExerciseTask } = await download(() => import('./exercise-task.ts'));
   return readExerciseTask(lang, file);
 }

@@ -5,14 +5,20 @@ import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { DRAFT_BYTES_MAX } from '../../../../course/files/draft-file.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
+import { download } from '../../../ui/frame/download.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { exerciseTask } from './new-task.ts';
 
-/** A string is the reason why the file cannot be used. */
-export async function readComposerFile(lang: Lang, file: File): Promise<Draft | NewTask | string> {
+/** A string is a warning, or the reason why the file cannot be used. */
+export async function readComposerFile(
+  lang: Lang,
+  file: File,
+): Promise<readonly (Draft | NewTask | string)[]> {
   const whole = await readText(file, DRAFT_BYTES_MAX);
   const draft = 'text' in whole ? assignmentDraftFile.read(whole.text) : undefined;
-  if (draft) return 'problem' in draft ? fileProblemText(lang, 'assignment-draft', draft) : draft;
+  if (draft) return ['problem' in draft ? fileProblemText(lang, 'assignment-draft', draft) : draft];
   const read = await readText(file, ASSIGNMENT_LIMITS.exercise);
-  return 'problem' in read ? fileProblemText(lang, 'exercise', read) : exerciseTask(lang, read.text);
+  if ('problem' in read) return [fileProblemText(lang, 'exercise', read)];
+  const { readExerciseTask, readWarnings } = await download(() => import('./exercise-task.ts'));
+  const task = readExerciseTask(lang, read.text);
+  return typeof task === 'string' ? [task] : [task, ...readWarnings(lang, read.text)];
 }
