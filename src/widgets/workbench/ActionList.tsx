@@ -17,11 +17,11 @@ export function ActionList({ lang, entries }: Props) {
   return (
     <ol class="action-list">
       {entries.map(({ atMs, input }, index) => {
-        const text = plainText(actionText(input as Input, lang));
+        const text = actionText(input as Input, lang);
         return text === '' ? null : (
           <li key={`${index} ${atMs}`}>
             <span>{clockText(atMs)}</span>{' '}
-            {input.kind.startsWith('shell.') ? <code>{text}</code> : <span>{text}</span>}
+            {input.kind.startsWith('shell.') ? <code>{plainText(text)}</code> : <span>{text}</span>}
           </li>
         );
       })}
