@@ -1,9 +1,9 @@
 /** The size limits of a saved run. */
 
 export const RUN_LIMITS = {
-  /** Of the text in a link or in storage. */
+  /** Of the compressed text in a link or in storage. */
   characters: 200_000,
-  /** Of the unpacked JSON. */
+  /** Of the plain or unpacked JSON. */
   megabytes: 2,
   /** Characters of one string in it. No input and no field of a Start accepts more. */
   field: 100_000,
@@ -13,6 +13,11 @@ export const RUN_LIMITS = {
 } as const;
 
 export type RunLimit = keyof typeof RUN_LIMITS;
+
+/** For grading. A shell loop that never waits takes 100 steps in a virtual second, and `ping` one. */
+export const SHELL_STEPS_MAX = 25_000;
+/** For grading. See `shell/limits.ts`. */
+export const SHELL_UNITS_MAX = 4_000_000_000;
 
 /** Finds a string or a list of times that is over its limit while a run's JSON is still being unpacked. */
 export class LimitScanner {

@@ -151,10 +151,11 @@ function runBeforeLastInput(json: string): SavedRunResult {
 }
 
 function* unpackRun(text: string, format: number): Task<SavedRunResult> {
-  if (text.length > RUN_LIMITS.characters) return overLimit('characters');
-  if (text.startsWith('{')) return parseRun(JSON.parse(text));
-  const scanner = new LimitScanner();
   const bytesMax = RUN_LIMITS.megabytes * 1e6;
+  if (text.startsWith('{'))
+    return text.length < bytesMax ? parseRun(JSON.parse(text)) : overLimit('megabytes');
+  if (text.length > RUN_LIMITS.characters) return overLimit('characters');
+  const scanner = new LimitScanner();
   let json = '';
   let bytes = 0;
   for (const piece of unpackPieces(fromBase64Url(text), dictionaryOf(format))) {

@@ -14,6 +14,7 @@ import { measureInteractions } from './interaction-speed.ts';
 import { measureLessons } from './lesson-shape.ts';
 import { measureLimits } from './limits-speed.ts';
 import { measureLinks } from './link-speed.ts';
+import { measureLongRun } from './long-run-speed.ts';
 import { weighPages } from './page-weights.ts';
 import { measureRecord } from './record-speed.ts';
 import { measureReplay } from './replay-speed.ts';
@@ -63,6 +64,7 @@ const GOALS = {
   lessonBytes: 120_000,
   deckBytes: 120_000,
   deckLagP95Ms: 50,
+  longRunFactor: 2,
   linkTaskMs: 300,
   guideBytes: 80_000,
   firstHourWords: 2500,
@@ -101,6 +103,7 @@ const parts = new Map<string, () => unknown>([
   ['demo-heap', async () => measureDemoHeap(await site())],
   ['deck', async () => measureDeck(await site())],
   ['record', async () => measureRecord(await site())],
+  ['long-run', async () => measureLongRun(await site())],
   ['links', async () => measureLinks(await site(), values.only)],
   ['grading', async () => measureGrading(await site(), values.only)],
   ['first-hour', measureFirstHour],

@@ -1,6 +1,8 @@
 /** The cluster picture of a scene as a widget of its own. */
 
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import { ContinueHere } from '../../widgets/ui/record/ContinueHere.tsx';
+import { ownerships } from '../../widgets/workbench/scene/owner.ts';
 import { useExercise } from '../../widgets/workbench/useExercise.ts';
 import '../../widgets/ui/frame/frame.css';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
@@ -26,6 +28,8 @@ function Faults({ lang, scene: name, scenario, initial }: FaultsProps) {
   const scene = openScene(name, { scenario, lang });
   const session = initial.nodes[0]?.label ?? '';
   useExercise({ scene, name, session, isFree: true, store: 'page' });
+  const ownership = scene.isSuspended.value && ownerships.get(scene);
+  if (ownership) return <ContinueHere {...{ lang, ownership }} id={`${name}-faults`} />;
   return (
     <section
       class="widget not-content"

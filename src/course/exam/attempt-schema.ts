@@ -27,8 +27,6 @@ const incident = z.object({
   revision,
   /** Kept until the learner leaves the debrief. */
   run: z.optional(z.string()),
-  /** The browser tab that opened the incident last. Only that one may change it. */
-  tab: z.optional(z.int()),
   /** Set when the ticket is closed, before the learner names the cause. */
   verdict: z.optional(z.object(verdict)),
   result: z.optional(

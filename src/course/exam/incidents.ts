@@ -83,13 +83,9 @@ function withOpenIncident(attempt: Attempt, change: (open: ExamIncident) => Exam
   return open ? withIncidents(attempt, incidentsOf(attempt).with(-1, change(open))) : attempt;
 }
 
-/** From now on, other tabs cannot change the incident, so none can put back an earlier state. */
-export const claimIncident = (attempt: Attempt, tab: number) =>
-  withOpenIncident(attempt, (open) => ({ ...open, tab }));
-
 /** Saves the run of an open ticket. With a verdict, it also closes the ticket, which is final. */
-export const saveIncident = (attempt: Attempt, tab: number, run: string, verdict?: ExamIncident['verdict']) =>
-  withOpenIncident(attempt, (open) => (open.tab === tab && !open.verdict ? { ...open, run, verdict } : open));
+export const saveIncident = (attempt: Attempt, run: string, verdict?: ExamIncident['verdict']) =>
+  withOpenIncident(attempt, (open) => (open.verdict ? open : { ...open, run, verdict }));
 
 /** The incident keeps the revision that it was first shown in. */
 export const withIncidentRevision = (attempt: Attempt, revision: number): Attempt =>

@@ -1,8 +1,10 @@
 /** The one place where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
 import { ArrowLeft, X } from 'lucide-preact';
+import type { RenderableProps } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
+import { ContinueHere } from '../ui/record/ContinueHere.tsx';
 import { BrowserTabs } from './BrowserTabs.tsx';
 import { showTab } from './browser.ts';
 import { ClockControls } from './ClockControls.tsx';
@@ -10,11 +12,13 @@ import { ClusterPane } from './ClusterPane.tsx';
 import { runClockForCommands } from './command-time.ts';
 import { closeDock } from './dock.ts';
 import { InputModeChoice } from './InputModeChoice.tsx';
+import { pauseWhenIdle } from './idle-pause.ts';
 import { Menu } from './Menu.tsx';
 import { PANES, type PictureView, type WorkbenchProps } from './props.ts';
 import { Splitter } from './Splitter.tsx';
 import { Switcher } from './Switcher.tsx';
 import { Anew } from './scene/Anew.tsx';
+import { ownerships } from './scene/owner.ts';
 import { SceneNotice } from './scene/SceneNotice.tsx';
 import { deskOf } from './terminal/desk.ts';
 import { SessionWindow } from './terminal/SessionWindow.tsx';
@@ -26,6 +30,9 @@ import { useChoice } from './useChoice.ts';
 import { useFrontTab } from './useFrontTab.ts';
 import { useNodes } from './web-interface/useNodes.ts';
 import './workbench.css';
+
+/** The keys of runs that the grader replays. */
+const GRADED_WORK = /^(assignment|exercise):/;
 
 function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
   const text = workbenchTexts(lang);
@@ -40,7 +47,44 @@ function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
   );
 }
 
-export function Workbench(props: WorkbenchProps) {
+function Heading({
+  name,
+  title,
+  back,
+  children,
+}: RenderableProps<Pick<WorkbenchProps, 'name' | 'title' | 'back'>>) {
+  return (
+    <div class="wb-heading">
+      {back ? (
+        <a class="wb-back" href={back.href}>
+          <ArrowLeft />
+          {back.label}
+        </a>
+      ) : null}
+      <p class="wb-title" id={`${name}-title`}>
+        {title}
+      </p>
+      {children}
+    </div>
+  );
+}
+
+function CloseButton({ lang, onClose }: Pick<WorkbenchProps, 'lang' | 'onClose'>) {
+  const text = workbenchTexts(lang);
+  return onClose ? (
+    <button
+      type="button"
+      class="wb-button wb-close"
+      aria-label={text('close')}
+      title={text('close')}
+      onClick={onClose}
+    >
+      <X />
+    </button>
+  ) : null;
+}
+
+function ActiveWorkbench(props: WorkbenchProps) {
   const { lang, name, scene, title, layout, back, guide, onClose, conceal = false, canFault = true } = props;
   const text = workbenchTexts(lang);
   const hosts = useHosts(scene, props.hosts);
@@ -58,6 +102,10 @@ export function Workbench(props: WorkbenchProps) {
   const hasDetails = (isExpanded || pane === 'timeline') && !conceal;
   const ownsClock = props.ownsClock ?? props.transport !== undefined;
   useEffect(() => (ownsClock ? undefined : runClockForCommands(scene)), [scene, ownsClock]);
+  const isGraded = GRADED_WORK.test(ownerships.get(scene)?.work.key ?? '');
+  // A speaker may talk for long beside a running cluster.
+  const isSlide = layout === 'slide';
+  useEffect(() => (isSlide ? undefined : pauseWhenIdle(scene, isGraded)), [scene, isSlide, isGraded]);
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = root.current;
@@ -131,33 +179,14 @@ export function Workbench(props: WorkbenchProps) {
       data-pagefind-ignore
     >
       <div class="wb-toolbar">
-        <div class="wb-heading">
-          {back ? (
-            <a class="wb-back" href={back.href}>
-              <ArrowLeft />
-              {back.label}
-            </a>
-          ) : null}
-          <p class="wb-title" id={`${name}-title`}>
-            {title}
-          </p>
+        <Heading {...{ name, title, back }}>
           {props.offersInputMode ? <InputModeChoice {...{ lang, scene, node }} /> : null}
-        </div>
+        </Heading>
         <Anew scene={scene}>
           <ClockControls lang={lang} scene={scene} transport={props.transport} hasUndo={!props.isFinal} />
         </Anew>
         <Menu {...props} desk={desk} host={host} screen={screen} />
-        {onClose ? (
-          <button
-            type="button"
-            class="wb-button wb-close"
-            aria-label={text('close')}
-            title={text('close')}
-            onClick={onClose}
-          >
-            <X />
-          </button>
-        ) : null}
+        <CloseButton {...{ lang, onClose }} />
       </div>
       <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
@@ -190,6 +219,21 @@ export function Workbench(props: WorkbenchProps) {
           />
         ) : null}
       </div>
+    </section>
+  );
+}
+
+export function Workbench(props: WorkbenchProps) {
+  const { lang, name, scene, title, layout, back, onClose } = props;
+  const ownership = scene.isSuspended.value && ownerships.get(scene);
+  if (!ownership) return <ActiveWorkbench {...props} />;
+  return (
+    <section class="wb not-content" id={name} aria-label={title} data-workbench data-layout={layout}>
+      <div class="wb-toolbar">
+        <Heading {...{ name, title, back }} />
+        <CloseButton {...{ lang, onClose }} />
+      </div>
+      <ContinueHere {...{ lang, ownership }} id={name} />
     </section>
   );
 }

@@ -1,10 +1,11 @@
 /** Opens, resumes, saves and links the run of a scene: for labs, drills, the demo, the exam and free work. */
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelpKind } from '../../course/exercise/help.ts';
 import { isSameStart } from '../../course/start/start.ts';
 import { linkWith, onAddressChange, partInAddress } from '../ui/frame/address.ts';
 import type { Fields } from '../ui/frame/fragment.ts';
-import { keepPart } from '../ui/frame/kept-part.ts';
+import { keepPart, pageWork } from '../ui/frame/kept-part.ts';
+import { Ownership, type SavedWork } from '../ui/record/ownership.ts';
 import { Autosave, type SaveReason } from './scene/autosave.ts';
 import {
   follow,
@@ -14,13 +15,16 @@ import {
   RUN_FIELD,
   wakeLinked,
 } from './scene/linked-run.ts';
+import { ownerships } from './scene/owner.ts';
 import { quickSave } from './scene/quick-save.ts';
 
 /** Keeps an attempt somewhere other than with its page, such as a drill's in the record. */
-export interface AttemptStore {
+export interface AttemptStore extends SavedWork {
   /** The fields of the attempt to resume, if there is one. */
   read(): Fields | undefined;
   write(fields: Fields): void;
+  /** Another tab has just begun the attempt. This one shows it only because it follows the record. */
+  readonly isBegunElsewhere?: boolean;
 }
 
 export interface ExerciseOptions extends LinkedPlace {
@@ -63,11 +67,11 @@ function write(
     !isSameStart(scene.start, scene.pageStart) ||
     JSON.stringify(more) !== initial;
   if (typeof store === 'object') {
-    const run = isTouched || reason === 'action' ? quickSave(scene) : undefined;
+    const run = isTouched || reason === 'action' ? quickSave(scene, reason === 'leaving') : undefined;
     if (run !== undefined) store.write({ [RUN_FIELD]: run, ...more });
     return;
   }
-  // When the page is left there is time for the compressed form, which also records the outcome.
+  // When the page is left there is time for the compressed form.
   const run = isTouched ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
   const kept = run === undefined ? undefined : { [RUN_FIELD]: run, ...more };
   const isAction = reason === 'action';
@@ -75,10 +79,26 @@ function write(
   if (!keepPart(name, kept, isAction && store === 'own') && kept && isAction) keepPart(name, kept, true);
 }
 
+/** Begins during the first render, which is when a store reads the attempt that it resumes. */
+function useOwnership({ scene, name, store }: ExerciseOptions): void {
+  if (store && typeof document !== 'undefined' && !ownerships.has(scene))
+    ownerships.set(scene, new Ownership(typeof store === 'object' ? store : pageWork(name, store === 'own')));
+  const ownership = ownerships.get(scene);
+  useLayoutEffect(() => ownership?.watch(typeof store === 'object' && store.isBegunElsewhere), [ownership]);
+  useLayoutEffect(
+    () =>
+      ownership?.state.subscribe((state) => {
+        scene.isSuspended.value = state !== 'owner';
+      }),
+    [ownership],
+  );
+}
+
 export function useExercise(options: ExerciseOptions): ExerciseSession {
   const { scene, name, store } = options;
   const latest = useRef(options);
   latest.current = options;
+  useOwnership(options);
   const initial = useRef('');
   const autosave = useMemo(
     () => new Autosave(scene, (reason) => write(latest.current, reason, initial.current)),

@@ -29,7 +29,8 @@ describe('a run over a limit', () => {
     ['limit-inputs', encodeRun, runOf(Array(1000).fill('')), 'more than 200 inputs'],
     ['limit-inputs', encodePlainRun, runOf(Array(201).fill('')), 'more than 200 inputs'],
     ['limit-days', encodeRun, runOf([], 90 * 86_400_000 + 1), 'more than 90 days'],
-    ['limit-characters', encodePlainRun, runOf([letters(200_000)]), 'longer than 200\u202f000 characters'],
+    ['limit-megabytes', encodePlainRun, runOf(Array(10).fill(letters(3000))), 'more than 0.03 MB'],
+    ['limit-characters', () => `2-${letters(200_001)}`, runOf([]), 'longer than 200\u202f000 characters'],
   ])('is refused with %s', (problem, encode, run, sentence) => {
     const result = decodeRun(encode(run));
     expect(result).toMatchObject({ ok: false, problem });

@@ -3,6 +3,7 @@ import { totalWork } from '../../../shell/limits.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import { checkEntries, replayRun } from '../../replay.ts';
+import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../run-limits.ts';
 import type { Start } from '../../start/start.ts';
 import type { Task } from '../../task.ts';
 import type { Journal } from '../hand-in.ts';
@@ -14,10 +15,6 @@ export type Run = Simulation<ShellWorld>;
 
 /** A moment is an input, or an instant with timers. An idle cluster with HA has about 2,200 in an hour. */
 const MOMENTS_MAX = 100_000;
-/** A shell loop that never waits takes 100 steps in a virtual second, and `ping` one. */
-const SHELL_STEPS_MAX = 25_000;
-/** See `shell/limits.ts`. */
-const SHELL_UNITS_MAX = 4_000_000_000;
 /** A longer wait ends the replay early, so that it does not use up the limits first. */
 const WAIT_MS_MAX = 48 * 3_600_000;
 /** So much of it is still replayed, for the goals that the learner waited for. */

@@ -14,6 +14,7 @@ import { Workbench } from '../../workbench/Workbench.tsx';
 import { CauseQuestion } from './CauseQuestion.tsx';
 import { casePath, drawCase } from './cases.ts';
 import { DebriefView, type LessonLinks } from './DebriefView.tsx';
+import { saveReachedGoals } from './save-goals.ts';
 import './drill.css';
 import { ServerRoom } from './ServerRoom.tsx';
 import { TicketView } from './TicketView.tsx';
@@ -65,6 +66,7 @@ export function TicketDesk({
     void session.open().then(() => work.opened());
     return () => scene.setPace('paused');
   }, [work]);
+  useEffect(() => saveReachedGoals(incident, scene, session.save), [scene]);
   const andSave = (act: () => void) => () => {
     act();
     session.save();

@@ -9,6 +9,7 @@ import { decodeRun } from '../../../course/saved-run.ts';
 import { isSameStart, toStart } from '../../../course/start/start.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { RecordStore } from '../../ui/record/store.ts';
+import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 import { attemptKey, CLOSED } from './cases.ts';
@@ -35,6 +36,7 @@ export function hasOtherSetup(saved: string, { start }: Incident): boolean {
 
 /** Where the attempt at a drill, the help taken for it and its result are kept. */
 export interface TicketStore {
+  readonly key: string;
   saved(): Fields | undefined;
   /** Undefined discards the attempt. The help stays. */
   save(fields: Fields | undefined): void;
@@ -61,6 +63,7 @@ export function earlierAttempt(
 /** A drill's place in the learner's progress through the course. */
 export function courseTicketStore(store: RecordStore, drillId: string): TicketStore {
   return {
+    key: attemptKey(drillId),
     saved: () => store.get('runs', attemptKey(drillId)),
     save: (fields) => store.set('runs', attemptKey(drillId), fields),
     ...earlierAttempt(store, attemptKey(drillId)),
@@ -71,7 +74,17 @@ export function courseTicketStore(store: RecordStore, drillId: string): TicketSt
   };
 }
 
+function ownedStore(scene: ClusterScene, store: TicketStore): TicketStore {
+  return {
+    ...store,
+    save: (fields) => asOwner(scene, () => store.save(fields)),
+    count: (kind) => asOwner(scene, () => store.count(kind)),
+    finish: (result, help) => asOwner(scene, () => store.finish?.(result, help)),
+  };
+}
+
 export class TicketWork implements AttemptStore {
+  readonly key: string;
   readonly hintsMax: number;
   readonly hints = signal(0);
   /** Set once the ticket is closed. What the learner tries afterwards is neither judged nor saved. */
@@ -94,9 +107,10 @@ export class TicketWork implements AttemptStore {
     this.#case = String(caseNumber);
     this.#incident = incident;
     this.#scene = scene;
-    this.#store = store;
+    this.#store = ownedStore(scene, store);
+    this.key = store.key;
     this.hintsMax = incident.step.hints.length + GENERATED_HINTS;
-    const saved = this.#saved;
+    const saved = this.saved();
     if (saved?.case !== this.#case || saved.run === undefined) return;
     if (hasOtherSetup(saved.run, incident)) {
       this.outdated.value = saved.result === CLOSED ? 'finished' : 'unfinished';
@@ -183,7 +197,7 @@ export class TicketWork implements AttemptStore {
       ...(answer === undefined ? {} : { isCauseRight: answer === this.#incident.cause.id }),
     };
     this.#store.finish?.(result, help);
-    const saved = this.#saved;
+    const saved = this.saved();
     if (this.#isClosingSaved && saved?.case === this.#case)
       this.write({ ...saved, ...this.#closingFields() });
   }
@@ -193,7 +207,7 @@ export class TicketWork implements AttemptStore {
     const isUnreported = !this.#scene.canUndo.peek() && (this.closing.peek()?.isAsking || !this.#isCounted);
     this.closing.value = undefined;
     if (isUnreported) this.count('resets');
-    if (this.#saved?.case === this.#case) this.#store.save(undefined);
+    if (this.saved()?.case === this.#case) this.#store.save(undefined);
     this.#resumed = undefined;
     this.hints.value = 0;
     this.outdated.value = undefined;
@@ -202,7 +216,7 @@ export class TicketWork implements AttemptStore {
     await this.#scene.begin(this.#incident.start);
   }
 
-  get #saved(): Fields | undefined {
+  saved(): Fields | undefined {
     return this.#store.saved();
   }
 
@@ -219,7 +233,7 @@ export class TicketWork implements AttemptStore {
 
   /** Leaving an unfinished case of the same drill for this one is a reset. */
   #claim(): void {
-    const saved = this.#saved;
+    const saved = this.saved();
     const isAbandoned = saved && saved.case !== this.#case && saved.result !== CLOSED;
     if (isAbandoned && !this.#hasClaimed) this.count('resets');
     this.#hasClaimed = true;

@@ -1,17 +1,12 @@
 /** The final exam. Which part it shows follows from the learner record alone, so it resumes anywhere. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { readAttempts } from '../../../course/exam/attempt.ts';
-import {
-  claimIncident,
-  incidentsOf,
-  openIncident,
-  withoutRemovedIncident,
-} from '../../../course/exam/incidents.ts';
+import { incidentsOf, openIncident, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { changeAttempt, finishWritten, TAB } from './actions.ts';
+import { changeAttempt, enterPart, finishWritten } from './actions.ts';
 import type { Course } from './course.ts';
 import './exam.css';
 import './parts.css';
@@ -37,9 +32,9 @@ function Part({ lang, course }: Props) {
   const drawn = open && openIncident(open);
   const module = useModule(() => import('./Practical.tsx'), practical !== undefined && !drawn);
   const incidents = useModule(() => import('./ExamIncident.tsx'), drawn !== undefined);
-  // The page that was opened last takes over an open incident.
   useLayoutEffect(() => {
-    if (drawn) changeAttempt(open, (now) => claimIncident(withoutRemovedIncident(now, course.tickets), TAB));
+    if (open) enterPart(open);
+    if (drawn) changeAttempt(open, (now) => withoutRemovedIncident(now, course.tickets));
   }, [isLoaded]);
   if (attempts.length === 0) return <Intro lang={lang} isLoaded={isLoaded} />;
   if (!open) return <Results lang={lang} course={course} attempts={attempts} justEnded={lastOpen.current} />;

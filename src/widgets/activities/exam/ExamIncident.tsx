@@ -1,14 +1,13 @@
-/** An open incident of the practical part. Only one browser tab at a time works on it. */
+/** An open incident of the practical part. */
 import { useMemo } from 'preact/hooks';
 import { caseNumberOf, parseCase } from '../../../course/drill/case-number.ts';
 import type { Attempt } from '../../../course/exam/attempt.ts';
-import { claimIncident, type ExamIncident as Drawn } from '../../../course/exam/incidents.ts';
+import type { ExamIncident as Drawn } from '../../../course/exam/incidents.ts';
 import { revisionOfPart } from '../../../course/exercise/revision.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { playableRevision } from '../../workbench/exercises.ts';
 import { loadIncident } from '../drill/load-incident.ts';
-import { changeAttempt, TAB } from './actions.ts';
 import type { Course } from './course.ts';
 import { IncidentDesk } from './IncidentDesk.tsx';
 import { examTexts } from './texts.ts';
@@ -32,22 +31,6 @@ export function ExamIncident({ lang, course: { tickets, lessons }, attempt, draw
       loadIncident(drillCase, lang, playableRevision(drillCase.ticket.id, revisionOfPart(drawn))),
     true,
   );
-  if (drawn.tab !== TAB) {
-    return (
-      <div class="exam-page">
-        <p role="status">{text('incident.elsewhere')}</p>
-        <p class="exam-start">
-          <button
-            type="button"
-            class="button button-primary"
-            onClick={() => changeAttempt(attempt, (now) => claimIncident(now, TAB))}
-          >
-            {text('incident.takeOver')}
-          </button>
-        </p>
-      </div>
-    );
-  }
   if (!incident) return <p role="status">{text('preparing')}</p>;
   return <IncidentDesk {...{ lang, attempt, drawn, incident, lessons }} />;
 }

@@ -15,17 +15,19 @@ import {
 import type { Lang } from '../../ui/frame/texts.ts';
 import { showTab } from '../../workbench/browser.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
+import { asOwner } from '../../workbench/scene/owner.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { CauseQuestion } from '../drill/CauseQuestion.tsx';
 import { DebriefView, type LessonLinks } from '../drill/DebriefView.tsx';
+import { saveReachedGoals } from '../drill/save-goals.ts';
 import '../drill/drill.css';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
 import { TicketBrief, useGoalsMet } from '../drill/TicketBrief.tsx';
 import { hasOtherSetup } from '../drill/ticket-work.ts';
-import { answerIncident, changeAttempt, TAB } from './actions.ts';
+import { answerIncident, changeAttempt, partWork } from './actions.ts';
 import { Submit } from './Submit.tsx';
 import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
@@ -45,23 +47,27 @@ export function IncidentDesk({ lang, attempt, drawn, incident, lessons }: Props)
   const { verdict, result } = drawn;
   const before = incidentsOf(attempt).slice(0, -1);
   const name = `exam-incident-${before.length + 1}`;
-  // A tab that takes the incident back opens what the record holds, not the scene that it had.
+  // The incidents of a later attempt have the same names.
   const visit = useMemo(() => visits++, []);
   const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
   const save = (run: string | undefined, closed?: ExamIncident['verdict']) => {
     if (run !== undefined)
-      changeAttempt(attempt, (now) =>
-        saveIncident(withIncidentRevision(now, incident.exercise.revision), TAB, run, closed),
+      asOwner(scene, () =>
+        changeAttempt(attempt, (now) =>
+          saveIncident(withIncidentRevision(now, incident.exercise.revision), run, closed),
+        ),
       );
   };
-  useExercise({
+  const session = useExercise({
     ...{ scene, name },
     store: {
+      ...partWork(attempt, (latest) => incidentsOf(latest)[before.length]?.run),
       read: () =>
         drawn.run === undefined || hasOtherSetup(drawn.run, incident) ? undefined : { run: drawn.run },
       write: ({ run }) => save(run),
     },
   });
+  useEffect(() => saveReachedGoals(incident, scene, session.save), [scene]);
   // Waiting for the autosave would let a quick reload take an input back.
   useEffect(() => onLearnerInput(scene, () => save(quickSave(scene))), [scene]);
   useEffect(() => () => scene.setPace('paused'), [scene]);

@@ -6,6 +6,7 @@ import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam
 import { assignmentOf, REPORTS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { asOwner } from '../../workbench/scene/owner.ts';
 import '../lab/lab.css';
 import { recordStore } from '../../ui/record/store.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -72,7 +73,7 @@ export function PracticalGuide(props: Props) {
   const hasFailover = asked.length === 0 || gradedFailover(failovers, practical.revealedUntilS) !== undefined;
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => heading.current?.focus(), []);
-  const finish = () => {
+  const submit = () => {
     if (scene.isInPast.peek()) scene.returnToPresent();
     if (!scene.world) return;
     const { reports, revealedUntilS } = practical;
@@ -84,6 +85,7 @@ export function PracticalGuide(props: Props) {
     if (result.measured) recordStore.set('measurements', 'exam', result.measured);
     changeAttempt(attempt, (now) => submitPractical(now, result));
   };
+  const finish = () => asOwner(scene, submit);
   const counts = { met: met.length, total: steps.length, needed: TASKS_TO_PASS };
   const filled = REPORTS.filter((report) => practical.reports[report].trim() !== '').length;
   return (

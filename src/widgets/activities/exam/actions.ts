@@ -12,7 +12,13 @@ import {
 } from '../../../course/exam/attempt.ts';
 import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
 import { drawExam } from '../../../course/exam/draw.ts';
-import { drawIncident, nameCause, openIncident, startIncident } from '../../../course/exam/incidents.ts';
+import {
+  drawIncident,
+  incidentsOf,
+  nameCause,
+  openIncident,
+  startIncident,
+} from '../../../course/exam/incidents.ts';
 import { seenQuestions } from '../../../course/exam/seen.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import { withDrillHelp } from '../../../course/record/drills.ts';
@@ -23,11 +29,38 @@ import { recordStore } from '../../ui/record/store.ts';
 
 export const newSeed = () => Math.floor(Math.random() * 2 ** 31);
 
-/** Tells this page from other tabs, and from itself before a reload. */
-export const TAB = newSeed();
+/** Names the build or the incident that is open. */
+const partOf = (attempt: Attempt) =>
+  attempt.clock && `exam:${attemptId(attempt)} ${attempt.practical?.seed} ${incidentsOf(attempt).length}`;
+
+/** The part that this page was opened with or has begun. It also shows parts that other tabs begin. */
+let ownPart: string | undefined;
+
+export function enterPart(attempt: Attempt): void {
+  ownPart = partOf(attempt);
+}
+
+/** The saved run of the open part. */
+export function partWork(attempt: Attempt, runOf: (latest: Attempt) => string | undefined) {
+  return {
+    key: partOf(attempt) ?? '',
+    isBegunElsewhere: partOf(attempt) !== ownPart,
+    saved() {
+      const latest = readAttempts(recordStore.record).find(
+        ({ startedAt }) => startedAt === attempt.startedAt,
+      );
+      return latest && { run: runOf(latest) };
+    },
+  };
+}
 
 export function changeAttempt(attempt: Attempt, change: (latest: Attempt) => Attempt): void {
-  recordStore.update((record) => withChange(record, attemptId(attempt), change, Date.now()));
+  const apply = (latest: Attempt) => {
+    const changed = change(latest);
+    if (partOf(changed) !== partOf(latest)) enterPart(changed);
+    return changed;
+  };
+  recordStore.update((record) => withChange(record, attemptId(attempt), apply, Date.now()));
 }
 
 /** Rejects if the questions cannot be downloaded. */
@@ -58,7 +91,7 @@ export function finishWritten(attempt: Attempt, questions: Questions): void {
 export function beginIncident(attempt: Attempt, tickets: readonly TicketEntry[]): void {
   changeAttempt(attempt, (latest) => {
     const drawn = drawIncident(latest, tickets, recordStore.record);
-    return drawn ? startIncident(latest, { ...drawn, tab: TAB }, Date.now()) : latest;
+    return drawn ? startIncident(latest, drawn, Date.now()) : latest;
   });
 }
 

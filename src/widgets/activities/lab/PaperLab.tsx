@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { ContinueHere } from '../../ui/record/ContinueHere.tsx';
 import type { LessonLink } from './guide-props.ts';
 import { HintButton, Hints } from './Hints.tsx';
 import { Questions } from './Questions.tsx';
@@ -25,13 +26,15 @@ interface Props extends PaperSteps {
 function PaperLab({ name, ...props }: Props) {
   const { lang, steps } = props;
   const text = labTexts(lang);
-  const { progress, answer, showHint, countHelp, restart } = usePaperProgress(
+  const { progress, ownership, answer, showHint, countHelp, restart } = usePaperProgress(
     props.id,
     name,
     props,
     props.store,
   );
   const [isRevealed, setRevealed] = useState(false);
+  if (ownership && ownership.state.value !== 'owner')
+    return <ContinueHere {...{ lang, ownership }} id={name} />;
   const step = steps[progress.step];
   const toggleSolution = () => {
     if (!isRevealed) countHelp('solutions');

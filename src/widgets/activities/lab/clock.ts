@@ -4,6 +4,7 @@ import { effect, untracked } from '@preact/signals';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { isEndless, watchRequest } from '../../workbench/command-time.ts';
+import { expectWait } from '../../workbench/idle-pause.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
@@ -97,6 +98,7 @@ export class LabClock {
   #runFor(ms: number): void {
     this.#position = this.#scene.mark().position;
     this.#pauseAtMs = Math.max(this.#pauseAtMs ?? 0, this.#scene.nowMs.peek() + ms);
+    expectWait(this.#scene, this.#pauseAtMs + FINISH_MS);
     this.#limitMs = Number.POSITIVE_INFINITY;
     if (this.#scene.pace.peek() === 'paused') this.#scene.setPace(speedOf(this.#scene).peek());
   }

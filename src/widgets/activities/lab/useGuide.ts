@@ -6,6 +6,7 @@ import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
+import { asOwner } from '../../workbench/scene/owner.ts';
 import { followRelease } from '../../workbench/scene/release.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
 import { type AttemptStore, useExercise } from '../../workbench/useExercise.ts';
@@ -57,7 +58,7 @@ export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
       const record = parts.recordEvents(lab, scene);
       pane.current = parts.LabGuide;
       guide.value = new parts.Guide(lab, scene, desk, (event) => {
-        record(event);
+        asOwner(scene, () => record(event));
         session.save();
       });
       const handOver = (): boolean => {

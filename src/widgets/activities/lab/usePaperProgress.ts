@@ -13,7 +13,8 @@ import {
 } from '../../../course/exercise/progress.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import { firstPart, keepPart } from '../../ui/frame/kept-part.ts';
+import { firstPart, keepPart, pageWork } from '../../ui/frame/kept-part.ts';
+import { Ownership } from '../../ui/record/ownership.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 
@@ -33,6 +34,7 @@ export interface PaperStore extends AttemptStore {
 
 function courseStore(id: string, name: string, { steps }: PaperSteps): PaperStore {
   return {
+    ...pageWork(name, true),
     read() {
       const part = firstPart(name);
       return part.kind === 'fields' ? part.fields : undefined;
@@ -48,25 +50,26 @@ function advance(steps: readonly AskedStep[], progress: Progress): Progress {
   return isDone ? { ...NO_PROGRESS, step: Math.min(progress.step + 1, steps.length) } : progress;
 }
 
-export function usePaperProgress(
-  id: string,
-  name: string,
-  order: PaperSteps,
-  store = courseStore(id, name, order),
-) {
+export function usePaperProgress(id: string, name: string, order: PaperSteps, ownStore?: PaperStore) {
   const { steps } = order;
   const [progress, setProgress] = useState(NO_PROGRESS);
+  const [opened, setOpened] = useState<{ readonly store: PaperStore; readonly ownership: Ownership }>();
   useLayoutEffect(() => {
+    const store = ownStore ?? courseStore(id, name, order);
+    const ownership = new Ownership(store);
+    setOpened({ store, ownership });
     const fields = store.read();
     if (fields) setProgress(advance(steps, readProgress(fields, order)));
+    return ownership.watch();
   }, [name]);
   const save = (next: Progress) => {
     setProgress(next);
-    store.write(writeProgress(next, order));
+    opened?.ownership.write(() => opened.store.write(writeProgress(next, order)));
   };
-  const report = (event: LabEvent) => store.report(event);
+  const report = (event: LabEvent) => opened?.ownership.write(() => opened.store.report(event));
   return {
     progress,
+    ownership: opened?.ownership,
     answer: (question: string, answer: Answer) => {
       const step = steps[progress.step]?.id ?? '';
       const next = advance(steps, { ...progress, answered: [...progress.answered, question] });

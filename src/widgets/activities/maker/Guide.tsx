@@ -1,5 +1,5 @@
 /** Leads from an untouched cluster to a shared exercise. */
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -7,11 +7,10 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { type Draft, EMPTY_DRAFT, withMarks } from './draft.ts';
-import { IDLE_MINUTES, pauseWhenIdle } from './idle-pause.ts';
 import { BuildStage, LateActions, SolveStage } from './RecordStages.tsx';
 import type { Recording } from './recorder.ts';
 import { makerTexts } from './texts.ts';
-import { type DraftSession, useDraft } from './useDraft.ts';
+import type { DraftSession } from './useDraft.ts';
 import { useRecording } from './useRecording.ts';
 import { CheckStage, GoalStage, ShareStage, TextStage } from './WriteStages.tsx';
 
@@ -70,14 +69,11 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
   );
 }
 
-export function Guide({ lang, scene }: Props) {
+export function Guide({ lang, scene, session }: Props & { readonly session: DraftSession }) {
   const text = makerTexts(lang);
-  const session = useDraft(scene);
   const { draft, hasLostMark, onOffer } = session;
   const heading = useRef<HTMLHeadingElement>(null);
   const hasActed = useRef(false);
-  const [isIdle, setIsIdle] = useState(false);
-  useEffect(() => pauseWhenIdle(scene, setIsIdle), []);
   useEffect(() => {
     // The button that led here is gone. An undo in the toolbar keeps its focus.
     if (hasActed.current && !hasLostMark) heading.current?.focus();
@@ -96,7 +92,6 @@ export function Guide({ lang, scene }: Props) {
         {hasLostMark ? (
           <p class="maker-warning">{text(draft.stage === 'build' ? 'lostStart' : 'lostStep')}</p>
         ) : null}
-        {isIdle ? <p class="field-hint">{text('idle', { minutes: IDLE_MINUTES })}</p> : null}
         {draft.stage === 'goals' || draft.stage === 'texts' ? (
           <LateActions {...{ lang, scene, draft }} />
         ) : null}

@@ -6,7 +6,7 @@ import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { Guide } from './Guide.tsx';
 import './maker.css';
-import { MAKER } from './useDraft.ts';
+import { MAKER, useDraft } from './useDraft.ts';
 
 interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'back' | 'firstPicture'> {
   readonly start: Start;
@@ -15,13 +15,14 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'back'
 function Maker({ start, ...shared }: Props) {
   const { lang } = shared;
   const scene = openScene(MAKER, { scenario: start, lang, pace: '10' });
+  const session = useDraft(scene);
   return (
     <Workbench
       {...shared}
       name={MAKER}
       scene={scene}
       layout="page"
-      guide={<Guide lang={lang} scene={scene} />}
+      guide={<Guide {...{ lang, scene, session }} />}
       pane="cluster"
       offersInputMode
     />

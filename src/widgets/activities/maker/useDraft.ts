@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { marksWithin } from '../../../course/exercise/make/marks.ts';
 import { partInAddress, writePart } from '../../ui/frame/address.ts';
 import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
+import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import {
@@ -45,11 +46,13 @@ export function useDraft(scene: ClusterScene): DraftSession {
   const replace = (draft: Draft, hasLostMark = false) => {
     latest.current = draft;
     setState({ draft, hasLostMark });
-    storeDraft(draft);
+    asOwner(scene, () => storeDraft(draft));
   };
   const session = useExercise({
     ...{ scene, name: MAKER, isFree: true },
     store: {
+      key: MAKER,
+      saved: () => [readDraft(), readDraftRun()],
       read() {
         const run = readDraftRun();
         return run === undefined ? undefined : { [RUN_FIELD]: run };

@@ -20,11 +20,11 @@ type Outline = StepOrder & Pick<Exercise, 'revision'>;
 
 export class KeptAttempt {
   readonly #store: RecordStore;
-  readonly #key: string;
+  readonly key: string;
 
   constructor(store: RecordStore, key: string) {
     this.#store = store;
-    this.#key = key;
+    this.key = key;
   }
 
   /** Without the help. */
@@ -47,15 +47,15 @@ export class KeptAttempt {
   }
 
   get earlier(): ReturnType<typeof earlierAttempt> {
-    return earlierAttempt(this.#store, this.#key);
+    return earlierAttempt(this.#store, this.key);
   }
 
   get #entry(): Fields {
-    return this.#store.get('runs', this.#key) ?? {};
+    return this.#store.get('runs', this.key) ?? {};
   }
 
   #write(fields: Fields | undefined, help: Help): void {
-    this.#store.set('runs', this.#key, { ...fields, help: JSON.stringify(help) });
+    this.#store.set('runs', this.key, { ...fields, help: JSON.stringify(help) });
   }
 }
 
@@ -64,6 +64,7 @@ const isDone = (fields: Fields | undefined) => fields !== undefined && runStatus
 /** A debrief shows the solution, so an attempt that follows one has had that help. */
 export function ticketStore(attempt: KeptAttempt): TicketStore {
   return {
+    key: attempt.key,
     saved: () => attempt.saved(),
     save(fields) {
       if (isDone(attempt.saved()) && !isDone(fields)) attempt.count('solutions');
@@ -82,9 +83,8 @@ export class StepsStore implements PaperStore {
   readonly #scene: ClusterScene | undefined;
   readonly #resumed: Fields | undefined;
   #answers: Answers;
-  /** What this page has read or written last. Writing it again would overwrite newer work from another tab. */
+  /** What this page has read or written last. */
   readonly #latest: Signal<Fields | undefined>;
-  #hasActed = false;
 
   constructor(attempt: KeptAttempt, exercise: Outline, scene?: ClusterScene) {
     this.#attempt = attempt;
@@ -101,12 +101,19 @@ export class StepsStore implements PaperStore {
     return isDone(latest) ? latest : undefined;
   }
 
+  get key(): string {
+    return this.#attempt.key;
+  }
+
+  saved(): Fields | undefined {
+    return this.#attempt.saved();
+  }
+
   read(): Fields | undefined {
     return this.#resumed;
   }
 
   report(event: LabEvent): void {
-    this.#hasActed = true;
     if (event.kind === 'predicted') return;
     if (event.kind !== 'done') this.#attempt.count(event.kind);
     else if (event.answer) {
@@ -121,15 +128,8 @@ export class StepsStore implements PaperStore {
       revision: String(this.#exercise.revision),
       answers: JSON.stringify(this.#standingAnswers(progress)),
     };
-    if (!this.#isNews(fields)) return;
     this.#latest.value = fields;
     this.#attempt.save(fields);
-  }
-
-  #isNews(fields: Fields): boolean {
-    const latest = this.#latest.peek();
-    if (!latest) return this.#hasActed || this.#scene?.canUndo.peek() === true;
-    return JSON.stringify(fields) !== JSON.stringify(latest);
   }
 
   /** An undo or a reset takes back the answers of the steps that it reopens. */

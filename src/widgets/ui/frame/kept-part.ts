@@ -5,8 +5,9 @@
 
 import { ROOT_LANGUAGE } from '../../../availability/notation/language.ts';
 import { rememberByTab, rememberedByTab } from '../browser/browser-memory.ts';
+import type { SavedWork } from '../record/ownership.ts';
 import { recordStore } from '../record/store.ts';
-import { partInAddress } from './address.ts';
+import { partInAddress, writePart } from './address.ts';
 import { type Fields, fragmentTo, type PartReading, parseFragment, readPart } from './fragment.ts';
 import { inRootLanguage, pagePath } from './page-path.ts';
 
@@ -20,9 +21,6 @@ const NO_ADDRESS = JSON.stringify({ kind: 'absent' });
 
 /** As it was when the page opened: what is kept from then on is for the next time. */
 const keptBefore = new Map<string, readonly (Kept | undefined)[]>();
-
-/** What this tab last read or wrote. Writing it again would overwrite newer work from another tab. */
-const recorded = new Map<string, string | undefined>();
 
 /** The id of a widget's work in the record. `path` is that of its page in either language. */
 export function workId(path: string, widget: string): string {
@@ -49,7 +47,6 @@ function readTab(widget: string): Kept | undefined {
 
 function readRecord(widget: string): Kept | undefined {
   const fields = recordStore.get('runs', workId(location.pathname, widget));
-  recorded.set(widget, JSON.stringify(fields));
   return fields && { address: NO_ADDRESS, part: { kind: 'fields', fields } };
 }
 
@@ -67,16 +64,22 @@ export function firstPart(widget: string): PartReading {
  */
 export function keepPart(widget: string, fields: Fields | undefined, isOwn = false): boolean {
   const isPlain = addressOf(widget) === NO_ADDRESS;
-  const isInRecord = (isPlain || isOwn) && writeRecord(widget, fields);
+  const isInRecord = (isPlain || isOwn) && recordStore.set('runs', workId(location.pathname, widget), fields);
   const text = fields && `${addressOf(widget)}\n${fragmentTo(widget, fields)}`;
   if (legacyNameOf(widget) !== nameOf(widget)) rememberByTab(legacyNameOf(widget), undefined);
   return rememberByTab(nameOf(widget), isPlain && isInRecord ? undefined : text) || isInRecord;
 }
 
-function writeRecord(widget: string, fields: Fields | undefined): boolean {
-  const text = JSON.stringify(fields);
-  if (recorded.get(widget) === text) return true;
-  const isSaved = recordStore.set('runs', workId(location.pathname, widget), fields);
-  if (isSaved) recorded.set(widget, text);
-  return isSaved;
+/** A widget's place in the record, which tabs share. `isOwn` is that of `keepPart`. */
+export function pageWork(widget: string, isOwn: boolean): SavedWork {
+  return {
+    key: workId(location.pathname, widget),
+    saved: () => readRecord(widget),
+    savedAtOpening: () => (keptBefore.has(widget) ? keptBefore.get(widget)?.[1] : readRecord(widget)),
+    isShared: () => isOwn || addressOf(widget) === NO_ADDRESS,
+    dropTabCopy() {
+      for (const name of [nameOf(widget), legacyNameOf(widget)]) rememberByTab(name, undefined);
+      writePart(widget, null);
+    },
+  };
 }

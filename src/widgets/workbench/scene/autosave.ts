@@ -1,12 +1,15 @@
 /** The one rule for when a run is saved. */
+import { effect } from '@preact/signals';
 import { SAVE_EVENT } from '../../ui/frame/unsaved.ts';
 import { onLearnerInput } from './inputs.ts';
+import { asOwner, ownerships } from './owner.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-const DELAY_MS = 1000;
+/** Long enough to draw an input's result first, and too short to open another tab meanwhile. */
+const DELAY_MS = 200;
 const INTERVAL_MS = 20_000;
 
-/** `action`: the learner did something. `time`: the clock has run. `leaving`: the page is hidden or the widget removed. */
+/** `action`: the learner did something. `time`: the clock has run since. `leaving`: the page is hidden or the widget removed. */
 export type SaveReason = 'action' | 'time' | 'leaving';
 
 /** Saving a run that is loading, rewound or only partly replayed would lose work. */
@@ -19,11 +22,32 @@ function isWhole(scene: ClusterScene): boolean {
   );
 }
 
+/** Calls back when the run changes in any way other than by the clock that it opened with. */
+function onSteering(scene: ClusterScene, listener: () => void): () => void {
+  const read = () => ({
+    isOpen: scene.runs.value > 0,
+    generation: scene.generation.value,
+    pace: scene.pace.value,
+    nowMs: scene.nowMs.value,
+  });
+  let known: ReturnType<typeof read> | undefined;
+  return effect(() => {
+    const before = known;
+    known = read();
+    if (!before?.isOpen) return;
+    const isSamePace = known.pace === before.pace;
+    const isMoved = known.pace === 'paused' ? isSamePace && known.nowMs !== before.nowMs : !isSamePace;
+    if (isMoved || known.generation !== before.generation) listener();
+  });
+}
+
 export class Autosave {
   readonly #scene: ClusterScene;
   readonly #write: (reason: SaveReason) => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #hasUnsavedAction = false;
   #hasActed = false;
+  #hasSteered = false;
   #savedAtMs = 0;
 
   constructor(scene: ClusterScene, write: (reason: SaveReason) => void) {
@@ -34,43 +58,65 @@ export class Autosave {
   /** Returns a function that saves once more and stops. */
   watch(): () => void {
     const scene = this.#scene;
-    // A run that was only opened is no unsaved work.
+    const flush = () => this.#hasUnsavedAction && this.#save('action');
+    const leave = () => {
+      flush();
+      this.#save('leaving');
+    };
     const onExport = () => this.#hasActed && this.#save('action');
-    const onHide = () => document.visibilityState === 'hidden' && this.#save('leaving');
-    // A tab in the background must not overwrite the work of the one in front.
-    const onTime = () =>
-      !document.hidden &&
-      scene.pace.peek() !== 'paused' &&
-      scene.nowMs.peek() !== this.#savedAtMs &&
-      this.#save('time');
+    const onHide = () => document.hidden && leave();
+    const onTime = () => this.#saveChanges();
     const interval = setInterval(onTime, INTERVAL_MS);
-    const stopInputs = onLearnerInput(scene, () => this.soon());
-    const stopUndo = scene.onTakeBack(() => this.soon());
+    const stops = [
+      onLearnerInput(scene, () => this.soon()),
+      scene.onTakeBack(() => this.soon()),
+      onSteering(scene, () => {
+        this.#hasSteered = true;
+      }),
+      // A reset is reported before its run has loaded.
+      scene.runs.subscribe(() => this.#schedule(DELAY_MS)),
+      scene.pace.subscribe((pace) => pace === 'paused' && this.#schedule(DELAY_MS)),
+    ];
+    ownerships.get(scene)?.beforeHandOver.add(flush);
     addEventListener(SAVE_EVENT, onExport);
+    addEventListener('blur', onTime);
     document.addEventListener('visibilitychange', onHide);
     return () => {
-      stopInputs();
-      stopUndo();
+      for (const stop of stops) stop();
       clearInterval(interval);
+      clearTimeout(this.#timer);
+      ownerships.get(scene)?.beforeHandOver.delete(flush);
       removeEventListener(SAVE_EVENT, onExport);
+      removeEventListener('blur', onTime);
       document.removeEventListener('visibilitychange', onHide);
-      this.#save('leaving');
+      leave();
     };
   }
 
   /** The learner did something. Saving waits until they pause. */
   soon(delayMs = DELAY_MS): void {
     this.#hasActed = true;
+    this.#hasUnsavedAction = true;
+    this.#schedule(delayMs);
+  }
+
+  #schedule(delayMs: number): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#save('action'), delayMs);
+    this.#timer = setTimeout(() => this.#saveChanges(), delayMs);
+  }
+
+  #saveChanges(): void {
+    if (this.#hasUnsavedAction) this.#save('action');
+    else if (this.#scene.nowMs.peek() !== this.#savedAtMs) this.#save('time');
   }
 
   #save(reason: SaveReason): void {
-    const isPending = this.#timer !== undefined;
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-    if (!isWhole(this.#scene)) return;
-    this.#savedAtMs = this.#scene.nowMs.peek();
-    this.#write(isPending ? 'action' : reason);
+    // A run that was only opened is not new work, however long its clock has run.
+    if (!(this.#hasActed || this.#hasSteered) || !isWhole(this.#scene)) return;
+    asOwner(this.#scene, () => {
+      this.#hasUnsavedAction = false;
+      this.#savedAtMs = this.#scene.nowMs.peek();
+      this.#write(reason);
+    });
   }
 }

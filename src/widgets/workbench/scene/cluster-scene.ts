@@ -6,6 +6,7 @@ import { encodeRun, readRun } from '../../../course/saved-run.ts';
 import { buildStart } from '../../../course/start/build.ts';
 import type { Start, StepsReference } from '../../../course/start/start.ts';
 import { type Task, withDownloads } from '../../../course/task.ts';
+import { totalWork } from '../../../shell/limits.ts';
 import { definitionOf, shellDefinition } from '../../../shell/on-demand.ts';
 import { prefetchPrograms, registry, wordsIn } from '../../../shell/programs/registry.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
@@ -65,6 +66,7 @@ export function clusterRuntime(lang: Lang): SceneRuntime<ShellWorld> {
     isHousekeeping: ({ kind }) => kind === 'shell.open' || kind === 'shell.resize',
     isNoteworthy: (event, world) => event.type === 'shell.command-ended' || isMilestone(event, world),
     outputCount: (world) => world.output.length,
+    totalWork,
     outcomeOf,
     encodeRun,
     readRun,

@@ -26,6 +26,8 @@ export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): 
       return text('cancelled');
     case 'changed':
       return text('changed');
+    case 'idle':
+      return text('idle');
     case 'stumbled':
       return text('stumbled', { detail: notice.detail });
     case 'not-loaded':

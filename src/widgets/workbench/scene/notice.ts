@@ -20,6 +20,8 @@ export type Notice =
   | { readonly code: 'stumbled'; readonly detail: string }
   /** The simulator could not be loaded. */
   | { readonly code: 'not-loaded'; readonly detail: string }
+  /** The clock ran without an input for too long. */
+  | { readonly code: 'idle' }
   /** "Until something happens" gave up after this much virtual time. */
   | { readonly code: 'nothing-happened'; readonly hours: number };
 

@@ -76,7 +76,7 @@ function makeScene({
 /** Runs the page clock exactly while the scene's time runs. */
 function keepTime(scene: ClusterScene): void {
   effect(() => {
-    const isResting = scene.pace.value === 'paused' || scene.isLed.value;
+    const isResting = scene.pace.value === 'paused' || scene.isLed.value || scene.isSuspended.value;
     if (scene.status.value !== 'ready' || isResting) return undefined;
     return runPageClock((realMs, hasTime) => scene.tick(realMs, hasTime));
   });

@@ -9,6 +9,7 @@ import { type Pace, passTime, searchHappening, virtualMs } from './pace.ts';
 import type { HasTime } from './page-clock.ts';
 import type { LoadedRun } from './run-loader.ts';
 import type { SceneRuntime } from './runtime.ts';
+import { meterWork, NO_WORK, type ShellWork } from './shell-work.ts';
 
 const HOUR_MS = 3_600_000;
 /** "Skip to next event" gives up after this much virtual time. */
@@ -40,6 +41,8 @@ export class Playback<W extends KernelWorld> {
   readonly canUndo = signal(false);
   /** Another window lets the time of this cluster pass. */
   readonly isLed = signal(false);
+  /** Another tab owns the run. Time stands still here, whatever the pace. */
+  readonly isSuspended = signal(false);
   readonly pace: Signal<Pace> = signal('paused');
   readonly notice: Signal<Notice | undefined> = signal(undefined);
 
@@ -51,10 +54,12 @@ export class Playback<W extends KernelWorld> {
   protected current: LoadedRun<W> | undefined;
   readonly #defaultPace: Pace;
   #paceBeforeRewind: Pace | undefined;
+  #paceBeforeIdle: Pace | undefined;
   #searchedMs = 0;
   /** Virtual time that should have passed already, had there been time to compute it. */
   #owedMs = 0;
   #seen = 0;
+  #shellWork = NO_WORK;
 
   constructor(defaultPace: Pace) {
     this.#defaultPace = defaultPace;
@@ -63,6 +68,11 @@ export class Playback<W extends KernelWorld> {
   /** The World now; undefined until the simulator is there. */
   get world(): Readonly<W> | undefined {
     return this.current?.simulation.world;
+  }
+
+  /** What the run's commands have cost so far, including those that were undone. */
+  get shellWork(): ShellWork {
+    return this.#shellWork;
   }
 
   /** Calls back when an input is taken back or a run with inputs begins again. Returns a function that stops it. */
@@ -79,7 +89,7 @@ export class Playback<W extends KernelWorld> {
   apply(...inputs: readonly Input[]): void {
     const left = [...inputs];
     this.current?.runtime.prefetch?.(inputs);
-    this.change((simulation) => {
+    this.change((simulation, { isHousekeeping }) => {
       if (simulation.position < simulation.journal.entries.length) this.reportTakeBack('undos');
       if (simulation.isInPast) this.generation.value++;
       for (const input of [...left]) {
@@ -87,6 +97,7 @@ export class Playback<W extends KernelWorld> {
         left.shift();
       }
       if (this.#paceBeforeRewind) this.setPace(this.#paceBeforeRewind);
+      if (this.#paceBeforeIdle && !inputs.every(isHousekeeping)) this.setPace(this.#paceBeforeIdle);
     }, left);
   }
 
@@ -101,14 +112,24 @@ export class Playback<W extends KernelWorld> {
 
   setPace(pace: Pace): void {
     this.#paceBeforeRewind = undefined;
+    this.#paceBeforeIdle = undefined;
+    if (this.notice.peek()?.code === 'idle') this.notice.value = undefined;
     this.#searchedMs = 0;
     this.#owedMs = 0;
     this.pace.value = pace;
   }
 
+  /** Pauses with a notice. The learner's next input starts the clock again. */
+  pauseUntilInput(): void {
+    const pace = this.pace.peek();
+    this.setPace('paused');
+    this.#paceBeforeIdle = pace;
+    this.notice.value = { code: 'idle' };
+  }
+
   /** Shows the cluster as it was at a virtual millisecond, and holds the clock there. */
   rewindTo(atMs: number): void {
-    const pace = this.#paceBeforeRewind ?? this.pace.peek();
+    const pace = this.#paceBeforeRewind ?? this.#paceBeforeIdle ?? this.pace.peek();
     this.change((simulation) => {
       simulation.rewindToTime(atMs);
       this.generation.value++;
@@ -195,6 +216,7 @@ export class Playback<W extends KernelWorld> {
     const pace = chosen === 'paused' ? this.#defaultPace : chosen;
     this.#queue.clear();
     this.current = run;
+    this.#shellWork = run.shellWork ?? NO_WORK;
     batch(() => {
       this.notice.value = run.notice;
       this.status.value = 'ready';
@@ -216,7 +238,11 @@ export class Playback<W extends KernelWorld> {
     if (!run || this.status.peek() !== 'ready') return;
     const apply = () => {
       if (this.status.peek() === 'failed') return;
+      const generation = this.generation.peek();
+      const addWork = meterWork(run.runtime.totalWork);
       act(run.simulation, run.runtime);
+      // Going back replays work that is counted already.
+      if (generation === this.generation.peek()) this.#shellWork = addWork(this.#shellWork);
       this.#publish(run);
     };
     this.#queue.add({ run: () => batch(apply), inputs });

@@ -11,6 +11,7 @@ import { splitRelease } from '../../../simulator/scenarios/releases.ts';
 import { download } from '../../ui/frame/download.ts';
 import { type DamagedLink, messageOf, type Notice } from './notice.ts';
 import type { SceneRuntime } from './runtime.ts';
+import { meterWork, type ShellWork } from './shell-work.ts';
 
 export interface LoadedRun<W extends KernelWorld> {
   readonly runtime: SceneRuntime<W>;
@@ -21,6 +22,7 @@ export interface LoadedRun<W extends KernelWorld> {
   /** The saved text it was opened from. */
   readonly source?: string;
   readonly notice?: Notice;
+  readonly shellWork?: ShellWork;
 }
 
 /** The cluster's name without release and bench. */
@@ -73,7 +75,9 @@ export class RunLoader<W extends KernelWorld> {
 
   *replay(run: SavedRun, origin: Start): Task<LoadedRun<W>> {
     const loaded = yield* this.fresh(toStart(run.scenario, run.seed));
-    return { ...loaded, origin, notice: yield* this.#replay(loaded.simulation, run) };
+    const work = meterWork(this.#runtime.totalWork);
+    const notice = yield* this.#replay(loaded.simulation, run);
+    return { ...loaded, origin, notice, shellWork: work() };
   }
 
   *open(source: string, isFree: boolean): Task<LoadedRun<W>> {
@@ -93,11 +97,12 @@ export class RunLoader<W extends KernelWorld> {
     }
     const { stop, ...journal } = checkEntries(loaded.simulation, run);
     const knownStop = stop ?? (read.isCut && ({ reason: 'long-input' } as const));
+    const work = meterWork(this.#runtime.totalWork);
     const notice = yield* this.#replay(loaded.simulation, { ...run, ...journal }, knownStop);
     // Format 1 has the setup in its journal, so its Start alone is not where a lab or the demo begins.
     const isFixed = !isFree && hasSetup(this.#pageStart);
     const origin = isFixed ? toStart({ ...this.#pageStart, release: start.release }) : start;
-    return { ...loaded, origin, source, notice };
+    return { ...loaded, origin, source, notice, shellWork: work() };
   }
 
   *#replay(simulation: Simulation<W>, run: SavedRun, knownStop?: ReplayStop): Task<Notice | undefined> {

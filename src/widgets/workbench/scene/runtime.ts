@@ -5,6 +5,7 @@ import type { Task } from '../../../course/task.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
 import type { Happenings } from './pace.ts';
+import type { ShellWork } from './shell-work.ts';
 
 export interface SceneRuntime<W extends KernelWorld> extends Happenings<W> {
   /** A fresh run, with its setup done. */
@@ -15,6 +16,8 @@ export interface SceneRuntime<W extends KernelWorld> extends Happenings<W> {
   readonly prepare: (simulation: Simulation<W>) => void;
   /** Inputs that widgets send by themselves: `undo` does not count them. */
   readonly isHousekeeping: (input: Input) => boolean;
+  /** Of all shells on the page. */
+  readonly totalWork?: ShellWork;
   readonly outcomeOf: (world: Readonly<W>) => string;
   readonly encodeRun: typeof encodeRun;
   readonly readRun: typeof readRun;

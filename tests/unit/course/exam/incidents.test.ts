@@ -13,7 +13,6 @@ import {
 } from '../../../../src/course/exam/attempt.ts';
 import { remainingMs } from '../../../../src/course/exam/clock.ts';
 import {
-  claimIncident,
   drawIncident,
   FIXED_BLINDLY,
   incidentsOf,
@@ -38,7 +37,6 @@ const DRILLS = TICKETS.flatMap(({ drills }) => drills);
 const DRAWABLE = DRILLS.filter((drill) => !FIXED_BLINDLY.includes(drill));
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed);
 const CLEAN = { isSolved: true, isHarmless: true };
-const TAB = 1;
 
 const ticketOf = (drill: string) => drill.replace(/-\d+$/, '');
 const stored = (attempt: Attempt) => readAttempts(withAttempt(EMPTY_RECORD, attempt, 0))[0];
@@ -63,10 +61,10 @@ function built(seed = 1, result = graded()): Attempt {
 }
 
 const opened = (attempt: Attempt, record = EMPTY_RECORD) =>
-  startIncident(attempt, { ...drawIncident(attempt, TICKETS, record), tab: TAB }, 6);
+  startIncident(attempt, drawIncident(attempt, TICKETS, record), 6);
 
 function played(attempt: Attempt, verdict = CLEAN, answer = 'right'): Attempt {
-  const closed = saveIncident(opened(attempt), TAB, 'run', verdict);
+  const closed = saveIncident(opened(attempt), 'run', verdict);
   return stored(leaveIncident(nameCause(closed, answer, 'right', 9)));
 }
 
@@ -127,16 +125,10 @@ describe('an incident', () => {
       nameCause(open, 'a', 'a', 7),
     ])
       expect(next).toEqual(open);
-    const closed = saveIncident(open, TAB, 'harmed', { ...CLEAN, isHarmless: false });
-    expect(saveIncident(closed, TAB, 'mended', CLEAN)).toEqual(closed);
+    const closed = saveIncident(open, 'harmed', { ...CLEAN, isHarmless: false });
+    expect(saveIncident(closed, 'mended', CLEAN)).toEqual(closed);
     const answered = nameCause(closed, 'wrong', 'right', 8);
     expect(nameCause(answered, 'right', 'right', 9)).toEqual(answered);
-  });
-
-  it('ignores a tab that another one has taken over from', () => {
-    const taken = saveIncident(claimIncident(opened(built()), 2), 2, 'later');
-    expect(saveIncident(taken, TAB, 'earlier', CLEAN)).toEqual(taken);
-    expect(openIncident(stored(taken))?.run).toBe('later');
   });
 
   it('ends without counting if its drill has left the course', () => {

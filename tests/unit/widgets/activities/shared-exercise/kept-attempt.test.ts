@@ -51,17 +51,6 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
     expect(runStatusOf(fields())).toBe('started');
   });
 
-  it('is not overwritten by a tab that was only opened', async () => {
-    const drill = bound(PASSED_DRILL);
-    const { visit, fields } = browser();
-    const idle = await visit(drill);
-    idle.save();
-    expect(fields()).toBeUndefined();
-    (await visit(drill)).finishStep();
-    idle.save();
-    expect(runStatusOf(fields())).toBe('done');
-  });
-
   it('passes on paper', async () => {
     const paper = bound(PASSED_PAPER);
     const { attempt, work } = browser();

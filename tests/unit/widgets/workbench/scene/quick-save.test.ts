@@ -25,3 +25,11 @@ it('records the outcome, which a replay reaches again', async () => {
   await scene.open(saved.replace('"false"', '"true"'));
   expect(scene.notice.value).toEqual({ code: 'changed' });
 });
+
+it('compresses a long run only when the page is left', async () => {
+  const scene = await sceneAfter(Array(60).fill(`: ${'a'.repeat(3500)}`));
+  const [plain = '', packed = ''] = [quickSave(scene), quickSave(scene, true)];
+  expect(plain.length).toBeGreaterThan(200_000);
+  expect(packed.length).toBeLessThan(10_000);
+  expect(decodeRun(plain)).toMatchObject({ ok: true, run: { entries: scene.run?.entries } });
+});

@@ -1,0 +1,50 @@
+/** Stands in for work that this tab does not own. */
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import de from '../../../../content/i18n/ownership.de.json' with { type: 'json' };
+import en from '../../../../content/i18n/ownership.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../frame/texts.ts';
+import './continue-here.css';
+import type { Ownership } from './ownership.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** The id of the widget's element, which gets the focus when it is back. */
+  readonly id: string;
+  readonly ownership: Ownership;
+}
+
+function focusWidget(id: string): void {
+  const widget = document.getElementById(id);
+  widget?.setAttribute('tabindex', '-1');
+  if (document.activeElement === document.body) widget?.focus({ preventScroll: true });
+}
+
+export function ContinueHere({ lang, id, ownership }: Props) {
+  const text = textsFor(lang, { de, en });
+  const messageId = useId();
+  const button = useRef<HTMLButtonElement>(null);
+  useLayoutEffect(() => {
+    // The control that had the focus is gone.
+    if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
+  }, []);
+  const takeOver = () => {
+    ownership.takeOver();
+    setTimeout(() => focusWidget(id));
+  };
+  return (
+    <div class="continue-here not-content">
+      <p id={messageId} role="status">
+        {text(ownership.state.value === 'outdated' ? 'outdated' : 'elsewhere')}
+      </p>
+      <button
+        ref={button}
+        type="button"
+        class="button button-primary"
+        aria-describedby={messageId}
+        onClick={takeOver}
+      >
+        {text('takeOver')}
+      </button>
+    </div>
+  );
+}

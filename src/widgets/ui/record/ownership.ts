@@ -1,0 +1,140 @@
+/**
+ * The one rule for work that is open in several tabs: the tab that opened it last owns it, for as long as the saved
+ * work is what that tab last read or wrote. Only the owner writes.
+ */
+import { signal } from '@preact/signals';
+import { type RecordStore, recordStore } from './store.ts';
+
+export interface SavedWork {
+  /** The same in all tabs that save to the same place. */
+  readonly key: string;
+  /** What is saved there now, as plain data. */
+  saved(): unknown;
+  /** What this tab began with, if it read that earlier. */
+  savedAtOpening?(): unknown;
+  /** False while this tab saves its work elsewhere. */
+  isShared?(): boolean;
+  /** Removes what a reload would open instead of the saved work. */
+  dropTabCopy?(): void;
+}
+
+/** `elsewhere`: another tab has opened the work. `outdated`: the saved work has changed, too. */
+type OwnershipState = 'owner' | 'elsewhere' | 'outdated';
+
+/** The previous owner answers `opened` with the saved work as it has left it. */
+type Message = { readonly kind: 'opened' } | { readonly kind: 'released'; readonly saved: string };
+
+const textOf = (saved: unknown) => JSON.stringify(saved ?? null);
+
+export class Ownership {
+  readonly state = signal<OwnershipState>('owner');
+  /** Called just before another tab takes over, to save what is still waiting. */
+  readonly beforeHandOver = new Set<() => void>();
+  readonly work: SavedWork;
+  readonly #store: RecordStore;
+  #known: string;
+  /** From taking the work until the first write. The previous owner's last save can still arrive then. */
+  #arrival: { released?: string } | undefined;
+  #hasWritten = false;
+  #isWriting = false;
+  #channel: BroadcastChannel | undefined;
+
+  constructor(work: SavedWork, store = recordStore) {
+    this.work = work;
+    this.#store = store;
+    this.#known = textOf(work.savedAtOpening ? work.savedAtOpening() : work.saved());
+  }
+
+  /**
+   * Takes the work from other tabs once this one is shown, unless one of them has just begun it.
+   * Returns a function that stops watching.
+   */
+  watch(isBegunElsewhere = false): () => void {
+    if (this.#channel) return () => {};
+    const channel = new BroadcastChannel(`quorate-owner ${import.meta.env.BASE_URL} ${this.work.key}`);
+    channel.onmessage = ({ data }: MessageEvent<Message>) => this.#receive(data);
+    this.#channel = channel;
+    if (isBegunElsewhere) this.state.value = 'elsewhere';
+    // A page in the back/forward cache hears nothing, but it is shown again when it returns.
+    const onShow = () => !document.hidden && this.#announce();
+    const stopRecord = this.#store.subscribe(() => this.#compare());
+    document.addEventListener('visibilitychange', onShow);
+    onShow();
+    return () => {
+      stopRecord();
+      document.removeEventListener('visibilitychange', onShow);
+      channel.close();
+      this.#channel = undefined;
+    };
+  }
+
+  /** Runs `change` only in the owning tab. Every write of the work, its help or its result goes through here. */
+  write(change: () => void): void {
+    const wasWriting = this.#isWriting;
+    if (!wasWriting && this.#refresh() !== 'owner') return;
+    this.#isWriting = true;
+    this.#hasWritten = true;
+    this.#arrival = undefined;
+    try {
+      change();
+    } finally {
+      this.#isWriting = wasWriting;
+      if (this.#isShared) this.#known = textOf(this.work.saved());
+    }
+  }
+
+  /** Outdated work is replaced by a reload, so that nothing of it stays in a guide or a dialog. */
+  takeOver(): void {
+    if (this.#refresh() === 'outdated') {
+      this.work.dropTabCopy?.();
+      location.reload();
+    } else {
+      this.state.value = 'owner';
+      this.#announce();
+    }
+  }
+
+  get #isShared(): boolean {
+    return this.work.isShared?.() ?? true;
+  }
+
+  #announce(): void {
+    if (this.#refresh() !== 'owner' || !this.#isShared) return;
+    this.#arrival = {};
+    this.#channel?.postMessage({ kind: 'opened' } satisfies Message);
+  }
+
+  #receive(message: Message): void {
+    if (message.kind === 'opened') this.#handOver();
+    else if (this.#arrival) {
+      this.#arrival.released = message.saved;
+      this.#refresh();
+    }
+  }
+
+  #handOver(): void {
+    this.#arrival = undefined;
+    if (!this.#isShared || this.#refresh() !== 'owner') return;
+    for (const save of this.beforeHandOver) save();
+    this.state.value = 'elsewhere';
+    this.#channel?.postMessage({ kind: 'released', saved: this.#known } satisfies Message);
+  }
+
+  /** Reads storage, because its event may be late or missing. */
+  #refresh(): OwnershipState {
+    this.#store.update((record) => record);
+    this.#compare();
+    return this.state.peek();
+  }
+
+  #compare(): void {
+    if (this.#isWriting || !this.#isShared) return;
+    const saved = textOf(this.work.saved());
+    if (saved === this.#known) return;
+    this.state.value = 'outdated';
+    if (this.#hasWritten) this.work.dropTabCopy?.();
+    if (saved !== this.#arrival?.released) return;
+    this.#arrival = undefined;
+    location.reload();
+  }
+}

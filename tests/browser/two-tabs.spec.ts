@@ -1,0 +1,92 @@
+/** The same work in two tabs, on plain http. */
+import { expect, type Page, test } from '@playwright/test';
+import { packFile } from '../../src/course/files/packed.ts';
+import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
+import { PASSED_DRILL, PASSED_PAPER } from '../unit/course/exercise/passed-files.ts';
+import { compose, share, tasksOf } from './support/assignment.ts';
+import { nearlyPassedExam } from './support/exam.ts';
+
+const HOST = 'intranet.test';
+const PATIENT = { timeout: 60_000 };
+
+test.use({
+  baseURL: ({ baseURL }, use) => use(baseURL?.replace('localhost', HOST)),
+  launchOptions: {
+    executablePath: findChromium(),
+    args: [...CHROMIUM_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
+  },
+});
+
+const offer = (page: Page) => page.getByRole('button', { name: 'Continue here' });
+const record = (page: Page) => page.evaluate(() => localStorage.getItem('quorate.record /'));
+const expectOutput = (page: Page, word: string) =>
+  expect(page.locator('.term-log')).toContainText(`${word}-42`, PATIENT);
+
+async function enter(page: Page, word: string): Promise<void> {
+  await expect(page.locator('.term-log')).toContainText(/\S/, PATIENT);
+  await page.locator('.term-entry input').fill(`echo ${word}-$((6*7))`);
+  await page.keyboard.press('Enter');
+  await expectOutput(page, word);
+  await page.waitForFunction((text) => Object.values(localStorage).join().includes(text), `echo ${word}`);
+}
+
+async function openAssigned(page: Page, ...pick: Parameters<typeof compose>[2][number]): Promise<void> {
+  await page.goto('/en/trainer/assignment/');
+  await compose(page, 'Two tabs', [pick]);
+  await page.goto((await share(page)).link);
+  await tasksOf(page).getByRole('link').first().click();
+}
+
+const PLACES: Record<string, (page: Page) => Promise<unknown>> = {
+  'the sandbox': (page) => page.goto('/en/sandbox/'),
+  'the first hour': (page) => page.goto('/en/first-hour/'),
+  'a drill': (page) => page.goto('/en/drills/ticket/#drill?drill=case:128766'),
+  'an assigned drill @main': (page) => openAssigned(page, 'Drill', { Ticket: 'space', Cause: 'space-2' }),
+  'an assigned lab': (page) => openAssigned(page, 'Lab', { Lab: 'LAB-02' }),
+  'a shared exercise': (page) => page.goto(`/en/exercise/#?exercise=file:${packFile(PASSED_DRILL)}`),
+  'a recording': (page) => page.goto('/en/trainer/exercise/'),
+  'the build of the exam': async (page) => {
+    await page.goto('/en/about/');
+    await page.evaluate((file) => localStorage.setItem('quorate.record /', file), nearlyPassedExam().file);
+    await page.goto('/en/exam/final/');
+  },
+};
+
+for (const [place, open] of Object.entries(PLACES)) {
+  test(`two tabs lose nothing in ${place}`, async ({ page, context }) => {
+    await context.addInitScript(() => {
+      localStorage.setItem('quorate-terminal', 'plain');
+      localStorage.setItem('quorate-input-mode', 'type');
+    });
+    await open(page);
+    await enter(page, 'first');
+    expect(await page.evaluate(() => isSecureContext)).toBe(false);
+    const other = await context.newPage();
+    await other.goto(page.url());
+    await expectOutput(other, 'first');
+    await enter(other, 'second');
+    await expect(page.locator('.term-entry')).toHaveCount(0);
+    await offer(page).press('Enter');
+    await expectOutput(page, 'second');
+    await expect(offer(other)).toBeVisible();
+    await enter(page, 'third');
+    await other.goto('/en/about/');
+    expect(await other.evaluate(() => Object.values(localStorage).join())).toContain('echo third');
+    await expect(offer(page)).toHaveCount(0);
+    expect((await record(page)) ?? '').not.toMatch(/solutions\W+[1-9]/);
+  });
+}
+
+test('two tabs lose nothing in a paper lab', async ({ page, context }) => {
+  await page.goto(`/en/exercise/#?exercise=file:${packFile(PASSED_PAPER)}`);
+  await expect(page.getByRole('textbox')).toBeVisible();
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await offer(page).press('Enter');
+  await page.getByRole('textbox').fill('3');
+  await page.keyboard.press('Enter');
+  await expect(other.getByText('The saved work was changed')).toBeVisible();
+  await offer(other).press('Enter');
+  await expect(other.locator('.lab-paper')).toBeVisible();
+  await expect(other.getByRole('textbox')).toHaveCount(0);
+});
