@@ -25,6 +25,9 @@ function isShallow(value: unknown, depth = 0): boolean {
   return depth < DEPTH_MAX && Object.values(value).every((inner) => isShallow(inner, depth + 1));
 }
 
+/** A file that was passed through a chat may still be inside its code fence. */
+export const withoutFence = (text: string) => text.trim().replace(/^```\w*\s(.*)```$/s, '$1');
+
 /** The file's data and version, before any schema has looked at them. */
 export function readVersioned(
   text: string,
@@ -32,7 +35,7 @@ export function readVersioned(
 ): { readonly data: Readonly<Record<string, unknown>>; readonly version: number } | FileProblem {
   if (text.length > bytesMax) return { problem: 'too-large', bytesMax };
   if (text.trim() === '') return { problem: 'empty' };
-  const data = parseJson(text.trim());
+  const data = parseJson(withoutFence(text));
   const found = namedKind(
     isObject(data) && typeof data.format === 'string' ? `format: ${data.format}` : text,
   );

@@ -1,7 +1,7 @@
 /** Reads an exported record, also after an editor has saved it in another encoding. */
 import { decodeFile } from '../decode-file.ts';
 import type { FileKind } from '../files/problem.ts';
-import { namedKind } from '../files/versioned.ts';
+import { namedKind, withoutFence } from '../files/versioned.ts';
 import { parseJson } from '../parse-json.ts';
 import { type ParsedRecord, parseRecord } from './format.ts';
 import { listEntries } from './record.ts';
@@ -30,7 +30,7 @@ function hasTimesInSeconds(text: string): boolean {
 }
 
 export function readRecordFile(bytes: Uint8Array): ParsedRecord | Refusal {
-  const text = decodeFile(bytes);
+  const text = withoutFence(decodeFile(bytes));
   if (text.trim() === '') return { kind: 'empty' };
   const parsed = parseRecord(text);
   const found = parsed.kind === 'foreign' ? namedKind(text) : undefined;
