@@ -1,14 +1,22 @@
 /** Released routes and samples on their pages. Their content is checked in tests/unit/released. */
 import { expect, type Page, test } from '@playwright/test';
-import { ANCHORS, ROUTES, type Sample, samplesOf } from '../released/samples.ts';
+import {
+  ANCHORS,
+  LINKS,
+  linkKind,
+  needsBrowser,
+  ROUTES,
+  type Sample,
+  samplesOf,
+} from '../released/samples.ts';
 import { expectRun, openSample } from './support/released.ts';
 import { awakeWidget } from './support/widgets.ts';
 import { openMenu } from './support/workbench.ts';
 
-async function expectChosen(page: Page, { expected }: Sample, within = 'main') {
+async function expectChosen(page: Page, { expected }: Sample) {
   const chosen = (expected.kept.chosen ?? []).map((field) => field.split('|')[0]);
   const fields = page
-    .locator(within)
+    .locator('main')
     .locator('select, textarea, input:checked, input:not([type="radio"], [type="checkbox"])');
   await expect
     .poll(() => fields.evaluateAll((all: HTMLInputElement[]) => all.map(({ value }) => value)))
@@ -28,17 +36,17 @@ test('every released anchor is still on its page @main', async ({ request }) => 
   expect(missing).toEqual([]);
 });
 
-for (const sample of samplesOf('run')) {
+for (const sample of samplesOf('run').filter(needsBrowser)) {
   test(`released run: ${sample.name}`, async ({ page }) => {
     await openSample(page, sample);
     await expectRun(page, sample);
   });
 }
 
-test('released widget links fill in their fields', async ({ page }) => {
-  for (const sample of samplesOf('widget')) {
-    await openSample(page, sample);
-    await expectChosen(page, sample, `#${sample.id}`);
+test('every released link to an explorable finds it on its page', async ({ request }) => {
+  for (const { id, link = '' } of LINKS.filter((sample) => linkKind(sample) === 'explorable')) {
+    const html = await (await request.get(link)).text();
+    expect.soft(html.includes(` id="${id}"`), link).toBe(true);
   }
 });
 

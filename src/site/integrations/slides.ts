@@ -31,7 +31,7 @@ const part = (file: string) => fileURLToPath(new URL(`../presenter/${file}.astro
 const PICTURES = readdirSync(new URL('../presenter/pictures/', import.meta.url))
   .filter((file) => file.endsWith('.astro'))
   .map((file) => file.slice(0, -'.astro'.length));
-const PARTS = new Map([
+export const PARTS = new Map([
   ...['Slide', 'Notes', 'Cue'].map((name) => [name, part(name)] as const),
   ...PICTURES.map((name) => [name, part(`pictures/${name}`)] as const),
 ]);

@@ -3,25 +3,46 @@ import { formatRecord } from '../../../src/course/record/format.ts';
 import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
 import { withSummary } from '../../../src/course/record/summary.ts';
 import { listedHosts, type Sample } from '../../released/samples.ts';
+import { typeCommand } from './maker.ts';
+import { dropFiles } from './results.ts';
 import { awakeWidget } from './widgets.ts';
+import { expectPictureReady } from './workbench.ts';
 
-const IMPORT_PAGES = { record: '/en/progress/', deck: '/en/presenter/builder/' };
+const IMPORT_PAGES = {
+  record: '/en/progress/',
+  deck: '/en/presenter/builder/',
+  exercise: '/en/exercise/',
+  assignment: '/en/assignment/',
+};
 
 async function importFile(page: Page, { of, name, text }: NonNullable<Sample['file']>) {
   await page.goto(IMPORT_PAGES[of]);
   await expect(page.locator('astro-island[ssr]:has([type=file])')).toHaveCount(0);
   if (of === 'deck') await page.getByText('Logo and file').click();
   await page
-    .locator('[type=file][accept*=json]')
+    .locator(of === 'deck' ? '[type=file][accept*=json]' : '[type=file]')
     .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
   if (of === 'record') await page.getByRole('button', { name: 'Merge with my progress' }).click();
-  await expect(page.getByRole('status').filter({ hasText: /imported/i })).toBeVisible();
+  if (of === 'record' || of === 'deck')
+    await expect(page.getByRole('status').filter({ hasText: /imported/i })).toBeVisible();
 }
 
 /** Gives the browser what the sample's user had, then opens the sample's page. */
 export async function openSample(page: Page, sample: Sample) {
-  const { link, page: path = '', session = {}, file, suspendData, clock, presses = [] } = sample;
-  const local = { ...(sample.local ?? { 'quorate-terminal': 'plain' }) };
+  const {
+    link,
+    page: path = link,
+    drops,
+    asks,
+    session = {},
+    file,
+    suspendData,
+    clock,
+    presses = [],
+  } = sample;
+  const local = { ...sample.local };
+  if (asks || !sample.local) local['quorate-terminal'] = 'plain';
+  if (asks) local['quorate-input-mode'] = 'type';
   if (suspendData) local['quorate.record /'] = formatRecord(withSummary(EMPTY_RECORD, suspendData));
   if (clock) await page.clock.setSystemTime(clock);
   // Any file of the site gives access to its storage, and this one runs no script.
@@ -34,8 +55,22 @@ export async function openSample(page: Page, sample: Sample) {
     { local, session },
   );
   if (file) await importFile(page, file);
-  await page.goto(link ?? path);
-  for (const name of presses) await page.getByRole('button', { name }).click();
+  if (path) await page.goto(link ?? path);
+  if (drops) await dropFiles(page, drops);
+  for (const name of presses.map((pattern) => new RegExp(pattern, 'i')))
+    await page
+      .getByRole('button', { name })
+      .or(page.locator('label', { has: page.getByRole('radio', { name }) }))
+      .click();
+}
+
+/** Types the sample's read-only lines, so that the terminal shows the state of the cluster. */
+export async function askCluster(page: Page, { asks = {} }: Sample) {
+  for (const [host, line] of Object.entries(asks)) {
+    await expectPictureReady(page);
+    await page.locator('.term-tabs').getByRole('tab', { name: host }).click();
+    await typeCommand(page, line);
+  }
 }
 
 export async function expectRun(page: Page, sample: Sample) {

@@ -10,6 +10,7 @@ import { referencedSetup } from '../../../src/course/exercise/play.ts';
 import { simulationStage } from '../../../src/course/script/stage.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import imports from '../../released/lab-imports.json' with { type: 'json' };
+import checkImports from '../../released/lab-imports-17908dc5.json' with { type: 'json' };
 import { expectSoundQuestion } from '../labs/sound-question.ts';
 
 const SAMPLES = 'tests/released/labs';
@@ -50,6 +51,9 @@ it.each(found)('$folder is solved', async ({ folder }) => {
   }
 });
 
-it.each(Object.entries(imports))('%s still has what released labs import', async (path, names) => {
-  expect(Object.keys(await import(resolve(path)))).toEqual(expect.arrayContaining(names));
-});
+it.each([imports, checkImports].flatMap(Object.entries))(
+  '%s still has what released labs import',
+  async (path, names) => {
+    expect(Object.keys(await import(resolve(path)))).toEqual(expect.arrayContaining(names));
+  },
+);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { assess, tableOf } from '../../../src/course/inspect/sentences/report-text.ts';
 import { decodeCluster } from '../../../src/widgets/activities/my-cluster/share-link.ts';
 import { myClusterTexts } from '../../../src/widgets/activities/my-cluster/texts.ts';
-import { SECOND_RELEASE } from '../../released/samples.ts';
+import { fieldsOf, SECOND_RELEASE, THIRD_RELEASE } from '../../released/samples.ts';
 import { rowsOf } from '../course/inspect/support.ts';
 
 const text = myClusterTexts('en');
@@ -49,6 +49,14 @@ it('opens the released link with what it showed', () => {
   const cluster = decodeCluster({ v: '1', data: sample.link.split('data:')[1] });
   const shown = JSON.stringify(tableOf(text, cluster, rowsOf(cluster), []));
   for (const pattern of sample.expected.kept.matches) expect(shown).toMatch(new RegExp(pattern));
+});
+
+it('opens the link of 0.3.0 with its names and findings', () => {
+  const sample = THIRD_RELEASE.find(({ id }) => id === 'my-cluster');
+  const cluster = decodeCluster(fieldsOf(sample));
+  const shown = JSON.stringify([cluster.inventory, assess(text, cluster).findings]);
+  const { says, matches } = sample.expected.kept;
+  for (const pattern of [...says, ...matches]) expect(shown).toMatch(new RegExp(pattern, 'i'));
 });
 
 it('never calls a cluster from version 1 ok', () => {

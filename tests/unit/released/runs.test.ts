@@ -1,9 +1,20 @@
 import { expect, test } from 'vitest';
+import { loadTickets } from '../../../labs/tickets.ts';
+import { parseCase } from '../../../src/course/drill/case-number.ts';
+import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isOf } from '../../../src/simulator/story/readings.ts';
 import { decodeBenchStart, startWithBench } from '../../../src/widgets/workbench/scene/bench-link.ts';
-import { fieldsOf, listedHosts, type Sample, SECOND_RELEASE, samplesOf } from '../../released/samples.ts';
+import {
+  fieldsOf,
+  LINKS,
+  linkKind,
+  listedHosts,
+  type Sample,
+  SECOND_RELEASE,
+  samplesOf,
+} from '../../released/samples.ts';
 import { openRun } from '../course/open-run.ts';
 
 async function worldOf(sample: Sample): Promise<ShellWorld> {
@@ -40,3 +51,37 @@ test.each(RUNS)('$name replays in full', { timeout: 30_000 }, async (sample) => 
   if (hosts) expect(listedHosts(Object.keys(world.hardware.hosts), sample)).toEqual(hosts);
   if (broken) expect(brokenParts(world).sort()).toEqual(broken.toSorted());
 });
+
+test.each(LINKS.filter(({ asks }) => asks))('$name leads to the same cluster', async (sample) => {
+  const { scene } = await openRun(fieldsOf(sample).run ?? '');
+  const from = scene.world?.output.length;
+  for (const [host, text] of Object.entries(sample.asks ?? {})) {
+    scene.apply({ kind: 'shell.open', session: 'check', host });
+    scene.apply({ kind: 'shell.line', session: 'check', text });
+    scene.apply({ kind: 'advance', ms: 5000 });
+  }
+  const shown = scene.world?.output
+    .slice(from)
+    .map(({ text }) => text)
+    .join('');
+  for (const text of sample.expected.kept.says ?? []) expect(shown?.replace(/ +/g, ' ')).toContain(text);
+});
+
+test.each(LINKS.filter((sample) => linkKind(sample) === 'drill'))(
+  '$name is the same incident',
+  async (sample) => {
+    const { hosts, says = [], matches = [] } = sample.expected.kept;
+    const tickets = await loadTickets('en');
+    const found = parseCase(
+      tickets.map(({ summary }) => summary),
+      fieldsOf(sample).case ?? '',
+    );
+    const ticket = tickets.find(({ summary }) => summary === found?.ticket);
+    if (!found || !ticket) throw new Error('The case number is unknown.');
+    const { exercise, step, start } = incidentOf(ticket, found.cause, found.seed);
+    expect(Object.keys(simulationOf(start).world.hardware.hosts)).toEqual(hosts);
+    expect([exercise.title]).toEqual(says);
+    for (const pattern of matches)
+      expect(`${step.task} ${JSON.stringify(start)}`).toMatch(new RegExp(pattern));
+  },
+);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { LEVEL_IDS } from '../../../src/course/models/expansion/levels.ts';
 import { presetDesigns } from '../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../src/course/models/pool-planner/journey.ts';
 import { presets } from '../../../src/course/models/remove-check/case.ts';
@@ -18,13 +19,19 @@ import {
   timelineCodec,
   timelinePresets,
 } from '../../../src/widgets/explorables/availability/timeline-scale/settings.ts';
+import { codecFor as cephCodec } from '../../../src/widgets/explorables/cluster/ceph/settings.ts';
+import { codec as migrationCodec } from '../../../src/widgets/explorables/cluster/migration/settings.ts';
+import { codecFor as votesCodec } from '../../../src/widgets/explorables/cluster/quorum/settings.ts';
+import { codec as replicationCodec } from '../../../src/widgets/explorables/cluster/replication/settings.ts';
+import { gameCodec } from '../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
 import { journeyCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
-import { fieldsOf, samplesOf } from '../../released/samples.ts';
+import { fieldsOf, LINKS, linkKind, samplesOf } from '../../released/samples.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
   arenaCodec('arena', presetSettings('F3')),
@@ -37,9 +44,17 @@ const CODECS: readonly SettingsCodec<unknown>[] = [
   timelineCodec('timeline-scale', timelinePresets.tight),
   builderCodec('vdev-builder', presetDesigns['six-raidz2']),
   yearsCodec('years'),
+  cephCodec('failure'),
+  votesCodec('majority'),
+  migrationCodec,
+  replicationCodec,
+  rebuildCodec,
+  gameCodec('expansion-game', LEVEL_IDS[0]),
 ];
 
-test.each(samplesOf('widget'))('$name keeps every field', (sample) => {
+const EXPLORABLES = LINKS.filter((sample) => ['explorable', 'embedded'].includes(linkKind(sample)));
+
+test.each(EXPLORABLES)('$name keeps every field', (sample) => {
   const codec = CODECS.find(({ id }) => id === sample.id);
   const fields = fieldsOf(sample);
   expect(codec?.encode(codec.decode(fields))).toMatchObject(fields);

@@ -6,6 +6,7 @@ import {
   lessonImports,
   withImports,
 } from '../../../src/site/integrations/lesson-imports.ts';
+import { PARTS } from '../../../src/site/integrations/slides.ts';
 
 const known = new Map([
   ['Hook', '/c/Hook.astro'],
@@ -65,17 +66,9 @@ describe('imports for lessons', () => {
     expect(pages.filter(hasImport)).toEqual([]);
   });
 
-  it('know the pieces a lesson is made of', () => {
-    for (const name of [
-      'Hook',
-      'Objectives',
-      'TalkSlide',
-      'Stand',
-      'Recomputed',
-      'Misconception',
-      'Check',
-      'Summary',
-    ])
-      expect(lessonComponents().has(name)).toBe(true);
+  it('know every component that the pages of 0.3.0 use', () => {
+    const names = readFileSync('tests/released/lesson-components-17908dc5.txt', 'utf8').trim().split('\n');
+    const components = new Map([...lessonComponents(), ...PARTS]);
+    expect(names.filter((name) => !components.has(name))).toEqual([]);
   });
 });

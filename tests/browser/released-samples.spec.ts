@@ -1,20 +1,28 @@
-/** What users stored or linked with 0.2.0 opens whole. */
+/** What users stored or linked with 0.2.0 and 0.3.0 opens whole. */
+import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { type Sample, SECOND_RELEASE } from '../released/samples.ts';
-import { expectRun, openSample } from './support/released.ts';
+import { needsBrowser, type Sample, SECOND_RELEASE, THIRD_RELEASE } from '../released/samples.ts';
+import { askCluster, expectRun, openSample } from './support/released.ts';
 import { awakeWidget } from './support/widgets.ts';
 
-const MADE_AT = '2026-12-26T02:36:18Z';
+const RELEASES = [
+  { version: '0.2.0', clock: '2026-12-26T02:36:18Z', samples: SECOND_RELEASE },
+  { version: '0.3.0', clock: '2026-12-27T09:45:00Z', samples: THIRD_RELEASE },
+];
 const squeeze = (text: string) => text.replace(/\s/g, '');
 
-/** The page's text, the terminal's text, and the names that only a screen reader gets. */
+/** The page's text, the terminal's text, what was entered, and the names that only a screen reader gets. */
 const readText = (page: Page) =>
   page.evaluate(() =>
     [
       document.body.innerText,
       document.querySelector('[data-pane=terminal]')?.textContent,
       ...[...document.querySelectorAll('[aria-label]')].map((element) => element.ariaLabel),
-    ].join('\n'),
+      ...[...document.images].map(({ alt }) => alt),
+      ...[...document.querySelectorAll<HTMLInputElement>('input, textarea')].map(({ value }) => value),
+    ]
+      .join('\n')
+      .replace(/[^\S\n]+/g, ' '),
   );
 
 /** The values of all fields, and the labels of whatever is switched on. */
@@ -66,17 +74,39 @@ async function expectCards(page: Page, { expected: { kept } }: Sample) {
   expect(seen).toEqual(kept.due?.map(squeeze));
 }
 
-const BY_KIND = { run: expectRun, progress: expectProgress, quiz: expectQuiz, cards: expectCards };
-
-for (const sample of SECOND_RELEASE) {
-  test(`0.2.0, ${sample.name}`, async ({ page }) => {
-    const { says = [], matches = [], settings = [], pictures = [] } = sample.expected.kept;
-    await openSample(page, { clock: MADE_AT, ...sample });
-    if (sample.kind in BY_KIND) await BY_KIND[sample.kind](page, sample);
-    else if (sample.id) await awakeWidget(page, sample.id);
-    for (const text of says) await expect.poll(() => readText(page)).toContain(text);
-    for (const pattern of matches) await expect.poll(() => readText(page)).toMatch(new RegExp(pattern, 'i'));
-    await expect.poll(() => readSettings(page)).toEqual(expect.arrayContaining(settings.map(squeeze)));
-    await expect.poll(() => readPictures(page)).toEqual(expect.arrayContaining([...pictures]));
-  });
+async function expectWork(page: Page, sample: Sample) {
+  const { step, saved = [] } = sample.expected.kept;
+  if (step)
+    await expect(page.locator('[data-workbench]')).toContainText(
+      new RegExp(`(Schritt|Step) ${step} (von|of)`),
+    );
+  await askCluster(page, sample);
+  if (!sample.saves) return;
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: new RegExp(sample.saves, 'i') }).click();
+  const file = readFileSync(await (await download).path(), 'utf8');
+  for (const text of saved) expect(file).toContain(text);
 }
+
+const BY_KIND = {
+  work: expectWork,
+  run: expectRun,
+  progress: expectProgress,
+  quiz: expectQuiz,
+  cards: expectCards,
+};
+
+for (const { version, clock, samples } of RELEASES)
+  for (const sample of samples.filter(needsBrowser)) {
+    test(`${version}, ${sample.name}`, async ({ page }) => {
+      const { says = [], matches = [], settings = [], pictures = [] } = sample.expected.kept;
+      await openSample(page, { clock, ...sample });
+      if (sample.kind in BY_KIND) await BY_KIND[sample.kind](page, sample);
+      else if (sample.id) await awakeWidget(page, sample.id);
+      for (const text of says) await expect.poll(() => readText(page)).toContain(text);
+      for (const pattern of matches)
+        await expect.poll(() => readText(page)).toMatch(new RegExp(pattern, 'i'));
+      await expect.poll(() => readSettings(page)).toEqual(expect.arrayContaining(settings.map(squeeze)));
+      await expect.poll(() => readPictures(page)).toEqual(expect.arrayContaining([...pictures]));
+    });
+  }

@@ -1,0 +1,66 @@
+/** The decks, exercises and assignments that trainers made with 0.3.0 open whole. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
+import { checkRecording } from '../../../src/course/demo/check-recording.ts';
+import { unpackFile } from '../../../src/course/files/packed.ts';
+import type { FileProblem } from '../../../src/course/files/problem.ts';
+import { simulationOf } from '../../../src/course/start/simulation.ts';
+import { runSync } from '../../../src/course/task.ts';
+import { parseDeck } from '../../../src/presenter/own/deck.ts';
+import { checkExercise } from '../../../tools/exercise/check.ts';
+import { readTrainerFile, THIRD_RELEASE } from '../../released/samples.ts';
+
+function opened<Content extends object>(result: Content | FileProblem): Content {
+  if ('problem' in result) throw new Error(`The file does not open: ${JSON.stringify(result)}`);
+  return result;
+}
+
+const trainerFile = (name: string) => ({ name, text: readTrainerFile(name) });
+const sampleFiles = (kind: string) => THIRD_RELEASE.flatMap(({ file }) => (file?.of === kind ? file : []));
+
+const EXERCISES = [
+  trainerFile('exercise-maintenance.yaml'),
+  trainerFile('exercise-two-warnings.yaml'),
+  ...sampleFiles('exercise'),
+];
+
+test.each(EXERCISES)('$name passes the check', async ({ name, text }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'released-exercise-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, name), text);
+  expect(await checkExercise(join(folder, name))).toEqual([]);
+});
+
+test.each([trainerFile('deck.json'), ...sampleFiles('deck')])('$name keeps every field', ({ text }) => {
+  const { format: _format, version: _version, ...content } = JSON.parse(text);
+  expect(parseDeck(text)).toMatchObject(content);
+});
+
+test('the demo in the deck plays as it was recorded', () => {
+  const demos = opened(parseDeck(readTrainerFile('deck.json'))).slides.filter(
+    (slide) => slide.kind === 'demo',
+  );
+  expect(demos.map(({ start, steps }) => runSync(checkRecording(simulationOf(start), steps)))).toEqual([[]]);
+});
+
+test.each([
+  ['3verzocs6u', readTrainerFile('assignment.json')],
+  ['1w3hn79l1rh', sampleFiles('assignment')[0]?.text ?? ''],
+])('the assignment %s keeps its id and its tasks', (id, text) => {
+  const { title, note, tasks } = JSON.parse(text);
+  const assignment = opened(readAssignment(text));
+  expect(assignment).toMatchObject({ title, note, tasks });
+  expect(assignmentId(assignment)).toBe(id);
+});
+
+test.each([
+  ['maintenance', 'exercise-maintenance.yaml'],
+  ['twoWarnings', 'exercise-two-warnings.yaml'],
+  ['assignment', 'assignment.json'],
+])('the link %s holds %s', (key, name) => {
+  const [, field] = JSON.parse(readTrainerFile('links.json'))[key].split('=file:');
+  expect(unpackFile(field, ASSIGNMENT_FILE.bytesMax)).toEqual({ text: readTrainerFile(name) });
+});
