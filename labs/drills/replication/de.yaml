@@ -10,7 +10,7 @@ variants:
   snapshots-deleted:
     label: Auf dem Ziel fehlten die Snapshots.
     cause: Auf {b} hat jemand die Snapshots des Replikats gelöscht. Ohne gemeinsamen Snapshot kann ZFS keine Änderungen senden.
-    fix: Löschen Sie das Replikat auf dem Ziel {b}. Der nächste Lauf überträgt die ganze Disk.
+    fix: Löschen Sie das Replikat auf dem Ziel {b}. Der nächste Lauf überträgt die ganze Disk. Nach einem Failover benennen Sie es stattdessen um, denn dann enthält es nie replizierte Daten.
     trap: Das Volume heißt auf beiden Nodes gleich. Wer es auf {a} löscht, vernichtet das Original.
 
   quota:

@@ -10,7 +10,7 @@ variants:
   snapshots-deleted:
     label: The snapshots on the target were gone.
     cause: Someone deleted the snapshots of the replica on {b}. Without a common snapshot, ZFS cannot send the changes.
-    fix: Destroy the replica on the target, {b}. The next run transfers the whole disk.
+    fix: Destroy the replica on the target, {b}. The next run transfers the whole disk. After a failover, rename it instead, because it then holds data that was never replicated.
     trap: The volume has the same name on both nodes. Destroying it on {a} destroys the original.
 
   quota:

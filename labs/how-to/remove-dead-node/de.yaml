@@ -16,9 +16,9 @@ steps:
         why: HA hat die Konfiguration von VM 100 verschoben. Ihr Job 100-0 hat jetzt PMX2 als Ziel, und die Regel `prefer-pmx2` nennt diesen Node.
   references:
     title: Job und Regel entfernen
-    task: Löschen Sie die HA-Regel `prefer-pmx2` und den Replikationsjob 100-0. Das Ziel des Jobs lässt sich nicht mehr aufräumen. Verwenden Sie deshalb `pvesr delete 100-0 --force`.
+    task: Löschen Sie die HA-Regel `prefer-pmx2` und den Replikationsjob 100-0. Das Ziel des Jobs lässt sich nicht mehr aufräumen. Verwenden Sie deshalb `pvesr delete 100-0 --keep`. Warten Sie, bis der Job seine lokalen Snapshots gelöscht hat und verschwunden ist.
     hints:
-      - "Auf PMX1: `pvesr delete 100-0 --force` und `ha-manager rules remove prefer-pmx2`"
+      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules remove prefer-pmx2`"
   remove:
     title: Node und QDevice entfernen
     task: Entfernen Sie PMX2 mit `pvecm delnode PMX2`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist.
@@ -26,7 +26,7 @@ steps:
       off: PMX2 muss ausgeschaltet bleiben. Setzen Sie den Schritt zurück.
     hints:
       - "Auf PMX1: `pvecm delnode PMX2` und `pvecm qdevice remove`"
-    done: "`CS_ERR_NOT_EXIST` bedeutet nur, dass der Node schon aus war. PMX1 hat jetzt allein Quorum."
+    done: "`CS_ERR_NOT_EXIST` bedeutet nur, dass der Node schon aus war. PMX1 hat jetzt allein Quorum. Prüfen Sie das nach jedem Entfernen, denn es hebt ein `pvecm expected` auf."
   clean:
     title: Aufräumen
     task: Kopieren Sie `/etc/pve/nodes/PMX2` nach `/root` und löschen Sie das Original. Entfernen Sie aus `/etc/pve/priv/authorized_keys` die Zeile, die auf `root@PMX2` endet.

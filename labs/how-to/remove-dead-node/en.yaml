@@ -16,9 +16,9 @@ steps:
         why: HA has moved the configuration of VM 100. Its job 100-0 now targets PMX2, and the rule `prefer-pmx2` names that node.
   references:
     title: Remove the job and the rule
-    task: Delete the HA rule `prefer-pmx2` and the replication job 100-0. The target of the job cannot be cleaned up, so use `pvesr delete 100-0 --force`.
+    task: Delete the HA rule `prefer-pmx2` and the replication job 100-0. The target of the job cannot be cleaned up, so use `pvesr delete 100-0 --keep`. Wait until the job has deleted its local snapshots and is gone.
     hints:
-      - "On PMX1: `pvesr delete 100-0 --force` and `ha-manager rules remove prefer-pmx2`"
+      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules remove prefer-pmx2`"
   remove:
     title: Remove the node and the QDevice
     task: Remove PMX2 with `pvecm delnode PMX2`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline.
@@ -26,7 +26,7 @@ steps:
       off: PMX2 must stay off. Reset the step.
     hints:
       - "On PMX1: `pvecm delnode PMX2` and `pvecm qdevice remove`"
-    done: "`CS_ERR_NOT_EXIST` only means that the node was already off. PMX1 now has quorum on its own."
+    done: "`CS_ERR_NOT_EXIST` only means that the node was already off. PMX1 now has quorum on its own. Check this after every removal, because it ends an override with `pvecm expected`."
   clean:
     title: Clean up
     task: Copy `/etc/pve/nodes/PMX2` to `/root` and delete the original. Remove the line that ends in `root@PMX2` from `/etc/pve/priv/authorized_keys`.

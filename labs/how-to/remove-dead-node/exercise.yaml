@@ -3,6 +3,7 @@ format: quorate-exercise
 version: 1
 id: remove-dead-node
 kind: lab
+revision: 2
 lesson: L7.1
 needsNewest: true
 start:
@@ -31,7 +32,7 @@ steps:
     show: ['^quorum', '^lrm PMX2', '^service']
   - id: references
     solution: |
-      PMX1# pvesr delete 100-0 --force
+      PMX1# pvesr delete 100-0 --keep
       PMX1# ha-manager rules remove prefer-pmx2
     goals:
       - id: job
@@ -39,6 +40,7 @@ steps:
       - id: rule
         not:
           file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: PMX2 }
+    wait: 1m
   - id: remove
     solution: |
       PMX1# pvecm delnode PMX2

@@ -1,5 +1,5 @@
 title: Die Replikation reparieren
-intro: VM 100 läuft auf PMX1, aber ihre Replikation auf PMX2 schlägt seit einer Weile fehl.
+intro: VM 100 läuft auf PMX1, aber ihre Replikation auf PMX2 schlägt seit einer Weile fehl. Einen Failover gab es nicht.
 steps:
   check:
     title: Den Fehler lesen
@@ -26,7 +26,7 @@ steps:
     done: Der Job hat die ganze Disk übertragen.
   verify:
     title: Das alte Replikat löschen
-    task: Prüfen Sie, dass der Job `OK` meldet. Löschen Sie dann `tank/old-replica-100` auf PMX2 mit `zfs destroy -r`.
+    task: Prüfen Sie, dass der Job `OK` meldet. Löschen Sie dann `tank/old-replica-100` auf PMX2 mit `zfs destroy -r`. Das ist nur sicher, weil es keinen Failover gab; sonst enthielte dieses Volume Daten, die es nirgends mehr gibt.
     hints:
       - "Auf PMX1: `pvesr status`. Dann auf PMX2: `zfs destroy -r tank/old-replica-100`"
     done: Beide Nodes haben wieder denselben Snapshot. Der nächste Lauf sendet also nur die Änderungen.

@@ -1,5 +1,5 @@
 title: Repair replication
-intro: VM 100 runs on PMX1, but its replication to PMX2 has been failing for a while.
+intro: VM 100 runs on PMX1, but its replication to PMX2 has been failing for a while. There has been no failover.
 steps:
   check:
     title: Read the error
@@ -26,7 +26,7 @@ steps:
     done: The job has sent the whole disk.
   verify:
     title: Delete the old replica
-    task: Check that the job reports `OK`. Then delete `tank/old-replica-100` on PMX2 with `zfs destroy -r`.
+    task: Check that the job reports `OK`. Then delete `tank/old-replica-100` on PMX2 with `zfs destroy -r`. This is safe only because the VM has not failed over; otherwise, that volume would hold data that exists nowhere else.
     hints:
       - "On PMX1: `pvesr status`. Then on PMX2: `zfs destroy -r tank/old-replica-100`"
     done: Both nodes have the same snapshot again, so the next run sends only the changes.

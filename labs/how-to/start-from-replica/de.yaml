@@ -25,7 +25,7 @@ steps:
     done: Die VM gehört jetzt zu PMX2.
   start:
     title: Replikation anhalten und starten
-    task: Deaktivieren Sie den Replikationsjob 100-0, damit er die neueren Daten auf PMX1 nicht überschreibt, wenn dieser Node zurückkehrt. Starten Sie dann VM 100.
+    task: Deaktivieren Sie jeden Replikationsjob der VM, hier nur 100-0, damit keiner die neueren Daten auf PMX1 überschreibt, wenn dieser Node zurückkehrt. Starten Sie dann VM 100.
     warnings:
       off: PMX1 muss ausgeschaltet bleiben, sonst könnte die VM doppelt laufen. Setzen Sie den Schritt zurück.
     hints:

@@ -25,7 +25,7 @@ steps:
     done: The VM now belongs to PMX2.
   start:
     title: Pause replication and start
-    task: Disable the replication job 100-0, so that it does not overwrite the newer data on PMX1 when that node returns. Then start VM 100.
+    task: Disable every replication job of the VM, here only 100-0, so that none overwrites the newer data on PMX1 when that node returns. Then start VM 100.
     warnings:
       off: PMX1 must stay off, or the VM could run twice. Reset the step.
     hints:

@@ -1,5 +1,5 @@
 title: Einen Node aktualisieren und neu starten
-intro: PMX1 braucht Updates und einen Neustart. Auf dem Node laufen VM 100 und Container 101.
+intro: PMX1 braucht Updates und einen Neustart. Auf dem Node laufen VM 100 und Container 101. Eine strikte Affinitätsregel lässt HA nur Nodes wählen, die eine Kopie der Disk haben.
 steps:
   check:
     title: Den Cluster prüfen

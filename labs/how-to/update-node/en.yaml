@@ -1,5 +1,5 @@
 title: Update and reboot a node
-intro: PMX1 is due for updates and a reboot. VM 100 and container 101 run on it.
+intro: PMX1 is due for updates and a reboot. VM 100 and container 101 run on it. A strict node affinity rule lets HA choose only nodes that have a copy of the disk.
 steps:
   check:
     title: Check the cluster

@@ -20,4 +20,20 @@ describe('the cheat sheet', () => {
       expect(simulation.world.shell.sessions[on]?.lastExit, shown).toBe(0);
     });
   }
+
+  const commands = sheet.flatMap(({ lines }) => lines.map(({ line }) => line));
+
+  it('takes no snapshot that Proxmox VE does not list', () => {
+    const simulation = built.fork();
+    const type = (text: string) => playLine(simulation, { kind: 'command', host: 'PMX1', text }, view);
+    for (const line of commands.filter((command) => command.includes('snapshot'))) type(line);
+    expect(type('zfs list -H -t snapshot -o name | grep -v __replicate_')).toBe(
+      'tank/vm-100-disk-0@before\n',
+    );
+    expect(type('qm listsnapshot 100')).toContain('before');
+  });
+
+  it('shows how to leave maintenance mode', () => {
+    expect(commands.join('\n').match(/(?<=node-maintenance ).*/g)).toEqual(['enable PMX2', 'disable PMX2']);
+  });
 });
