@@ -9,7 +9,8 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expectNoViolations(page);
     await page.locator(`main a[href="${root}trainer/workshop/"]`).click();
     await expect(page.locator('.workshop [name="print"]')).toBeEnabled();
-    await expect(page.locator('[data-address]').first()).toContainText(`${baseURL}${root}labs/`);
+    await expect(page.locator('[data-address]').first()).toContainText(`${baseURL}${root}assignment/`);
+    await expect(page.locator('.workshop a:is([href*="/labs/"], [href*="/drills/"])')).toHaveCount(0);
     const shownSolutions = page.locator('.sheet-solution:visible');
     await page.emulateMedia({ media: 'print' });
     await expect(page.locator('.workshop-plan')).toBeVisible();
@@ -22,9 +23,19 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expect(shownSolutions.filter({ hasText: 'pvecm qdevice setup' }).first()).toBeVisible();
     await expect(page.locator('.sheet').filter({ hasNot: shownSolutions })).toHaveCount(0);
 
-    const sheets = await page.locator('.sheet').count();
+    const sheets = await page.locator('.sheet').evaluateAll((all) =>
+      all.map((sheet) => ({
+        title: sheet
+          .querySelector('h3')
+          .firstChild.textContent.replace(/^.*?: /s, '')
+          .trim(),
+        task: Number(sheet.querySelector('.sheet-facts b').textContent.match(/\d+/)),
+      })),
+    );
     await page.emulateMedia({ media: 'screen' });
     await page.locator('a[href*="preset:workshop"]').click();
-    await expect(page.locator('.composer-draft ol > li')).toHaveCount(sheets + 1, { timeout: 30_000 });
+    const tasks = page.locator('.composer-draft ol > li');
+    await expect(tasks).toHaveCount(sheets.length + 1, { timeout: 30_000 });
+    for (const { title, task } of sheets) await expect(tasks.nth(task - 1)).toContainText(title);
   });
 }

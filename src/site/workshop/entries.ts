@@ -1,7 +1,5 @@
-import { casePath } from '../../widgets/ui/frame/case-path.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
-import { labPath } from '../labs/catalog.ts';
 import type { Slot } from './plan.ts';
 import { workshopTexts } from './texts.ts';
 
@@ -10,7 +8,7 @@ interface Entry {
   readonly href?: string;
 }
 
-/** What the timetable and the sheets call a slot, and where it opens. */
+/** What the timetable and the sheets call a slot, and where it opens. Exercises open from the assignment. */
 export function entryOf(slot: Slot, lang: Lang): Entry {
   const text = workshopTexts(lang);
   switch (slot.kind) {
@@ -20,9 +18,9 @@ export function entryOf(slot: Slot, lang: Lang): Entry {
         href: `${pagePath(lang, 'presenter/modules')}?deck=${slot.module.id}&view=solo`,
       };
     case 'lab':
-      return { title: slot.lab.title, href: labPath(lang, slot.lab.id) };
+      return { title: slot.lab.title };
     case 'drill':
-      return { title: slot.incident.exercise.title, href: casePath(lang, slot.case) };
+      return { title: slot.incident.exercise.title };
     case 'quiz':
       return { title: text('quiz') };
     case 'results':

@@ -1,4 +1,5 @@
 /** The timetable of the one-day workshop, from `content/workshop.yaml`. */
+import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { loadExercise } from '../../../labs/index.ts';
@@ -77,11 +78,23 @@ export function workshopSlots(lang: Lang): Promise<readonly Slot[]> {
 
 export const hasSheet = (slot: Slot): slot is SheetSlot => slot.kind === 'lab' || slot.kind === 'drill';
 
-/** The tasks of the workshop's assignment, in the order of the timetable. */
+function taskOf(slot: Slot): TaskChoice | undefined {
+  if (slot.kind === 'lab') return { kind: 'lab', lab: slot.lab.id };
+  if (slot.kind === 'drill') return { kind: 'case', number: String(slot.case) };
+  return slot.kind === 'quiz' ? { kind: 'quiz' } : undefined;
+}
+
+/** The tasks of the workshop's assignment, in the order of the timetable. An exercise with two slots is one task. */
 export function workshopTasks(slots: readonly Slot[]): readonly TaskChoice[] {
-  return slots.flatMap((slot): TaskChoice[] => {
-    if (slot.kind === 'lab') return [{ kind: 'lab', lab: slot.lab.id }];
-    if (slot.kind === 'drill') return [{ kind: 'case', number: String(slot.case) }];
-    return slot.kind === 'quiz' ? [{ kind: 'quiz' }] : [];
-  });
+  return slots
+    .flatMap((slot) => taskOf(slot) ?? [])
+    .filter(
+      (task, at, all) =>
+        task.kind === 'quiz' || all.findIndex((other) => isDeepStrictEqual(other, task)) === at,
+    );
+}
+
+/** The number under which the assignment lists the sheet's exercise. */
+export function taskNumber(slots: readonly Slot[], sheet: SheetSlot): number {
+  return workshopTasks(slots).findIndex((task) => isDeepStrictEqual(task, taskOf(sheet))) + 1;
 }

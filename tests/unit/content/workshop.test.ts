@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { INCIDENT_MINUTES } from '../../../src/course/exam/blueprint.ts';
 import { labMinutes } from '../../../src/course/exercise/minutes.ts';
 import { deckLengths } from '../../../src/site/integrations/slides.ts';
-import { hasSheet, workshopSlots, workshopTasks } from '../../../src/site/workshop/plan.ts';
+import { hasSheet, taskNumber, workshopSlots, workshopTasks } from '../../../src/site/workshop/plan.ts';
 import { playedSteps } from '../../../src/site/workshop/played-steps.ts';
 import { scriptSteps } from '../../../src/site/workshop/script-steps.ts';
 
@@ -33,6 +33,12 @@ describe('the workshop', () => {
       'quiz',
     ]);
     expect(workshopTasks(await workshopSlots('de'))).toEqual(tasks);
+  });
+
+  it('numbers tasks as the assignment does, also after a quiz or a repeated lab', () => {
+    const [first, second] = slots.filter(hasSheet);
+    const day = [slots[0], first, slots.find(({ kind }) => kind === 'quiz'), { ...first }, second];
+    expect(day.filter(hasSheet).map((sheet) => taskNumber(day, sheet))).toEqual([1, 1, 3]);
   });
 
   it('prints a solution or an answer for every step of a lab', async () => {
