@@ -40,16 +40,19 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
   await expect(page.getByText('Names and addresses were replaced')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
-  const risk = page.locator('#mc-risk-noReplica');
+  const risk = page.locator('#mc-risk-loneDisk');
   await press(page, risk.getByRole('button', { name: 'Try this fix' }));
-  await press(page, risk.getByRole('button', { name: 'Copy for boreas' }));
+  await press(page, risk.getByRole('button', { name: 'Copy for atlas' }));
   await expect(risk.getByText('Copied.')).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^pvesr create-local-job 102-0/);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^zpool attach 'tank' 'sdc'/);
   await expect(risk).toContainText('the fix removes this risk', PATIENT);
-  await expect(risk.getByRole('row', { name: /^Node boreas/ }).getByRole('cell')).toContainText([
-    'Not started',
-    /mail.*Back on atlas/,
-  ]);
+  await expect(
+    risk
+      .getByRole('row', { name: /^Disk in tank on atlas/ })
+      .first()
+      .getByRole('cell'),
+  ).toContainText(['SUSPENDED', 'DEGRADED']);
+  await expect(page.locator('#mc-risk-noReplica').getByRole('button')).toHaveText(['How to fix it']);
   await expect(page.getByRole('row', { name: /^Node atlas/ })).toContainText('Back on boreas');
   await expectNoViolations(page);
 
@@ -118,7 +121,7 @@ test('the verdict stays provisional after a cancel, and the fixes print unfolded
   const row = page.getByRole('row', { name: /^Node boreas/ });
   await row.getByRole('button', { name: 'No replica on another node' }).click(PATIENT);
   await expect(page.locator('#mc-risk-noReplica')).toBeFocused();
-  await expect(page.getByText('pvesr create-local-job')).toBeHidden();
+  await expect(page.getByText('zpool attach')).toBeHidden();
   await page.emulateMedia({ media: 'print' });
-  await expect(page.getByText('pvesr create-local-job')).toBeVisible();
+  await expect(page.getByText('zpool attach')).toBeVisible();
 });

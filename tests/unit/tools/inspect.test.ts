@@ -43,8 +43,13 @@ it('prints every row with every running guest with --json', async () => {
   expect([code, verdict, dataDate, notChecked]).toEqual([0, 'risks', '2026-03-02', []]);
   expect(risks.find(({ id }) => id === 'noReplica')).toMatchObject({
     text: expect.stringContaining('mail (102)'),
-    commands: [{ node: 'boreas', line: expect.stringContaining('pvesr create-local-job 102-0') }],
+    fix: expect.stringMatching(/room.*Replication → Add/),
+    commands: [],
     link: '/en/dual-node/replication/',
+  });
+  expect(risks.find(({ id }) => id === 'oneLink').commands[0]).toMatchObject({
+    node: 'atlas',
+    line: expect.stringContaining('corosync.conf'),
   });
   expect(failures.filter(({ kind }) => kind === 'disk')).toHaveLength(5);
   const boreas = failures.find(({ kind, node }) => kind === 'node' && node === 'boreas');

@@ -69,7 +69,8 @@ it('tells the collecting command from its output', () => {
 
 it('warns of commands with replaced names, and titles such a report without a name', () => {
   const shared = { ...example, inventory: anonymise(example.inventory) };
-  const fixOf = (cluster) => assess(text, cluster).findings.find(({ commands }) => commands.length > 0).fix;
+  const fixOf = (cluster) =>
+    assess(text, cluster, rowsOf(cluster)).findings.find(({ commands }) => commands.length > 0).fix;
   expect(fixOf(shared)).toContain('were replaced');
   expect(fixOf(example)).not.toContain('were replaced');
   expect([titleText(text, example), titleText(text, shared)]).toEqual([

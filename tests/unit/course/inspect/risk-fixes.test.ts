@@ -21,8 +21,6 @@ interface Case {
   readonly broken?: readonly string[];
   /** What the fix asks the admin to do before the commands. */
   readonly prepared?: readonly string[];
-  /** How long the fix takes to have its effect. */
-  readonly settle?: string;
   /** Only the failure table shows the risk. */
   readonly isFromTable?: boolean;
 }
@@ -33,8 +31,6 @@ const VALUES: Record<string, string> = {
   '<NEW-ADDRESS-OF-PMX2>': '192.0.2.12',
   '<NEW-DISK-FOR-sda>': 'ata-SSD960-106',
   '<NEW-DISK-FOR-sdc>': 'ata-SSD960-106',
-  '<BACKUP-STORAGE>': 'nas',
-  '<DISK-OF-101>': 'scsi1',
 };
 
 const ISO = 'debian-13.1.0-amd64-netinst.iso';
@@ -46,10 +42,10 @@ function corosyncEdit(script: string): string[] {
   ];
 }
 
+const SETTLE = '@ advance 150s';
 const table = { isFromTable: true };
 const NO_JOB = ['PMX1# pvesr delete 101-0', '@ advance 2m'];
 const NO_JOBS_TO_THIRD = ['PMX1# for id in 101 102 103; do pvesr delete $id-1; done', '@ advance 2m'];
-const NO_BACKUP = ['PMX1# sed -i "s/all 1/vmid 102/" /etc/pve/jobs.cfg'];
 
 const CASES: readonly Case[] = [
   { code: 'twoVotes', shape: 'pair', ...table },
@@ -93,8 +89,8 @@ const CASES: readonly Case[] = [
     ],
     prepared: ['PMX1# qm set 101 --ide2 none,media=cdrom'],
   },
-  { code: 'notHa', broken: ['PMX1# ha-manager remove vm:101', ...NO_JOB], ...table },
-  { code: 'noReplica', broken: NO_JOB, ...table },
+  { code: 'notHa', broken: ['PMX1# ha-manager remove vm:101'], ...table },
+  { code: 'notHa', shape: 'trio', broken: ['PMX1# ha-manager remove vm:101', ...NO_JOB], ...table },
   { code: 'partialReplica', shape: 'trio', broken: NO_JOB, ...table },
   {
     code: 'rule',
@@ -127,21 +123,6 @@ const CASES: readonly Case[] = [
       ...table,
     }),
   ),
-  {
-    code: 'localStorage',
-    broken: [...NO_JOB, 'PMX1# pvesm set local --content images', 'PMX1# qm set 101 --scsi1 local:1'],
-    ...table,
-  },
-  {
-    code: 'localStorage',
-    broken: [
-      ...NO_JOB,
-      'PMX1# ha-manager remove vm:101',
-      'PMX1# pvesm set local --content images',
-      'PMX1# qm set 101 --scsi1 local:1',
-    ],
-    ...table,
-  },
   { code: 'localIso', broken: [`PMX1# qm set 101 --cdrom local:iso/${ISO}`], ...table },
   { code: 'locked', broken: ['PMX1# qm set 101 --lock create'], ...table },
   { code: 'replicaDisabled', broken: ['PMX1# pvesr disable 101-0'] },
@@ -155,8 +136,6 @@ const CASES: readonly Case[] = [
     broken: ['PMX2# zfs destroy tank/vm-101-disk-0@%', '@ advance 6m'],
     prepared: ['PMX2# zfs rename tank/vm-101-disk-0 tank/old'],
   },
-  { code: 'noBackup', broken: NO_BACKUP },
-  { code: 'localBackup', broken: ['PMX1# sed -i "s/storage nas/storage local/" /etc/pve/jobs.cfg'] },
   { code: 'loneDisk', broken: ['PMX1# zpool add -f tank sdc'], ...table },
   { code: 'noRedundancy', broken: ['PMX1# zpool detach tank sdb'], ...table },
   { code: 'failedDisk', broken: ['@ fault pull-disk PMX1 sda'] },
@@ -171,7 +150,6 @@ const CASES: readonly Case[] = [
   },
   { code: 'osdDown', shape: 'ceph', broken: ['PMX3# systemctl stop ceph-osd@2', 'PMX1# ceph osd out 2'] },
   { code: 'cephMonitors', shape: 'ceph', broken: ['PMX3# pveceph mon destroy PMX3'], ...table },
-  { code: 'cephSize', shape: 'ceph', broken: ['PMX1# ceph osd pool set vm_nvme size 2'], settle: '10m' },
   { code: 'cephMinSize', shape: 'ceph', broken: ['PMX1# ceph osd pool set vm_nvme min_size 1'] },
 ];
 
@@ -198,7 +176,7 @@ function scriptOf({ node, line }: { node: string; line: string }): SetupEntry[] 
 
 it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.1' as const, ...each })))(
   'the commands for $code remove it on $shape with $release',
-  ({ code, shape, release, broken = [], prepared = [], settle = '150s', isFromTable }) => {
+  ({ code, shape, release, broken = [], prepared = [], isFromTable }) => {
     const find = (cluster: Cluster) =>
       risksOf(cluster, isFromTable ? rowsOf(cluster) : []).find((risk) => risk.code === code);
     const { play, read } = soundCluster(shape, release);
@@ -214,10 +192,10 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.1' as con
 
     const { commands } = riskText(inspectTexts('en'), before, risk);
     const script = commands.flatMap((command) => [
-      ...(command.condition?.startsWith('Wait') ? [`@ advance ${settle}`] : []),
+      ...(command.condition?.startsWith('Wait') ? [SETTLE] : []),
       ...scriptOf(command),
     ]);
-    play([...prepared, ...script, `@ advance ${settle}`]);
+    play([...prepared, ...script, SETTLE]);
     const after = read();
     expect(after.inventory.flaws ?? []).toEqual([]);
     expect(find(after)).toBeUndefined();

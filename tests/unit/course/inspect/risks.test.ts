@@ -136,7 +136,7 @@ describe('the failure table', () => {
     const guests = [guest(100, { replicas: [{ node: 'b', schedule: '*/5', job: '100-3', state: 'ok' }] })];
     const rows = [row({ kind: 'back', node: 'b', downtimeS: 200, badTargets: ['c'] })];
     expect(first(cluster({ guests }), rows).lines).toEqual([
-      "pvesr create-local-job 100-4 'c' --schedule '*/5'",
+      "ha-manager rules add node-affinity 'failover-100' --resources 'vm:100' --nodes 'a,b' --strict 1",
     ]);
     expect(codes(cluster({ guests, read: ['replication'] }), rows)).toEqual([]);
   });
@@ -232,44 +232,11 @@ describe('what is copied at once', () => {
   const blocks = (...args: Parameters<typeof first>) =>
     commandBlocks(first(...args)).map(({ lines }) => lines);
   const pair = (more: Partial<Guest>) => cluster({ guests: [guest(100, more)] }, ['a', 'b']);
-  const job = ["pvesr create-local-job 100-0 'b' --schedule '*/15'"];
-
-  it('lets HA move a guest only after its first replication', () => {
-    expect(blocks(pair({ isHa: undefined, haState: undefined }), [row(down('notHa'))], 'notHa')).toEqual([
-      job,
-      ['ha-manager add vm:100 --state started'],
-    ]);
-    const rule = { id: 'pin', isStrict: true, nodes: [{ name: 'a', priority: 0 }] };
-    expect(blocks(pair({ rule }), [row(down('rule'))], 'rule')).toEqual([
-      job,
-      ["ha-manager rules set node-affinity 'pin' --strict 0"],
-    ]);
-  });
 
   it('shows the running tasks before it unlocks', () => {
     expect(blocks(pair({ lock: 'create' }), [row(down('locked'))], 'locked')).toEqual([
       ['pvenode task list --source active'],
       ['qm unlock 100'],
-    ]);
-  });
-
-  it('stops a container before it moves a volume', () => {
-    const [stop, move] = blocks(
-      pair({ type: 'ct', storages: ['local'] }),
-      [row(down('noDisk'))],
-      'localStorage',
-    );
-    expect([stop, move?.slice(0, 2)]).toEqual([
-      ['pct shutdown 100'],
-      ["pct move-volume 100 '<VOLUME-OF-100>' 'zfs' --delete 1", 'pct start 100'],
-    ]);
-  });
-
-  it('raises min_size only once a single copy has been multiplied', () => {
-    const ceph = { messages: [], monitors: [], osds: [], pools: [{ name: 'vms', size: 1, minSize: 1 }] };
-    expect(blocks(cluster({ ceph }))).toEqual([
-      ["ceph osd pool set 'vms' size 3 && ceph osd pool set 'vms' min_size 1"],
-      ["ceph osd pool set 'vms' min_size 2"],
     ]);
   });
 
@@ -309,15 +276,44 @@ describe('what is copied at once', () => {
   });
 });
 
+describe('a fix that needs a new copy of data', () => {
+  const one = (more: Partial<Guest>) => ({ guests: [guest(100, more)] });
+  const ceph = (size: number) => ({
+    ceph: { messages: [], monitors: [], osds: [], pools: [{ name: 'vms', size, minSize: 1 }] },
+  });
+  const pin = { id: 'pin', isStrict: true, nodes: [{ name: 'a', priority: 0 }] };
+
+  it.each<[RiskCode, Partial<Inventory>, DownReason?]>([
+    ['noReplica', {}, 'noDisk'],
+    ['localStorage', one({ storages: ['local'] }), 'noDisk'],
+    ['localStorage', one({ storages: ['local'], type: 'ct' }), 'noDisk'],
+    ['notHa', one({ isHa: undefined, haState: undefined }), 'notHa'],
+    ['rule', one({ rule: pin }), 'rule'],
+    ['noBackup', one({ backups: [] })],
+    ['localBackup', one({ backups: ['local'] })],
+    ['cephSize', ceph(1)],
+    ['cephSize', ceph(2)],
+  ])('has a caveat and a click path, but no command and no trial: %s', (code, facts, reason) => {
+    const { lines, fixed, fix } = first(cluster(facts), reason ? [row(down(reason))] : [], code);
+    expect([lines, fixed]).toEqual([[], undefined]);
+    expect(fix).toMatch(/\broom\b.* → /);
+  });
+});
+
 describe('the present state', () => {
   it.each([
     [{ haState: 'freeze' }, 'haFrozen'],
     [{ haState: 'queued' }, 'haQueued'],
-    [{ backups: ['local'] }, 'localBackup'],
   ] as [Partial<Guest>, RiskCode][])('raises %j although its topic is incomplete', (more, code) => {
     const each = cluster({ read: [], guests: [guest(100, more)] });
     const { code: found, why, fixed = each } = first(each);
     expect([found, why.includes('g100'), codes(fixed)]).toEqual([code, true, []]);
+  });
+
+  it('raises a local backup although its topic is incomplete', () => {
+    expect(codes(cluster({ read: [], guests: [guest(100, { backups: ['local'] })] }))).toEqual([
+      'localBackup',
+    ]);
   });
 
   it('gives the age of a replica', () => {
@@ -365,16 +361,20 @@ describe('commands', () => {
 
   it('stay few for 1,000 guests, and name every one', () => {
     const names = Array.from({ length: 8 }, (_, at) => `n${at}`);
-    const guests = Array.from({ length: 1000 }, (_, at) => guest(100 + at, { node: `n${at % 8}` }));
+    const guests = Array.from({ length: 1000 }, (_, at) =>
+      guest(100 + at, { node: `n${at % 8}`, storages: ['rbd'], isHa: undefined, haState: undefined }),
+    );
     const ids = guests.map(({ id }) => id);
-    const { findings, why, lines, fixed } = first(cluster({ guests }, names), [
-      row(down('noDisk'), {}, {}, ids),
-    ]);
-    expect([findings.length, lines.length, why.includes('988 more')]).toEqual([1000, 16, true]);
+    const { findings, why, lines, fixed } = first(
+      cluster({ guests }, names),
+      [row(down('notHa'), {}, {}, ids)],
+      'notHa',
+    );
+    expect([findings.length, lines.length, why.includes('988 more')]).toEqual([1000, 1, true]);
     expect(inventorySchema.safeParse(fixed?.inventory).error).toBeUndefined();
-    const stubs = 'pvesr() { echo "$2"; }; ha-manager() { :; }';
-    const jobs = execFileSync('bash', ['-c', [stubs, ...lines].join('\n')], { encoding: 'utf8' });
-    expect(new Set(jobs.trim().split('\n'))).toEqual(new Set(ids.map((id) => `${id}-0`)));
+    const stub = 'ha-manager() { echo "$2"; }';
+    const added = execFileSync('bash', ['-c', [stub, ...lines].join('\n')], { encoding: 'utf8' });
+    expect(added.trim().split('\n')).toEqual(ids.map((id) => `vm:${id}`));
   });
 });
 

@@ -65,8 +65,8 @@ export const addMonitors = forCeph((plan, { monitors, osds }) => {
   return { monitors: [...monitors, ...added.map((node) => ({ node }))] };
 });
 
-/** Three copies need OSDs on three nodes. I/O stops while there are fewer than `min_size`, so that is raised last. */
-export const raiseCopies = forCeph((plan, { pools, osds }) => {
+/** Three copies need OSDs on three nodes. I/O stops while there are fewer than `min_size`. */
+export const raiseMinSize = forCeph((plan, { pools, osds }) => {
   const names = namesOf(plan);
   const hostsOf = (wanted?: string) => {
     if (osds.every(({ node }) => node === undefined)) return plan.fixed.inventory.nodes.length;
@@ -76,26 +76,12 @@ export const raiseCopies = forCeph((plan, { pools, osds }) => {
   const chosen = pools.filter(
     (pool) => names.includes(pool.name) && !pool.isErasure && hostsOf(pool.class) >= SIZE,
   );
-  const set = (name: string, setting: string) =>
-    sh`ceph osd pool set ${realName(plan, name)} ${{ syntax: setting }}`;
-  onlyWhen(plan, 'cephClean', () => {
-    for (const { name, size } of chosen) {
-      const grow = set(name, `size ${SIZE}`);
-      // A new size also resets min_size.
-      if (size < SIZE) run(plan, undefined, size === 1 ? `${grow} && ${set(name, 'min_size 1')}` : grow);
-    }
-  });
   onlyWhen(plan, 'cephClean', () =>
-    run(plan, undefined, ...chosen.map(({ name }) => set(name, 'min_size 2'))),
-  );
-  return {
-    pools: pools.map((pool) =>
-      chosen.includes(pool) ? { ...pool, size: Math.max(SIZE, pool.size), minSize: 2 } : pool,
+    run(
+      plan,
+      undefined,
+      ...chosen.map(({ name }) => sh`ceph osd pool set ${realName(plan, name)} min_size 2`),
     ),
-  };
-});
-
-export const spreadOverHosts = forCeph((plan, { pools }) => {
-  const names = namesOf(plan);
-  return { pools: pools.map((pool) => (names.includes(pool.name) ? { ...pool, domain: 'host' } : pool)) };
+  );
+  return { pools: pools.map((pool) => (chosen.includes(pool) ? { ...pool, minSize: 2 } : pool)) };
 });

@@ -1,5 +1,5 @@
-/** Fixes that let a guest start on another node: replication jobs, HA resources and rules. */
-import type { Guest, Replica } from '../../inventory.ts';
+/** Fixes that let a guest start on another node: HA resources and rules. */
+import type { Guest } from '../../inventory.ts';
 import { uniqueName } from '../../resolve/names.ts';
 import { isRead } from '../../topics.ts';
 import { diskStorages, distinct, type Lookup, lookupOf } from '../finding.ts';
@@ -14,43 +14,29 @@ import {
   type Plan,
   realName,
   run,
-  runForGuests,
   runForResources,
   sh,
 } from './plan.ts';
 
-const SCHEDULE = '*/15';
-/** With more possible targets than this, a rule is cheaper than a replica on each. */
-const NEW_REPLICAS_MAX = 2;
 /** The first release with HA rules in place of groups. */
 const RULES_VERSION = 9;
 
 interface Protection {
-  readonly replicas: readonly Replica[];
   /** The nodes that HA has to be limited to. */
   readonly only?: readonly string[];
 }
 
-function newReplicas({ id, replicas }: Guest, targets: readonly string[]): Replica[] {
-  const numbers = replicas.map(({ job }, at) => (job ? Number(job.split('-')[1]) : at));
-  const free = Math.max(-1, ...numbers) + 1;
-  const schedule = replicas[0]?.schedule ?? SCHEDULE;
-  return targets.map((node, at) => ({ node, schedule, job: `${id}-${free + at}`, state: 'ok', ageS: 0 }));
-}
-
-/** Undefined if no other node can run the guest, or if that takes a change to a rule that it already has. */
+/** Undefined if no other node has the guest's disks and can run it, or if that takes a change to its rule. */
 function protectionOf(lookup: Lookup, guest: Guest): Protection | undefined {
   if (diskStorages(lookup, guest).some(({ kind }) => kind === 'local')) return undefined;
   const possible = failoverNodes(lookup, guest);
-  const fit = possible.filter((node) => missingOn(lookup, guest, node).length === 0).map(({ name }) => name);
-  const bare = needsReplica(lookup, guest) ? fit.filter((node) => !hasReplicaOn(guest, node)) : [];
-  const hasRule = guest.rule || guest.isGroupUnknown;
-  if (fit.length === 0 || (hasRule && fit.length < possible.length)) return undefined;
-  if (fit.length === possible.length && (hasRule || bare.length <= NEW_REPLICAS_MAX))
-    return { replicas: newReplicas(guest, bare) };
-  const ready = fit.filter((node) => !bare.includes(node));
-  const targets = ready.length > 0 ? [] : [bare.find((node) => node > guest.node) ?? bare[0] ?? ''];
-  return { replicas: newReplicas(guest, targets), only: [guest.node, ...ready, ...targets].sort() };
+  const ready = possible
+    .filter((node) => missingOn(lookup, guest, node).length === 0)
+    .map(({ name }) => name)
+    .filter((node) => !needsReplica(lookup, guest) || hasReplicaOn(guest, node));
+  if (ready.length === 0) return undefined;
+  if (ready.length === possible.length) return {};
+  return guest.rule || guest.isGroupUnknown ? undefined : { only: [guest.node, ...ready].sort() };
 }
 
 function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[]): void {
@@ -86,49 +72,31 @@ export function canFailOver(lookup: Lookup, guest: Guest): boolean {
   return isMovable && protectionOf(lookup, guest) !== undefined;
 }
 
-/**
- * Gives the guests a replica on every node that HA may pick. `release` lets HA move them;
- * it comes after the first replication, because a failover before that ends in the error state.
- */
-export function protect(plan: Plan, candidates: readonly Guest[], release?: () => void): void {
+/** Limits HA to the nodes on which the guests can start. */
+export function protect(plan: Plan, guests: readonly Guest[]): void {
   const lookup = lookupOf(plan.fixed);
-  const protections = new Map(candidates.map((guest) => [guest.id, protectionOf(lookup, guest)]));
-  const guests = candidates.filter(({ id }) => protections.get(id));
+  const protections = new Map(guests.map((guest) => [guest.id, protectionOf(lookup, guest)]));
   for (const [id, protection] of protections) if (!protection) plan.leftOut.add(id);
-  const added = ({ id }: Guest) => protections.get(id)?.replicas ?? [];
-
-  runForGuests(plan, guests, (guest, id) =>
-    added(guest).map(({ job = '', node, schedule }) => {
-      const number = Number(job.split('-')[1]);
-      return sh`pvesr create-local-job ${id}-${number} ${realName(plan, node)} --schedule ${schedule}`;
-    }),
-  );
-  changeGuests(plan, guests, (guest) => ({ replicas: [...guest.replicas, ...added(guest)] }));
-
-  onlyWhen(plan, guests.some((guest) => added(guest).length > 0) ? 'replicated' : undefined, () => {
-    release?.();
-    // Only an HA resource can be in a rule.
-    const limitOf = ({ id, isHa }: Guest) => (isHa ? protections.get(id)?.only?.join() : undefined);
-    const all = plan.fixed.inventory.guests;
-    for (const limit of distinct(all.map(limitOf))) {
-      const limited = all.filter((guest) => limitOf(guest) === limit);
-      addRule(plan, limited, limit.split(','));
-    }
-  });
+  // Only an HA resource can be in a rule.
+  const limitOf = ({ id, isHa }: Guest) => (isHa ? protections.get(id)?.only?.join() : undefined);
+  const all = plan.fixed.inventory.guests;
+  for (const limit of distinct(all.map(limitOf))) {
+    const limited = all.filter((guest) => limitOf(guest) === limit);
+    addRule(plan, limited, limit.split(','));
+  }
 }
 
 export function addToHa(plan: Plan): void {
   const lookup = lookupOf(plan.fixed);
   for (const guest of guestsOf(plan)) if (!canFailOver(lookup, guest)) plan.leftOut.add(guest.id);
   const guests = guestsOf(plan).filter(({ id }) => !plan.leftOut.has(id));
-  protect(plan, guests, () => {
-    onlyWhen(plan, 'quorumSafe', () =>
-      runForResources(plan, guests, (resource, { haState }) => [
-        sh`ha-manager ${{ syntax: haState === 'ignored' ? 'set' : 'add' }} ${resource} --state started`,
-      ]),
-    );
-    changeGuests(plan, guests, () => ({ isHa: true, haState: 'started' }));
-  });
+  onlyWhen(plan, 'quorumSafe', () =>
+    runForResources(plan, guests, (resource, { haState }) => [
+      sh`ha-manager ${{ syntax: haState === 'ignored' ? 'set' : 'add' }} ${resource} --state started`,
+    ]),
+  );
+  changeGuests(plan, guests, () => ({ isHa: true, haState: 'started' }));
+  protect(plan, guests);
 }
 
 /** Offers a restricted storage on the nodes that have its pool, and keeps the guests off the others. */
@@ -150,38 +118,5 @@ export function extendStorage(plan: Plan): void {
     return { ...storage, nodes: extended };
   });
   change(plan, { storages });
-  protect(plan, guestsOf(plan));
-}
-
-export function moveDisks(plan: Plan): void {
-  const lookup = lookupOf(plan.fixed);
-  const { storages, guests: all } = lookup.inventory;
-  const used = new Set(all.flatMap((guest) => guest.storages));
-  const target = storages
-    .filter(({ nodes, isDisabled, inactiveOn }) => !nodes && !isDisabled && !inactiveOn?.length)
-    .filter(({ id, kind, type }) => kind === 'zfs' || type === 'rbd' || (kind === 'external' && used.has(id)))
-    .sort((one, other) => Number(used.has(other.id)) - Number(used.has(one.id)))[0];
-  if (!target) return;
-  const to = realName(plan, target.id);
-  const vms = guestsOf(plan).filter(({ type }) => type === 'vm');
-  const containers = guestsOf(plan).filter(({ type }) => type === 'ct');
-  onlyWhen(plan, 'backedUp', () => {
-    runForGuests(plan, vms, ({ id: own }, id) => [
-      sh`qm disk move ${id} ${`<DISK-OF-${own}>`} ${to} --delete 1`,
-    ]);
-    // The volumes of a running container cannot be moved.
-    onlyWhen(plan, 'mayStop', () => runForGuests(plan, containers, (_, id) => [sh`pct shutdown ${id}`]));
-  });
-  onlyWhen(plan, 'containersStopped', () =>
-    runForGuests(plan, containers, ({ id: own }, id) => [
-      sh`pct move-volume ${id} ${`<VOLUME-OF-${own}>`} ${to} --delete 1`,
-      sh`pct start ${id}`,
-    ]),
-  );
-  changeGuests(plan, guestsOf(plan), (guest) => ({
-    storages: distinct(
-      guest.storages.map((id) => (lookup.storages.get(id)?.kind === 'local' ? target.id : id)),
-    ),
-  }));
   protect(plan, guestsOf(plan));
 }

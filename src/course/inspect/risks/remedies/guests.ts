@@ -1,6 +1,5 @@
-/** Fixes for a guest's own settings, replication jobs and backups. */
+/** Fixes for a guest's own settings and replication jobs. */
 import type { Guest, Tie } from '../../inventory.ts';
-import { uniqueName } from '../../resolve/names.ts';
 import { distinct } from '../finding.ts';
 import {
   type Condition,
@@ -13,7 +12,6 @@ import {
   onlyWhen,
   type Plan,
   type Remedy,
-  realName,
   run,
   runForGuests,
   sh,
@@ -84,29 +82,6 @@ export function startScheduler(plan: Plan): void {
   for (const node of distinct(guestsOf(plan).map((guest) => guest.node)))
     run(plan, node, 'systemctl enable --now pvescheduler');
   rerunJobs(plan);
-}
-
-export function addBackupJob(plan: Plan): void {
-  const { storages, guests } = plan.fixed.inventory;
-  const targets = new Set(guests.flatMap(({ backups = [] }) => backups));
-  const known = storages.find(
-    ({ id, kind, type, nodes, isDisabled, inactiveOn }) =>
-      kind === 'external' &&
-      !nodes &&
-      !isDisabled &&
-      !inactiveOn?.length &&
-      (type === 'pbs' || targets.has(id)),
-  );
-  const ids = guestsOf(plan).map(({ id }) => id);
-  const storage = known ? realName(plan, known.id) : '<BACKUP-STORAGE>';
-  run(
-    plan,
-    undefined,
-    sh`pvesh create /cluster/backup --id ${`nightly-${ids[0]}`} --schedule 21:00 --compress zstd --storage ${storage} --vmid ${ids.join()}`,
-  );
-  const id = known?.id ?? uniqueName('new-backup', new Set(storages.map((each) => each.id)));
-  if (!known) change(plan, { storages: [...storages, { id, kind: 'external', type: 'pbs' }] });
-  changeGuests(plan, guestsOf(plan), ({ backups = [] }) => ({ backups: [id, ...backups].slice(0, 16) }));
 }
 
 export function activateStorages(plan: Plan): void {

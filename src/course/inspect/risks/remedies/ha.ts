@@ -71,7 +71,10 @@ export function relaxRules(plan: Plan): void {
   const lookup = lookupOf(plan.fixed);
   const { guests, affinities } = lookup.inventory;
   const names = namesOf(plan);
-  const apart = affinities?.filter(({ id }) => names.includes(id)) ?? [];
+  for (const guest of guestsOf(plan)) if (!canFailOver(lookup, relaxed(guest))) plan.leftOut.add(guest.id);
+  const helpsGuest = (rule: string) =>
+    plan.findings.some(({ name, guest }) => name === rule && guest !== undefined && !plan.leftOut.has(guest));
+  const apart = affinities?.filter(({ id }) => helpsGuest(id)) ?? [];
   const strict = guests.filter(({ rule }) => rule?.isStrict && names.includes(rule.id ?? ''));
   const kept = new Set(
     strict.filter((guest) => !canFailOver(lookup, relaxed(guest))).map(({ rule }) => rule?.id),
@@ -87,12 +90,12 @@ export function relaxRules(plan: Plan): void {
         : sh`ha-manager rules set node-affinity ${id} --strict 0`;
     }),
   ];
+  run(plan, undefined, ...distinct(lines));
   change(plan, { affinities: affinities?.filter((rule) => !apart.includes(rule)) });
   changeGuests(plan, confined, relaxed);
   const freed = new Set([...confined, ...guestsOf(plan)].map(({ id }) => id));
   protect(
     plan,
     plan.fixed.inventory.guests.filter(({ id }) => freed.has(id) && !plan.leftOut.has(id)),
-    () => run(plan, undefined, ...distinct(lines)),
   );
 }

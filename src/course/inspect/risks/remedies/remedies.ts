@@ -1,8 +1,11 @@
-/** The fix of each risk. Those without an entry need hardware or a decision, and have only their text. */
+/**
+ * The fix of each risk. Those without an entry have only their text: they need hardware or a decision,
+ * or they copy data, and nothing here knows whether it fits.
+ */
 import type { Cluster } from '../../inventory.ts';
 import type { RiskCode } from '../codes.ts';
 import type { Risk } from '../risks.ts';
-import { addMonitors, raiseCopies, spreadOverHosts, startMonitors, startOsds } from './ceph.ts';
+import { addMonitors, raiseMinSize, startMonitors, startOsds } from './ceph.ts';
 import {
   addLink,
   addQdevice,
@@ -12,10 +15,9 @@ import {
   resetToken,
   restoreVotes,
 } from './corosync.ts';
-import { addToHa, extendStorage, moveDisks, protect } from './failover.ts';
+import { addToHa, extendStorage, protect } from './failover.ts';
 import {
   activateStorages,
-  addBackupJob,
   addBridges,
   ejectIso,
   enableJobs,
@@ -36,8 +38,6 @@ import {
   showPool,
   showSpace,
 } from './pools.ts';
-
-const replicate: Remedy = (plan) => protect(plan, guestsOf(plan));
 
 const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   noQuorum: restoreVotes,
@@ -62,22 +62,17 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   maintenance: endMaintenance,
   rule: relaxRules,
   notHa: addToHa,
-  noReplica: replicate,
-  partialReplica: replicate,
-  localStorage: moveDisks,
+  partialReplica: (plan) => protect(plan, guestsOf(plan)),
   missingStorage: extendStorage,
   missingBridge: addBridges,
   inactiveStorage: activateStorages,
   localIso: ejectIso,
   localSnippet: untie('snippet'),
-  unreplicatedDisk: untie('unreplicated'),
   locked: unlock,
   replicaDisabled: enableJobs,
   replicaFailing: retryJobs,
   replicaOverdue: startScheduler,
   replicaNeverRun: startScheduler,
-  noBackup: addBackupJob,
-  localBackup: addBackupJob,
   loneDisk: attachMirrors,
   noRedundancy: attachMirrors,
   failedDisk: replaceDisks,
@@ -91,9 +86,7 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   osdDown: startOsds,
   monitorDown: startMonitors,
   cephMonitors: addMonitors,
-  cephSize: raiseCopies,
-  cephMinSize: raiseCopies,
-  cephDomain: spreadOverHosts,
+  cephMinSize: raiseMinSize,
 };
 
 export function remedyOf(cluster: Cluster, { code, findings }: Risk): Plan {
