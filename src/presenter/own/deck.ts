@@ -119,7 +119,6 @@ const image = z.object({
   name: z.string().check(
     z.normalize('NFC'),
     z.maxLength(40),
-    z.normalize('NFC'),
     z.refine((name) => imageName(name) === name),
   ),
   alt: text(LIMITS.alt),

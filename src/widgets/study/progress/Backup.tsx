@@ -25,6 +25,8 @@ const PAGES = {
   'hand-in': 'trainer/results',
   assignment: 'assignment',
   exercise: 'exercise',
+  'exercise-draft': 'trainer/exercise',
+  'assignment-draft': 'trainer/assignment',
   deck: 'presenter/builder',
 } as const;
 
