@@ -31,7 +31,7 @@ test('a shared drill is opened, solved by keyboard and kept', async ({ page }) =
   await expectNoViolations(page, { state: 'drill' });
   await page.locator('.room li', { hasText: 'PMX2' }).getByRole('button').first().press('Enter');
   await press('Einschalten');
-  await expect(page.locator('.played-ending')).toBeVisible(PATIENT);
+  await expect(page.locator('.played-ending')).toContainText('Bestanden', PATIENT);
   await expect(page.locator('.lab-instruction h2')).not.toHaveAttribute('lang');
 
   await page.getByRole('link', { name: 'English' }).first().press('Enter');

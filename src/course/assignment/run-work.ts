@@ -35,6 +35,9 @@ export function runStatusOf({ step, result }: Fields): 'started' | 'done' {
   return step === '_end' || result === 'closed' ? 'done' : 'started';
 }
 
+/** Where the page notes that the finished work of this key, with these `marks`, has not passed. */
+export const failureKey = (key: string): string => `${key}/failed`;
+
 /** A lab without a cluster has no journal, and neither has a run that cannot be read. */
 export function* runWorkOf(fields: Fields): Task<TaskWork> {
   const read = fields.run === undefined ? undefined : yield* readRun(fields.run);

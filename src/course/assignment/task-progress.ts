@@ -1,9 +1,9 @@
-/** How far a learner is with a task. It says nothing about the grade, which only the trainer's replay gives. */
+/** How far a learner is with a task. */
 import { type LearnerRecord, readEntry } from '../record/record.ts';
 import type { AssignedTask } from './assignment.ts';
 import { workKey } from './kept.ts';
 import { readQuestionWork } from './question-work.ts';
-import { runStatusOf } from './run-work.ts';
+import { failureKey, runStatusOf } from './run-work.ts';
 
 export type TaskProgress = 'new' | 'started' | 'done';
 
@@ -13,4 +13,14 @@ export function progressOf(record: LearnerRecord, id: string, task: AssignedTask
   if (!fields) return 'new';
   if (task.kind !== 'quiz' && task.kind !== 'exam') return runStatusOf(fields);
   return readQuestionWork(fields).isFinished ? 'done' : 'started';
+}
+
+/** The task's page has judged the finished lab or drill, and it has not passed. */
+export function hasFailed(record: LearnerRecord, id: string, task: AssignedTask): boolean {
+  const key = workKey(id, task.id);
+  const fields = readEntry(record, 'runs', key) ?? {};
+  return (
+    runStatusOf(fields) === 'done' &&
+    readEntry(record, 'runs', failureKey(key))?.marks === (fields.marks ?? '')
+  );
 }

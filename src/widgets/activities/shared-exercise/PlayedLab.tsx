@@ -4,6 +4,7 @@ import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { specOf } from '../../../shell/on-demand.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
+import { asOwner } from '../../workbench/scene/owner.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
 import type { Guide } from '../lab/guide.ts';
@@ -36,6 +37,9 @@ function hostOf({ setting, lab, start }: Props) {
   const isDrill = lab.kind !== 'lab';
   const LabGuide: LoadedLab['LabGuide'] = (props) => {
     const verdict = useOwnVerdict(lab, start, store.finished);
+    useEffect(() => {
+      if (verdict) asOwner(scene, () => attempt.noteVerdict(verdict.status === 'not-passed'));
+    }, [verdict]);
     const endTitle = verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined;
     const ending = (
       <Ending setting={setting} status={verdict?.status}>

@@ -2,7 +2,7 @@
 
 import { type Signal, signal } from '@preact/signals';
 import type { Moment } from '../../../course/assignment/hand-in.ts';
-import { answersOf, helpOf, runStatusOf } from '../../../course/assignment/run-work.ts';
+import { answersOf, failureKey, helpOf, runStatusOf } from '../../../course/assignment/run-work.ts';
 import type { LabEvent } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { type Help, type HelpKind, withHelp } from '../../../course/exercise/help.ts';
@@ -46,6 +46,13 @@ export class KeptAttempt {
     this.#write(this.saved(), withHelp(this.help(), kind));
   }
 
+  /** For the list of tasks. A hand-in does not hold it. */
+  noteVerdict(isFailed: boolean): void {
+    const key = failureKey(this.key);
+    if (isFailed) this.#store.set('runs', key, { marks: this.#entry.marks ?? '' });
+    else if (this.#store.get('runs', key)) this.#store.set('runs', key, undefined);
+  }
+
   get earlier(): ReturnType<typeof earlierAttempt> {
     return earlierAttempt(this.#store, this.key);
   }
@@ -71,6 +78,7 @@ export function ticketStore(attempt: KeptAttempt): TicketStore {
       attempt.save(fields);
     },
     ...attempt.earlier,
+    finish: ({ isSolved, isHarmless }) => attempt.noteVerdict(!isSolved || !isHarmless),
     help: () => attempt.help(),
     count: (kind) => attempt.count(kind),
   };

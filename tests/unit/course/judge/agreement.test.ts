@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
+import { hasFailed } from '../../../../src/course/assignment/task-progress.ts';
 import { bindPassed, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
 import { fill } from '../../../../src/course/exercise/sentence.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
@@ -74,7 +75,7 @@ it('agrees on tickets', { timeout: 300_000 }, async () => {
   const drill = fc.constantFrom(...tickets.flatMap(({ drills }) => drills));
   const property = fc.asyncProperty(drill, moves, async (id, played) => {
     const { task, incident } = await openDrill(id);
-    const { attempt, work } = browser();
+    const { store, attempt, work } = browser();
     const scene = openScene('drill', { scenario: incident.start, lang: 'en' });
     const ticket = new TicketWork(task.case, incident, scene, ticketStore(attempt));
     await scene.wake();
@@ -84,6 +85,8 @@ it('agrees on tickets', { timeout: 300_000 }, async () => {
     ticket.write({ run: quickSave(scene), ...ticket.fields() });
     const { isPassed, result, harms, downtimeMs, lost } = ticket.closing.value.debrief;
     seen.add(result);
+    ticket.answer('');
+    expect(hasFailed(store.record, 'a', { id: 't1' })).toBe(!isPassed);
     const status = isPassed ? 'passed' : 'not-passed';
     expect(await handIn(task, work())).toMatchObject({
       status,

@@ -1,5 +1,5 @@
 /** One assignment: its note, its tasks with their status, the next step and the hand-in. */
-import { Circle, CircleCheck, CircleDot, CircleSlash } from 'lucide-preact';
+import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-preact';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';
@@ -8,9 +8,15 @@ import { HandInForm } from './HandInForm.tsx';
 import { RemoveButton } from './RemoveButton.tsx';
 import { doneText, isOpen, type Kept, type TaskRow, taskRows } from './task-rows.ts';
 
-const ICONS = { new: Circle, started: CircleDot, done: CircleCheck, unknown: CircleSlash };
+const ICONS = { new: Circle, started: CircleDot, done: CircleCheck, failed: CircleX, unknown: CircleSlash };
 
-function Status({ lang, row: { task, title, status } }: { readonly lang: Lang; readonly row: TaskRow }) {
+function Status({
+  lang,
+  row: { task, title, status, isFailed },
+}: {
+  readonly lang: Lang;
+  readonly row: TaskRow;
+}) {
   const text = assignmentTexts(lang);
   if (task.kind === 'lesson' && status !== 'unknown')
     return (
@@ -25,10 +31,11 @@ function Status({ lang, row: { task, title, status } }: { readonly lang: Lang; r
         onChange={(isRead) => recordStore.set('lessons', task.lesson, isRead || undefined)}
       />
     );
-  const Icon = ICONS[status];
+  const shown = isFailed ? 'failed' : status;
+  const Icon = ICONS[shown];
   return (
-    <p class="assignment-status" data-status={status}>
-      <Icon /> {text(`status.${status}`)}
+    <p class="assignment-status" data-status={shown}>
+      <Icon /> {text(`status.${shown}`)}
     </p>
   );
 }

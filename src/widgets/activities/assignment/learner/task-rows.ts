@@ -1,7 +1,7 @@
 /** The tasks of an assignment as the learner sees them. */
 import type { AssignedTask, Assignment } from '../../../../course/assignment/assignment.ts';
 import { courseTitle, type Syllabus } from '../../../../course/assignment/syllabus.ts';
-import { progressOf, type TaskProgress } from '../../../../course/assignment/task-progress.ts';
+import { hasFailed, progressOf, type TaskProgress } from '../../../../course/assignment/task-progress.ts';
 import type { LearnerRecord } from '../../../../course/record/record.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { keptFragment, taskPath } from '../links.ts';
@@ -12,6 +12,7 @@ export interface TaskRow {
   readonly title: string;
   /** `unknown`: this version of the course does not have the task. */
   readonly status: TaskProgress | 'unknown';
+  readonly isFailed?: boolean;
   readonly href: string | undefined;
 }
 
@@ -34,7 +35,13 @@ export function taskRows(kept: Kept): readonly TaskRow[] {
     const title = task.kind === 'exercise' ? task.title : courseTitle(task, syllabus, assignmentTexts(lang));
     return title === undefined
       ? { task, title: task.title, status: 'unknown', href: undefined }
-      : { task, title, status: progressOf(record, id, task), href: hrefOf(task, kept) };
+      : {
+          task,
+          title,
+          status: progressOf(record, id, task),
+          isFailed: hasFailed(record, id, task),
+          href: hrefOf(task, kept),
+        };
   });
 }
 

@@ -13,7 +13,12 @@ import { openLab } from '../../../labs/learner.ts';
 export const KEY = 'assignment:a/t1';
 
 export function browser() {
-  const store = new RecordStore(() => ({ load: () => null, save: () => true, subscribe: () => () => {} }));
+  let stored = null;
+  const keep = (text) => {
+    stored = text;
+    return true;
+  };
+  const store = new RecordStore(() => ({ load: () => stored, save: keep, subscribe: () => () => {} }));
   const attempt = new KeptAttempt(store, KEY);
   const fields = () => store.get('runs', KEY);
 
