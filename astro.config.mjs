@@ -26,6 +26,7 @@ import { watchData } from './src/site/integrations/watch-data.ts';
 import { zodCopyPlugin } from './src/site/integrations/zod-copy.ts';
 import { buildSettings } from './src/site/settings.ts';
 import { starlightOptions } from './src/site/starlight-options.ts';
+import { buildStamp } from './tools/start/build-stamp.ts';
 
 /** Public address, for canonical links and the sitemap: `SITE=https://example.org npm run build`. */
 const site = process.env.SITE;
@@ -90,5 +91,6 @@ export default defineConfig({
     embeds(base),
     contentSecurityPolicy(),
     offline(),
+    buildStamp(),
   ],
 });

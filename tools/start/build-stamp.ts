@@ -1,0 +1,56 @@
+/** Tells whether `dist/` is the complete build of the present sources and settings. Compares contents, not dates. */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { AstroIntegration } from 'astro';
+
+const STAMP = 'build/dist.stamp';
+const SOURCES = ['content', 'labs', 'public', 'src', 'tools', 'node_modules/.package-lock.json'];
+const CONFIG_FILE = /\.([cm]?[jt]s|json)$|^\.env/;
+const SETTINGS = ['BASE', 'SITE', 'LEGAL_NOTICE_URL', 'PRIVACY_URL'];
+
+function hashFiles(root: string, paths: readonly string[]): string {
+  const hash = createHash('sha256');
+  function add(path: string): void {
+    const file = join(root, path);
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isDirectory()) for (const name of readdirSync(file).sort()) add(`${path}/${name}`);
+    else if (stats?.isFile()) hash.update(`${path}\0${stats.size}\0`).update(readFileSync(file));
+  }
+  for (const path of paths) add(path);
+  return hash.digest('hex');
+}
+
+function describeInputs(root: string, env: NodeJS.ProcessEnv): string {
+  const configs = readdirSync(root).filter((name) => CONFIG_FILE.test(name));
+  return JSON.stringify({
+    files: hashFiles(root, [...SOURCES, ...configs.sort()]),
+    settings: SETTINGS.map((name) => env[name] ?? ''),
+    mode: env.NODE_ENV || 'production',
+    node: process.version,
+  });
+}
+
+const stampOf = (root: string, inputs: string) => `${inputs}\n${hashFiles(root, ['dist'])}\n`;
+
+export function isBuildCurrent(root = '.', env = process.env): boolean {
+  const file = join(root, STAMP);
+  return existsSync(file) && readFileSync(file, 'utf8') === stampOf(root, describeInputs(root, env));
+}
+
+/** Returns the function to call once the build has succeeded. It writes no stamp if a source changed meanwhile. */
+export function beginBuild(root = '.', env = process.env): () => void {
+  const inputs = describeInputs(root, env);
+  return () => {
+    if (describeInputs(root, env) !== inputs) return;
+    const file = join(root, STAMP);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, stampOf(root, inputs));
+  };
+}
+
+/** Must be the last integration. A build with options, such as `--base` or `--outDir`, is never reused. */
+export function buildStamp(): AstroIntegration {
+  const isPlainBuild = process.argv.slice(2).join(' ') === 'build';
+  return { name: 'build-stamp', hooks: isPlainBuild ? { 'astro:build:done': beginBuild() } : {} };
+}
