@@ -2,12 +2,9 @@ import { expect, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 
 const WORDS = {
-  de: {
-    left: (count: number) => `Heute noch ${count} Karten`,
-    done: 'Für heute fertig. Weiter geht es ',
-    today: 'heute',
-  },
-  en: { left: (count: number) => `${count} cards left today`, done: 'Done for today, ', today: 'today' },
+  left: (count: number) => `Heute noch ${count} Karten`,
+  done: 'Für heute fertig. Weiter geht es ',
+  today: 'heute',
 };
 
 const cardsOf = (page: Page) => page.locator('.cards');
@@ -26,47 +23,49 @@ async function finishDeck(page: Page, button: number): Promise<number> {
   return count;
 }
 
+test('flash cards are turned and answered by keyboard, and a reload goes on with the next one', async ({
+  page,
+}) => {
+  await page.goto('/flash-cards/');
+  const cards = cardsOf(page);
+  await expect(cards).toContainText(WORDS.left(10));
+  const first = await term(page).innerText();
+  await front(page).focus();
+  await page.keyboard.press('Space');
+  await expect(cards.locator('.card-back .card-meaning')).toBeVisible();
+  const lesson = await cards.locator('.card-back a').getAttribute('href');
+  expect((await page.request.get(lesson ?? '')).status()).toBe(200);
+  await expect(cards.locator('.card-grades button').first()).toContainText(WORDS.today);
+
+  // What was not known comes again today, behind the others.
+  await page.keyboard.press('1');
+  await expect(front(page)).toBeFocused();
+  await expect(cards).toContainText(WORDS.left(10));
+  const second = await term(page).innerText();
+  expect(second).not.toBe(first);
+  await page.keyboard.press('Space');
+  await page.keyboard.press('Space');
+  await expect(cards).toContainText(WORDS.left(9));
+  const third = await term(page).innerText();
+  expect([first, second]).not.toContain(third);
+
+  await page.reload();
+  await expect(cards).toContainText(WORDS.left(9));
+  expect(await term(page).innerText()).toBe(third);
+  for (let left = 9; left > 0; left--) {
+    await front(page).focus();
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('4');
+  }
+  await expect(cards.locator('.quiz-score')).toBeFocused();
+  await expect(cards.locator('.quiz-score')).toContainText(WORDS.done);
+  await cards.locator('.cards-table').getByRole('button').click();
+  await expect(front(page)).toBeFocused();
+  await expect(cards).toContainText(WORDS.left(10));
+});
+
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`flash cards in ${lang}`, () => {
-    test('are turned and answered by keyboard, and a reload goes on with the next one', async ({ page }) => {
-      await page.goto(`${root}flash-cards/`);
-      const cards = cardsOf(page);
-      await expect(cards).toContainText(WORDS[lang].left(10));
-      const first = await term(page).innerText();
-      await front(page).focus();
-      await page.keyboard.press('Space');
-      await expect(cards.locator('.card-back .card-meaning')).toBeVisible();
-      const lesson = await cards.locator('.card-back a').getAttribute('href');
-      expect((await page.request.get(lesson ?? '')).status()).toBe(200);
-      await expect(cards.locator('.card-grades button').first()).toContainText(WORDS[lang].today);
-
-      // What was not known comes again today, behind the others.
-      await page.keyboard.press('1');
-      await expect(front(page)).toBeFocused();
-      await expect(cards).toContainText(WORDS[lang].left(10));
-      const second = await term(page).innerText();
-      expect(second).not.toBe(first);
-      await page.keyboard.press('Space');
-      await page.keyboard.press('Space');
-      await expect(cards).toContainText(WORDS[lang].left(9));
-      const third = await term(page).innerText();
-      expect([first, second]).not.toContain(third);
-
-      await page.reload();
-      await expect(cards).toContainText(WORDS[lang].left(9));
-      expect(await term(page).innerText()).toBe(third);
-      for (let left = 9; left > 0; left--) {
-        await front(page).focus();
-        await page.keyboard.press('Enter');
-        await page.keyboard.press('4');
-      }
-      await expect(cards.locator('.quiz-score')).toBeFocused();
-      await expect(cards.locator('.quiz-score')).toContainText(WORDS[lang].done);
-      await cards.locator('.cards-table').getByRole('button').click();
-      await expect(front(page)).toBeFocused();
-      await expect(cards).toContainText(WORDS[lang].left(10));
-    });
-
     test('break no rule on either side and at the end, on a narrow window', async ({ page }) => {
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width: 360, height: 740 });
@@ -123,12 +122,12 @@ test('resetting the cards makes all of them new again', async ({ page }) => {
   await page.goto('/flash-cards/');
   await front(page).click();
   await cardsOf(page).getByRole('button', { name: 'Gut' }).click();
-  await expect(cardsOf(page)).toContainText(WORDS.de.left(9));
+  await expect(cardsOf(page)).toContainText(WORDS.left(9));
   await cardsOf(page).locator('summary').click();
   await cardsOf(page).locator('details button').click();
   await expect(cardsOf(page).locator('.quiz-notice')).toContainText('gelöscht');
   await page.reload();
-  await expect(cardsOf(page)).toContainText(WORDS.de.left(10));
+  await expect(cardsOf(page)).toContainText(WORDS.left(10));
 });
 
 test.describe('without JavaScript', () => {

@@ -1,13 +1,15 @@
 /** The frame of the web interface: tree, menus, tasks and layout, in the workbench and on its own in a lesson. */
 import { expect, type Page, test } from '@playwright/test';
-import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { tabTo } from './support/widgets.ts';
 
 const PATIENT = { timeout: 60_000 };
 const WORDS = {
-  de: { running: 'Laufend', silent: 'antwortet nicht', missing: 'Nicht simuliert', folder: 'Ordner-Ansicht' },
-  en: { running: 'Running', silent: 'is not responding', missing: 'Not simulated', folder: 'Folder View' },
-} as const;
+  running: 'Laufend',
+  silent: 'antwortet nicht',
+  missing: 'Nicht simuliert',
+  folder: 'Ordner-Ansicht',
+};
 
 const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
 
@@ -31,71 +33,65 @@ async function typeInShell(page: Page, line: string): Promise<void> {
   await field.press('Enter');
 }
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
-  const { running, silent, missing, folder } = WORDS[lang];
+test('a VM is started from its context menu with the keyboard', async ({ page }) => {
+  await openSandbox(page, '/');
+  await expectNoViolations(page, { within: '.pve', state: 'the datacenter' });
+  await typeInShell(page, 'qm create 200 --name web2 --memory 512');
+  const machine = control(page, 'tree:qemu/200');
+  await expect(machine).toBeVisible();
 
-  test(`a VM is started from its context menu with the keyboard (${lang})`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await openSandbox(page, root);
-    await expectNoViolations(page, { within: '.pve', state: 'the datacenter' });
-    await typeInShell(page, 'qm create 200 --name web2 --memory 512');
-    const machine = control(page, 'tree:qemu/200');
-    await expect(machine).toBeVisible();
+  await tabTo(page, page.getByRole('tree'), 'Shift+Tab');
+  await page.keyboard.type('200');
+  await expect(machine).toHaveAttribute('aria-selected', 'true');
+  await page.keyboard.press('Shift+F10');
+  await expect(page.getByRole('menuitem', { name: 'Start', exact: true })).toBeFocused();
+  await expectNoViolations(page, { within: '.pve', state: 'a context menu' });
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('tree')).toBeFocused();
+  await expect(machine).toContainText(WORDS.running);
+  await expect(page.locator('.pve-command')).toContainText('PMX1# qm start 200');
 
-    await tabTo(page, page.getByRole('tree'), 'Shift+Tab');
-    await page.keyboard.type('200');
-    await expect(machine).toHaveAttribute('aria-selected', 'true');
-    await page.keyboard.press('Shift+F10');
-    await expect(page.getByRole('menuitem', { name: 'Start', exact: true })).toBeFocused();
-    await expectNoViolations(page, { within: '.pve', state: 'a context menu' });
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('tree')).toBeFocused();
-    await expect(machine).toContainText(running);
-    await expect(page.locator('.pve-command')).toContainText('PMX1# qm start 200');
+  await tabTo(page, control(page, 'page:summary'));
+  await page.keyboard.press('ArrowDown');
+  await expect(control(page, 'page:console')).toBeFocused();
+  await expect(page.locator('.pve-tip')).toHaveText(WORDS.missing);
+  await expect(control(page, 'page:summary')).toHaveAttribute('aria-selected', 'true');
 
-    await tabTo(page, control(page, 'page:summary'));
-    await page.keyboard.press('ArrowDown');
-    await expect(control(page, 'page:console')).toBeFocused();
-    await expect(page.locator('.pve-tip')).toHaveText(missing);
-    await expect(control(page, 'page:summary')).toHaveAttribute('aria-selected', 'true');
+  const tasks = page.getByRole('grid', { name: 'Tasks' });
+  await tabTo(page, tasks);
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog', { name: /VM 200 - Start/ })).toContainText('TASK OK');
+  await expectNoViolations(page, { within: '.pve', state: 'the task viewer' });
+  await page.keyboard.press('Escape');
+  await expect(tasks).toBeFocused();
+});
 
-    const tasks = page.getByRole('grid', { name: 'Tasks' });
-    await tabTo(page, tasks);
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: /VM 200 - Start/ })).toContainText('TASK OK');
-    await expectNoViolations(page, { within: '.pve', state: 'the task viewer' });
-    await page.keyboard.press('Escape');
-    await expect(tasks).toBeFocused();
-  });
+test("a dead node's tab stops answering, and the other tab says why", async ({ page }) => {
+  await openSandbox(page, '/');
+  await page.locator('.wb-controls select').selectOption('60');
+  await typeInShell(page, 'poweroff');
+  await expect(page.locator('.pve').getByRole('alert')).toContainText(WORDS.silent, PATIENT);
+  await expect(page.locator('.pve-silent')).toBeFocused();
+  await expectNoViolations(page, { within: '.pve', state: 'a dead node' });
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(control(page, 'tab:PMX2')).toHaveAttribute('aria-pressed', 'true');
+  await expect(control(page, 'tree:node/PMX1')).toContainText('Offline', PATIENT);
+  await control(page, 'tree:node/PMX1').click();
+  await expect(page.locator('.pve-page')).toHaveText('No route to host (595)');
+});
 
-  test(`a dead node's tab stops answering, and the other tab says why (${lang})`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await openSandbox(page, root);
-    await page.locator('.wb-controls select').selectOption('60');
-    await typeInShell(page, 'poweroff');
-    await expect(page.locator('.pve').getByRole('alert')).toContainText(silent, PATIENT);
-    await expect(page.locator('.pve-silent')).toBeFocused();
-    await expectNoViolations(page, { within: '.pve', state: 'a dead node' });
-    await page.keyboard.press('Tab');
-    await page.keyboard.press('Enter');
-    await expect(control(page, 'tab:PMX2')).toHaveAttribute('aria-pressed', 'true');
-    await expect(control(page, 'tree:node/PMX1')).toContainText('Offline', PATIENT);
-    await control(page, 'tree:node/PMX1').click();
-    await expect(page.locator('.pve-page')).toHaveText('No route to host (595)');
-  });
-
-  test(`a lesson shows the interface on its own (${lang})`, async ({ page }) => {
-    await page.goto(`${root}live-demo/screenshot/`);
-    const view = page.locator('.cluster-view');
-    await view.evaluate((element) => element.scrollIntoView());
-    await expect(view.getByRole('tree', { name: folder })).toBeVisible(PATIENT);
-    await control(page, 'tab:PMX2').click();
-    await control(page, 'tree:qemu/100').click();
-    await expect(view.locator('.pve-title')).toContainText('100 (W2016-BCST)');
-    await expectNoViolations(page, { within: '.cluster-view' });
-  });
-}
+test('a lesson shows the interface on its own', async ({ page }) => {
+  await page.goto('/live-demo/screenshot/');
+  const view = page.locator('.cluster-view');
+  await view.evaluate((element) => element.scrollIntoView());
+  await expect(view.getByRole('tree', { name: WORDS.folder })).toBeVisible(PATIENT);
+  await control(page, 'tab:PMX2').click();
+  await control(page, 'tree:qemu/100').click();
+  await expect(view.locator('.pve-title')).toContainText('100 (W2016-BCST)');
+  await expectNoViolations(page, { within: '.cluster-view' });
+});
 
 test('a laptop shows the tree, the menu down to HA, the tasks and the command', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });

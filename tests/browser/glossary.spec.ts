@@ -3,54 +3,53 @@ import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support
 import { tabTo } from './support/widgets.ts';
 
 const LESSON = 'availability/mttr/';
-const WORDS = { de: 'mehr als die Hälfte', en: 'more than half' };
+const DEFINITION = 'mehr als die Hälfte';
 
 const term = (page: Page, id: string) => page.locator('.gloss').filter({ has: page.locator(`#term-${id}`) });
 const tip = (page: Page, id: string) => page.locator(`#term-${id}`);
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
+test('glossary terms show their definition to the keyboard, Escape hides it, Enter leads to the glossary', async ({
+  page,
+}) => {
+  await page.goto(`/${LESSON}`);
+  const word = term(page, 'quorum').getByRole('link');
+  await expect(tip(page, 'quorum')).toBeHidden();
+  await tabTo(page, word);
+  await expect(tip(page, 'quorum')).toBeVisible();
+  await expect(tip(page, 'quorum')).toContainText(DEFINITION);
+  await expect(word).toHaveAccessibleDescription(new RegExp(DEFINITION));
+  await page.keyboard.press('Escape');
+  await expect(tip(page, 'quorum')).toBeHidden();
+  await expect(word).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL('/glossary/#quorum');
+  await expect(page.locator('#quorum')).toBeInViewport();
+});
+
+test('glossary terms show it to the pointer, which may move onto it', async ({ page }) => {
+  await page.goto(`/${LESSON}`);
+  await term(page, 'quorum').getByRole('link').hover();
+  await expect(tip(page, 'quorum')).toBeVisible();
+  await tip(page, 'quorum').hover();
+  await expect(tip(page, 'quorum')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(tip(page, 'quorum')).toBeHidden();
+  await page.getByRole('heading', { level: 1 }).hover();
+  await term(page, 'quorum').getByRole('link').hover();
+  await expect(tip(page, 'quorum')).toBeVisible();
+  await page.getByRole('heading', { level: 1 }).hover();
+  await expect(tip(page, 'quorum')).toBeHidden();
+});
+
+test('glossary terms break no rule while one is open, light and dark', async ({ page }) => {
+  await page.goto(`/${LESSON}`);
+  await term(page, 'quorum').getByRole('link').focus();
+  await expect(tip(page, 'quorum')).toBeVisible();
+  await expectNoViolations(page);
+});
+
+for (const { lang, root } of LANGUAGES) {
   test.describe(`glossary terms in ${lang}`, () => {
-    test('show their definition to the keyboard, Escape hides it, Enter leads to the glossary', async ({
-      page,
-    }) => {
-      await page.goto(root + LESSON);
-      const word = term(page, 'quorum').getByRole('link');
-      await expect(tip(page, 'quorum')).toBeHidden();
-      await tabTo(page, word);
-      await expect(tip(page, 'quorum')).toBeVisible();
-      await expect(tip(page, 'quorum')).toContainText(WORDS[lang]);
-      await expect(word).toHaveAccessibleDescription(new RegExp(WORDS[lang]));
-      await page.keyboard.press('Escape');
-      await expect(tip(page, 'quorum')).toBeHidden();
-      await expect(word).toBeFocused();
-      await page.keyboard.press('Enter');
-      await expect(page).toHaveURL(new RegExp(`${root}glossary/#quorum$`));
-      await expect(page.locator('#quorum')).toBeInViewport();
-    });
-
-    test('show it to the pointer, which may move onto it', async ({ page }) => {
-      await page.goto(root + LESSON);
-      await term(page, 'quorum').getByRole('link').hover();
-      await expect(tip(page, 'quorum')).toBeVisible();
-      await tip(page, 'quorum').hover();
-      await expect(tip(page, 'quorum')).toBeVisible();
-      await page.keyboard.press('Escape');
-      await expect(tip(page, 'quorum')).toBeHidden();
-      await page.getByRole('heading', { level: 1 }).hover();
-      await term(page, 'quorum').getByRole('link').hover();
-      await expect(tip(page, 'quorum')).toBeVisible();
-      await page.getByRole('heading', { level: 1 }).hover();
-      await expect(tip(page, 'quorum')).toBeHidden();
-    });
-
-    test('break no rule while one is open, light and dark', async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await page.goto(root + LESSON);
-      await term(page, 'quorum').getByRole('link').focus();
-      await expect(tip(page, 'quorum')).toBeVisible();
-      await expectNoViolations(page);
-    });
-
     test('keep every definition inside a narrow window', async ({ page }) => {
       await page.setViewportSize({ width: 320, height: 640 });
       await page.goto(root + LESSON);

@@ -1,14 +1,26 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test as base, expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 
 const DOCS = new URL('../../content/docs/', import.meta.url);
 
-/** Every page of one language, below its root: `''`, `about/`, `availability/formula/` … */
+/** A page without the sidebar has a layout of its own. */
+function layoutOf(file: string): string {
+  if (/^template: splash/m.test(readFileSync(new URL(file, DOCS), 'utf8'))) return file;
+  return (
+    /^how-to\/(?!index)|^tools\/|quiz\.mdx$/.exec(file)?.[0] ?? (file.includes('/') ? 'lesson' : 'article')
+  );
+}
+
+/** Every page of one language. Slugs are below its root: `''`, `about/`, `availability/formula/` … */
 const PAGES = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.mdx') && !file.startsWith('en/'))
-  .map((file) => file.replace(/(index)?\.mdx$/, '').replace(/([^/])$/, '$1/'));
+  .sort()
+  .map((file) => ({
+    slug: file.replace(/(index)?\.mdx$/, '').replace(/([^/])$/, '$1/'),
+    layout: layoutOf(file),
+  }));
 
 /** A page that goes through the whole site, as a reader does; what it complains about is emptied by each test. */
 const test = base.extend<object, { visitor: { page: Page; complaints: string[] } }>({
@@ -23,9 +35,12 @@ const test = base.extend<object, { visitor: { page: Page; complaints: string[] }
   ],
 });
 
-for (const { root, colorScheme } of LANGUAGES) {
-  for (const slug of PAGES) {
-    test(`${root}${slug} breaks no rule and asks no other host`, async ({
+for (const [turn, { root, colorScheme }] of LANGUAGES.entries()) {
+  for (const { slug, layout } of PAGES) {
+    // The languages share their markup, so axe scans one. Choosing by the slug keeps the choice when pages are added.
+    const isScanned = slug.length % LANGUAGES.length === turn;
+    const bothThemes = PAGES.find((other) => other.layout === layout)?.slug === slug;
+    test(`${root}${slug} ${isScanned ? 'breaks no rule' : 'loads'}, fits a phone and asks no other host`, async ({
       visitor: { page, complaints },
     }) => {
       complaints.length = 0;
@@ -35,7 +50,8 @@ for (const { root, colorScheme } of LANGUAGES) {
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
       await expectNoSidewaysScroll(page);
       await page.setViewportSize({ width: 1280, height: 720 });
-      await expectNoViolations(page);
+      if (isScanned) await expectNoViolations(page, { bothThemes });
+      else await page.waitForLoadState('networkidle');
       expect(complaints).toEqual([]);
     });
   }
@@ -43,7 +59,7 @@ for (const { root, colorScheme } of LANGUAGES) {
 
 test('every page has a policy, a description, an icon and the credit', async ({ request }) => {
   for (const { root } of LANGUAGES) {
-    for (const slug of PAGES) {
+    for (const { slug } of PAGES) {
       const html = await (await request.get(root + slug)).text();
       expect(html, slug).toContain('<meta http-equiv="Content-Security-Policy"');
       expect(html, slug).toMatch(/<meta name="description" content="[^"]{20,}/);

@@ -57,49 +57,49 @@ function cutPieces(slide: Element): string[] {
   });
 }
 
+test('the talk is given with a clicker in two windows, to the end of the demo and of the talk', async ({
+  context,
+  page: speaker,
+}) => {
+  test.setTimeout(240_000);
+  const complaints = complaintsOf(speaker);
+  await openDeck(speaker, '/', 'speaker');
+  const audience = await context.newPage();
+  await openDeck(audience, '/', 'audience');
+  const windows = [speaker, audience];
+  const titles = await talkTitles(speaker);
+  expect(titles.length).toBeGreaterThanOrEqual(15);
+
+  let measured: string[] = [];
+  for (const [index, title] of titles.entries()) {
+    await expectBoth(windows, title);
+    if (index === 4) {
+      await audience.reload();
+      await expectBoth(windows, title);
+    }
+    if (await currentSlide(speaker).locator('.demo').count()) {
+      measured = await playDemo(speaker, audience);
+    }
+    const hidden = currentSlide(audience).locator('[data-unrevealed]');
+    for (let left = await hidden.count(); left > 0; left--) {
+      await speaker.keyboard.press('PageDown');
+      await expect(hidden).toHaveCount(left - 1);
+    }
+    // The presses before the one that turns the slide step through its widget.
+    const id = await currentSlide(speaker).getAttribute('id');
+    while (index < titles.length - 1 && (await currentSlide(speaker).getAttribute('id')) === id)
+      await speaker.keyboard.press('PageDown');
+  }
+  expect(measured).toHaveLength(2);
+  await audience.reload();
+  for (const window of windows)
+    await expect(window.locator('.bet-table tbody tr').nth(1).locator('strong')).toHaveText(measured);
+  expect(complaints).toEqual([]);
+});
+
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`the talk (${lang})`, () => {
     test.use({ colorScheme });
-
-    test('is given with a clicker in two windows, to the end of the demo and of the talk', async ({
-      context,
-      page: speaker,
-    }) => {
-      test.setTimeout(240_000);
-      const complaints = complaintsOf(speaker);
-      await openDeck(speaker, root, 'speaker');
-      const audience = await context.newPage();
-      await openDeck(audience, root, 'audience');
-      const windows = [speaker, audience];
-      const titles = await talkTitles(speaker);
-      expect(titles.length).toBeGreaterThanOrEqual(15);
-
-      let measured: string[] = [];
-      for (const [index, title] of titles.entries()) {
-        await expectBoth(windows, title);
-        if (index === 4) {
-          await audience.reload();
-          await expectBoth(windows, title);
-        }
-        if (await currentSlide(speaker).locator('.demo').count()) {
-          measured = await playDemo(speaker, audience);
-        }
-        const hidden = currentSlide(audience).locator('[data-unrevealed]');
-        for (let left = await hidden.count(); left > 0; left--) {
-          await speaker.keyboard.press('PageDown');
-          await expect(hidden).toHaveCount(left - 1);
-        }
-        // The presses before the one that turns the slide step through its widget.
-        const id = await currentSlide(speaker).getAttribute('id');
-        while (index < titles.length - 1 && (await currentSlide(speaker).getAttribute('id')) === id)
-          await speaker.keyboard.press('PageDown');
-      }
-      expect(measured).toHaveLength(2);
-      await audience.reload();
-      for (const window of windows)
-        await expect(window.locator('.bet-table tbody tr').nth(1).locator('strong')).toHaveText(measured);
-      expect(complaints).toEqual([]);
-    });
 
     test('shows every slide of every module whole', async ({ page }) => {
       test.slow();

@@ -36,10 +36,6 @@ const TEXT = {
     build: 'Build this cluster',
     built: 'The new cluster is running.',
     machines: 'Hosts',
-    picture: 'Picture and timeline',
-    returns: /VM 100 will be reachable on PMX2 in/,
-    blocked: 'PMX1 has no quorum: 1 of 3 votes',
-    resets: /watchdog resets PMX1 in/,
   },
 } as const;
 
@@ -85,6 +81,43 @@ function holdHeavyParts(network: Network): Promise<() => void> {
   return network.hold('**/*.js', ({ body }) => body.length > HEAVY_BYTES);
 }
 
+test('a lost guest is said to come back, and when', async ({ page }) => {
+  const text = TEXT.de;
+  const panel = await openSandbox(page, '/sandbox/');
+  await expect(nodeIn(panel, 'PMX1')).toContainText('VM 100');
+  await powerButton(panel, text.cut, 'PMX1').click();
+  await expect(panel.locator('.pic-description')).toContainText(text.returns);
+  await expectNoViolations(page, { state: 'a guest is away' });
+});
+
+test('a node without quorum is said to reset itself', async ({ page }) => {
+  const text = TEXT.de;
+  const panel = await openSandbox(page, '/sandbox/');
+  for (const host of ['PMX2', 'zeuge']) {
+    await powerButton(panel, text.cut, host).click();
+  }
+  await panel.locator('.wb-controls select').selectOption('10');
+  await expect(panel.locator('.pic-description')).toContainText(text.blocked);
+  await expect(panel.locator('.pic-description')).toContainText(text.resets);
+  await expectNoViolations(page, { state: 'no quorum' });
+});
+
+test('web interface and timeline show the same cluster as the picture', async ({ page }) => {
+  const text = TEXT.de;
+  const panel = await openSandbox(page, '/sandbox/');
+  await build(page, 'de', (form) => form.getByLabel('Nodes').selectOption('3').then());
+  await powerButton(panel, text.cut, 'PMX3').click();
+  const terminal = await awakeWidget(page, 'sandbox');
+  await terminal.getByRole('button', { name: 'https://pmx1:8006' }).click();
+  await expect(terminal.getByRole('treeitem', { name: /^PMX3/ })).toBeVisible();
+  await expect(nodeIn(panel, 'PMX3')).toHaveAttribute('data-power', 'off');
+  await expectNoViolations(page, { state: 'the web interface' });
+  await terminal.getByRole('button', { name: text.picture }).click();
+  const timeline = page.locator('[data-pane="timeline"]');
+  await expect(timeline).toContainText('PMX3');
+  await expectNoViolations(page);
+});
+
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a cluster is broken, mended and exchanged by keyboard (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
@@ -118,45 +151,6 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expectNoSidewaysScroll(page);
     expect(await truths.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
     expect(complaints).toEqual([]);
-  });
-
-  test(`a lost guest is said to come back, and when (${lang})`, async ({ page }) => {
-    const text = TEXT[lang];
-    const panel = await openSandbox(page, `${root}sandbox/`);
-    await expect(nodeIn(panel, 'PMX1')).toContainText('VM 100');
-    await powerButton(panel, text.cut, 'PMX1').click();
-    await expect(panel.locator('.pic-description')).toContainText(text.returns);
-    await expectNoViolations(page, { state: 'a guest is away' });
-  });
-
-  test(`a node without quorum is said to reset itself (${lang})`, async ({ page }) => {
-    const text = TEXT[lang];
-    await page.emulateMedia({ colorScheme });
-    const panel = await openSandbox(page, `${root}sandbox/`);
-    for (const host of ['PMX2', 'zeuge']) {
-      await powerButton(panel, text.cut, host).click();
-    }
-    await panel.locator('.wb-controls select').selectOption('10');
-    await expect(panel.locator('.pic-description')).toContainText(text.blocked);
-    await expect(panel.locator('.pic-description')).toContainText(text.resets);
-    await expectNoViolations(page, { state: 'no quorum' });
-  });
-
-  test(`web interface and timeline show the same cluster as the picture (${lang})`, async ({ page }) => {
-    const text = TEXT[lang];
-    await page.emulateMedia({ colorScheme });
-    const panel = await openSandbox(page, `${root}sandbox/`);
-    await build(page, lang, (form) => form.getByLabel('Nodes').selectOption('3').then());
-    await powerButton(panel, text.cut, 'PMX3').click();
-    const terminal = await awakeWidget(page, 'sandbox');
-    await terminal.getByRole('button', { name: 'https://pmx1:8006' }).click();
-    await expect(terminal.getByRole('treeitem', { name: /^PMX3/ })).toBeVisible();
-    await expect(nodeIn(panel, 'PMX3')).toHaveAttribute('data-power', 'off');
-    await expectNoViolations(page, { state: 'the web interface' });
-    await terminal.getByRole('button', { name: text.picture }).click();
-    const timeline = page.locator('[data-pane="timeline"]');
-    await expect(timeline).toContainText('PMX3');
-    await expectNoViolations(page);
   });
 }
 

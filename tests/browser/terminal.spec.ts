@@ -1,24 +1,15 @@
 import { expect, type Page } from '@playwright/test';
-import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 const TEXT = {
-  de: {
-    input: /Befehlszeile auf/,
-    plain: 'Einfaches Eingabefeld',
-    full: 'Volles Terminal',
-    undo: 'Rückgängig',
-    rewind: 'Zurückspulen',
-  },
-  en: {
-    input: /Command line on/,
-    plain: 'Plain input field',
-    full: 'Full terminal',
-    undo: 'Undo',
-    rewind: 'Rewind',
-  },
-} as const;
+  input: /Befehlszeile auf/,
+  plain: 'Einfaches Eingabefeld',
+  full: 'Volles Terminal',
+  undo: 'Rückgängig',
+  rewind: 'Zurückspulen',
+};
 
 /** Remembers a choice of screen as the widget does. */
 async function chooseScreen(page: Page, kind: 'plain' | 'rich'): Promise<void> {
@@ -40,37 +31,32 @@ async function type(page: Page, line: string): Promise<void> {
   await field(page).press('Enter');
 }
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
-  test(`no state of the terminal breaks a rule (${lang})`, async ({ page }) => {
-    const text = TEXT[lang];
-    await page.emulateMedia({ colorScheme });
-    await openPlain(page, root);
-    await expectNoViolations(page);
-    await type(page, 'pvecm status');
-    await expect(log(page)).toContainText(/Total votes:\s+3/);
-    await type(page, 'pvecm nonsense');
-    await expect(page.locator('.term-status')).toContainText(/255|2\b/);
-    await expectNoViolations(page);
-    await page.getByLabel(text.rewind).fill('0');
-    await expect(page.locator('.tl-present')).toBeVisible();
-    await expectNoViolations(page);
-  });
+test('no state of the terminal breaks a rule', async ({ page }) => {
+  await openPlain(page, '/');
+  await expectNoViolations(page);
+  await type(page, 'pvecm status');
+  await expect(log(page)).toContainText(/Total votes:\s+3/);
+  await type(page, 'pvecm nonsense');
+  await expect(page.locator('.term-status')).toContainText(/255|2\b/);
+  await expectNoViolations(page);
+  await page.getByLabel(TEXT.rewind).fill('0');
+  await expect(page.locator('.tl-present')).toBeVisible();
+  await expectNoViolations(page);
+});
 
-  test(`no question, notice or full terminal breaks a rule (${lang})`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await openPlain(page, root);
-    await type(page, 'ssh root@192.0.2.20');
-    await expect(page.locator('.term-entry')).toContainText(/yes\/no|password/, { timeout: 20_000 });
-    await expectNoViolations(page);
-    await page.goto(`${root}terminal/#terminal?terminal=run:AAAA`);
-    await page.reload();
-    await expect(page.locator('.scene-notice')).toBeVisible();
-    await expectNoViolations(page);
-    await chooseInMenu(page, TEXT[lang].full);
-    await expect(page.locator('.xterm-helper-textarea')).toBeAttached();
-    await expectNoViolations(page);
-  });
-}
+test('no question, notice or full terminal breaks a rule', async ({ page }) => {
+  await openPlain(page, '/');
+  await type(page, 'ssh root@192.0.2.20');
+  await expect(page.locator('.term-entry')).toContainText(/yes\/no|password/, { timeout: 20_000 });
+  await expectNoViolations(page);
+  await page.goto('/terminal/#terminal?terminal=run:AAAA');
+  await page.reload();
+  await expect(page.locator('.scene-notice')).toBeVisible();
+  await expectNoViolations(page);
+  await chooseInMenu(page, TEXT.full);
+  await expect(page.locator('.xterm-helper-textarea')).toBeAttached();
+  await expectNoViolations(page);
+});
 
 test('votes are counted: a node that loses its corosync is missed by the others', async ({ page }) => {
   await openPlain(page);
@@ -109,11 +95,11 @@ test('undo takes back what was typed, rewind shows the past and typing there mak
   await type(page, 'echo first > /root/note');
   await type(page, 'cat /root/note');
   await expect(log(page)).toContainText(/cat \/root\/note\s*first/);
-  await page.getByRole('button', { name: TEXT.de.undo }).click();
-  await page.getByRole('button', { name: TEXT.de.undo }).click();
+  await page.getByRole('button', { name: TEXT.undo }).click();
+  await page.getByRole('button', { name: TEXT.undo }).click();
   await type(page, 'cat /root/note');
   await expect(log(page)).toContainText('No such file or directory');
-  await page.getByLabel(TEXT.de.rewind).fill('0');
+  await page.getByLabel(TEXT.rewind).fill('0');
   await expect(page.locator('.tl-present')).toBeVisible();
   await type(page, 'echo new history');
   await expect(log(page)).toContainText(/\nnew history|new history$/m);
@@ -234,7 +220,7 @@ test('the full terminal takes over what is being typed, and gives it back', asyn
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(rich).not.toBeFocused();
-  await chooseInMenu(page, TEXT.de.plain);
+  await chooseInMenu(page, TEXT.plain);
   await expect(field(page)).toHaveValue('half');
 });
 

@@ -13,8 +13,17 @@ test.beforeEach(({ context }) =>
 const DOCK = '[data-workbench][data-layout="dock"]';
 const compact = (text: string | null) => (text ?? '').replace(/\s/g, '');
 
-for (const [at, { slug, sessions }] of LESSONS.filter(({ lang }) => lang === 'de').entries()) {
-  if (sessions.length === 0) continue;
+/** One lesson for each way to reach a transcript's state. `run-buttons.test.ts` presses every button of every lesson. */
+const LESSON_BY_KIND = new Map(
+  LESSONS.filter(({ lang }) => lang === 'de').flatMap(({ slug, sessions }) =>
+    sessions.slice(-1).map(({ start, stage, lines }) => {
+      const hasFault = lines.some((line) => line.startsWith('@ fault'));
+      return [`${stage ? 'demo' : start} ${hasFault}`, slug] as const;
+    }),
+  ),
+);
+
+for (const [at, slug] of [...LESSON_BY_KIND.values()].entries()) {
   test(`the last Run button of ${slug} prints its output beside the text`, async ({ page }) => {
     const complaints = complaintsOf(page);
     await page.goto(`${at % 2 === 0 ? '' : '/en'}/${slug}/`);

@@ -20,6 +20,8 @@ interface Scan {
   readonly within?: string;
   /** What the page shows, for the message. */
   readonly state?: string;
+  /** False leaves out the other theme. */
+  readonly bothThemes?: boolean;
 }
 
 /** Each rule that is broken, with the element that breaks it and why. */
@@ -45,11 +47,15 @@ async function violationsOf(page: Page, runOnly: RunOptions['runOnly'], within?:
  * Fails with each rule of WCAG 2.2 A and AA that the page, or the part of it, breaks in its present state, in
  * the theme that it has and in the other one. The page keeps the other one.
  */
-export async function expectNoViolations(page: Page, { within, state = 'page' }: Scan = {}): Promise<void> {
+export async function expectNoViolations(
+  page: Page,
+  { within, state = 'page', bothThemes = true }: Scan = {},
+): Promise<void> {
   const theme = await page.evaluate(() => document.documentElement.dataset.theme);
   const other: Theme = theme === 'dark' ? 'light' : 'dark';
   const broken = await violationsOf(page, { type: 'tag', values: ALL_RULES }, within);
   expect(broken, `${state}, ${theme}`).toEqual([]);
+  if (!bothThemes) return;
   await switchTheme(page, other);
   const brokenByColour = await violationsOf(page, { type: 'rule', values: COLOUR_RULES }, within);
   expect(brokenByColour, `${state}, ${other}`).toEqual([]);
