@@ -3,14 +3,19 @@ import { exercisesPlugin } from './src/site/integrations/exercises.ts';
 
 const ALL = ['tests/unit/**/*.test.{ts,tsx}', 'tests/conformance/**/*.test.ts'];
 
-/** Sweeps and fuzzing. The mode `slow` runs only these, `main` all others, and plain `vitest` both. */
+/** Sweeps, fuzzing and the test of the spelling check. The mode `slow` runs only these, `main` all others, and plain `vitest` both. */
 const SLOW = [
   'conformance/hidden-values',
   'conformance/zfs-hidden-values',
-  'unit/content/typed-lines',
   'unit/course/assignment/grade-every-exercise',
+  'unit/course/exam/fairness',
+  'unit/course/exercise/make/record',
+  'unit/course/inspect/risk-fixes',
   'unit/course/inspect/round-trip',
+  'unit/course/packing/packed-text',
   'unit/course/worlds/years',
+  'unit/drills/clicked',
+  'unit/labs/click-help',
   'unit/labs/from-hints',
   'unit/labs/releases',
   'unit/shell/damage/any-damage',
@@ -22,17 +27,38 @@ const SLOW = [
   'unit/simulator/quorum/histories',
   'unit/simulator/quorum/partitions',
   'unit/simulator/quorum/safety',
+  'unit/simulator/quorum/timing',
   'unit/simulator/zfs/planner/replayed',
   'unit/simulator/zfs/sequences',
+  'unit/tools/spelling',
   'unit/widgets/activities/transcript/run-buttons',
 ].map((name) => `tests/${name}.test.ts`);
+
+/**
+ * In the modes `main` and `slow`, Node loads these itself. That saves transforming them, and a getter call on each use of
+ * an import. They import no other layer, so no module exists twice. Plain `vitest` loads them, so that it can watch them.
+ */
+const NATIVE = /\/src\/(simulator|shell)\/.*\.ts$/;
+
+/** Tests that call `vi.resetModules`, which has no effect on what Node has loaded. */
+const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.test.ts'];
+
+function projectsOf(mode: string) {
+  const native = { name: mode, server: { deps: { external: [NATIVE] } } };
+  if (mode === 'slow')
+    return [
+      { ...native, include: SLOW },
+      { name: 'reloading', include: RELOADING },
+    ];
+  if (mode === 'main') return [{ ...native, include: ALL, exclude: [...SLOW, ...RELOADING] }];
+  return [{ name: 'all', include: ALL }];
+}
 
 export default defineConfig(({ mode }) => ({
   plugins: [exercisesPlugin()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
-    include: mode === 'slow' ? SLOW : ALL,
-    exclude: mode === 'main' ? SLOW : [],
+    projects: projectsOf(mode).map((test) => ({ extends: true, test })),
     setupFiles: ['tests/seed.ts'],
     testTimeout: 60_000,
     // One core is left out otherwise, and on a machine with two of them that is half of the time.

@@ -4,7 +4,6 @@ import { checkLessonWords } from './lesson-words.ts';
 import { checkQuizzes } from './quizzes.ts';
 import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
-import { checkTypedCommands } from './typed-commands.ts';
 
 /** A tool that says everything itself. */
 function tool(command: string, ...args: string[]): () => Promise<CheckResult> {
@@ -21,14 +20,25 @@ function tool(command: string, ...args: string[]): () => Promise<CheckResult> {
     });
 }
 
+/** `astro check` asks a language server about each file in turn, which is slow. It therefore gets only the components. */
+async function checkTypes(): Promise<CheckResult> {
+  const generated = await tool('astro', 'sync')();
+  if (!generated.ok) return generated;
+  const results = await Promise.all([
+    tool('tsc')(),
+    tool('astro', 'check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')(),
+  ]);
+  const failed = results.filter(({ ok }) => !ok);
+  return { ok: failed.length === 0, lines: failed.flatMap(({ lines }) => lines) };
+}
+
 const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckResult> }[] = [
-  { name: 'types', run: tool('astro', 'check', '--minimumFailingSeverity', 'error') },
+  { name: 'types', run: checkTypes },
   { name: 'format and lint', run: tool('biome', 'check', '--error-on-warnings') },
   { name: 'layers and circles', run: tool('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs') },
   { name: 'unused code', run: tool('knip', '--no-progress') },
   { name: 'files that only tests use', run: tool('knip', '--no-progress', '--production', '--files') },
   { name: 'file sizes', run: checkSizes },
-  { name: 'typed commands', run: checkTypedCommands },
   { name: 'lessons', run: checkLessonWords },
   { name: 'questions', run: checkQuizzes },
   { name: 'spelling', run: checkSpelling },

@@ -83,4 +83,17 @@ describe('lines of lessons', () => {
     const refused = new Set([...sittings.values()].flatMap(failuresOf));
     expect([...refused].sort()).toEqual(Object.keys(REFUSED).sort());
   });
+
+  it('count as failed when the command does not exist', () => {
+    expect(failuresOf({ start: 'pair', lines: ['PMX1# zpoool status'], answers: [] })).toEqual([
+      'zpoool status',
+    ]);
+  });
+
+  it('are all shown with their output', () => {
+    const drafts = PAGES.filter(({ elements }) =>
+      elements.some(({ name, attributes }) => name === 'Session' && 'open' in attributes),
+    );
+    expect(drafts.map(({ slug }) => slug)).toEqual([]);
+  });
 });

@@ -1,13 +1,9 @@
 /** What holds for every built-in exercise, beyond what `exercise check` asks of any file. */
 import { describe, expect, it } from 'vitest';
-import { CATALOG, loadExercise, loadSetup } from '../../../labs/index.ts';
+import { CATALOG } from '../../../labs/index.ts';
 import { LANGUAGES } from '../../../src/availability/notation/language.ts';
-import { playStep } from '../../../src/course/exercise/play.ts';
-import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { typographySlips } from '../../../tools/content/typography.ts';
 import { checkExercise } from '../../../tools/exercise/check.ts';
-import { allLabs } from './learner.ts';
-import { expectSoundQuestion } from './sound-question.ts';
 
 const written = CATALOG.filter(({ source }) => source);
 
@@ -38,18 +34,3 @@ describe.each(written)('$id', ({ kind, folder, source }) => {
     ).toEqual([]);
   });
 });
-
-describe.each(allLabs.filter(({ steps }) => steps.some(({ questions }) => questions.length > 0)))(
-  '$id',
-  ({ id, start }) => {
-    it('accepts the right answers and recognises the typical wrong ones', async () => {
-      const labs = await Promise.all(LANGUAGES.map((lang) => loadExercise(id, lang)));
-      const simulation = start && (await loadSimulation(start, loadSetup));
-      for (const [index, step] of labs[0].steps.entries()) {
-        if (simulation) expect(playStep(step, simulation)).toBeUndefined();
-        for (const { lang, steps } of labs)
-          for (const { ask } of steps[index].questions) expectSoundQuestion(ask(simulation?.world), lang);
-      }
-    });
-  },
-);

@@ -1,0 +1,80 @@
+/** Types each lab's solution, and checks its setup, its questions and its prepared World on that one run. */
+import { describe, expect, test } from 'vitest';
+import { loadExercise, loadSetup } from '../../../labs/index.ts';
+import { LANGUAGES } from '../../../src/availability/notation/language.ts';
+import type { Step } from '../../../src/course/exercise/exercise.ts';
+import { playStep } from '../../../src/course/exercise/play.ts';
+import { packWorld, unpackWorld } from '../../../src/course/start/packed-world.ts';
+import { DUAL_NODE } from '../../../src/course/start/presets.ts';
+import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import type { Start } from '../../../src/course/start/start.ts';
+import { definitionOf } from '../../../src/shell/on-demand.ts';
+import type { ShellWorld } from '../../../src/shell/types.ts';
+import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
+import { allLabs } from './learner.ts';
+import { expectSoundQuestion } from './sound-question.ts';
+
+/** Values, key order and which objects are shared, written down without the code under test. */
+function describeGraph(world: unknown): string {
+  const numbers = new Map<unknown, number>();
+  return JSON.stringify(world, (_key, value: unknown) => {
+    if (value === undefined || typeof value === 'number')
+      return `${Object.is(value, -0) ? '-' : ''}${value}!`;
+    if (typeof value !== 'object' || value === null) return value;
+    if (numbers.has(value)) return `object ${numbers.get(value)}`;
+    numbers.set(value, numbers.size);
+    return value;
+  });
+}
+
+/** A page's prepared World must give the same run as the setup that it stands for. */
+async function playBothWays(
+  start: Start,
+  steps: readonly Step[],
+  afterStep?: (index: number, world: ShellWorld) => void,
+) {
+  const fromSetup = await loadSimulation(start, loadSetup);
+  const prepared = new Simulation(definitionOf(unpackWorld(packWorld(fromSetup.world))));
+  expect(describeGraph(prepared.world)).toBe(describeGraph(fromSetup.world));
+
+  for (const run of [fromSetup, prepared]) {
+    for (const [index, step] of steps.entries()) {
+      expect(playStep(step, run)).toBeUndefined();
+      if (run === fromSetup) afterStep?.(index, run.world);
+    }
+    run.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } });
+    run.apply({ kind: 'advance', ms: 200_000 });
+  }
+  expect(prepared.journal).toEqual(fromSetup.journal);
+  expect(describeGraph(prepared.world)).toBe(describeGraph(fromSetup.world));
+}
+
+describe.each(allLabs)('$id', async ({ id, start, steps }) => {
+  const translations = await Promise.all(LANGUAGES.map((lang) => loadExercise(id, lang)));
+
+  function expectSoundQuestions(index: number, world?: ShellWorld): void {
+    for (const { lang, steps } of translations)
+      for (const { ask } of steps[index].questions) expectSoundQuestion(ask(world), lang);
+  }
+
+  if (!start) {
+    test('tells right from wrong answers', () => {
+      for (const index of steps.keys()) expectSoundQuestions(index);
+    });
+    return;
+  }
+
+  test('keeps its setup hidden', async () => {
+    const { world } = await loadSimulation(start, loadSetup);
+    expect(world.output.filter(({ stream }) => stream === 'echo')).toEqual([]);
+    expect(Object.values(world.shell.sessions).flatMap(({ history }) => history)).toEqual([]);
+  });
+
+  test('tells right from wrong answers, and runs alike from its prepared World', () =>
+    playBothWays(start, steps, expectSoundQuestions));
+});
+
+test.each([
+  ['terminal', { cluster: 'pair-qdevice' }],
+  ['sandbox', DUAL_NODE],
+])('the %s runs alike from its prepared World', (_, start) => playBothWays(start, []));
