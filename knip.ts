@@ -36,6 +36,8 @@ const entry = [
   // Found by their folder.
   'labs/**/checks.ts',
   'tools/*/run.ts',
+  // Named in the commands of the test runner.
+  'tools/test/{pack-from-git,*-times}.ts',
 ];
 
 export default {

@@ -14,6 +14,11 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [unit, browser 1/2, browser 2/2, release]
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages as root.
     container:
@@ -23,4 +28,9 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with:
+          name: test-times-${{ strategy.job-index }}
+          path: build/test-times/

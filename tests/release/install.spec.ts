@@ -2,27 +2,17 @@
 
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, type Page } from '@playwright/test';
 import manifest from '../../package.json' with { type: 'json' };
 import { readSite } from '../../src/site/integrations/site-files.ts';
+import { USER_ENV as env } from '../../tools/test/user-env.ts';
 import { complaintsOf } from '../browser/support/complaints.ts';
 import { docExample } from '../unit/support/doc-examples.ts';
 import { LESSON, useLessonTerminal } from './support/journeys.ts';
 import { answers, portOf, test } from './support/servers.ts';
-
-const env = {
-  ...Object.fromEntries(
-    Object.entries(process.env).filter(
-      ([name]) => !/^npm_(command|config_local_prefix|package|lifecycle)/.test(name),
-    ),
-  ),
-  PATH: process.env.PATH?.split(delimiter)
-    .filter((folder) => !folder.includes('node_modules'))
-    .join(delimiter),
-};
 
 const run = (cwd: string, command: string, ...args: string[]) =>
   promisify(execFile)(command, args, { cwd, env, maxBuffer: 1e8 });
@@ -62,32 +52,7 @@ async function expectLesson(project: string, page: Page): Promise<void> {
   }
 }
 
-test('installed from a git URL, it serves a lesson with a terminal', async ({ page, folder }) => {
-  test.setTimeout(900_000);
-  // A new repository, so that this also covers uncommitted changes and a source archive.
-  const repository = join(folder, 'repository');
-  const ignored = readFileSync('.gitignore', 'utf8').replaceAll('/', '').split('\n');
-  for (const name of readdirSync('.').filter((one) => one !== '.git' && !ignored.includes(one)))
-    cpSync(name, join(repository, name), { recursive: true });
-  await run(repository, 'git', 'init', '--quiet');
-  await run(repository, 'git', 'add', '.');
-  await run(
-    repository,
-    'git',
-    '-c',
-    'user.name=test',
-    '-c',
-    'user.email=test@example.org',
-    'commit',
-    '--quiet',
-    '--no-gpg-sign',
-    '-m',
-    'Test',
-  );
-  await expectLesson(await install(folder, `git+file://${repository}`), page);
-});
-
-test('installed from the archive, it serves a lesson, exports the site, opens the shell and checks an exercise', async ({
+test('packed from a git URL and installed, it serves a lesson, exports the site, opens the shell and checks an exercise', async ({
   page,
   folder,
 }) => {

@@ -1,83 +1,79 @@
-/** `npm test` and its companions `test:quick`, `test:slow` and `test:release`. Each stops at the first step that fails. */
-import { spawnSync } from 'node:child_process';
+/** `npm test`, its companions `test:quick`, `test:slow` and `test:release`, and the parts of `.ci/run`. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { ensureChromium } from '../browser/chromium.ts';
 import { findFirefox, findNginx, findWebKit } from '../browser/programs.ts';
 import { skippedDataNotices } from './outside-data.ts';
+import { runStages, type Stage, type Step } from './steps.ts';
+import { reportPath, reportTimes } from './times.ts';
 
-interface Step {
-  readonly name: string;
-  readonly command: string;
-  readonly env?: Readonly<Record<string, string>>;
+function vitest(name: string, mode: string): Step {
+  const reporters = '--reporter default --reporter ./tools/test/vitest-times.ts';
+  return { name, command: `npx vitest run --mode ${mode} ${reporters}` };
+}
+
+function playwright(name: string, options: string): Step {
+  return {
+    name,
+    command: `npx playwright test ${options} --reporter list,./tools/test/playwright-times.ts`,
+    env: { CHROMIUM_PATH: ensureChromium() },
+  };
 }
 
 const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
-const UNIT_TESTS: Step = { name: 'unit tests', command: 'npx vitest run --mode main' };
-const BUILD: Step = { name: 'site', command: 'npx astro build' };
+const UNIT_TESTS = vitest('unit tests', 'main');
+const SWEEPS = vitest('sweeps and fuzzing', 'slow');
+/** Mostly uses one core, so it runs beside tests. It cannot run beside the checks, which also write `.astro/`. */
+const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
 
-const SUITES: Readonly<Record<string, (flags: readonly string[]) => readonly Step[]>> = {
-  main() {
-    process.env.CHROMIUM_PATH = ensureChromium();
-    return [
-      CHECKS,
-      UNIT_TESTS,
-      BUILD,
-      { name: 'main journeys', command: 'npx playwright test --grep @main' },
-    ];
-  },
-  quick: () => [CHECKS, UNIT_TESTS],
-  slow(flags) {
-    process.env.CHROMIUM_PATH = ensureChromium();
-    return [
-      { name: 'sweeps and fuzzing', command: 'npx vitest run --mode slow' },
-      ...(flags.includes('--no-build') ? [] : [BUILD]),
-      { name: 'other browser tests', command: 'npx playwright test --grep-invert @main' },
-    ];
-  },
+const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stage[]>> = {
+  main: () => [[CHECKS], [UNIT_TESTS, BUILD], [playwright('main journeys', '--grep @main')]],
+  quick: () => [[CHECKS], [UNIT_TESTS]],
+  slow: (args) => [
+    args.includes('--no-build') ? [SWEEPS] : [SWEEPS, BUILD],
+    [playwright('other browser tests', '--grep-invert @main')],
+  ],
+  unit: () => [[CHECKS], [UNIT_TESTS], [SWEEPS]],
+  browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
   release() {
     findNginx();
     findFirefox();
     findWebKit();
-    process.env.CHROMIUM_PATH = ensureChromium();
     rmSync('build/release', { recursive: true, force: true });
     mkdirSync('build/release', { recursive: true });
     return [
-      {
-        name: 'site under /kurs/',
-        command: 'npm run build -- --base /kurs/ --outDir build/release/kurs',
-        env: { LEGAL_NOTICE_URL: 'https://example.org/impressum', PRIVACY_URL: '/datenschutz.html' },
-      },
-      { name: 'npm archive', command: 'npm pack --pack-destination build/release' },
-      { name: 'zip archives', command: 'npm run package -- --no-build --module M11' },
-      { name: 'release tests', command: 'npx playwright test --config playwright.release.config.ts' },
+      [
+        { name: 'npm archive from a git URL', command: 'node tools/test/pack-from-git.ts' },
+        {
+          name: 'site under /kurs/',
+          command: 'npm run build -- --base /kurs/ --outDir build/release/kurs',
+          env: { LEGAL_NOTICE_URL: 'https://example.org/impressum', PRIVACY_URL: '/datenschutz.html' },
+        },
+      ],
+      [{ name: 'zip archives', command: 'npm run package -- --no-build --module M11' }],
+      [playwright('release tests', '--config playwright.release.config.ts')],
     ];
   },
 };
 
-/** Returns the seconds that the step took, or ends the run with its exit code. */
-function runStep({ name, command, env }: Step): number {
-  console.log(`\n── ${name} ──`);
-  const started = performance.now();
-  // An operator's own hosting settings must not change what is tested.
-  const settings = { BASE: '', SITE: '', LEGAL_NOTICE_URL: '', PRIVACY_URL: '', ...env };
-  const { status } = spawnSync(command, {
-    stdio: 'inherit',
-    shell: true,
-    env: { ...process.env, ...settings },
-  });
-  if (status !== 0) {
-    console.error(`\nFailed in: ${name}`);
-    process.exit(status ?? 1);
-  }
-  return (performance.now() - started) / 1000;
-}
+const [suite = 'main', ...args] = process.argv.slice(2);
+const stages = SUITES[suite];
+if (!stages) throw new Error(`Unknown suite '${suite}'. Use one of: ${Object.keys(SUITES).join(', ')}.`);
 
-const [suite = 'main', ...flags] = process.argv.slice(2);
-const steps = SUITES[suite];
-if (!steps) throw new Error(`Unknown suite '${suite}'. Use one of: ${Object.keys(SUITES).join(', ')}.`);
-const times = steps(flags).map((step) => `${step.name} ${Math.round(runStep(step))} s`);
-console.log(`\nEverything passed: ${times.join(', ')}.`);
-if (suite === 'main' || suite === 'quick') {
-  const rest = suite === 'quick' ? 'npm test, npm run test:slow' : 'npm run test:slow';
-  console.log([`Not run: ${rest} and npm run test:release.`, ...skippedDataNotices()].join('\n'));
+const results = await runStages(stages(args));
+reportTimes(
+  results.map(({ name, ms }) => [name, ms]),
+  reportPath(`steps ${suite}`),
+);
+const failed = results.filter(({ ok }) => !ok).map(({ name }) => name);
+if (failed.length > 0) {
+  console.error(`Failed in: ${failed.join(', ')}`);
+  process.exitCode = 1;
+} else {
+  console.log(`Everything passed in ${Math.round(process.uptime())} s.`);
+  if (suite === 'main' || suite === 'quick')
+    console.log(
+      `Not run: ${suite === 'quick' ? 'npm test, ' : ''}npm run test:slow and npm run test:release.`,
+    );
+  if (results.some(({ name }) => name === UNIT_TESTS.name))
+    for (const notice of skippedDataNotices()) console.log(notice);
 }

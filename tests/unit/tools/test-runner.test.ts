@@ -1,0 +1,86 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { parse } from 'yaml';
+import { runStages } from '../../../tools/test/steps.ts';
+import { reportTimes } from '../../../tools/test/times.ts';
+import { tempProject } from './temp-project.ts';
+
+function captureLog(): () => string {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  onTestFinished(() => log.mockRestore());
+  return () => log.mock.calls.join('\n');
+}
+
+it('adds up the times of each file and reports the slowest first', () => {
+  const printed = captureLog();
+  const path = join(tempProject({}).root, 'times/report.tsv');
+  reportTimes(
+    [
+      ['a', 1500],
+      ['b', 1000],
+      ['b', 1200],
+    ],
+    path,
+  );
+  expect(readFileSync(path, 'utf8')).toBe('2.2\tb\n1.5\ta\n');
+  expect(printed()).toContain('2.2\tb');
+});
+
+it('stops and shows the output when a step fails beside one that passes', async () => {
+  const printed = captureLog();
+  const passing = { name: 'passing', command: 'exit 0' };
+  const results = await runStages([
+    [passing, { name: 'failing', command: 'echo the cause && exit 3' }],
+    [passing],
+  ]);
+  expect(results.map(({ ok }) => ok)).toEqual([true, false]);
+  expect(printed()).toContain('the cause');
+});
+
+describe.skipIf(process.platform === 'win32')('.ci/run', () => {
+  /** Runs a copy of the script with an npm that only prints its arguments. */
+  function run(...args: string[]) {
+    const programs = { 'bin/npm': '#!/bin/sh\necho npm "$@"\n', 'bin/apt-get': '#!/bin/sh\n' };
+    const { root } = tempProject(programs, ['.ci/run']);
+    const env = { PATH: `${root}/bin:${process.env.PATH}` };
+    const { status, stdout, stderr } = spawnSync('bash', ['.ci/run', ...args], {
+      cwd: root,
+      env,
+      encoding: 'utf8',
+    });
+    return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [] };
+  }
+  const INSTALL = expect.stringMatching(/^npm ci /);
+
+  it('runs npm test and everything else without a part', () => {
+    expect(run().commands).toEqual([INSTALL, 'npm test', 'npm run test:slow', 'npm run test:release']);
+  });
+
+  it('runs each part of the workflow, which leaves none out', () => {
+    const parts: string[] = parse(readFileSync('.github/workflows/ci.yml', 'utf8')).jobs.test.strategy.matrix
+      .part;
+    const shards = parts.filter((part) => part.startsWith('browser'));
+    expect(shards).not.toEqual([]);
+    expect(parts).toEqual([
+      'unit',
+      ...shards.map((_, at) => `browser ${at + 1}/${shards.length}`),
+      'release',
+    ]);
+    for (const part of parts)
+      for (const args of [[part], part.split(' ')])
+        expect(run(...args)).toMatchObject({ status: 0, commands: [INSTALL, `npm test -- ${part}`] });
+  });
+
+  it.each(['units', 'browser 3/2', 'browser 0/2', 'browser 1', 'unit release'])(
+    'refuses "%s" before it installs anything',
+    (part) => {
+      expect(run(part)).toEqual({
+        status: 2,
+        stderr: expect.stringContaining(`Unknown part '${part}'`),
+        commands: [],
+      });
+    },
+  );
+});

@@ -1,0 +1,46 @@
+/**
+ * Packs the npm archive from a git URL. npm clones, installs and builds as it does for `npm install git+…`, so this one
+ * build tests that route and also provides the site for the zip archives.
+ */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import manifest from '../../package.json' with { type: 'json' };
+import { USER_ENV } from './user-env.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-pack-'));
+const repository = join(folder, 'quorate.git');
+
+function run(cwd: string, command: string, ...args: string[]): void {
+  execFileSync(command, args, { cwd, env: USER_ENV, stdio: 'inherit' });
+}
+
+function git(...args: string[]): void {
+  const config = [
+    '-c',
+    'user.name=test',
+    '-c',
+    'user.email=test@example.org',
+    '-c',
+    'gc.auto=0',
+    '-c',
+    'maintenance.auto=false',
+  ];
+  run('.', 'git', '--git-dir', repository, '--work-tree', '.', ...config, ...args);
+}
+
+try {
+  // A new repository, so that this also covers uncommitted changes and a source archive.
+  run(folder, 'git', 'init', '--quiet', '--bare', repository);
+  git('add', '.');
+  git('commit', '--quiet', '--no-gpg-sign', '-m', 'Test');
+  const options = ['--prefer-offline', '--loglevel', 'warn', '--pack-destination', resolve('build/release')];
+  run(folder, 'npm', 'pack', ...options, `git+${pathToFileURL(repository)}`);
+  rmSync('build/npm', { recursive: true, force: true });
+  const archive = `build/release/quorate-${manifest.version}.tgz`;
+  run('.', 'tar', '-xzf', archive, '--strip-components=1', 'package/build/npm');
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}

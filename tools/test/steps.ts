@@ -1,0 +1,53 @@
+/** Runs the steps of a suite and measures them. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { reportPath } from './times.ts';
+
+export interface Step {
+  readonly name: string;
+  readonly command: string;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** Steps that run at the same time. The first prints as it goes, the others when all have ended. */
+export type Stage = readonly Step[];
+
+interface StepResult {
+  readonly name: string;
+  readonly ok: boolean;
+  readonly ms: number;
+  readonly output: string;
+}
+
+/** An operator's own hosting settings must not change what is tested. */
+const NO_SETTINGS = { BASE: '', SITE: '', LEGAL_NOTICE_URL: '', PRIVACY_URL: '' };
+
+const heading = (name: string) => `\n── ${name} ──`;
+
+async function runStep({ name, command, env }: Step, isLive: boolean): Promise<StepResult> {
+  if (isLive) console.log(heading(name));
+  const started = performance.now();
+  const child = spawn(command, {
+    stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+    shell: true,
+    env: { ...process.env, ...NO_SETTINGS, TIMES_REPORT: reportPath(name), ...env },
+  });
+  const chunks: Buffer[] = [];
+  for (const stream of [child.stdout, child.stderr])
+    stream?.on('data', (chunk: Buffer) => chunks.push(chunk));
+  const [code] = await once(child, 'close');
+  return { name, ok: code === 0, ms: performance.now() - started, output: Buffer.concat(chunks).toString() };
+}
+
+/** Stops after the first stage in which a step fails. */
+export async function runStages(stages: readonly Stage[]): Promise<StepResult[]> {
+  const results: StepResult[] = [];
+  for (const stage of stages) {
+    const ended = await Promise.all(stage.map((step, index) => runStep(step, index === 0)));
+    for (const { name, ok, output } of ended.slice(1))
+      console.log(`${heading(name)}\n${ok ? output.split('\n').slice(-10).join('\n') : output}`);
+    results.push(...ended);
+    if (ended.some(({ ok }) => !ok)) break;
+  }
+  return results;
+}

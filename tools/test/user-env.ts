@@ -1,0 +1,13 @@
+import { delimiter } from 'node:path';
+
+/** The environment of a user outside this checkout: the system's Node, and no trace of the running npm script. */
+export const USER_ENV: NodeJS.ProcessEnv = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^npm_(command|config_local_prefix|package|lifecycle)/.test(name),
+    ),
+  ),
+  PATH: process.env.PATH?.split(delimiter)
+    .filter((folder) => !folder.includes('node_modules'))
+    .join(delimiter),
+};

@@ -1,0 +1,15 @@
+import { relative } from 'node:path';
+import type { Reporter, TestModule } from 'vitest/node';
+import { reportTimes } from './times.ts';
+
+/** Includes the time to import each file, because many prepare a cluster at the top level. */
+export default class TimesReporter implements Reporter {
+  onTestRunEnd(modules: readonly TestModule[]): void {
+    reportTimes(
+      modules.map((module) => {
+        const { collectDuration, duration } = module.diagnostic();
+        return [relative('.', module.moduleId), collectDuration + duration];
+      }),
+    );
+  }
+}
