@@ -187,7 +187,7 @@ async function buildAndFailOver(admin: Admin) {
   expect(complaints).toEqual([]);
 }
 
-test('the dual node is built with the mouse, and fails over @main', ({ page }) =>
+test('the dual node is built with the mouse, and fails over', ({ page }) =>
   buildAndFailOver(new Admin(page, mouse(), { runsAxe: false })));
 
 test('the dual node is built by keyboard alone, and axe finds nothing on the way', ({ page }) =>
