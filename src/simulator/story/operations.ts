@@ -1,6 +1,7 @@
 /** The work of a cluster that is no fault: setting it up, replication, migration, pool maintenance and Ceph's state. */
 import type { World } from '../cluster.ts';
 import type { EventType, SimEvent } from '../kernel/types.ts';
+import { type EventScan, incrementally } from './event-scan.ts';
 import { isOf } from './readings.ts';
 import type { TypedLine } from './steps.ts';
 
@@ -168,13 +169,13 @@ function add(operations: Operation[], operation: Operation): void {
 }
 
 /** `succeededLine` gives the line of a command that has ended with exit code 0. */
-export function operationsOf(
-  { events, firstRunSeq = 0 }: Pick<World, 'events' | 'firstRunSeq'>,
+function scanOperations(
+  { firstRunSeq = 0 }: Pick<World, 'firstRunSeq'>,
   succeededLine: TypedLine,
-): readonly Operation[] {
+): EventScan<Operation> {
   const memory = new Memory();
   const operations: Operation[] = [];
-  for (const event of events) {
+  const readEvent = (event: SimEvent) => {
     const { seq, atMs, host = '' } = event;
     if (isOf(event, 'hardware.power-off')) memory.off.add(host);
     if (isOf(event, 'os.booted')) memory.off.delete(host);
@@ -184,6 +185,8 @@ export function operationsOf(
     const command = line && CONFIGURES.exec(line)?.[0];
     const found = command ? reading('configured', command, line) : read(event, memory);
     if (found && atMs >= 0 && seq >= firstRunSeq) add(operations, { ...found, seq, atMs, host });
-  }
-  return operations;
+  };
+  return { items: operations, read: readEvent };
 }
+
+export const operationsOf = incrementally(scanOperations);

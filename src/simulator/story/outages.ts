@@ -190,9 +190,10 @@ const STEP_MS = 1000;
 
 /** The gaps in a guest's answers that a step has to do with: it was down then, or its clients were cut off. */
 function gapsAt(world: World, vmid: string, { atMs, what, about }: Step): readonly Downtime[] {
+  const isCut = CUTS.has(what.kind);
+  if (!isCut && !(ENDS.has(what.kind) && about.includes(vmid))) return [];
   const all = downtimes(answeredSpans(world, vmid));
-  if (CUTS.has(what.kind)) return all.filter(({ sinceMs }) => atMs <= sinceMs && sinceMs < atMs + STEP_MS);
-  if (!ENDS.has(what.kind) || !about.includes(vmid)) return [];
+  if (isCut) return all.filter(({ sinceMs }) => atMs <= sinceMs && sinceMs < atMs + STEP_MS);
   return all.filter(
     ({ sinceMs, untilAtMs = Number.POSITIVE_INFINITY }) => sinceMs <= atMs && atMs < untilAtMs,
   );

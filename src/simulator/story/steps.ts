@@ -1,6 +1,7 @@
 /** From events with their causes to the steps of a story. */
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
+import { type EventScan, incrementally } from './event-scan.ts';
 import { isOf, type Known, read } from './readings.ts';
 import type { Reading, Step, Wait } from './step.ts';
 
@@ -48,18 +49,17 @@ function waitOf({ waitedFor }: Reading, atMs: number, because: Step | undefined)
   return { what, ms, ...(sinceMs === undefined ? {} : { sinceMs }) };
 }
 
-/** Everything worth telling, in the order in which it happened. What happened alike in one second is one step. */
-export function stepsOf(
+function scanSteps(
   { events, firstRunSeq = 0 }: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine,
-): readonly Step[] {
+): EventScan<Step> {
   const reader = new Reader(events);
   const steps: Step[] = [];
   /** Number of an event → the step it is, or follows from. */
   const stepAt = new Array<Step | undefined>((events.at(-1)?.seq ?? 0) + 1);
   const shutdowns = new Map<string | undefined, number>();
   const alike = new Map<string, { readonly step: Step; readonly about: string[] }>();
-  for (const event of events) {
+  const readEvent = (event: SimEvent) => {
     const { seq, atMs, host } = event;
     if (event.type === 'os.shutdown-started') shutdowns.set(host, seq);
     if (event.type === 'hardware.power-off') shutdowns.delete(host);
@@ -74,8 +74,8 @@ export function stepsOf(
       line === undefined ? read(event, reader) : { what: { kind: 'typed', line }, about: [] };
     reader.follow(event);
     if (reading === undefined) {
-      if (because) stepAt[seq] = because;
-      continue;
+      stepAt[seq] = because;
+      return;
     }
     const doer = reading.about.includes(host ?? '') ? '' : host;
     const key = `${Math.floor(atMs / 1000)} ${because?.seq} ${doer} ${JSON.stringify(reading.what)}`;
@@ -83,7 +83,7 @@ export function stepsOf(
     if (same) {
       same.about.push(...reading.about.filter((name) => !same.about.includes(name)));
       stepAt[seq] = same.step;
-      continue;
+      return;
     }
     const about = [...reading.about];
     const waitedFor = waitOf(reading, atMs, because);
@@ -99,6 +99,11 @@ export function stepsOf(
     alike.set(key, { step, about });
     stepAt[seq] = step;
     steps.push(step);
-  }
-  return steps;
+  };
+  const renamesNode = (event: SimEvent) =>
+    isOf(event, 'quorum.corosync-ready') && reader.nameOf(event.data.nodeId) !== event.host;
+  return { items: steps, read: readEvent, isOutdatedBy: renamesNode };
 }
+
+/** Everything worth telling, in the order in which it happened. What happened alike in one second is one step. */
+export const stepsOf = incrementally(scanSteps);

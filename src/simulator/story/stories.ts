@@ -116,12 +116,6 @@ class Damage {
   }
 }
 
-function rootOf(step: Step): Step {
-  let root = step;
-  while (root.because) root = root.because;
-  return root;
-}
-
 /** Steps after which nobody expects an answer from some node. */
 const GONE: ReadonlySet<StepKind> = new Set(['token-lost', 'left'] satisfies StepKind[]);
 
@@ -173,10 +167,12 @@ export function divideRun(
 ): { readonly prelude: readonly Step[]; readonly stories: readonly Story[] } {
   const prelude: Step[] = [];
   const trees = new Map<Step, Step[]>();
+  const roots = new Map<Step, Step>();
   const damage = new Damage();
   const drafts: Draft[] = [];
   for (const step of stepsOf(world, typedLine)) {
-    const root = rootOf(step);
+    const root = step.because ? (roots.get(step.because) ?? step.because) : step;
+    if (root !== step) roots.set(step, root);
     const tree = trees.get(root);
     if (tree) tree.push(step);
     else trees.set(root, [step]);

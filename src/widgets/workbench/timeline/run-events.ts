@@ -31,8 +31,9 @@ export function runEvents(
     ...poolOperationsOf(world, startMs, typedLine),
   ];
   // A story may quote the same command as the cause of its steps.
+  const quoted = new Set(steps.filter(({ kind }) => kind === 'typed').map(({ text }) => text));
   const shown = operations
     .map((operation) => shownOperation(operation, reader))
-    .filter(({ text }) => !steps.some((step) => step.kind === 'typed' && step.text === text));
+    .filter(({ text }) => !quoted.has(text));
   return [...steps, ...shown].sort((a, b) => a.key - b.key);
 }

@@ -80,9 +80,8 @@ function lastIncident(world: Readonly<ShellWorld>, stories: readonly Story[]): S
 /** The stories of the run, preceded by what became of a fault in the setup, such as its repair. The setup stays hidden. */
 function runStories(world: Readonly<ShellWorld>, own: readonly Story[]): readonly Story[] {
   const { events, firstRunSeq = 0 } = world;
-  const hasSetupFault = events.some(
-    ({ seq, atMs, type }) => seq < firstRunSeq && atMs >= 0 && type.startsWith('hardware.'),
-  );
+  const setup = events.slice(0, Math.max(0, firstRunSeq - (events[0]?.seq ?? 0)));
+  const hasSetupFault = setup.some(({ atMs, type }) => atMs >= 0 && type.startsWith('hardware.'));
   if (!hasSetupFault) return own;
   const untilSeq = own[0]?.faults[0]?.seq ?? Number.POSITIVE_INFINITY;
   const [first, ...steps] = storiesOf({ events }, typedLine)

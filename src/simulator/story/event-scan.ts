@@ -1,0 +1,37 @@
+/** Continues a pass over a World's events where it ended, so that a long run is not read again after each input. */
+import type { World } from '../cluster.ts';
+import type { SimEvent } from '../kernel/types.ts';
+
+type LineOf = (event: SimEvent) => string | undefined;
+type Log = Pick<World, 'events' | 'firstRunSeq'>;
+
+export interface EventScan<Item> {
+  readonly items: readonly Item[];
+  read(event: SimEvent): void;
+  /** A new event changes the meaning of those that were read. */
+  isOutdatedBy?(event: SimEvent): boolean;
+}
+
+interface Progress<Item> {
+  readonly scan: EventScan<Item>;
+  readonly lineOf: LineOf;
+  readonly count: number;
+  readonly last: SimEvent | undefined;
+}
+
+export function incrementally<Item>(begin: (log: Log, lineOf: LineOf) => EventScan<Item>) {
+  const byLog = new WeakMap<Log['events'], Map<Log['firstRunSeq'], Progress<Item>>>();
+  return (log: Log, lineOf: LineOf): readonly Item[] => {
+    const { events, firstRunSeq } = log;
+    const byStart = byLog.get(events) ?? new Map<Log['firstRunSeq'], Progress<Item>>();
+    const known = byStart.get(firstRunSeq);
+    const canContinue =
+      known?.lineOf === lineOf &&
+      events[known.count - 1] === known.last &&
+      !events.slice(known.count).some((event) => known.scan.isOutdatedBy?.(event));
+    const { scan, count } = canContinue ? known : { scan: begin(log, lineOf), count: 0 };
+    for (const event of events.slice(count)) scan.read(event);
+    byLog.set(events, byStart.set(firstRunSeq, { scan, lineOf, count: events.length, last: events.at(-1) }));
+    return [...scan.items];
+  };
+}
