@@ -61,6 +61,8 @@ const WIDGET_FRAME = [
   'frame/CopyLink.tsx',
   'frame/kept-part.ts',
   'frame/useScrollStop.ts',
+  'record/ContinueHere.tsx',
+  'record/ownership.ts',
   'record/useRecord.ts',
   'text/Words.tsx',
 ].map((path) => `src/widgets/ui/${path}`);
