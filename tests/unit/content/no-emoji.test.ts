@@ -3,8 +3,12 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 const FILES = '{src,content,labs,public}/**/*.{ts,tsx,js,astro,css,json,yaml,md,mdx,mmd,svg,html}';
-/** The real hostnamectl prints this symbol, which has no emoji form. */
-const PROGRAM_OUTPUT = new Map([['src/shell/programs/system/hostnamectl.ts', '\u{1f5b3}']]);
+const ALLOWED = new Map([
+  // The real hostnamectl prints this symbol, which has no emoji form.
+  ['src/shell/programs/system/hostnamectl.ts', '\u{1f5b3}'],
+  // An entry of the Windows-1252 table. It is only shown where a user's own file contains it.
+  ['src/course/decode-file.ts', '\u2122'],
+]);
 
 const ESCAPE = /(?:\\u\{?|&#x|(?<=content: ")\\)([\da-f]{4,5})\b/gi;
 
@@ -22,7 +26,7 @@ it('finds no emoji in the sources and the content', () => {
   const files = globSync(FILES).map((file) => file.replaceAll('\\', '/'));
   const found = files.flatMap((file) =>
     pictographsIn(readFileSync(file, 'utf8'))
-      .filter((symbol) => symbol !== PROGRAM_OUTPUT.get(file))
+      .filter((symbol) => symbol !== ALLOWED.get(file))
       .map((symbol) => `${file}: ${symbol}`),
   );
   expect(files).toContain('src/widgets/workbench/web-interface/marks.ts');
