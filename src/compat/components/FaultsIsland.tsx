@@ -1,7 +1,7 @@
 /** The cluster picture of a scene as a widget of its own. */
 
+import { ContinueHere } from '../../widgets/ui/frame/ContinueHere.tsx';
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
-import { ContinueHere } from '../../widgets/ui/record/ContinueHere.tsx';
 import { ownerships } from '../../widgets/workbench/scene/owner.ts';
 import { useExercise } from '../../widgets/workbench/useExercise.ts';
 import '../../widgets/ui/frame/frame.css';

@@ -2,9 +2,9 @@
 import { ArrowLeft, X } from 'lucide-preact';
 import type { RenderableProps } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
-import { ContinueHere } from '../ui/record/ContinueHere.tsx';
 import { BrowserTabs } from './BrowserTabs.tsx';
 import { showTab } from './browser.ts';
 import { ClockControls } from './ClockControls.tsx';

@@ -1,9 +1,9 @@
 /** A lab that needs no cluster: the same guide, with pen and paper. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { ContinueHere } from '../../ui/record/ContinueHere.tsx';
 import type { LessonLink } from './guide-props.ts';
 import { HintButton, Hints } from './Hints.tsx';
 import { Questions } from './Questions.tsx';

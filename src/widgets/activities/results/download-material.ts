@@ -9,8 +9,8 @@ import type { Questions } from '../../../course/quiz/round.ts';
 import { loadQuestions } from '../../study/quiz/load-bank.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { loadExerciseModule } from '../../workbench/exercises.ts';
-import { checkSentences } from '../shared-exercise/sentences.ts';
 
 /** A lab or ticket that is written in TypeScript is code, which cannot be posted to the worker. */
 async function loadExercise(id: string, lang: Lang, revision: number) {

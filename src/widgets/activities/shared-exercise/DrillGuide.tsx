@@ -7,6 +7,7 @@ import { JOB_MS } from '../../../course/drill/remote-hands.ts';
 import { faultLabel } from '../../../course/exercise/sentence.ts';
 import type { ClusterSpec } from '../../../simulator/scenario.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
+import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { Goals } from '../lab/Goals.tsx';
 import type { GuideProps, LessonLink } from '../lab/guide-props.ts';
@@ -15,7 +16,6 @@ import { Questions } from '../lab/Questions.tsx';
 import { ResetButton } from '../lab/ResetButton.tsx';
 import { Steps } from '../lab/Steps.tsx';
 import { labTexts } from '../lab/texts.ts';
-import { checkSentences } from './sentences.ts';
 import { sharedTexts } from './texts.ts';
 
 interface Props extends GuideProps {

@@ -7,9 +7,9 @@ import { stepBaseline } from '../../../course/judge/step-baseline.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { type Task, waitFor } from '../../../course/task.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
+import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
-import { checkSentences } from './sentences.ts';
 
 const FAILED: Verdict = { status: 'cannot-tell', items: [], note: { reason: 'error' } };
 

@@ -8,8 +8,8 @@ import { runAsync, runSync } from '../../../../src/course/task.ts';
 import { specOf } from '../../../../src/shell/on-demand.ts';
 import { foreignTexts } from '../../../../src/widgets/activities/shared-exercise/foreign-texts.ts';
 import { exerciseProblemText } from '../../../../src/widgets/activities/shared-exercise/read.ts';
-import { checkSentences } from '../../../../src/widgets/activities/shared-exercise/sentences.ts';
 import { trySetup } from '../../../../src/widgets/activities/shared-exercise/try-setup.ts';
+import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
 import { buildCluster } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { PASSED_DRILL, PASSED_PAPER } from './passed-files.ts';
 

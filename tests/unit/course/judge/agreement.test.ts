@@ -11,7 +11,7 @@ import { runAsync } from '../../../../src/course/task.ts';
 import { TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
 import { ticketStore } from '../../../../src/widgets/activities/shared-exercise/kept-attempt.ts';
 import { ownVerdict } from '../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
-import { checkSentences } from '../../../../src/widgets/activities/shared-exercise/sentences.ts';
+import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../src/widgets/workbench/scene/quick-save.ts';
 import { stageOf } from '../../../../src/widgets/workbench/scene/scene-stage.ts';

@@ -2,9 +2,9 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import de from '../../../../content/i18n/ownership.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/ownership.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../frame/texts.ts';
+import { type Lang, textsFor } from './texts.ts';
 import './continue-here.css';
-import type { Ownership } from './ownership.ts';
+import type { Ownership } from '../record/ownership.ts';
 
 interface Props {
   readonly lang: Lang;
