@@ -7,6 +7,8 @@ const served = process.env.QUORATE_URL;
 
 export default defineConfig({
   testDir: 'tests/browser',
+  // Node loads the product's TypeScript itself, which is faster than transforming it.
+  build: { external: ['**/src/**/*.ts'] },
   fullyParallel: true,
   workers: 2,
   // On a busy machine pages are late, not wrong.

@@ -23,8 +23,13 @@ async function expectChosen(page: Page, { expected }: Sample) {
     .toEqual(expect.arrayContaining(chosen));
 }
 
-test('every released route answers @main', async ({ request }) => {
-  for (const route of ROUTES) expect.soft((await request.head(route)).status(), route).toBe(200);
+test('every released route answers @main', async ({ baseURL }) => {
+  const missing = [];
+  for (const route of ROUTES) {
+    const { status } = await fetch(new URL(route, baseURL), { method: 'HEAD' });
+    if (status !== 200) missing.push(`${route}: ${status}`);
+  }
+  expect(missing).toEqual([]);
 });
 
 test('every released anchor is still on its page @main', async ({ request }) => {
