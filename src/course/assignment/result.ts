@@ -45,6 +45,8 @@ export interface TaskResult {
   readonly warnings?: readonly Warning[] | undefined;
   /** The positions of the learner's commands, clicks and faults in the journal. */
   readonly actions?: readonly number[] | undefined;
+  /** How many of them came after the pass and were not graded. */
+  readonly actionsAfterPass?: number | undefined;
   /** Of a ticket. */
   readonly costs?: Pick<Debrief, 'elapsedMs' | 'downtimeMs' | 'lost'> | undefined;
   /** The label of the cause that the learner chose; empty for "I do not know". */

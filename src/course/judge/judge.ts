@@ -6,8 +6,8 @@ import type { Baseline, RunState } from './baseline.ts';
 export interface Work {
   /** The cluster when the ticket was closed or the last step was finished, or else where the work ends. */
   readonly state: RunState;
-  /** Where the work ends, if the learner went on after the last step. */
-  readonly later?: RunState | undefined;
+  /** If the learner went on after the last step: later states in order, each of which may be a repair. */
+  readonly later?: readonly Pick<Work, 'state' | 'areGoalsMet'>[];
   readonly areGoalsMet: boolean;
   readonly isCauseLeft?: boolean;
 }
@@ -16,6 +16,8 @@ export interface Judgement {
   /** `patched`: the goals are met, but a part of the cause is left. */
   readonly result: 'solved' | 'harmed' | 'patched' | 'unsolved';
   readonly isPassed: boolean;
+  /** The number of inputs up to the state that the verdict is about. */
+  readonly judgedInputs: number;
   readonly harms: readonly {
     readonly id: string;
     readonly text: string;
@@ -29,19 +31,30 @@ function resultOf({ areGoalsMet, isCauseLeft }: Work, hasHarm: boolean): Judgeme
   return hasHarm ? 'harmed' : 'solved';
 }
 
-/** Trying things out after a harmless finish changes nothing. After a harmful one, it may be the repair. */
-function* harmsOf(baseline: Baseline, { state, later, areGoalsMet }: Work): Task<Judgement['harms']> {
-  if (!areGoalsMet) return yield* harmsOfUnfinished(baseline, state.world);
-  const harms = yield* harmsOfFinished(baseline, state);
-  return harms.length > 0 && later ? yield* harmsOfFinished(baseline, later) : harms;
+interface Finding {
+  readonly state: RunState;
+  readonly harms: Judgement['harms'];
+}
+
+/** The first state that meets the goals without harm is a pass, whatever follows. Without one, the latest harm counts. */
+function* findHarms(baseline: Baseline, { state, later = [], areGoalsMet }: Work): Task<Finding> {
+  if (!areGoalsMet) return { state, harms: yield* harmsOfUnfinished(baseline, state.world) };
+  let found = { state, harms: yield* harmsOfFinished(baseline, state) };
+  for (const next of later) {
+    if (found.harms.length === 0) break;
+    const harms = yield* harmsOfFinished(baseline, next.state);
+    if (harms.length > 0 || next.areGoalsMet) found = { state: next.state, harms };
+  }
+  return found;
 }
 
 export function* judge(baseline: Baseline, work: Work): Task<Judgement> {
-  const harms = yield* harmsOf(baseline, work);
+  const { state, harms } = yield* findHarms(baseline, work);
   const result = resultOf(work, harms.length > 0);
   return {
     result,
     isPassed: result === 'solved',
+    judgedInputs: state.entries.length,
     harms: harms.map(({ id, text, losesData }) => ({ id, text, losesData })),
   };
 }

@@ -5,7 +5,7 @@ import { bindGoals, filled, scopeOf } from '../../exercise/bind.ts';
 import type { Exercise, Goal } from '../../exercise/exercise.ts';
 import { actionsOf } from '../../exercise/make/marks.ts';
 import { type Baseline, copyOf, type RunState, runFrom } from '../../judge/baseline.ts';
-import { type Judgement, judge } from '../../judge/judge.ts';
+import { type Judgement, judge, type Work } from '../../judge/judge.ts';
 import { outcomeOf } from '../../outcome.ts';
 import type { Start } from '../../start/start.ts';
 import type { Task } from '../../task.ts';
@@ -17,6 +17,9 @@ import { type Run, replayJournal } from './replay-journal.ts';
 import { StepJudge } from './step-judge.ts';
 
 export type PlayedWork = TaskWork & { readonly journal: Journal };
+
+/** After the last step, a repair is looked for before each of this many inputs, and at the end of the journal. */
+const REPAIR_INPUTS_MAX = 20;
 
 /** Only a journal that was replayed in full can be compared with its recorded end. */
 function changedOutcome({ outcome }: Journal, { world }: Run): GradingNote | undefined {
@@ -63,10 +66,19 @@ export function* gradeSteps(
   const run = runFrom(baseline.start);
   const steps = new StepJudge(exercise, run, work);
   let finished: RunState | undefined;
+  const later = new Map<number, Work>();
+  const copyState = (): RunState => ({ ...stateOf(run), world: copyOf(run.world) });
+  const isStillMet = (): boolean =>
+    exercise.steps.at(-1)?.goals.every(({ isMet }) => isMet(run.world)) ?? true;
   const onMoment = (): void => {
-    if (finished) return;
+    if (finished) {
+      const isBeforeInput = journal.entries[run.position]?.atMs === run.nowMs - run.startMs;
+      if (isBeforeInput && later.size < REPAIR_INPUTS_MAX && isStillMet())
+        later.set(run.position, { state: copyState(), areGoalsMet: true });
+      return;
+    }
     steps.observe();
-    if (steps.isFinished) finished = { ...stateOf(run), world: copyOf(run.world) };
+    if (steps.isFinished) finished = copyState();
   };
   const stop = yield* replayJournal(run, {
     start,
@@ -77,19 +89,23 @@ export function* gradeSteps(
   const change = stop
     ? undefined
     : (changedOutcome(journal, run) ?? changedSteps(exercise, steps.stepIndex, work));
-  // A repair after the last step counts only if it leaves that step's goals met.
-  const isStillMet = finished && !stop && exercise.steps.at(-1)?.goals.every(({ isMet }) => isMet(run.world));
+  if (finished && !stop) later.set(run.position, { state: stateOf(run), areGoalsMet: isStillMet() });
   const judgement = yield* judge(baseline, {
     state: finished ?? stateOf(run),
-    later: isStillMet ? stateOf(run) : undefined,
+    later: [...later.values()],
     areGoalsMet: steps.isFinished,
   });
   const isInDoubt = change !== undefined || (stop?.reason === 'too-long' && !finished);
+  const actions = actionPositions(run).filter((position) => !steps.isSetup(position));
   return {
     ...verdictOf(judgement, change ?? (judgement.isPassed ? undefined : stop), isInDoubt),
     items: steps.items,
     warnings: steps.warnings,
-    actions: actionPositions(run).filter((position) => !steps.isSetup(position)),
+    actions,
+    actionsAfterPass:
+      judgement.isPassed && !isInDoubt
+        ? actions.filter((position) => position >= judgement.judgedInputs).length
+        : 0,
   };
 }
 

@@ -33,6 +33,7 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
   const [isOnBench, setOnBench] = useState(false);
   const bench = useModule(() => import('./AttemptWorkbench.tsx'), isOnBench);
   const actions = result.actions?.flatMap((position) => journal?.entries[position] ?? []);
+  const graded = (actions?.length ?? 0) - (result.actionsAfterPass ?? 0);
   const list = useModule(() => import('../../workbench/ActionList.tsx'), actions !== undefined);
   const title = `${plainText(received.name)}: ${taskTitle(tasks, task)}`;
   return (
@@ -55,10 +56,16 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
             <>
               <h3>{text('actions')}</h3>
               {actions.length > 0 ? (
-                <list.ActionList lang={lang} entries={actions} />
+                <list.ActionList lang={lang} entries={actions.slice(0, graded)} />
               ) : (
                 <p>{text('actions.none')}</p>
               )}
+              {graded < actions.length ? (
+                <>
+                  <h3>{text('actions.afterPass')}</h3>
+                  <list.ActionList lang={lang} entries={actions.slice(graded)} />
+                </>
+              ) : null}
             </>
           ) : null}
         </div>

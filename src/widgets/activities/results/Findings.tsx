@@ -55,7 +55,9 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
             </p>
           ) : null}
           {costs ? <p>{text('costs', costTexts(costs, lang))}</p> : null}
-          {harms?.length === 0 ? <p>{text('harms.none')}</p> : null}
+          {harms?.length === 0 ? (
+            <p>{text(result.actionsAfterPass ? 'harms.noneUntilPass' : 'harms.none')}</p>
+          ) : null}
           {harms?.map((harm) => (
             <p key={harm.text}>
               <Status tone="degraded">{text('harm')}</Status>: <Words text={plainText(harm.text)} />

@@ -34,7 +34,8 @@ export function useOwnVerdict(
 function Reasons({ lang, verdict }: { readonly lang: Lang; readonly verdict: Verdict }) {
   const text = resultsTexts(lang);
   const { status, harms = [] } = verdict;
-  const reasons = [...(status === 'passed' ? [text('harms.none')] : []), ...noteTexts(text, verdict)];
+  const noHarm = text(verdict.actionsAfterPass ? 'harms.noneUntilPass' : 'harms.none');
+  const reasons = [...(status === 'passed' ? [noHarm] : []), ...noteTexts(text, verdict)];
   return (
     <>
       <p>

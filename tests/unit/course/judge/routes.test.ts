@@ -119,6 +119,41 @@ it('lets the learner restore redundancy after the last step, but not take back a
   expect(await after('true', 'qm stop 100')).toEqual(['passed', []]);
 });
 
+describe('after the last step', () => {
+  const attempt = exercise(PAIR, '', [{ id: 'runs', 'guest-runs': { guest: 100 } }]);
+  const [HARM, REPAIR] = ['disable', 'enable'].map((verb) => `PMX1# pvesr ${verb} 100-0`);
+
+  it.each(['PMX1# qm stop 100', 'PMX2# poweroff', HARM])(
+    '%s changes neither a clean nor a repaired pass',
+    async (later) => {
+      for (const route of [[FINISH], [HARM, FINISH, REPAIR], [HARM, FINISH, `${REPAIR}\n@ advance 77s`]])
+        expect(await attempt(...route, later)).toMatchObject({
+          status: 'passed',
+          harms: [],
+          actionsAfterPass: 1,
+        });
+    },
+  );
+
+  it('names the harm that is left, not the one that was repaired', async () => {
+    expect(verdictOf(await attempt(HARM, FINISH, 'PMX1# qm stop 100', REPAIR))).toEqual([
+      'not-passed',
+      ['outage'],
+    ]);
+  });
+
+  it('does not accept a repair once the goals are no longer met', async () => {
+    expect((await attempt(HARM, FINISH, 'PMX1# rm /root/done', REPAIR)).status).toBe('not-passed');
+  });
+
+  it('accepts a repair that follows many other commands', async () => {
+    expect(verdictOf(await attempt(HARM, FINISH, ...Array(25).fill('PMX1# uptime'), REPAIR))).toEqual([
+      'passed',
+      [],
+    ]);
+  });
+});
+
 it('does not count a guest on a blank disk as running, until its own disk is back', async () => {
   const attempt = exercise({ ...PAIR, setup: '@ advance 1m\nPMX1# qm stop 100' }, START, [
     { id: 'runs', 'guest-runs': { guest: 100 } },
