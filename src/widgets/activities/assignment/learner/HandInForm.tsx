@@ -26,6 +26,11 @@ export function HandInForm({ kept, rows }: Props) {
   const [notices, setNotices] = useState<readonly Notice[]>([]);
   const field = useRef<HTMLInputElement>(null);
   const unfinished = rows.filter(({ status }) => status !== 'done');
+  const failed = rows.filter(({ status, isFailed }) => status === 'done' && isFailed);
+  const sentence = (key: 'unfinished' | 'failed', some: readonly TaskRow[]): string =>
+    text(`${key}.${some.length === 1 ? 'one' : 'many'}`, {
+      numbers: new Intl.ListFormat(LOCALES[lang]).format(some.map((row) => String(rows.indexOf(row) + 1))),
+    });
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     if (name.trim() === '') {
@@ -40,17 +45,9 @@ export function HandInForm({ kept, rows }: Props) {
   return (
     <form class="assignment-panel assignment-stack" aria-labelledby="hand-in" noValidate onSubmit={submit}>
       <h3 id="hand-in">{text('handIn')}</h3>
-      {unfinished.length === 0 ? (
-        <p>{text('allDone')}</p>
-      ) : (
-        <p>
-          {text(unfinished.length === 1 ? 'unfinished.one' : 'unfinished.many', {
-            numbers: new Intl.ListFormat(LOCALES[lang]).format(
-              unfinished.map((row) => String(rows.indexOf(row) + 1)),
-            ),
-          })}
-        </p>
-      )}
+      {failed.length > 0 ? <p>{sentence('failed', failed)}</p> : null}
+      {unfinished.length > 0 ? <p>{sentence('unfinished', unfinished)}</p> : null}
+      {failed.length + unfinished.length === 0 ? <p>{text('allDone')}</p> : null}
       <label class="field">
         <span class="field-label">{text('name')}</span>
         <input

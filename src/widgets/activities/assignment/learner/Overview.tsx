@@ -93,6 +93,9 @@ export function Overview({ kept, onList, onRemove }: Props) {
               <Row key={row.task.id} {...{ lang, row }} />
             ))}
           </ol>
+          {tasks.some((task) => task.kind !== 'lesson' && !('questions' in task)) ? (
+            <p class="assignment-facts">{text('harmRule')}</p>
+          ) : null}
         </div>
         <HandInForm {...{ kept, rows }} />
       </div>
