@@ -139,9 +139,13 @@ describe('repairing replication after a failover', () => {
       '@ advance 10m',
     );
     expect(play('PMX2# pvesr status')).toMatch(/local\/PMX1 +- /);
-    play(`PMX2# ${inProse(GUIDE, 'checks', 'pvesr disable')} 100-0`, ...repair, '@ advance 15m');
+    play(
+      `PMX2# ${inProse(GUIDE, 'checks', 'pvesr disable').replace('JOBID', '100-0')}`,
+      ...repair,
+      '@ advance 15m',
+    );
     play(`PMX1# ${await shown(GUIDE, 'resync', 'zfs rename')}`);
-    play(`PMX2# ${inProse(GUIDE, 'checks', 'pvesr enable')} 100-0`);
+    play(`PMX2# ${inProse(GUIDE, 'steps', 'pvesr enable').replace('JOBID', '100-0')}`);
     play(`PMX2# ${await shown(GUIDE, 'resync', 'pvesr')}`, '@ advance 7m');
     expect(play('PMX2# pvesr status')).toMatch(/ 0 +OK/);
     expect(play(snapshotsOf('PMX1', 'tank/old-replica-100'))).toContain('@unreplicated');
