@@ -16,7 +16,8 @@ interface Props extends WorkbenchProps {
   readonly screen: ScreenChoice;
 }
 
-export function Menu({ lang, scene, desk, host, screen, link, onReset, canBeOlder, menu, isFinal }: Props) {
+export function Menu(props: Props) {
+  const { lang, scene, desk, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } = props;
   const text = workbenchTexts(lang);
   const [isOpen, setOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
@@ -45,6 +46,10 @@ export function Menu({ lang, scene, desk, host, screen, link, onReset, canBeOlde
     else void scene.reset();
     desk.clear();
     resetTabs(scene);
+  };
+  const chooseReset = () => {
+    if (confirmReset) confirmReset(reset);
+    else reset();
     close();
   };
   return (
@@ -63,7 +68,7 @@ export function Menu({ lang, scene, desk, host, screen, link, onReset, canBeOlde
         <div class="wb-menu-items">
           {menu}
           {isFinal ? null : (
-            <button type="button" class="button" onClick={reset}>
+            <button type="button" class="button" onClick={chooseReset}>
               {text('reset')}
             </button>
           )}

@@ -59,6 +59,8 @@ export interface WorkbenchProps {
   readonly link?: (() => string) | undefined;
   /** Replaces the default, which resets the scene. */
   readonly onReset?: () => void;
+  /** Asks first, and calls `reset` if the user agrees. */
+  readonly confirmReset?: ((reset: () => void) => void) | undefined;
   /** Adds a close button. */
   readonly onClose?: () => void;
   /** Additional menu entries. */

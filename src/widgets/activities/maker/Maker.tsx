@@ -1,11 +1,14 @@
 /** The workbench on which a trainer records an exercise. */
+import { useState } from 'preact/hooks';
 import type { Start } from '../../../course/start/start.ts';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { Guide } from './Guide.tsx';
 import './maker.css';
+import { makerTexts } from './texts.ts';
 import { MAKER, useDraft } from './useDraft.ts';
 
 interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'back' | 'firstPicture'> {
@@ -16,16 +19,34 @@ function Maker({ start, ...shared }: Props) {
   const { lang } = shared;
   const scene = openScene(MAKER, { scenario: start, lang, pace: '10' });
   const session = useDraft(scene);
+  const text = makerTexts(lang);
+  const [asked, setAsked] = useState<{ readonly reset: () => void }>();
+  const confirmReset = (reset: () => void): void => (scene.canUndo.peek() ? setAsked({ reset }) : reset());
+  const onAnswer = (isSure: boolean): void => {
+    if (isSure) asked?.reset();
+    setAsked(undefined);
+  };
   return (
-    <Workbench
-      {...shared}
-      name={MAKER}
-      scene={scene}
-      layout="page"
-      guide={<Guide {...{ lang, scene, session }} />}
-      pane="cluster"
-      offersInputMode
-    />
+    <>
+      <Workbench
+        {...shared}
+        name={MAKER}
+        scene={scene}
+        layout="page"
+        guide={<Guide {...{ lang, scene, session }} />}
+        pane="cluster"
+        offersInputMode
+        confirmReset={confirmReset}
+      />
+      {asked ? (
+        <Confirm
+          {...{ text, onAnswer }}
+          title={text('reset.title')}
+          warning={text('reset.warning')}
+          action={text('reset.accept')}
+        />
+      ) : null}
+    </>
   );
 }
 

@@ -8,6 +8,7 @@ import { ownExercises } from '../../ui/files/shelf.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
@@ -25,16 +26,26 @@ interface RowProps {
   readonly source: string;
 }
 
+type Words = ReturnType<RowProps['tools']['wordsOf']>;
+
+interface EditProps extends RowProps {
+  readonly file: ExerciseFile;
+  /** Unsaved changes. The row holds them, so that closing the dialog loses nothing. */
+  readonly edits: Words | undefined;
+  readonly setEdits: (words: Words | undefined) => void;
+}
+
 /** The changed file is checked again before it replaces the kept one. */
-function EditTexts({ lang, tools, id, source, file }: RowProps & { readonly file: ExerciseFile }) {
+function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps) {
   const text = makerTexts(lang);
   const root = useRef<HTMLDivElement>(null);
-  const [words, setWords] = useState(() => tools.wordsOf(file, lang));
+  const words = edits ?? tools.wordsOf(file, lang);
   const [files, setFiles] = useState<readonly [string]>();
   const [failed, setFailed] = useState<CheckResult>();
   const onResult = (result: CheckResult) => {
     if (files && hasPassed(result)) {
       keep(id, files[0]);
+      setEdits(undefined);
       root.current?.closest('dialog')?.close();
     } else setFailed(result);
   };
@@ -44,7 +55,7 @@ function EditTexts({ lang, tools, id, source, file }: RowProps & { readonly file
   };
   return (
     <div ref={root}>
-      <WordsForm lang={lang} words={words} onChange={setWords} onSubmit={submit}>
+      <WordsForm lang={lang} words={words} onChange={setEdits} onSubmit={submit}>
         <p class="field-hint">{text('list.editNote')}</p>
         <div class="button-row">
           <button type="submit" class="button button-primary">
@@ -65,6 +76,8 @@ function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void 
   const text = makerTexts(lang);
   const read = useMemo(() => tools.readPassedExercise(source), [source]);
   const [open, setOpen] = useState<'share' | 'edit' | 'delete'>();
+  const [edits, setEdits] = useState<Words>();
+  useLeaveWarning(edits !== undefined);
   const file = 'file' in read ? read.file : undefined;
   const title = file ? tools.wordsOf(file, lang).title : id;
   const close = () => setOpen(undefined);
@@ -77,6 +90,7 @@ function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void 
             ? exerciseProblemText(lang, read)
             : `${text(read.file.kind === 'drill' ? 'kind.drill' : 'kind.lab')} · ${id}`}
         </p>
+        {edits ? <p class="maker-warning">{text('list.unsaved')}</p> : null}
       </div>
       <fieldset class="button-row" aria-label={title}>
         {file ? <Button onClick={() => setOpen('share')}>{text('list.share')}</Button> : null}
@@ -88,7 +102,7 @@ function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void 
           {open === 'share' ? (
             <Share lang={lang} id={id} file={source} />
           ) : (
-            <EditTexts {...props} file={file} />
+            <EditTexts {...props} {...{ file, edits, setEdits }} />
           )}
         </Dialog>
       ) : null}

@@ -4,6 +4,7 @@ import { EMPTY_INBOX, type Inbox, withFile, withFixedChoice } from '../../../cou
 import type { DroppedFile } from '../../../course/assignment/received.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { download } from '../../ui/frame/download.ts';
+import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 
 const loadReader = () => download(() => import('./read-files.ts'));
 
@@ -33,13 +34,7 @@ export function useInbox() {
     });
   }, []);
 
-  const hasHandIns = inbox.handIns.length > 0;
-  useEffect(() => {
-    if (!hasHandIns) return undefined;
-    const confirmLeaving = (event: Event) => event.preventDefault();
-    addEventListener('beforeunload', confirmLeaving);
-    return () => removeEventListener('beforeunload', confirmLeaving);
-  }, [hasHandIns]);
+  useLeaveWarning(inbox.handIns.length > 0);
 
   const read = async (files: readonly File[]) => {
     const { readFile, withOwnAssignments } = await loadReader();
