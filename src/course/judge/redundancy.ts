@@ -2,7 +2,6 @@
 import { cephClusterOf } from '../../simulator/ceph/config.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../simulator/quorum/views.ts';
 import { localJobs } from '../../simulator/replication/due.ts';
-import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import { isUsable, tolerance } from '../../simulator/zfs/vdev-state.ts';
 import { liveTopLevels } from '../../simulator/zfs/vdev-tree.ts';
 import type { Values, World } from '../exercise/exercise.ts';
@@ -27,8 +26,10 @@ interface Reserve {
   readonly amounts: readonly [configured: number, working: number];
 }
 
+/** Pools that are not imported count too, so that an export or a shutdown hides nothing. */
 function poolReserves(world: World, node: string): Reserve[] {
-  return importedPools(world, node).map((pool) => {
+  const pools = Object.values(world.zfs[node]?.pools ?? {}).filter(({ state }) => state !== 'destroyed');
+  return pools.map((pool) => {
     const groups = liveTopLevels(pool)
       .filter(({ allocationClass }) => allocationClass !== 'log')
       .map(({ vdev }) =>

@@ -57,6 +57,7 @@ routes('two nodes with a QDevice', exercise(PAIR), [
   ['PMX1# zpool detach tank sdb', ['single-disk']],
   ['PMX1# pvecm qdevice remove', ['fewer-votes']],
   ['PMX2# poweroff', ['fewer-votes']],
+  ['PMX2# zpool detach tank sdb; poweroff', ['fewer-disks', 'fewer-votes']],
   ['@ fault unplug PMX2 eno2', ['fewer-links']],
   ['PMX1# pvesr disable 100-0', ['unreplicated']],
   ['PMX2# zfs destroy -r tank/vm-100-disk-0', ['fewer-replicas']],
