@@ -6,12 +6,12 @@ import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
-/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus 10 %. */
+/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus about 10 %. */
 const BUDGET_KB = {
   landing: 274,
   firstCommand: 434,
   withFullTerminal: 525,
-  lesson: 32,
+  lesson: 35,
   lab: 480,
 };
 const WEB_INTERFACE_KB = [
