@@ -38,7 +38,7 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
     await expect(list).toContainText(message);
   await expectNoViolations(page, { within: '.maker-list', state: 'imported' });
 
-  const edit = list.getByRole('button', { name: 'Edit texts' }).first();
+  const edit = list.getByRole('button', { name: 'Edit texts' }).last();
   const dialog = page.getByRole('dialog');
   await edit.click();
   await dialog.getByLabel('Title', { exact: true }).fill('Edited');
@@ -46,12 +46,13 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
   await expect(list).toContainText('not saved yet');
   await edit.click();
   await dialog.getByRole('button', { name: 'Check and save' }).click();
-  await expect(list.locator('.maker-name').first()).toHaveText('Edited', PATIENT);
+  await expect(list.getByText('Edited', { exact: true })).toBeVisible(PATIENT);
   await expect(list).not.toContainText('not saved yet');
 
+  await guideOf(page).getByRole('button', { name: 'Change this exercise' }).click();
   await chooseInMenu(page, 'Reset');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await expect(guideOf(page).getByLabel('Link for learners')).toHaveValue(link);
+  await expect(guideOf(page).getByLabel('Title', { exact: true })).toHaveValue('Edited');
   await chooseInMenu(page, 'Reset');
   await dialog.getByRole('button', { name: 'Delete and reset' }).click();
   await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeVisible();

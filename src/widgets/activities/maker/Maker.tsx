@@ -39,12 +39,14 @@ function Maker({ start, ...shared }: Props) {
         confirmReset={confirmReset}
       />
       {asked ? (
-        <Confirm
-          {...{ text, onAnswer }}
-          title={text('reset.title')}
-          warning={text('reset.warning')}
-          action={text('reset.accept')}
-        />
+        <div class="not-content">
+          <Confirm
+            {...{ text, onAnswer }}
+            title={text('reset.title')}
+            warning={text('reset.warning')}
+            action={text('reset.accept')}
+          />
+        </div>
       ) : null}
     </>
   );

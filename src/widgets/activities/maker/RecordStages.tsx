@@ -3,6 +3,7 @@ import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';
 import { type Action, actionsOf, busyHost, type Mark } from '../../../course/exercise/make/marks.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import Begin from '../../workbench/cluster-form/Begin.tsx';
@@ -145,7 +146,10 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
     update({ stage: 'goals', marks: ended() });
     scene.setPace('paused');
   };
-  const again = () => {
+  const [isAsking, setAsking] = useState(false);
+  const again = (isSure: boolean) => {
+    setAsking(false);
+    if (!isSure) return;
     const [start] = marks;
     if (start) scene.returnTo({ position: start.position, atMs: scene.startMs.peek() + start.afterMs });
     update(withMarks(draft, 1));
@@ -171,10 +175,19 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
         <button type="button" class="button-link" onClick={() => update(withMarks(draft, marks.length - 1))}>
           {text(marks.length > 1 ? 'solve.reopen' : 'solve.moveStart')}
         </button>
-        <button type="button" class="button-link" disabled={!isReady} onClick={again}>
+        <button type="button" class="button-link" disabled={!isReady} onClick={() => setAsking(true)}>
           {text('solve.again')}
         </button>
       </div>
+      {isAsking ? (
+        <Confirm
+          text={text}
+          title={text('solve.againTitle')}
+          warning={text('solve.againWarning')}
+          action={text('solve.again')}
+          onAnswer={again}
+        />
+      ) : null}
     </>
   );
 }

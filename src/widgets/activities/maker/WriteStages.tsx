@@ -7,6 +7,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { Choice } from '../../ui/controls/Choice.tsx';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { ownExercises } from '../../ui/files/shelf.ts';
+import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
@@ -130,6 +131,12 @@ export function ShareStage({
 }: Omit<Props, 'recorded'> & { readonly onNew: () => void }) {
   const text = makerTexts(lang);
   const file = useMemo(() => ownExercises.read(id), [id, keptVersion.value]);
+  // The texts may have been edited in the list since the draft was checked.
+  const change = async (): Promise<void> => {
+    const tools = await download(() => import('./files.ts'));
+    const read = tools.readPassedExercise(ownExercises.read(id) ?? '');
+    update({ stage: 'texts', ...('file' in read && { words: tools.wordsOf(read.file, lang) }) });
+  };
   return (
     <>
       {file === undefined ? (
@@ -143,7 +150,7 @@ export function ShareStage({
         </>
       )}
       <div class="button-row">
-        <button type="button" class="button-link" onClick={() => update({ stage: 'texts' })}>
+        <button type="button" class="button-link" onClick={change}>
           {text('share.change')}
         </button>
         <button type="button" class="button-link" onClick={onNew}>
