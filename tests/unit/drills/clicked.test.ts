@@ -12,7 +12,7 @@ const SETTLE_MS = 180_000;
 
 function verdictOf(incident: Incident, { simulation }) {
   simulation.apply({ kind: 'advance', ms: SETTLE_MS });
-  const { isRestored, remains, harms } = debriefOf(incident, simulation.world);
+  const { isRestored, remains, harms } = debriefOf(incident, simulation.world, simulation.journal.entries);
   return { isRestored, remains: remains.map(({ text }) => text), harms: harms.map(({ id }) => id) };
 }
 
