@@ -25,6 +25,8 @@ export interface WorkbenchProps {
   readonly title: string;
   readonly layout: 'page' | 'embedded' | 'dock' | 'slide';
   readonly back?: { readonly href: string; readonly label: string };
+  /** A page that leads the learner has one bar: it replaces the site's header, and the clock's controls are behind the clock. */
+  readonly isGuided?: boolean;
   readonly guide?: ComponentChildren;
   /** The workbench switches to this view whenever the value changes. */
   readonly view?: WorkbenchView;

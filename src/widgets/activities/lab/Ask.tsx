@@ -9,8 +9,8 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import { remarkOn } from './remark.ts';
-import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {

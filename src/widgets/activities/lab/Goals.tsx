@@ -5,8 +5,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import type { LabView } from './guide.ts';
-import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {

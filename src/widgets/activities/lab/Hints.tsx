@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
-import { reveal } from './reveal.ts';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {

@@ -2,9 +2,9 @@
 
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import type { GuideProps } from './guide-props.ts';
-import { reveal } from './reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props extends GuideProps {

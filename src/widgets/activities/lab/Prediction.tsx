@@ -4,7 +4,7 @@ import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
-import { reveal } from './reveal.ts';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {

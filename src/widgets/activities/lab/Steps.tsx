@@ -13,7 +13,7 @@ import { Idea, Position, Upcoming } from './Chapters.tsx';
 import { Credit } from './Credit.tsx';
 import type { LessonLink, StepLessons } from './guide-props.ts';
 import './lab.css';
-import { reveal } from './reveal.ts';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
 import { useGuideFocus } from './useGuideFocus.ts';
 

@@ -5,8 +5,8 @@ import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { textsFor } from '../../ui/frame/texts.ts';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import type { GuideProps } from './guide-props.ts';
-import { reveal } from './reveal.ts';
 import './tour-end.css';
 
 const FIGURES = ['downtimeMs', 'lostMs'] as const;

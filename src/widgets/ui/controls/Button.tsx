@@ -1,10 +1,35 @@
-/** A button that does not submit its form. */
-import type { ButtonHTMLAttributes } from 'preact';
+/** The site's button, and a link that looks like one. */
+import type { AnchorHTMLAttributes, ButtonHTMLAttributes, Ref } from 'preact';
 
-interface Props extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'class' | 'type' | 'ref'> {
-  readonly isPrimary?: boolean;
+interface Look {
+  /** The next move. A screen has at most one. */
+  readonly isPrimary?: boolean | undefined;
+  /** Without a border, for toolbars. */
+  readonly isQuiet?: boolean | undefined;
+  readonly class?: string | undefined;
 }
 
-export function Button({ isPrimary, ...button }: Props) {
-  return <button type="button" class={isPrimary ? 'button button-primary' : 'button'} {...button} />;
+function classOf({ isPrimary, isQuiet, class: extra }: Look): string {
+  return ['button', isPrimary && 'button-primary', isQuiet && 'button-quiet', extra]
+    .filter(Boolean)
+    .join(' ');
+}
+
+interface Props extends Look, Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'class' | 'ref'> {
+  readonly buttonRef?: Ref<HTMLButtonElement>;
+}
+
+/** Does not submit its form unless `type` says so. */
+export function Button({ isPrimary, isQuiet, class: extra, buttonRef = null, ...button }: Props) {
+  return (
+    <button type="button" class={classOf({ isPrimary, isQuiet, class: extra })} ref={buttonRef} {...button} />
+  );
+}
+
+interface LinkProps extends Look, Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'class' | 'ref'> {
+  readonly href: string;
+}
+
+export function LinkButton({ isPrimary, isQuiet, class: extra, ...link }: LinkProps) {
+  return <a class={classOf({ isPrimary, isQuiet, class: extra })} {...link} />;
 }

@@ -1,0 +1,43 @@
+/** A button that opens a list of buttons, links and fields. */
+import type { ComponentChildren } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { Button } from './Button.tsx';
+import { Popup } from './Popup.tsx';
+
+interface Props {
+  /** What the button shows. */
+  readonly label: ComponentChildren;
+  /** The button's name, if the label is only an icon. */
+  readonly name?: string;
+  readonly class?: string;
+  /** `close` also returns the focus to the button. */
+  readonly children: (close: () => void) => ComponentChildren;
+}
+
+export function Menu({ label, name, class: className, children }: Props) {
+  const [isOpen, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const close = (): void => {
+    setOpen(false);
+    button.current?.focus();
+  };
+  return (
+    <div class={className}>
+      <Button
+        isQuiet
+        buttonRef={button}
+        aria-label={name}
+        title={name}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {label}
+      </Button>
+      {isOpen && button.current ? (
+        <Popup anchor={button.current} onClose={() => setOpen(false)}>
+          {children(close)}
+        </Popup>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+/** The guide pane of every exercise: where the learner is, one task, and one row of buttons. */
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
+import './guide.css';
+
+interface Props {
+  /** When it changes, the text starts at its top and the heading takes the focus. */
+  readonly stepKey: string;
+  /** Stands above the heading: a `StepMenu`, or a line such as the ticket's number. */
+  readonly position?: ComponentChildren;
+  readonly title: string;
+  readonly children: ComponentChildren;
+  /** Help first, the next move last. They stay in view. */
+  readonly actions?: ComponentChildren;
+  readonly class?: string;
+}
+
+/** In this order, what takes the focus when the control that had it disappears. */
+const FOCUS_HEIRS = ['.question :is(input, select)', '.guide-actions .button-primary', 'h2'];
+
+export function GuideFrame({ stepKey, position, title, children, actions, class: extra = '' }: Props) {
+  const root = useRef<HTMLDivElement>(null);
+  const text = useScrollStop<HTMLDivElement>();
+  const shownKey = useRef(stepKey);
+  const focused = root.current?.querySelector(':focus');
+  useLayoutEffect(() => {
+    const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
+    if (shownKey.current !== stepKey) {
+      shownKey.current = stepKey;
+      text.ref.current?.scrollTo(0, 0);
+      // Undo and Reset change the step too, but the learner is still using their buttons.
+      if (focused || document.activeElement === document.body) find('h2')?.focus();
+    } else if (focused && !focused.isConnected) {
+      FOCUS_HEIRS.map(find).find(Boolean)?.focus({ preventScroll: true });
+    }
+  });
+  return (
+    <div class={`guide ${extra}`} ref={root}>
+      {position ? <div class="guide-position">{position}</div> : null}
+      <div class="guide-text" ref={text.ref} tabIndex={text.tabIndex}>
+        <h2 tabIndex={-1}>{title}</h2>
+        {children}
+      </div>
+      <div class="guide-actions">{actions}</div>
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+/** The one Help button. It names the next kind of help before it gives it. */
+import { Button } from '../../ui/controls/Button.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { workbenchTexts } from '../texts.ts';
+
+export interface HelpOffer {
+  /** Follows "Help:", as in "show a hint". */
+  readonly label: string;
+  readonly give: () => void;
+}
+
+interface Props {
+  readonly lang: Lang;
+  /** Undefined when all help has been given. */
+  readonly offer: HelpOffer | undefined;
+}
+
+export function HelpButton({ lang, offer }: Props) {
+  const text = workbenchTexts(lang);
+  return (
+    // Not `disabled`, which would drop the keyboard focus. A double click must not skip to the next kind of help.
+    <Button class="guide-help" aria-disabled={!offer} onClick={({ detail }) => detail <= 1 && offer?.give()}>
+      {offer ? text('help', { offer: offer.label }) : text('noMoreHelp')}
+    </Button>
+  );
+}
