@@ -1,5 +1,6 @@
 /** `/outline.json`, `/en/outline.json`: the course as the advice needs it, for `scripts/skippable.ts`. */
 import type { APIRoute } from 'astro';
+import { coursePath } from '../course-path.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
 import { courseOutline } from '../progress-outline.ts';
 
@@ -8,4 +9,4 @@ export function getStaticPaths() {
 }
 
 export const GET: APIRoute = async ({ params: { locale = '' } }) =>
-  Response.json(await courseOutline(toLang(locale)));
+  Response.json({ ...(await courseOutline(toLang(locale))), path: coursePath(toLang(locale)) });

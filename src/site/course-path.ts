@@ -1,0 +1,35 @@
+/** The steps of the course with their pages and names. */
+import { FIRST_HOUR_ID } from '../../labs/catalog.ts';
+import { PLACEMENT_QUIZ } from '../course/advice/placement.ts';
+import type { Path, Step } from '../course/path.ts';
+import { pathTexts } from '../widgets/study/progress/path-texts.ts';
+import type { Lang } from '../widgets/ui/frame/texts.ts';
+import { COURSE, lessonSlug, quizSlug } from './course-map.ts';
+import { hasPage } from './pages.ts';
+
+export function coursePath(lang: Lang): Path {
+  const text = pathTexts(lang);
+  const step = (kind: Step['kind'], id: string, slug: string, values: Record<string, string> = {}): Step => ({
+    kind,
+    id,
+    slug,
+    label: text(`step.${kind}`, values),
+  });
+  const steps = COURSE.flatMap((module) => [
+    ...module.lessons.map((lesson) =>
+      step('lesson', lesson.id, lessonSlug(module, lesson), {
+        number: lesson.id.slice(1),
+        title: lesson.title[lang],
+      }),
+    ),
+    step('quiz', module.slug, quizSlug(module), { number: module.id.slice(1) }),
+  ]);
+  return {
+    firstHour: step('first-hour', FIRST_HOUR_ID, 'first-hour'),
+    placement: step('placement', PLACEMENT_QUIZ, 'placement'),
+    steps: steps.filter(({ slug }) => hasPage(slug)),
+    drills: step('drills', 'drills', 'drills'),
+    exam: step('exam', 'exam', 'exam/final'),
+    done: step('done', 'done', 'exam/final'),
+  };
+}

@@ -1,0 +1,29 @@
+/** Keeps the link of `NextLink.astro` in step with the learner record. */
+import type { Path } from '../../course/path.ts';
+import { nextLink } from '../../widgets/study/progress/next-link.ts';
+import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { recordStore } from '../../widgets/ui/record/store.ts';
+
+interface LinkData {
+  readonly lang: Lang;
+  readonly path: Path;
+  readonly page?: string;
+}
+
+export function followNextStep(): void {
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-next-step]')) {
+    const { lang, path, page }: LinkData = JSON.parse(link.dataset.nextStep ?? '');
+    let shown = link.textContent;
+    const draw = (): void => {
+      const { href, label, kind } = nextLink(lang, recordStore.record, path, page);
+      link.dataset.kind = kind;
+      // A SCORM package completes the address during a click, which also changes the record.
+      if (label === shown) return;
+      shown = label;
+      link.href = href;
+      link.textContent = label;
+    };
+    draw();
+    recordStore.subscribe(draw);
+  }
+}

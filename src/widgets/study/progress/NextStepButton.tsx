@@ -1,0 +1,40 @@
+/** The primary button at the end of an activity. It names the learner's next step. */
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Path } from '../../../course/path.ts';
+import { LinkButton } from '../../ui/controls/Button.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { type LabOrigin, linkAfterActivity } from './next-link.ts';
+import { pathTexts } from './path-texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly from?: LabOrigin | undefined;
+}
+
+async function loadPath(lang: Lang): Promise<Path> {
+  const url = `${pagePath(lang, '')}outline.json`;
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
+  const outline: { readonly path: Path } = await response.json();
+  return outline.path;
+}
+
+/** Until the path has loaded, or if it cannot, the button leads to the progress page, which names the same step. */
+export function NextStepButton({ lang, from }: Props): JSX.Element {
+  const { record } = useRecord();
+  const [path, setPath] = useState<Path>();
+  useEffect(() => {
+    loadPath(lang).then(setPath, () => setPath(undefined));
+  }, [lang]);
+  const { href, label } = path
+    ? linkAfterActivity(lang, record, path, location.pathname, from)
+    : { href: pagePath(lang, 'progress'), label: pathTexts(lang)('unknown') };
+  return (
+    <LinkButton isPrimary href={href} data-control="next-step">
+      {label}
+    </LinkButton>
+  );
+}

@@ -1,0 +1,58 @@
+/** The address and the text of the button that leads to the next step. */
+import { isNewcomer, nextStep, type Path, type Step, stepFrom } from '../../../course/path.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../../../course/record/record.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { pathTexts } from './path-texts.ts';
+
+export interface NextLink {
+  readonly kind?: Step['kind'];
+  readonly href: string;
+  readonly label: string;
+}
+
+/** The page that a lab belongs to, and the lab's place on it. */
+export interface LabOrigin {
+  readonly path: string;
+  readonly href: string;
+  readonly isHowTo?: boolean;
+}
+
+function linkTo(lang: Lang, { kind, slug, label }: Step): NextLink {
+  return { kind, href: pagePath(lang, slug), label: pathTexts(lang)('continue', { step: label }) };
+}
+
+function stepAfter(record: LearnerRecord, path: Path, page: string): Step {
+  const index = path.steps.findIndex(({ slug }) => slug === page || slug.startsWith(`${page}/`));
+  const step = path.steps[index];
+  if (step?.slug !== page) return stepFrom(record, path, Math.max(0, index));
+  if (step.kind === 'quiz')
+    return stepFrom(record, { ...path, steps: path.steps.toSpliced(index, 1) }, index);
+  // Following the link marks the lesson as read.
+  return nextStep(withEntry(record, 'lessons', step.id, true, Date.now()), path, index + 1);
+}
+
+/** @param page The slug of the lesson, module or quiz that the link ends. */
+export function nextLink(lang: Lang, record: LearnerRecord, path: Path, page?: string): NextLink {
+  if (page !== undefined) return linkTo(lang, stepAfter(record, path, page));
+  const link = linkTo(lang, nextStep(record, path));
+  return isNewcomer(record, path) ? { ...link, label: pathTexts(lang)('start') } : link;
+}
+
+/** At the end of the activity at `pathname`. A lab leads back to its guide, or to its lesson while that is unread. */
+export function linkAfterActivity(
+  lang: Lang,
+  record: LearnerRecord,
+  path: Path,
+  pathname: string,
+  from?: LabOrigin,
+): NextLink {
+  const text = pathTexts(lang);
+  if (from?.isHowTo) return { href: from.href, label: text('backToGuide') };
+  const lesson = path.steps.find(({ slug }) => from?.path.includes(`/${slug}/`));
+  if (from && lesson && !readEntry(record, 'lessons', lesson.id))
+    return { href: from.href, label: text('back', { number: lesson.id.slice(1) }) };
+  const link = nextLink(lang, record, path);
+  // A run from a shared link earns nothing, so the activity that has just ended can still be open.
+  return pathname.startsWith(link.href) ? linkTo(lang, stepFrom(record, path, 0)) : link;
+}
