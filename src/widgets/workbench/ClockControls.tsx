@@ -1,15 +1,16 @@
 /** The simulation clock with play, speed, next event and undo. */
 import { useComputed } from '@preact/signals';
-import { Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
+import { Clock, Hourglass, Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { Button } from '../ui/controls/Button.tsx';
+import { Menu } from '../ui/controls/Menu.tsx';
 import type { Lang } from '../ui/frame/texts.ts';
 import { clockText } from './scene/clock-text.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { useShownTime } from './scene/shown-time.ts';
 import { speedOf } from './speed.ts';
 import { workbenchTexts } from './texts.ts';
-import './toolbar.css';
 
 const SPEEDS = ['1', '10', '60'] as const;
 
@@ -19,12 +20,15 @@ interface Props {
   /** Replaces the play button. */
   readonly transport?: ComponentChildren;
   readonly hasUndo?: boolean;
+  /** Puts play, speed and next event into a menu behind the clock. */
+  readonly isFolded?: boolean | undefined;
 }
 
-export function ClockControls({ lang, scene, transport, hasUndo = true }: Props) {
+export function ClockControls({ lang, scene, transport, hasUndo = true, isFolded }: Props) {
   const text = workbenchTexts(lang);
   const { nowMs } = useShownTime(scene);
   const clock = useComputed(() => `+${clockText(Math.max(0, nowMs.value - scene.startMs.value))}`);
+  const speedId = isFolded ? 'clock-speed' : undefined;
   const pace = scene.pace.value;
   const isPaused = pace === 'paused';
   // Play resumes at the last speed.
@@ -33,51 +37,84 @@ export function ClockControls({ lang, scene, transport, hasUndo = true }: Props)
     speedOf(scene).value = next;
   };
   useEffect(() => setSpeed(SPEEDS.find((one) => one === pace) ?? speed), [pace]);
+  const time = (
+    <span
+      class="wb-clock"
+      role="timer"
+      aria-label={isFolded ? undefined : text('clock')}
+      title={text('clock')}
+    >
+      {clock}
+    </span>
+  );
+  const play = transport ?? (
+    <Button class="wb-play" onClick={() => scene.setPace(isPaused ? speed : 'paused')}>
+      {isPaused ? <Play /> : <Pause />}
+      <span>{text(isPaused ? 'play' : 'pause')}</span>
+    </Button>
+  );
+  const speeds = (
+    <select
+      class="input"
+      id={speedId}
+      aria-label={text('speed')}
+      title={text('speed')}
+      value={speed}
+      onChange={({ currentTarget }) => {
+        const next = SPEEDS.find((one) => one === currentTarget.value) ?? speed;
+        setSpeed(next);
+        if (!isPaused || scene.status.peek() !== 'ready') scene.setPace(next);
+      }}
+    >
+      {SPEEDS.map((one) => (
+        <option key={one} value={one}>{`${one}×`}</option>
+      ))}
+    </select>
+  );
+  const skip = (
+    <Button isQuiet title={text('next')} onClick={() => scene.setPace('event')}>
+      <SkipForward />
+      <span>{text('next')}</span>
+    </Button>
+  );
+  const state = <span class="sr-only">{text(isPaused ? 'clock.paused' : 'clock.running')}</span>;
   return (
-    <div class="wb-controls">
-      <span class="wb-clock" role="timer" aria-label={text('clock')} title={text('clock')}>
-        {clock}
-      </span>
-      {transport ?? (
-        <button
-          type="button"
-          class={`wb-button wb-play${isPaused ? ' is-primary' : ''}`}
-          onClick={() => scene.setPace(isPaused ? speed : 'paused')}
+    <div class="wb-controls" data-paused={isPaused}>
+      {isFolded ? (
+        <Menu
+          class="wb-time"
+          label={
+            <>
+              {isPaused ? <Clock /> : <Hourglass />}
+              {state}
+              {time}
+            </>
+          }
         >
-          {isPaused ? <Play /> : <Pause />}
-          <span>{text(isPaused ? 'play' : 'pause')}</span>
-        </button>
+          {() => (
+            <>
+              {play}
+              {skip}
+              <label for={speedId}>
+                {text('speed')}
+                {speeds}
+              </label>
+            </>
+          )}
+        </Menu>
+      ) : (
+        <>
+          {time}
+          {play}
+          {speeds}
+          {skip}
+        </>
       )}
-      <select
-        class="wb-button"
-        aria-label={text('speed')}
-        title={text('speed')}
-        value={speed}
-        onChange={({ currentTarget }) => {
-          const next = SPEEDS.find((one) => one === currentTarget.value) ?? speed;
-          setSpeed(next);
-          if (!isPaused || scene.status.peek() !== 'ready') scene.setPace(next);
-        }}
-      >
-        {SPEEDS.map((one) => (
-          <option key={one} value={one}>{`${one}×`}</option>
-        ))}
-      </select>
-      <button type="button" class="wb-button" title={text('next')} onClick={() => scene.setPace('event')}>
-        <SkipForward />
-        <span>{text('next')}</span>
-      </button>
       {hasUndo ? (
-        <button
-          type="button"
-          class="wb-button"
-          title={text('undo')}
-          disabled={!scene.canUndo.value}
-          onClick={() => scene.undo()}
-        >
+        <Button isQuiet title={text('undo')} disabled={!scene.canUndo.value} onClick={() => scene.undo()}>
           <Undo2 />
           <span>{text('undo')}</span>
-        </button>
+        </Button>
       ) : null}
     </div>
   );

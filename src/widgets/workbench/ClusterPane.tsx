@@ -15,6 +15,8 @@ interface Props
   /** The host whose terminal is in front. */
   readonly host: string;
   readonly view: PictureView;
+  /** A new number unfolds the pane. */
+  readonly revealKey: number | undefined;
   readonly onView: (view: PictureView) => void;
 }
 
@@ -24,6 +26,7 @@ export function ClusterPane(props: Props) {
   const view = views.includes(props.view) ? props.view : 'cluster';
   const text = workbenchTexts(lang);
   const [isCollapsed, setCollapsed] = useState(false);
+  useEffect(() => void (props.revealKey !== undefined && setCollapsed(false)), [props.revealKey]);
   const [isDescribed, setDescribed] = useState(false);
   // The first picture takes no clicks: the run that opens may be a saved one, in another state.
   const [isPreview, setPreview] = useState(props.firstPicture !== undefined && scene.runs.peek() === 0);

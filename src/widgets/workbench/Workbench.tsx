@@ -1,10 +1,9 @@
 /** The one place where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
-import { ArrowLeft, X } from 'lucide-preact';
-import type { RenderableProps } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
+import { ActionsMenu } from './ActionsMenu.tsx';
 import { BrowserTabs } from './BrowserTabs.tsx';
 import { showTab } from './browser.ts';
 import { ClockControls } from './ClockControls.tsx';
@@ -13,13 +12,13 @@ import { runClockForCommands } from './command-time.ts';
 import { closeDock } from './dock.ts';
 import { InputModeChoice } from './InputModeChoice.tsx';
 import { pauseWhenIdle } from './idle-pause.ts';
-import { Menu } from './Menu.tsx';
 import { PANES, type PictureView, type WorkbenchProps } from './props.ts';
 import { Splitter } from './Splitter.tsx';
 import { Switcher } from './Switcher.tsx';
 import { Anew } from './scene/Anew.tsx';
 import { ownerships } from './scene/owner.ts';
 import { SceneNotice } from './scene/SceneNotice.tsx';
+import { Toolbar } from './Toolbar.tsx';
 import { deskOf } from './terminal/desk.ts';
 import { SessionWindow } from './terminal/SessionWindow.tsx';
 import { useHosts } from './terminal/useHosts.ts';
@@ -47,45 +46,8 @@ function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
   );
 }
 
-function Heading({
-  name,
-  title,
-  back,
-  children,
-}: RenderableProps<Pick<WorkbenchProps, 'name' | 'title' | 'back'>>) {
-  return (
-    <div class="wb-heading">
-      {back ? (
-        <a class="wb-back" href={back.href}>
-          <ArrowLeft />
-          {back.label}
-        </a>
-      ) : null}
-      <p class="wb-title" id={`${name}-title`}>
-        {title}
-      </p>
-      {children}
-    </div>
-  );
-}
-
-function CloseButton({ lang, onClose }: Pick<WorkbenchProps, 'lang' | 'onClose'>) {
-  const text = workbenchTexts(lang);
-  return onClose ? (
-    <button
-      type="button"
-      class="wb-button wb-close"
-      aria-label={text('close')}
-      title={text('close')}
-      onClick={onClose}
-    >
-      <X />
-    </button>
-  ) : null;
-}
-
 function ActiveWorkbench(props: WorkbenchProps) {
-  const { lang, name, scene, title, layout, back, guide, onClose, conceal = false, canFault = true } = props;
+  const { lang, name, scene, layout, guide, isGuided, conceal = false, canFault = true } = props;
   const text = workbenchTexts(lang);
   const hosts = useHosts(scene, props.hosts);
   const desk = useMemo(() => deskOf(scene, hosts), [scene]);
@@ -150,6 +112,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
         firstPicture={props.firstPicture}
         adaptPicture={props.adaptPicture}
         onView={setView}
+        revealKey={props.pane === 'cluster' ? props.paneKey : undefined}
       />
       <Splitter label={text('resizeCluster')} orientation="horizontal" property="--cluster-size" />
       {terminal(hosts, host)}
@@ -175,19 +138,22 @@ function ActiveWorkbench(props: WorkbenchProps) {
       aria-labelledby={`${name}-title`}
       data-workbench
       data-layout={layout}
+      data-guided={isGuided ? '' : undefined}
       data-full-size={isFullSize ? '' : undefined}
       data-pagefind-ignore
     >
-      <div class="wb-toolbar">
-        <Heading {...{ name, title, back }}>
-          {props.offersInputMode ? <InputModeChoice {...{ lang, scene, node }} /> : null}
-        </Heading>
+      <Toolbar {...props}>
+        {props.offersInputMode ? <InputModeChoice {...{ lang, scene, node }} /> : null}
         <Anew scene={scene}>
-          <ClockControls lang={lang} scene={scene} transport={props.transport} hasUndo={!props.isFinal} />
+          <ClockControls
+            {...{ lang, scene }}
+            transport={props.transport}
+            hasUndo={!props.isFinal}
+            isFolded={isGuided}
+          />
         </Anew>
-        <Menu {...props} desk={desk} host={host} screen={screen} />
-        <CloseButton {...{ lang, onClose }} />
-      </div>
+        <ActionsMenu {...props} {...{ desk, host, screen }} />
+      </Toolbar>
       <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
       <div class="wb-body" data-browser={front === undefined ? undefined : ''}>
@@ -209,14 +175,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
           )}
         </div>
         {browser && front !== undefined && !props.picture ? (
-          <browser.SmallPicture
-            {...{ lang, scene, conceal, canFault }}
-            adapt={props.adaptPicture}
-            onOpen={() => {
-              setPane('cluster');
-              showTab(scene, undefined);
-            }}
-          />
+          <browser.SmallPicture {...{ lang, scene, conceal, canFault }} adapt={props.adaptPicture} />
         ) : null}
       </div>
     </section>
@@ -224,15 +183,12 @@ function ActiveWorkbench(props: WorkbenchProps) {
 }
 
 export function Workbench(props: WorkbenchProps) {
-  const { lang, name, scene, title, layout, back, onClose } = props;
+  const { lang, name, scene, title, layout } = props;
   const ownership = scene.isSuspended.value && ownerships.get(scene);
   if (!ownership) return <ActiveWorkbench {...props} />;
   return (
     <section class="wb not-content" id={name} aria-label={title} data-workbench data-layout={layout}>
-      <div class="wb-toolbar">
-        <Heading {...{ name, title, back }} />
-        <CloseButton {...{ lang, onClose }} />
-      </div>
+      <Toolbar {...props} isGuided={false} />
       <ContinueHere {...{ lang, ownership }} id={name} />
     </section>
   );

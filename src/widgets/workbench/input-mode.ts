@@ -10,9 +10,9 @@ const KEY = 'quorate-input-mode';
 /** Read it only after hydration: the build always renders `type`. */
 export const inputMode: Signal<InputMode> = signal(remembered(KEY) === 'click' ? 'click' : 'type');
 
-/** For this page only, and only if the learner has never chosen. */
+/** Becomes the preference, unless the learner has one. */
 export function suggestInputMode(mode: InputMode): void {
-  if (!remembered(KEY)) inputMode.value = mode;
+  if (!remembered(KEY)) chooseInputMode(mode);
 }
 
 export function chooseInputMode(mode: InputMode): void {

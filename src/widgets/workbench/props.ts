@@ -34,7 +34,7 @@ export interface WorkbenchProps {
   readonly pane?: WorkbenchPane;
   /** A new value brings `pane` to the front again. */
   readonly paneKey?: number;
-  /** Offers the choice between clicking and typing, and opens as the learner chose. Labs and the demo do that themselves. */
+  /** Offers the choice between clicking and typing, and opens as the learner chose. The demo does that itself. */
   readonly offersInputMode?: boolean;
   /** Hides counters, explanations and timeline labels that would answer an open question. */
   readonly conceal?: Conceal;
@@ -61,12 +61,13 @@ export interface WorkbenchProps {
   readonly link?: (() => string) | undefined;
   /** Replaces the default, which resets the scene. */
   readonly onReset?: () => void;
+  readonly resetLabel?: string;
   /** Asks first, and calls `reset` if the user agrees. */
   readonly confirmReset?: ((reset: () => void) => void) | undefined;
   /** Adds a close button. */
   readonly onClose?: () => void;
   /** Additional menu entries. */
-  readonly menu?: ComponentChildren;
+  readonly menu?: ComponentChildren | ((close: () => void) => ComponentChildren);
   /** The guide runs the clock for typed commands itself. */
   readonly ownsClock?: boolean;
   /** Replaces the clock's play button. */

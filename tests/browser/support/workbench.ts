@@ -7,7 +7,25 @@ export async function openMenu(within: Page | Locator): Promise<void> {
 
 export async function chooseInMenu(within: Page | Locator, name: string | RegExp): Promise<void> {
   await openMenu(within);
-  await within.locator('.wb-menu-items').getByRole('button', { name }).click();
+  await within.locator('.wb-menu .menu-items').getByRole('button', { name }).click();
+}
+
+/** Opens the clock's menu of a guided page. */
+export async function clockMenu(within: Page | Locator): Promise<Locator> {
+  const button = within.locator('.wb-time > button');
+  if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
+  return within.locator('.wb-time .menu-items');
+}
+
+export async function speedUp(within: Page | Locator): Promise<void> {
+  const speed = (await clockMenu(within)).getByRole('combobox');
+  await speed.selectOption('60');
+  await speed.press('Escape');
+}
+
+export async function changeLanguage(page: Page, name: 'Deutsch' | 'English'): Promise<void> {
+  await openMenu(page);
+  await page.getByRole('link', { name }).click();
 }
 
 /** The first picture is inert until the run has opened. `click` waits for that; `press` and `focus` do not. */

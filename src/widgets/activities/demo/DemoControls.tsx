@@ -24,7 +24,7 @@ export function PlayButton({ lang, play, performer }: ControlProps) {
   return (
     <button
       type="button"
-      class="wb-button wb-play demo-play"
+      class="button wb-play demo-play"
       disabled={isOffScript(play)}
       aria-busy={start.isQueued}
       onClick={({ currentTarget }) => {

@@ -12,8 +12,6 @@ const HOUR_MS = 3_600_000;
 
 interface Props extends PictureProps {
   readonly adapt: ((view: ClusterView) => ClusterView) | undefined;
-  /** Opens the full picture and the timeline. */
-  readonly onOpen: () => void;
 }
 
 function SmallNode({ controls, node }: { readonly controls: Controls; readonly node: NodeItem }) {
@@ -47,23 +45,24 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
 interface NetworkProps {
   readonly controls: Controls;
   readonly network: NetworkItem;
-  readonly nodes: readonly NodeItem[];
+  /** Names the cable in a column. */
+  readonly cableName: (column: number) => string;
 }
 
 /** A cable appears only while it is faulty, with the name of its node. */
-function SmallNetwork({ controls, network, nodes }: NetworkProps) {
+function SmallNetwork({ controls, network, cableName }: NetworkProps) {
   const faulty = network.cables.filter(({ tone }) => tone === 'failed' || tone === 'degraded');
   const tone = network.tone === 'healthy' && faulty.length > 0 ? 'degraded' : network.tone;
   return (
     <div class="small-network" data-tone={tone}>
       <Part controls={controls} item={{ ...network, tone }} class="small-link">
         <Sign />
-        {network.label}
+        {faulty.length > 0 ? `${network.label}:` : network.label}
       </Part>
       {faulty.map((cable) => (
         <Part key={cable.key} controls={controls} item={cable} class="small-link">
           <Sign />
-          {nodes[cable.column]?.label}
+          {cableName(cable.column)}
         </Part>
       ))}
     </div>
@@ -85,7 +84,7 @@ function Counters({ summary }: { readonly summary: Summary }) {
   );
 }
 
-export function SmallPicture({ lang, scene, canFault = true, conceal = false, adapt, onOpen }: Props) {
+export function SmallPicture({ lang, scene, canFault = true, conceal = false, adapt }: Props) {
   const text = workbenchTexts(lang);
   const picture = usePicture(
     scene,
@@ -115,16 +114,17 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, ad
                 </Part>
               ))}
               {networks.map((network) => (
-                <SmallNetwork key={network.key} {...{ controls, network, nodes }} />
+                <SmallNetwork
+                  key={network.key}
+                  {...{ controls, network }}
+                  cableName={(column) => text('cableOf', { node: nodes[column]?.label ?? '' })}
+                />
               ))}
             </div>
             {summary && !conceal ? <Counters summary={summary} /> : null}
           </>
         )}
       </PictureFrame>
-      <button type="button" class="button-link" onClick={onOpen}>
-        {text('openPicture')}
-      </button>
     </section>
   );
 }

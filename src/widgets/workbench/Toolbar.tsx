@@ -1,0 +1,45 @@
+/** The workbench's one bar. On a guided page it also stands in for the site's header. */
+import { X } from 'lucide-preact';
+import type { RenderableProps } from 'preact';
+import { Button } from '../ui/controls/Button.tsx';
+import { pagePath } from '../ui/frame/page-path.ts';
+import type { WorkbenchProps } from './props.ts';
+import { workbenchTexts } from './texts.ts';
+import './toolbar.css';
+
+export function Toolbar({
+  lang,
+  name,
+  title,
+  back,
+  isGuided,
+  onClose,
+  children,
+}: RenderableProps<WorkbenchProps>) {
+  const close = workbenchTexts(lang)('close');
+  return (
+    <div class="wb-toolbar">
+      <div class="wb-heading">
+        {isGuided ? (
+          <a class="wb-home" href={pagePath(lang, '')} translate={false}>
+            Quorate
+          </a>
+        ) : null}
+        {back ? (
+          <a class="wb-back" href={back.href}>
+            {back.label}
+          </a>
+        ) : null}
+        <p class="wb-title" id={`${name}-title`}>
+          {title}
+        </p>
+      </div>
+      {children}
+      {onClose ? (
+        <Button isQuiet class="wb-close" aria-label={close} title={close} onClick={onClose}>
+          <X />
+        </Button>
+      ) : null}
+    </div>
+  );
+}
