@@ -13,6 +13,7 @@ steps:
     warnings:
       free: Das war PMX2, der nun keinem anderen Cluster mehr beitreten kann. Setzen Sie den Schritt zurück und erstellen Sie den Cluster auf PMX1.
       powered: Eine Maschine ist aus. Schalten Sie sie im Bild ein oder setzen Sie den Schritt zurück.
+      other-link: Link 0 liegt in einem anderen Netz, in dem PMX2 nicht nach PMX1 suchen wird. Setzen Sie den Schritt zurück und nehmen Sie 10.10.10.11.
     done: PMX1 ist jetzt ein Cluster aus einem Node.
   join:
     title: Den zweiten Node aufnehmen
@@ -20,6 +21,8 @@ steps:
     warnings:
       powered: Eine Maschine ist aus. Schalten Sie sie im Bild ein oder setzen Sie den Schritt zurück.
       own-cluster: PMX2 hat jetzt einen eigenen Cluster. Setzen Sie den Schritt zurück und treten Sie bei, statt einen Cluster zu erstellen.
+      other-link: Der Beitritt hängt, weil Link 0 von PMX2 in einem anderen Netz liegt als der von PMX1. Setzen Sie den Schritt zurück und nehmen Sie 10.10.10.12.
+      more-links: Sie haben PMX1 mehr als einen Link gegeben. PMX2 braucht jeden davon auch, mit derselben Adresse bis auf .12 am Ende.
     done: Jeder Node kann jetzt beide verwalten.
   lose:
     chapter: Das Quorum verlieren
@@ -109,6 +112,7 @@ steps:
       other-name: Der Pool auf PMX2 muss tank heißen. Setzen Sie den Schritt zurück und erstellen Sie ihn neu.
       other-node: Dieser Pool liegt auf PMX1. Setzen Sie den Schritt zurück und erstellen Sie ihn auf PMX2.
       no-mirror: Dieser Pool ist kein Mirror. Setzen Sie den Schritt zurück und wählen Sie das RAID-Level „Mirror“.
+      other-disks: Dieser Mirror enthält eine SATA-Disk, und ein Mirror schreibt nur so schnell wie seine langsamste Disk. Setzen Sie den Schritt zurück und wählen Sie nur die beiden NVMe-Disks.
     done: Jeder Node hat seinen eigenen Pool namens tank.
   storage:
     title: Den Storage für beide Nodes freigeben

@@ -13,6 +13,7 @@ steps:
     warnings:
       free: That was PMX2, which now cannot join another cluster. Reset the step and create the cluster on PMX1.
       powered: A machine is off. Switch it on in the picture, or reset the step.
+      other-link: Link 0 is on another network, where PMX2 will not look for PMX1. Reset the step and use 10.10.10.11.
     done: PMX1 is now a cluster of one node.
   join:
     title: Add the second node
@@ -20,6 +21,8 @@ steps:
     warnings:
       powered: A machine is off. Switch it on in the picture, or reset the step.
       own-cluster: PMX2 has a cluster of its own now. Reset the step, and join instead of creating a cluster.
+      other-link: The join cannot finish, because link 0 of PMX2 is on another network than that of PMX1. Reset the step and use 10.10.10.12.
+      more-links: You gave PMX1 more than one link. PMX2 needs each of them too, with the same address except for .12 at the end.
     done: Either node can now manage both.
   lose:
     chapter: Losing quorum
@@ -105,6 +108,7 @@ steps:
       other-name: The pool on PMX2 must be called tank. Reset the step and create it again.
       other-node: That pool is on PMX1. Reset the step and create it on PMX2.
       no-mirror: This pool is not a mirror. Reset the step and choose the RAID level “Mirror”.
+      other-disks: This mirror contains a SATA disk, and a mirror writes only as fast as its slowest disk. Reset the step and choose just the two NVMe disks.
     done: Each node has its own pool named tank.
   storage:
     title: Allow the storage on both nodes

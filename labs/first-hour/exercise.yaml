@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: first-hour
+revision: 2
 kind: lab
 lesson: L7.1
 guided: true
@@ -19,6 +20,7 @@ steps:
       PMX1# pvecm create demo --link0 10.10.10.11
     goals:
       - { id: cluster, in-cluster: PMX1 }
+      - { id: link, link-address: { node: PMX1, link: 0, address: 10.10.10.11 } }
     guards:
       - id: free
         any:
@@ -27,6 +29,8 @@ steps:
       - &powered
         id: powered
         all: [host-up: PMX1, host-up: PMX2, host-up: zeuge]
+    advice:
+      - { id: other-link, goal: link, in-cluster: PMX1 }
 
   - id: join
     solution: |
@@ -40,6 +44,14 @@ steps:
       - id: own-cluster
         all:
           - expected-votes: { node: PMX2, count: 1 }
+          - expected-votes: { node: PMX1, count: 1 }
+      - id: other-link
+        all:
+          - expected-votes: { node: PMX2, count: 2 }
+          - not: { link-address: { node: PMX2, link: 0, address: 10.10.10.12 } }
+      - id: more-links
+        all:
+          - links-configured: { node: PMX1, count: 2 }
           - expected-votes: { node: PMX1, count: 1 }
 
   - id: lose
@@ -145,7 +157,7 @@ steps:
       PMX2# zpool create -o ashift=12 tank mirror /dev/nvme0n1 /dev/nvme1n1
     goals:
       - { id: pool, pool-healthy: { node: PMX2, pool: tank } }
-      - { id: mirror, pool-mirrored: { node: PMX2, pool: tank } }
+      - { id: mirror, mirror-of: { node: PMX2, pool: tank, first: nvme0n1, second: nvme1n1 } }
     guards: [*whole]
     advice:
       - id: other-name
@@ -153,7 +165,11 @@ steps:
           - has-pools: PMX2
           - not: { pool-exists: { node: PMX2, pool: tank } }
       - { id: other-node, goal: pool, own: second-pool }
-      - { id: no-mirror, goal: mirror, pool-exists: { node: PMX2, pool: tank } }
+      - id: no-mirror
+        all:
+          - pool-exists: { node: PMX2, pool: tank }
+          - not: { pool-mirrored: { node: PMX2, pool: tank } }
+      - { id: other-disks, goal: mirror, pool-mirrored: { node: PMX2, pool: tank } }
 
   - id: storage
     solution: |

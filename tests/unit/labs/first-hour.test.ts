@@ -18,14 +18,28 @@ function solveUntil(learner: Learner, id: string | undefined): void {
 const cut = (host: string) => (learner: Learner) => learner.press({ kind: 'power-off', host });
 const typed = (host: string, line: string) => (learner: Learner) => learner.type(host, line);
 
+/** With a wrong link the command never ends, so the advice must come while it runs. */
+const join = (options: string) => (learner: Learner) => {
+  for (const line of [`pvecm add 192.0.2.11 ${options}`, 'proxmox', 'yes']) {
+    learner.desk.run('PMX2', line);
+    learner.scene.advance(10_000);
+  }
+};
+
 const MISTAKES = [
   ['create', typed('PMX2', 'pvecm create demo'), 'That was PMX2'],
+  ['create', typed('PMX1', 'pvecm create demo'), 'use 10.10.10.11'],
+  ['create', typed('PMX1', 'pvecm create demo --link0 10.10.20.11'), 'use 10.10.10.11'],
+  ['create', typed('PMX1', 'pvecm create demo --link1 10.10.10.11'), 'use 10.10.10.11'],
+  ['join', join(''), 'use 10.10.10.12'],
+  ['join', join('--link0 10.10.20.12'), 'use 10.10.10.12'],
   ['join', typed('PMX2', 'pvecm create other'), 'cluster of its own'],
   ['lose', cut('PMX1'), 'wrong machine'],
   ['witness', typed('zeuge', 'apt install -y corosync-qdevice'), 'for the nodes'],
   ['pool', typed('PMX2', 'zpool create data mirror /dev/sda /dev/sdb'), 'must be called tank'],
   ['pool', typed('PMX2', 'zpool create tank /dev/sda'), 'not a mirror'],
   ['pool', typed('PMX1', 'zpool create data mirror /dev/sda /dev/sdb'), 'on PMX2'],
+  ['pool', typed('PMX2', 'zpool create -f tank mirror /dev/nvme0n1 /dev/sda'), 'SATA disk'],
   ['storage', typed('PMX1', 'pvesm set tank --nodes PMX2'), 'only PMX2'],
   ['replicate', cut('PMX1'), 'Too early'],
   ['replicate', typed('PMX1', 'pvesr create-local-job 100-0 PMX2'), 'different schedule'],

@@ -61,6 +61,12 @@ export const CLUSTER_CHECKS = {
     evidence: ['pvecm nodes'],
     part: 'host',
   }),
+  'link-address': defineCheck({
+    parameters: { node: 'host', link: 'number', address: 'text' },
+    holds: (world, { node, link, address }) =>
+      corosyncConfig(world, node)?.nodes.find(({ name }) => name === node)?.addresses[link] === address,
+    evidence: ['cat /etc/pve/corosync.conf'],
+  }),
   'link-addresses': defineCheck({
     parameters: { node: 'host', first: 'text', second: 'text' },
     holds: (world, { node, first, second }) => {

@@ -69,6 +69,15 @@ export const POOL_CHECKS = {
     part: 'pool',
     isLocal: true,
   }),
+  'mirror-of': defineCheck({
+    parameters: { node: 'host', pool: 'text', first: 'text', second: 'text' },
+    holds: (world, { node, pool, first, second }) => {
+      const [vdev, ...others] = dataVdevs(world, node, pool);
+      const isPair = vdev?.layout.type === 'mirror' && vdev.disks === 2 && others.length === 0;
+      return isPair && [first, second].every((disk) => hasMember(world, node, pool, disk));
+    },
+    evidence: ['zpool status'],
+  }),
   'pool-vdevs': defineCheck({
     parameters: { node: 'host', pool: 'text', count: 'number' },
     holds: (world, { node, pool, count }) => dataVdevs(world, node, pool).length === count,
