@@ -1,5 +1,4 @@
 /** The click path of a lesson's command: one line for each visit to the web interface. */
-import { findAction } from '../../course/clicks/actions/index.ts';
 import { clickPath } from '../../course/clicks/path.ts';
 import type { Command } from '../../course/script/script.ts';
 import type { ShellWorld } from '../../shell/types.ts';
@@ -14,15 +13,6 @@ export interface ClickLine {
   readonly where: string;
   /** The dialog's values and its button, or what the page does not show. */
   readonly rest: string;
-  /** Its command up to the first option. Absent if the path only shows a page. */
-  readonly action: string | undefined;
-}
-
-/** Plain words only, so that they need no escaping in HTML. */
-function leadingWords({ text }: Command): string {
-  const words = text.trim().split(/\s+/);
-  const end = words.findIndex((word) => !/^[\w/][\w/.:@-]*$/.test(word));
-  return end < 0 ? words.join(' ') : [...words.slice(0, end), '…'].join(' ');
 }
 
 function restOf({ groups, submit, note }: PathStep): string {
@@ -40,10 +30,8 @@ export function clickLines(command: Command, world: ShellWorld, lang: Lang): rea
   return moves.flatMap((move) => {
     const step = describeMove(move, world, lang);
     if (move.kind !== 'click' || !step) return [];
-    const { form, request } = findAction(move.click.action ?? '') ?? {};
     const where = step.crumbs.map(({ label }) => label).join(ARROW);
     const host = step.tab === undefined ? undefined : move.click.host;
-    const action = (form ?? request) ? leadingWords(move.command) : undefined;
-    return [{ host, where, rest: restOf(step), action }];
+    return [{ host, where, rest: restOf(step) }];
   });
 }

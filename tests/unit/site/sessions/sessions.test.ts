@@ -47,21 +47,16 @@ describe('a session of a lesson', () => {
     ];
     const paths = (lang) =>
       playSession({ start: 'pair-qdevice', stage: 'guests', lines }, lang).map(({ path }) =>
-        path.map(({ where, rest, action }) => [`${where}${rest}`.replaceAll('\u00a0', ' '), action]),
+        path.map(({ where, rest }) => `${where}${rest}`.replaceAll('\u00a0', ' ')),
       );
     expect(paths('en')).toEqual([
       [],
-      [
-        [
-          'Datacenter → Replication → Add (CT/VM ID: 100; Target: PMX2; Schedule: */5) → Create',
-          'pvesr create-local-job 100-0 PMX2 …',
-        ],
-      ],
-      [['PMX1 → Replication', undefined]],
+      ['Datacenter → Replication → Add (CT/VM ID: 100; Target: PMX2; Schedule: */5) → Create'],
+      ['PMX1 → Replication'],
       [],
       [],
     ]);
-    expect(paths('de')[2]).toEqual([['PMX1 → Replizierung', undefined]]);
+    expect(paths('de')[2]).toEqual(['PMX1 → Replizierung']);
   });
 
   it('gives no click path for a command that fails where the dialog would succeed', () => {
