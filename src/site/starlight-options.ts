@@ -18,15 +18,14 @@ export function starlightOptions(): StarlightUserConfig {
     ),
     favicon: '/favicon.svg',
     routeMiddleware: './src/site/route-data.ts',
-    // Sidebar.astro and route-data.ts take their links from the course file.
+    // Sidebar.astro takes its links from navigation/sections.ts and the course file.
     sidebar: [],
     components: {
-      SiteTitle: './src/site/page/SiteTitle.astro',
-      Search: './src/site/page/Search.astro',
+      Header: './src/site/navigation/Header.astro',
       LanguageSelect: './src/site/page/LanguageSelect.astro',
-      Sidebar: './src/site/page/Sidebar.astro',
+      Sidebar: './src/site/navigation/Sidebar.astro',
       PageTitle: './src/site/page/PageTitle.astro',
-      Hero: './src/site/page/Hero.astro',
+      Hero: './src/site/landing/Hero.astro',
       Footer: './src/site/page/Footer.astro',
       PageFrame: './src/site/page/PageFrame.astro',
     },
@@ -47,6 +46,8 @@ export function starlightOptions(): StarlightUserConfig {
       ...[
         'tokens',
         'page',
+        'header',
+        'navigation',
         'tables',
         'lesson',
         'gloss',

@@ -3,6 +3,7 @@ import { useComputed } from '@preact/signals';
 import { RotateCcw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
 import type de from '../../../../content/i18n/cluster.de.json';
+import { Button } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { fillPlaces, type Lang } from '../../ui/frame/texts.ts';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
@@ -66,19 +67,13 @@ function Failover({ lang, texts, initial, sandboxHref }: Props) {
         <ClusterPicture lang={lang} scene={run} initial={initial} />
       </div>
       <div class="failover-actions">
-        <button type="button" class="button button-primary" onClick={onClick}>
+        <Button class="failover-run" onClick={onClick}>
           {isLoading ? texts.loading : label}
-        </button>
+        </Button>
         {phase === 'ready' ? <span>{texts.invitation}</span> : <a href={sandboxHref}>{texts.sandbox}</a>}
-        <button
-          type="button"
-          class="button failover-reset"
-          aria-label={texts.reset}
-          title={texts.reset}
-          onClick={() => run.reset()}
-        >
+        <Button isQuiet aria-label={texts.reset} title={texts.reset} onClick={() => run.reset()}>
           <RotateCcw size={18} aria-hidden="true" />
-        </button>
+        </Button>
       </div>
     </section>
   );

@@ -1,0 +1,7 @@
+import de from '../../../content/i18n/landing.de.json' with { type: 'json' };
+import en from '../../../content/i18n/landing.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../widgets/ui/frame/texts.ts';
+
+type LandingText = keyof typeof de;
+
+export const landingTexts = (lang: Lang): Texts<LandingText> => textsFor(lang, { de, en });

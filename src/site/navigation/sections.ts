@@ -1,0 +1,128 @@
+/** The site's five sections and their pages. Slugs are below the language root, without slashes at the ends. */
+import { splitLanguage } from '../../availability/notation/language.ts';
+import { COURSE } from '../course-map.ts';
+import type { NavigationText } from './texts.ts';
+
+interface PageLink {
+  readonly slug: string;
+  readonly label: NavigationText;
+}
+
+interface Entry extends PageLink {
+  /** Pages that share this sidebar entry, including its own. */
+  readonly tabs?: readonly PageLink[];
+}
+
+interface Section {
+  readonly id: 'course' | 'practice' | 'guides' | 'tools' | 'teach';
+  /** Where the header's link leads. */
+  readonly home: string;
+  /** The sidebar adds the modules to Course, and the how-to guides to Guides. */
+  readonly entries: readonly Entry[];
+  /** Further pages and folders that belong to the section. */
+  readonly unlisted?: readonly string[];
+}
+
+export const FOOTER_PAGES: readonly PageLink[] = [
+  { slug: 'about', label: 'about' },
+  { slug: 'references', label: 'sources' },
+  { slug: 'errata', label: 'errata' },
+];
+
+export const SECTIONS: readonly Section[] = [
+  {
+    id: 'course',
+    home: 'getting-started',
+    entries: [
+      { slug: 'first-hour', label: 'firstHour' },
+      { slug: 'placement', label: 'placement' },
+    ],
+    unlisted: ['progress', 'offline', ...[...COURSE, ...FOOTER_PAGES].map(({ slug }) => slug)],
+  },
+  {
+    id: 'practice',
+    home: 'labs',
+    entries: [
+      { slug: 'labs', label: 'labs' },
+      { slug: 'drills', label: 'drills' },
+      {
+        slug: 'sandbox',
+        label: 'sandbox',
+        tabs: [
+          { slug: 'sandbox', label: 'sandbox.failover' },
+          { slug: 'terminal', label: 'sandbox.terminal' },
+        ],
+      },
+      {
+        slug: 'flash-cards',
+        label: 'review',
+        tabs: [
+          { slug: 'flash-cards', label: 'review.cards' },
+          { slug: 'quiz', label: 'review.quiz' },
+        ],
+      },
+      { slug: 'exam/final', label: 'exam' },
+    ],
+    unlisted: ['assignment', 'exercise'],
+  },
+  {
+    id: 'guides',
+    home: 'how-to',
+    entries: [
+      { slug: 'cheat-sheet', label: 'cheatSheet' },
+      { slug: 'glossary', label: 'glossary' },
+      { slug: 'from-vmware', label: 'fromVmware' },
+      { slug: 'nested-lab', label: 'ownLab' },
+      { slug: 'simulation', label: 'simulation' },
+    ],
+  },
+  {
+    id: 'tools',
+    home: 'tools',
+    entries: [
+      { slug: 'tools/availability-calculator', label: 'calculator' },
+      {
+        slug: 'tools/vdev-expansion',
+        label: 'pools',
+        tabs: [
+          { slug: 'tools/vdev-expansion', label: 'pools.expand' },
+          { slug: 'tools/vdev-builder', label: 'pools.capacity' },
+          { slug: 'tools/pool-planner', label: 'pools.plan' },
+        ],
+      },
+      { slug: 'my-cluster', label: 'myCluster' },
+    ],
+  },
+  {
+    id: 'teach',
+    home: 'trainer',
+    entries: [
+      { slug: 'presenter', label: 'presenter' },
+      { slug: 'presenter/builder', label: 'deckBuilder' },
+      { slug: 'trainer/workshop', label: 'workshop' },
+      { slug: 'trainer/exercise', label: 'maker' },
+      { slug: 'trainer/assignment', label: 'assignment' },
+      { slug: 'trainer/results', label: 'results' },
+    ],
+  },
+];
+
+const isEntryOf = (entry: Entry, slug: string): boolean =>
+  (entry.tabs ?? [entry]).some((page) => page.slug === slug);
+
+/** A page that no section names belongs to its folder's. The landing page has none. */
+export function sectionOf(slug: string): Section | undefined {
+  const section = SECTIONS.find(
+    ({ home, entries, unlisted }) =>
+      home === slug || unlisted?.includes(slug) || entries.some((entry) => isEntryOf(entry, slug)),
+  );
+  return section ?? (slug.includes('/') ? sectionOf(slug.slice(0, slug.lastIndexOf('/'))) : undefined);
+}
+
+export function entryOf(slug: string): Entry | undefined {
+  return sectionOf(slug)?.entries.find((entry) => isEntryOf(entry, slug));
+}
+
+export function slugOf({ pathname }: URL, base: string = import.meta.env.BASE_URL): string {
+  return splitLanguage(pathname.slice(base.length)).rest.replace(/\/$/, '');
+}

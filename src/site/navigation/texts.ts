@@ -1,0 +1,7 @@
+import de from '../../../content/i18n/navigation.de.json' with { type: 'json' };
+import en from '../../../content/i18n/navigation.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../widgets/ui/frame/texts.ts';
+
+export type NavigationText = keyof typeof de;
+
+export const navigationTexts = (lang: Lang): Texts<NavigationText> => textsFor(lang, { de, en });
