@@ -2,6 +2,7 @@
 import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
 import { StepSelect } from '../widgets/activities/demo/DemoControls.tsx';
+import { rememberTalkForm } from '../widgets/activities/demo/demo-form.ts';
 import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
 import type { Performer } from '../widgets/activities/demo/performer.ts';
 import { FormSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
@@ -47,7 +48,7 @@ export function DemoNotes({ lang, performer, notes }: Props) {
         onChange={releaseFocus}
       >
         <StepSelect lang={lang} play={play} performer={performer} />
-        <FormSwitch lang={lang} play={play} performer={performer} />
+        <FormSwitch lang={lang} play={play} performer={performer} remember={rememberTalkForm} />
         <button
           type="button"
           class="button"

@@ -2,7 +2,7 @@
 
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { planOfDeck } from '../course/demo/plan.ts';
-import { initialForm, rememberForm } from '../widgets/activities/demo/demo-form.ts';
+import { rememberTalkForm, talkForm } from '../widgets/activities/demo/demo-form.ts';
 import { download } from '../widgets/ui/frame/download.ts';
 import '../widgets/ui/controls/fields.css';
 import { CopyControls } from '../widgets/study/offline/CopyControls.tsx';
@@ -131,7 +131,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   useLayoutEffect(() => {
     setPresenter(storedPresenter());
     setRoot(ownRoot());
-    setForm(initialForm());
+    setForm(talkForm());
     setChoice(toChoice(new URLSearchParams(location.search).get('deck') ?? 'webinar'));
     setCan({ connect: 'BroadcastChannel' in window, stayAwake: 'wakeLock' in navigator });
   }, []);
@@ -194,7 +194,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
         value={form}
         onChange={(chosen) => {
           setForm(chosen);
-          rememberForm(chosen);
+          rememberTalkForm(chosen);
         }}
       />
       <p class="prep-go">

@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { chooseInputMode } from '../../workbench/input-mode.ts';
 import { type ControlProps, StepButtons, StepSelect } from './DemoControls.tsx';
 import { isLoading, noticeOf, shownIndex, showsResult, stepNumber } from './model.ts';
 import { OutageResult } from './OutageResult.tsx';
@@ -81,7 +82,7 @@ export function DemoGuide({ outline, onSlide, layout, ...controls }: Props) {
           <Details {...controls} />
           <div class="demo-controls">
             <div class="demo-choices">
-              <FormSwitch {...controls} />
+              <FormSwitch {...controls} remember={chooseInputMode} />
               <StepSelect {...controls} />
             </div>
             <StepButtons {...controls} />

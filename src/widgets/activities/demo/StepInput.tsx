@@ -1,8 +1,8 @@
 /** What a step types or clicks, and the choice between the two. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { InputModeSwitch } from '../../workbench/InputModeSwitch.tsx';
+import type { InputMode } from '../../workbench/input-mode.ts';
 import type { ControlProps } from './DemoControls.tsx';
-import { rememberForm } from './demo-form.ts';
 import { StepCommands } from './StepCommands.tsx';
 
 interface Props extends ControlProps {
@@ -17,14 +17,18 @@ export function StepInput({ lang, play, performer, step, detail }: Props) {
   return clicks && world ? <clicks.StepClicks {...{ lang, step, world, detail }} /> : null;
 }
 
-export function FormSwitch({ lang, play, performer }: ControlProps) {
+interface SwitchProps extends ControlProps {
+  readonly remember: (form: InputMode) => void;
+}
+
+export function FormSwitch({ lang, play, performer, remember }: SwitchProps) {
   if (performer && !performer.canClick) return null;
   return (
     <InputModeSwitch
       lang={lang}
       value={play.form}
       onChange={(form) => {
-        rememberForm(form);
+        remember(form);
         void performer?.chooseForm(form);
       }}
     />

@@ -1,17 +1,21 @@
-/** Whether the demo clicks or types. It remembers its own choice, apart from that of the labs. */
+/** Whether the demo clicks or types. In a lesson it follows the learner's preference; a talk has its own setting. */
 import { remember, remembered } from '../../ui/browser/browser-memory.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import type { InputMode } from '../../workbench/input-mode.ts';
+import { type InputMode, inputMode } from '../../workbench/input-mode.ts';
 
-const KEY = 'quorate-demo-form';
+const TALK_KEY = 'quorate-demo-form';
 
 const toForm = (text: string | null | undefined): InputMode => (text === 'click' ? 'click' : 'type');
 
-/** The form that a link was made in, or without a link the one that was last chosen. */
+/** The form that a link was made in, or without a link the learner's preference. */
 export function initialForm(linked?: Fields): InputMode {
-  return toForm(linked ? linked.form : remembered(KEY));
+  return linked ? toForm(linked.form) : inputMode.peek();
 }
 
-export function rememberForm(form: InputMode): void {
-  remember(KEY, form);
+export function talkForm(): InputMode {
+  return toForm(remembered(TALK_KEY));
+}
+
+export function rememberTalkForm(form: InputMode): void {
+  remember(TALK_KEY, form);
 }

@@ -11,7 +11,7 @@ import type { InputMode } from '../../workbench/input-mode.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
-import { initialForm } from './demo-form.ts';
+import { initialForm, talkForm } from './demo-form.ts';
 import { pagePerformers } from './page-performers.ts';
 import { deckInAddress } from './page-plan.ts';
 import type { Performer } from './performer.ts';
@@ -49,7 +49,7 @@ function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
   return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
 }
 
-/** A link in the address decides. Work that this browser has kept follows the choice that it remembers. */
+/** A link in the address decides. Work that this browser has kept follows the learner's preference. */
 function formOfRun(place: LinkedPlace, isFirst: boolean): InputMode | undefined {
   const part = partInAddress(place.name);
   if (part.kind !== 'fields') return isFirst ? initialForm() : undefined;
@@ -79,7 +79,7 @@ export function usePerformer(
       from: shortFrom ?? options.from,
       chosen: shortFrom === undefined ? plan.steps : undefined,
     });
-    if (options.onSlide && player.canClick) player.screen.choose(initialForm());
+    if (options.onSlide && player.canClick) player.screen.choose(talkForm());
     performer.value = player;
     pagePerformers.add({ name: place.name, scene, performer: player });
     // In a talk, the leading window decides where the demo is.

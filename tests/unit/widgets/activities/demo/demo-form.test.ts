@@ -1,0 +1,30 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import {
+  initialForm,
+  rememberTalkForm,
+  talkForm,
+} from '../../../../../src/widgets/activities/demo/demo-form.ts';
+import { chooseInputMode, inputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
+
+beforeEach(() => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+});
+afterEach(() => {
+  chooseInputMode('type');
+  vi.unstubAllGlobals();
+});
+
+it.each([
+  ['click', 'type', { step: 'plug' }],
+  ['type', 'click', { step: 'plug', form: 'click' }],
+] as const)(
+  'follows the preference %s, which a link or a talk in %s leaves alone',
+  (preferred, other, link) => {
+    chooseInputMode(preferred);
+    expect(talkForm()).toBe('type');
+    rememberTalkForm(other);
+    expect([initialForm(link), talkForm()]).toEqual([other, other]);
+    expect([initialForm(), inputMode.value]).toEqual([preferred, preferred]);
+  },
+);
