@@ -16,6 +16,7 @@ steps:
 variants:
   - id: single-link
     lesson: L7.4
+    howTo: change-corosync-address
     layout: { hasSingleLink: true }
     setup: |
       @ advance 2m
@@ -62,6 +63,7 @@ variants:
 
   - id: wrong-address
     lesson: L7.4
+    howTo: change-corosync-address
     setup: |
       {a}# sed -i 's/{aRing1}/{ring1}.{freeOctet}/' /etc/network/interfaces; ifreload -a
       @ advance 2m

@@ -41,6 +41,7 @@ variants:
 
   - id: new-addresses
     lesson: L1.1
+    howTo: change-corosync-address
     setup: |
       {c}# qm set {vm2} --onboot 1
       {c}# sed -i -e 's/{cRing0}/{ring0}.{freeOctet}/' -e 's/{cRing1}/{ring1}.{freeOctet}/' /etc/network/interfaces

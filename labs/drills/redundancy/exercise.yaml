@@ -14,6 +14,7 @@ steps:
 variants:
   - id: failing-disk
     lesson: L4.3
+    howTo: replace-data-disk
     setup: |
       @ fault disk-errors {a} {disk2} 100 100
       {a}# zpool scrub -w {pool}
@@ -32,6 +33,7 @@ variants:
 
   - id: loose-disk
     lesson: L5.4
+    howTo: replace-data-disk
     setup: |
       @ fault pull-disk {a} {disk2}
       @ advance 5m
@@ -64,6 +66,7 @@ variants:
 
   - id: single-beside-raidz
     lesson: L6.4
+    howTo: grow-pool
     layout: { vdevs: 'raidz1 {disk1} {disk2} {disk3}' }
     setup: |
       {a}# zpool add -f {pool} {spare}
@@ -79,6 +82,7 @@ variants:
 
   - id: boot-disk
     lesson: L5.4
+    howTo: replace-boot-disk
     layout: { hasZfsRoot: true }
     setup: |
       @ fault disk-errors {a} sdb 100 100

@@ -16,6 +16,7 @@ steps:
 variants:
   - id: snapshots-deleted
     lesson: L7.2
+    howTo: repair-replication
     setup: |
       {b}# zfs destroy {volume}@%
       @ advance 12m
@@ -35,6 +36,7 @@ variants:
 
   - id: quota
     lesson: L6.2
+    howTo: repair-replication
     setup: |
       {b}# zfs set quota=$(zfs get -Hp -o value used {pool}) {pool}
       @ advance 12m
@@ -53,6 +55,7 @@ variants:
 
   - id: pool-name
     lesson: L7.1
+    howTo: repair-replication
     setup: |
       {b}# zpool destroy {pool}; zpool create -f -o ashift=12 {pool}2 mirror {disk1} {disk2}
       @ advance 12m
@@ -71,6 +74,7 @@ variants:
 
   - id: ssh-hardening
     lesson: L7.2
+    howTo: repair-replication
     setup: |
       {b}# echo PermitRootLogin no > /etc/ssh/sshd_config.d/hardening.conf; systemctl reload ssh
       @ advance 12m

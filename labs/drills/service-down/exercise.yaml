@@ -12,6 +12,7 @@ steps:
 variants:
   - id: dead-node
     lesson: L7.2
+    howTo: start-from-replica
     setup: |
       @ advance 7m
       @ fault power-off {a}
@@ -64,6 +65,7 @@ variants:
 
   - id: no-replica
     lesson: L7.2
+    howTo: clear-ha-error
     layout: { isReplicated: false, hasHa: true }
     setup: |
       @ fault power-off {a}

@@ -18,6 +18,7 @@ harms:
 variants:
   - id: snapshot
     lesson: L5.3
+    howTo: free-full-pool
     setup: |
       {a}# zfs create {pool}/archive
       {a}# dd if=/dev/urandom of=/{pool}/archive/records.tar bs=1G count=25
@@ -37,6 +38,7 @@ variants:
 
   - id: reservation
     lesson: L6.2
+    howTo: free-full-pool
     setup: |
       {a}# zfs create {pool}/archive
       {a}# dd if=/dev/urandom of=/{pool}/archive/records.tar bs=1G count=25

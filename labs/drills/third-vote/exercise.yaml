@@ -25,6 +25,7 @@ harms:
 variants:
   - id: qnetd-disabled
     lesson: L7.3
+    howTo: replace-qdevice
     setup: |
       {qdevice}# systemctl disable corosync-qnetd; reboot
       @ advance 5m
@@ -46,6 +47,7 @@ variants:
 
   - id: certificates-deleted
     lesson: L7.3
+    howTo: replace-qdevice
     setup: |
       {a}# rm -r /etc/corosync/qdevice/net/nssdb
       {b}# rm -r /etc/corosync/qdevice/net/nssdb
@@ -66,6 +68,7 @@ variants:
 
   - id: package-missing
     lesson: L7.3
+    howTo: replace-qdevice
     layout: { qdevice: host }
     setup: |
       {qdevice}# apt install -y corosync-qnetd
@@ -92,6 +95,7 @@ variants:
 
   - id: no-root-login
     lesson: L7.3
+    howTo: replace-qdevice
     layout: { qdevice: host }
     setup: |
       {qdevice}# apt install -y corosync-qnetd

@@ -16,6 +16,7 @@ steps:
 variants:
   - id: node-off
     lesson: L1.3
+    howTo: start-without-quorum
     setup: |
       {a}# qm stop {vm}
       @ fault power-off {b}
@@ -71,6 +72,7 @@ variants:
 
   - id: stale-lock
     lesson: L1.4
+    howTo: unlock-guest
     setup: |
       {a}# vzdump {vm}
       @ advance 20m

@@ -31,7 +31,8 @@ export interface Incident extends Setting {
   /** The exercise's only step: the ticket's text, goals and hints, and the solution for this cause. */
   readonly step: Step;
   readonly from: string;
-  readonly lesson: string | undefined;
+  /** The ids of the lesson and the how-to guide for this cause. */
+  readonly reading: readonly string[];
   readonly deadNode: string | undefined;
   readonly clues: readonly Clue[];
   readonly harms: readonly Harm[];
@@ -94,7 +95,7 @@ export function incidentOf(ticket: Ticket, cause: number, seed: number): Inciden
     step,
     exercise: { ...bound, start, steps: [step] },
     from: texts.from ?? '',
-    lesson: variant.lesson,
+    reading: [variant.lesson, variant.howTo].filter((id) => id !== undefined),
     deadNode: variant.deadNode && names[variant.deadNode],
     clues: variant.clues.map(({ run, shows }, index) =>
       at([...path, 'clues', index], () => {

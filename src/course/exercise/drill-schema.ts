@@ -32,6 +32,8 @@ const variant = fields({
   id,
   /** The lesson to reread. */
   lesson: lesson.optional(),
+  /** The how-to guide for this kind of repair. */
+  howTo: id.optional(),
   /** Differences from the ticket's layout. */
   layout: layout.partial().optional(),
   /** Breaks the cluster. */

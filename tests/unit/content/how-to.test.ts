@@ -5,6 +5,7 @@ import { guideOf } from '../../../labs/catalog.ts';
 import { CATALOG } from '../../../labs/index.ts';
 import { excerpt } from '../../../src/site/how-to/excerpt.ts';
 import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
+import { playedIn } from './played-in.ts';
 
 const SECTIONS = {
   de: /^(Symptom|Wann Sie das brauchen),Prüfen,Schritte,Kontrollieren,Was Sie nicht tun sollten$/,
@@ -12,12 +13,6 @@ const SECTIONS = {
 };
 const FOLDERS = { de: 'content/docs/how-to', en: 'content/docs/en/how-to' };
 const exercises = CATALOG.filter(guideOf);
-
-const playedIn = (text) =>
-  [...text.matchAll(/<Played step="([^"]+)"(?: commands=\{(\[.*?\])\})?/g)].map(([, step, commands]) => ({
-    step,
-    beginnings: commands && [...commands.matchAll(/(['"])(.+?)\1(?=[,\]])/g)].map((match) => match[2]),
-  }));
 
 describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
   it('are exactly those that have an exercise', () => {

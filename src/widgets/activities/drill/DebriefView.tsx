@@ -69,7 +69,7 @@ function Clue({ lang, clue }: { readonly lang: Lang; readonly clue: ClueResult }
 
 export function DebriefView({ lang, incident, closing, lessons, earlier, children }: Props) {
   const text = drillTexts(lang);
-  const lesson = lessons[incident.lesson ?? ''];
+  const lesson = lessons[incident.reading[0] ?? ''];
   const paragraph = (words: string) => (
     <p>
       <Words text={words} />
