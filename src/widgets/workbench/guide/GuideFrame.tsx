@@ -14,15 +14,25 @@ interface Props {
   /** Help first, the next move last. They stay in view. */
   readonly actions?: ComponentChildren;
   readonly class?: string;
+  /** The frame replaces another one, so its first step counts as a change too. */
+  readonly takesFocus?: boolean;
 }
 
 /** In this order, what takes the focus when the control that had it disappears. */
 const FOCUS_HEIRS = ['.question :is(input, select)', '.guide-actions .button-primary', 'h2'];
 
-export function GuideFrame({ stepKey, position, title, children, actions, class: extra = '' }: Props) {
+export function GuideFrame({
+  stepKey,
+  position,
+  title,
+  children,
+  actions,
+  takesFocus,
+  class: extra = '',
+}: Props) {
   const root = useRef<HTMLDivElement>(null);
   const text = useScrollStop<HTMLDivElement>();
-  const shownKey = useRef(stepKey);
+  const shownKey = useRef(takesFocus ? undefined : stepKey);
   const focused = root.current?.querySelector(':focus');
   useLayoutEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
