@@ -1,7 +1,7 @@
 /** Checks of ZFS pools and of Proxmox VE storages. */
 import { storageStatuses } from '../../../simulator/storage/status.ts';
 import type { Layout } from '../../../simulator/zfs/layout.ts';
-import { importedPools } from '../../../simulator/zfs/pool-state.ts';
+import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
 import { isPoolHealthy, isStorageActive } from '../facts/cluster.ts';
 import {
   dataVdevs,
@@ -12,6 +12,7 @@ import {
   survivesAnyDisk,
 } from '../facts/pools.ts';
 import { defineCheck } from './define.ts';
+import { disksOf } from './service.ts';
 
 /** As `zpool create` spells it: `mirror`, `raidz2`. */
 const typeOf = (layout: Layout): string => ('parity' in layout ? layout.type + layout.parity : layout.type);
@@ -74,7 +75,9 @@ export const POOL_CHECKS = {
     holds: (world, { node, pool, first, second }) => {
       const [vdev, ...others] = dataVdevs(world, node, pool);
       const isPair = vdev?.layout.type === 'mirror' && vdev.disks === 2 && others.length === 0;
-      return isPair && [first, second].every((disk) => hasMember(world, node, pool, disk));
+      const found = poolByName(world, node, pool);
+      const devices = found ? disksOf(world, node, found).map(({ device }) => device) : [];
+      return isPair && devices.includes(first) && devices.includes(second);
     },
     evidence: ['zpool status'],
   }),
