@@ -1,59 +1,9 @@
-# The topics by which progress is assessed. See docs/authoring/lessons.md.
-topics:
-  - id: cluster
-    title:
-      de: Cluster und Migration
-      en: Cluster and migration
-    lessons: [L1.1, L1.2, L1.4, L8.1]
-    placement: [M1-Q1, M1-Q2, M1-Q5, M1-Q19, M1-Q20, M8-Q2, M8-Q3]
-  - id: quorum
-    title:
-      de: Quorum und QDevice
-      en: Quorum and QDevice
-    lessons: [L1.3, L7.3]
-    placement: [M1-Q11, M1-Q16, M1-Q17, M7-Q2, M7-Q12, M7-Q21]
-  - id: availability
-    title:
-      de: Verfügbarkeit und Planung
-      en: Availability and planning
-    lessons: [L0.1, L0.2, L2.1, L2.2, L2.3, L2.4, L3.1, L3.2, L3.3]
-    placement: [M0-Q4, M0-Q9, M0-Q12, M2-Q8, M2-Q19, M2-Q20, M3-Q2, M3-Q8, M3-Q12, M3-Q15]
-  - id: integrity
-    title:
-      de: RAID und Datenintegrität
-      en: RAID and data integrity
-    lessons: [L4.1, L4.2, L4.3, L4.4, L5.1, L5.2]
-    placement: [M4-Q1, M4-Q10, M4-Q13, M4-Q14, M5-Q1, M5-Q2, M5-Q16, M5-Q17]
-  - id: pools
-    title:
-      de: ZFS-Pools und Kapazität
-      en: ZFS pools and capacity
-    lessons: [L5.4, L6.1, L6.2, L6.3, L6.4]
-    placement: [M5-Q10, M5-Q20, M6-Q6, M6-Q7, M6-Q11, M6-Q17, M6-Q19, M6-Q21]
-  - id: replication
-    title:
-      de: Snapshots und Replikation
-      en: Snapshots and replication
-    lessons: [L5.3, L7.2, L8.2]
-    placement: [M5-Q6, M5-Q19, M7-Q9, M7-Q23, M8-Q13, M8-Q14]
-  - id: ha
-    title:
-      de: HA und Fencing
-      en: HA and fencing
-    lessons: [L7.1, L7.4, L8.3]
-    placement: [M7-Q4, M7-Q14, M7-Q15, M7-Q22, M8-Q8, M8-Q16]
-  - id: ceph
-    title:
-      de: Ceph
-      en: Ceph
-    lessons: [L8.4, L10.1, L10.2, L10.3]
-    placement: [M10-Q2, M10-Q4, M10-Q7, M10-Q9, M10-Q13, M10-Q15, M10-Q16]
-
 # The modules and lessons in reading order. See docs/authoring/lessons.md.
 modules:
   - id: M0
     slug: getting-started
     slides: 1–4
+    placement: [M0-Q2, M0-Q4, M0-Q5, M0-Q9, M0-Q10, M0-Q12]
     title:
       de: Einstieg
       en: Getting started
@@ -85,6 +35,7 @@ modules:
   - id: M1
     slug: clustering
     slides: '5'
+    placement: [M1-Q1, M1-Q2, M1-Q4, M1-Q5, M1-Q9, M1-Q11, M1-Q16, M1-Q17, M1-Q19, M1-Q20]
     title:
       de: 'Clustering: die Vorteile'
       en: 'Clustering: the benefits'
@@ -128,6 +79,7 @@ modules:
   - id: M2
     slug: availability
     slides: '6'
+    placement: [M2-Q1, M2-Q2, M2-Q4, M2-Q11, M2-Q13, M2-Q14, M2-Q15, M2-Q18]
     title:
       de: 'Hochverfügbarkeit: die Definition'
       en: 'High availability: the definition'
@@ -171,6 +123,7 @@ modules:
   - id: M3
     slug: stages
     slides: '7'
+    placement: [M3-Q2, M3-Q8, M3-Q12, M3-Q14, M3-Q15, M3-Q17]
     title:
       de: Ausbaustufen mit Proxmox VE
       en: Architectures with Proxmox VE
@@ -207,6 +160,7 @@ modules:
   - id: M4
     slug: raid
     slides: '8'
+    placement: [M4-Q1, M4-Q8, M4-Q9, M4-Q10, M4-Q11, M4-Q13, M4-Q14, M4-Q15]
     title:
       de: Probleme traditioneller RAID-Storages
       en: Where traditional RAID falls short
@@ -250,6 +204,7 @@ modules:
   - id: M5
     slug: zfs
     slides: '9'
+    placement: [M5-Q1, M5-Q2, M5-Q6, M5-Q10, M5-Q16, M5-Q17, M5-Q19, M5-Q20]
     title:
       de: 'ZFS: Funktionen'
       en: 'ZFS: features'
@@ -293,6 +248,7 @@ modules:
   - id: M6
     slug: zfs-limits
     slides: '10'
+    placement: [M6-Q1, M6-Q6, M6-Q7, M6-Q11, M6-Q17, M6-Q18, M6-Q19, M6-Q21]
     title:
       de: 'ZFS: Einschränkungen'
       en: 'ZFS: limitations'
@@ -336,6 +292,7 @@ modules:
   - id: M7
     slug: dual-node
     slides: '11'
+    placement: [M7-Q2, M7-Q4, M7-Q9, M7-Q12, M7-Q14, M7-Q15, M7-Q21, M7-Q22, M7-Q23]
     title:
       de: Dual-Node-Cluster mit ZFS
       en: ZFS dual-node cluster
@@ -379,6 +336,7 @@ modules:
   - id: M8
     slug: live-demo
     slides: '12'
+    placement: [M8-Q2, M8-Q3, M8-Q8, M8-Q9, M8-Q10, M8-Q13, M8-Q14, M8-Q16]
     title:
       de: Live-Demo
       en: Live demo
@@ -448,6 +406,7 @@ modules:
   - id: M10
     slug: ceph
     slides: '14'
+    placement: [M10-Q2, M10-Q4, M10-Q7, M10-Q9, M10-Q13, M10-Q15, M10-Q16]
     title:
       de: 'Ausblick: Ceph'
       en: A look at Ceph

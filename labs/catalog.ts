@@ -1,8 +1,10 @@
 /** Finds the built-in exercises by their folders. */
+
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findTypeScriptLabs } from '../src/compat/labs/find.ts';
 import type { ExerciseFile } from '../src/course/exercise/schema.ts';
+import { FIRST_HOUR_ID } from '../src/course/progress.ts';
 import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
 import { labName } from './name.ts';
 import { type Revision, readReleased, revisionsOf } from './revisions.ts';
@@ -15,7 +17,7 @@ export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson
   readonly revisions?: readonly Revision[];
 }
 
-export const FIRST_HOUR_ID = 'first-hour';
+export { FIRST_HOUR_ID };
 /** Its tasks are also those of `/nested-lab/`. */
 export const DUAL_NODE_ID = 'build-dual-node';
 

@@ -1,7 +1,7 @@
 /** The one rule for what a learner does next. `docs/using/self-study.md` describes it. */
-import { placedLessons } from './progress.ts';
+import { PASS_PERCENT, placedLessons } from './progress.ts';
 import { type LearnerRecord, readEntry, readSection, writtenAt } from './record/record.ts';
-import type { Section } from './record/sections.ts';
+import { isObject, type Section } from './record/sections.ts';
 import { bestExam } from './record/standing.ts';
 
 export interface Step {
@@ -53,10 +53,18 @@ function isFirstHourOpen(record: LearnerRecord, path: Path): boolean {
   return !isPlaced && !hasBegunReading && countResultsSince(record, sinceMs) < RESULTS_TO_LEAVE_FIRST_HOUR;
 }
 
+/** A part is running or still to come, or a failed practical part can be repeated. */
+function isExamOpen(record: LearnerRecord, id: string): boolean {
+  const attempt = readEntry(record, 'exams', id);
+  const grade = readEntry(record, 'grades', id);
+  if (!grade || !isObject(attempt) || attempt.clock) return true;
+  return !grade.isPassed && grade.percent >= PASS_PERCENT && attempt.practical !== undefined;
+}
+
 /** The first hour, placement test or exam, if the learner is in the middle of it. */
 function interruptedStep(record: LearnerRecord, path: Path): Step | undefined {
   const placedAtMs = timeOf(record, 'placement', 'result');
-  const openExams = [...readSection(record, 'exams').keys()].filter((id) => !readEntry(record, 'grades', id));
+  const openExams = [...readSection(record, 'exams').keys()].filter((id) => isExamOpen(record, id));
   const begun = [
     { step: path.placement, atMs: timeOf(record, 'quizzes', path.placement.id) },
     ...openExams.map((id) => ({ step: path.exam, atMs: writtenAt(record, 'exams', id) })),

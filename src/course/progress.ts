@@ -51,19 +51,25 @@ export function completionOf(record: LearnerRecord, module: ModuleOutline): Comp
   return { lessons, labs, quiz, percent: Math.floor((sum * 100) / (shares.length + 1)) };
 }
 
+export const FIRST_HOUR_ID = 'first-hour';
+
+/**
+ * The mean of all modules: 0 only before any work, and 100 only when nothing is left. A finished first hour counts as
+ * one more module, so a learner who leaves it out can still reach 100.
+ */
+export function coursePercent(record: LearnerRecord, modules: readonly ModuleOutline[]): number {
+  const parts = modules.map((module) => completionOf(record, module).percent);
+  if (readEntry(record, 'labs', FIRST_HOUR_ID)) parts.push(100);
+  const mean = parts.reduce((sum, percent) => sum + percent, 0) / parts.length;
+  const hasBegun = mean > 0 || Boolean(readEntry(record, 'runs', `lab:${FIRST_HOUR_ID}`)?.done);
+  return hasBegun ? Math.max(1, Math.floor(mean)) : 0;
+}
+
 export function cardsDue(record: LearnerRecord, nowMs: number): number {
   return [...readSection(record, 'cards').values()].filter(({ due }) => due <= nowMs).length;
 }
 
-/** The lessons that the placement test found known. `skippableLessons` also weighs later results. */
+/** The lessons that the placement test found known. */
 export function placedLessons(record: LearnerRecord): readonly string[] {
   return readEntry(record, 'placement', 'result')?.skipped ?? [];
-}
-
-/** The lesson opened last, or the next one that is not read; null when none was opened. */
-export function placeToContinue(record: LearnerRecord, lessons: readonly string[]): string | null {
-  const at = lessons.indexOf(readEntry(record, 'place', 'lesson') ?? '');
-  if (at < 0) return null;
-  const isOpen = (lesson: string) => !readEntry(record, 'lessons', lesson);
-  return lessons.slice(at).find(isOpen) ?? lessons[at] ?? null;
 }

@@ -5,7 +5,7 @@ import {
   type CourseLesson,
   type CourseModule,
   parseCourse,
-  parseTopics,
+  parsePlacement,
 } from './course-schema.ts';
 
 export type { CourseLesson, CourseModule } from './course-schema.ts';
@@ -16,8 +16,8 @@ export const readCourse = contentFile(COURSE_FILE, parseCourse);
 /** In the order of the talk's agenda. */
 export const COURSE = readCourse();
 
-/** What progress is assessed by. */
-export const TOPICS = contentFile(COURSE_FILE, parseTopics)();
+/** The ids that the placement test draws from. */
+export const PLACEMENT_QUESTIONS = contentFile(COURSE_FILE, parsePlacement)();
 
 /** Every lesson in reading order. */
 export const LESSONS: readonly CourseLesson[] = COURSE.flatMap((module) => module.lessons);

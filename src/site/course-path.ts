@@ -5,9 +5,9 @@ import type { Path, Step } from '../course/path.ts';
 import { pathTexts } from '../widgets/study/progress/path-texts.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug, quizSlug } from './course-map.ts';
-import { hasPage } from './pages.ts';
 
-export function coursePath(lang: Lang): Path {
+/** @param hasPage Leaves out lessons and quizzes that are only planned. */
+export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Path {
   const text = pathTexts(lang);
   const step = (kind: Step['kind'], id: string, slug: string, values: Record<string, string> = {}): Step => ({
     kind,

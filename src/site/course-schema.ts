@@ -10,6 +10,8 @@ const bothLanguages = z.strictObject({ de: text, en: text }, 'expected a text un
 const SLUG = 'expected lower-case English words joined by hyphens, such as live-migration';
 const slug = z.string(SLUG).regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, SLUG);
 
+const placement = z.array(text, 'expected a list of question ids').optional();
+
 const lesson = z.strictObject(
   {
     /** As in the lesson's front matter: `L2.1`. */
@@ -38,23 +40,16 @@ const module = z.strictObject(
       .min(1, 'expected at least one takeaway')
       .max(5, 'expected at most five takeaways, because a slide has no room for more')
       .optional(),
+    /** The questions that the placement test draws from. */
+    placement,
     lessons: z.array(lesson, 'expected a list of lessons').min(1, 'expected at least one lesson'),
   },
   'expected a module with id, slug, slides, title, deed and lessons',
 );
 
-const topic = z.strictObject(
-  {
-    id: slug,
-    title: bothLanguages,
-    lessons: z.array(text, 'expected a list of lesson ids').min(1, 'expected at least one lesson'),
-    /** The questions that the placement test draws from. */
-    placement: z.array(text, 'expected a list of question ids'),
-  },
-  'expected a topic with id, title, lessons and placement',
-);
+/** Earlier course files listed the placement questions by topic. */
+const topic = z.object({ placement }, 'expected a topic with placement');
 
-export type CourseTopic = z.infer<typeof topic>;
 export type CourseLesson = z.infer<typeof lesson>;
 export type CourseModule = z.infer<typeof module>;
 
@@ -91,42 +86,28 @@ const course = z.strictObject(
 
 type Course = z.infer<typeof course>;
 
-function checkTopics({ modules, topics }: Course, context: z.core.$RefinementCtx): void {
-  const known = modules.flatMap(({ lessons }) => lessons.map(({ id }) => id));
-  for (const [index, { id, lessons }] of topics.entries()) {
-    const report = (field: string, message: string) =>
-      context.addIssue({ code: 'custom', path: ['topics', index, field], message });
-    const earlier = topics.slice(0, index);
-    if (earlier.some((other) => other.id === id)) report('id', `another topic already has the id ${id}`);
-    for (const lesson of lessons) {
-      const owner = earlier.find((other) => other.lessons.includes(lesson));
-      if (owner) report('lessons', `${lesson} already belongs to the topic ${owner.id}`);
-      if (!known.includes(lesson)) report('lessons', `the course has no lesson ${lesson}`);
-    }
-  }
-}
-
 /**
  * The modules in the text of the course file.
  * @throws Error with one line for each problem: file, line, field and what was expected.
  */
 export function parseCourse(source: string): readonly CourseModule[] {
-  return parse(source, course).modules;
+  return parse(source).modules;
 }
 
-/** The topics in the text of the course file. Throws like `parseCourse`. */
-export function parseTopics(source: string): readonly CourseTopic[] {
-  return parse(source, course.superRefine(checkTopics)).topics;
+/** The ids of the placement questions in the text of the course file. Throws like `parseCourse`. */
+export function parsePlacement(source: string): readonly string[] {
+  const { modules, topics } = parse(source);
+  return [...modules, ...topics].flatMap((entry) => entry.placement ?? []);
 }
 
-function parse(source: string, schema: z.ZodType<Course>): Course {
+function parse(source: string): Course {
   const lineCounter = new LineCounter();
   const document = parseDocument(source, { lineCounter, prettyErrors: false });
   const place = (offset: number) => `${COURSE_FILE}:${lineCounter.linePos(offset).line}`;
   const [syntaxError] = document.errors;
   if (syntaxError) throw new Error(`${place(syntaxError.pos[0])}: ${syntaxError.message}`);
 
-  const parsed = schema.safeParse(document.toJS());
+  const parsed = course.safeParse(document.toJS());
   if (parsed.success) return parsed.data;
 
   /** A missing field is reported at the entry that lacks it. */

@@ -1,11 +1,11 @@
 /** The course as the progress widgets need it. */
-import { FIRST_HOUR_ID } from '../../labs/catalog.ts';
 import { CATALOG, loadExercise } from '../../labs/index.ts';
 import { loadTickets } from '../../labs/tickets.ts';
 import type { ModuleOutline } from '../course/progress.ts';
 import type { TitledCourse, TitledModule } from '../widgets/study/progress/outline.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
-import { COURSE, type CourseModule, TOPICS } from './course-map.ts';
+import { COURSE, type CourseModule } from './course-map.ts';
+import { coursePath } from './course-path.ts';
 import { LESSON_LABS } from './labs/catalog.ts';
 import { BANK } from './quizzes/bank.ts';
 
@@ -38,20 +38,19 @@ function lessonsById(entries: readonly { readonly id: string; readonly lesson?: 
   return Object.fromEntries(entries.flatMap(({ id, lesson }) => (lesson ? [[id, lesson]] : [])));
 }
 
-export async function courseOutline(lang: Lang): Promise<TitledCourse> {
+export async function courseOutline(lang: Lang, hasPage: (slug: string) => boolean): Promise<TitledCourse> {
   const tickets = await loadTickets(lang);
   const drills = tickets.flatMap(({ summary, compiled }) =>
     summary.drills.map((id, cause) => ({ id, lesson: compiled.variants?.[cause]?.lesson })),
   );
   return {
     modules: await titledModules(lang),
-    topics: TOPICS.map(({ id, title, lessons }) => ({ id, title: title[lang], lessons })),
-    tickets: tickets.map(({ summary: { id, position, drills, title } }) => ({ id, position, drills, title })),
+    path: coursePath(lang, hasPage),
     lessonOf: {
       question: lessonsById([...BANK.values()].flat()),
       lab: lessonsById(CATALOG.filter(({ kind }) => kind === 'lab')),
       drill: lessonsById(drills),
     },
-    firstHour: FIRST_HOUR_ID,
+    drills: drills.map(({ id }) => id),
   };
 }

@@ -53,7 +53,7 @@ test('a pasted build is judged in its own names, and only its verdicts are kept'
   const tile = page.locator('[data-total=hardware]');
   await expect(tile).toContainText('14 of 15 goals that pasted output can show');
   await expect(tile).toContainText('Left to check by hand: 1.');
-  await expect(page.locator('[data-total=labs] strong')).toHaveText('0');
+  await expect(page.locator('[data-total=labs]')).toHaveCount(0);
   const download = page.waitForEvent('download');
   await press('Export');
   const buffer = readFileSync(await (await download).path());

@@ -46,11 +46,17 @@ const readPictures = (page: Page) =>
     .evaluateAll((all: HTMLImageElement[]) => all.map((img) => `${img.naturalWidth}x${img.naturalHeight}`));
 
 async function expectProgress(page: Page, { expected: { kept } }: Sample) {
-  await expect(page.locator('a[data-continue]')).toHaveAttribute('href', new RegExp(`/en${kept.goesOnAt}$`));
+  await expect(page.locator('a[data-next-step]')).toContainText('Continue: ');
+  const address = page.url();
+  await page.goto('/en/progress/');
+  const openedLast = page.locator('.progress-steps li', { hasText: 'opened last' }).locator('a');
+  await expect(openedLast).toHaveAttribute('href', `/en${kept.goesOnAt}`);
+  await page.goto('/en/getting-started/');
   const read = page.locator('a[data-lesson]:has(.read-mark:not([hidden]))');
   await expect
     .poll(() => read.evaluateAll((links) => links.map((link) => link.getAttribute('href'))))
     .toEqual(kept.read?.map((path) => `/en${path}`));
+  await page.goto(address);
 }
 
 async function expectQuiz(page: Page, { expected: { kept } }: Sample) {

@@ -52,7 +52,7 @@ async function expectEverything(page: Page): Promise<void> {
   await expect(page.locator('[data-lab-id="LAB-01"]')).toHaveText('Finished on the first try, unaided');
   await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('1');
-  await expect(page.locator('.next-step-link')).toContainText('Resume the exam');
+  await expect(page.locator('[data-control=next-step]')).toContainText('Continue: Final exam');
 }
 
 test('a lab and an exam survive closing the browser, and export, delete and import @main', async ({
@@ -98,7 +98,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expectRefusal(page, Buffer.from('{"name":"other"}'), 'not an export');
   await expectRefusal(page, Buffer.from('{"format":"quorate-hand-in","version":1}'), 'is a hand-in');
   await expectRefusal(page, Buffer.alloc(5_000_001, ' '), 'larger than');
-  await expect(page.locator('.next-step-link')).toContainText('The first hour');
+  await expect(page.locator('[data-control=next-step]')).toContainText('Start the first hour');
 
   await page.goto(unsolved.replace('step:create', 'step:9'));
   await expect(page.locator('.lab-progress')).toHaveText('Schritt 1 von 3', PATIENT);
@@ -107,7 +107,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expect(page.getByText('Dieser Durchgang zählt nicht')).toBeVisible(PATIENT);
   await page.goto('/en/progress/');
   await expect(page.getByRole('button', { name: 'Import' })).toBeEnabled();
-  await expect(page.locator('[data-total=labs] strong')).toHaveText('0');
+  await expect(page.locator('[data-total=labs]')).toHaveCount(0);
 
   await importFile(page, file);
   await expectEverything(page);
@@ -122,8 +122,8 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/progress/');
   await importFile(page, Buffer.from(file));
-  await expect(page.locator('.next-step-link')).toContainText('Resume the exam');
-  await page.locator('.next-step-link').press('Enter');
+  await expect(page.locator('[data-control=next-step]')).toContainText('Continue: Final exam');
+  await page.locator('[data-control=next-step]').press('Enter');
   await expect(page.locator('.exam-count')).toHaveText('7 of 10 tasks complete', PATIENT);
   await page.locator('.term-entry input').fill(`ssh PMX2 pvesr enable ${vmid}-0`);
   await page.keyboard.press('Enter');
@@ -137,8 +137,8 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await press(page, 'Submit now');
   await expect(page.getByRole('heading', { name: 'You have passed the exam' })).toBeFocused();
   await page.getByLabel('Name on the certificate').fill('<b>Test</b>');
-  await page.locator('.exam-review summary').first().press('Enter');
-  await expect(page.locator('.exam-review .question')).toBeVisible();
+  await page.locator('.answer-review summary').first().press('Enter');
+  await expect(page.locator('.answer-review .question')).toBeVisible();
   await expectAccessible(page);
   await page.emulateMedia({ media: 'print' });
   expect(await page.locator('body').innerText()).toBe(await page.locator('.certificate').innerText());

@@ -1,16 +1,13 @@
-/** A level per topic, from the evidence in its lessons. */
-import { placedLessons } from '../progress.ts';
-import type { LearnerRecord } from '../record/record.ts';
-import { type Evidence, evidenceOf } from './evidence.ts';
-import type { CourseOutline, TopicOutline } from './outline.ts';
+/** A level per module, from the evidence in its lessons. */
+import type { ModuleOutline } from '../progress.ts';
+import type { Evidence } from './evidence.ts';
 
 export type Level = 'unassessed' | 'weak' | 'fair' | 'good';
 
-export interface TopicLevel {
-  readonly topic: TopicOutline;
+export interface ModuleLevel {
   readonly level: Level;
-  /** From 0 to 1. It orders topics, but is too coarse to be shown. */
-  readonly score: number;
+  /** The lessons behind the mistakes in a weak or fair module. */
+  readonly gaps: readonly string[];
   readonly evidence: readonly Evidence[];
 }
 
@@ -18,9 +15,8 @@ export interface TopicLevel {
 const ENOUGH_WEIGHT = 3;
 const FAIR_SCORE = 0.5;
 const GOOD_SCORE = 0.8;
-/** Evidence counts half once this much has followed it in the same topic. */
+/** Evidence counts half once this much has followed it in the same module. */
 const HALF_LIFE_WEIGHT = 6;
-const WEAKEST_COUNT = 3;
 
 /** Rounded, so that thirds add up and equal scores are equal. */
 const rounded = (value: number) => Math.round(value * 1e6) / 1e6;
@@ -35,7 +31,7 @@ function isLater(one: Evidence, other: Evidence): boolean {
 }
 
 /** The evidence, each piece with the weight that it has left. */
-export function faded(evidence: readonly Evidence[]): readonly Evidence[] {
+function faded(evidence: readonly Evidence[]): readonly Evidence[] {
   return evidence.map((one) => {
     const later = weightOf(evidence.filter((other) => isLater(other, one)));
     return { ...one, weight: one.weight * 0.5 ** (later / HALF_LIFE_WEIGHT) };
@@ -50,27 +46,17 @@ function levelOf(evidence: readonly Evidence[], score: number): Level {
   return score < GOOD_SCORE || hasHarm ? 'fair' : 'good';
 }
 
-export function topicLevels(record: LearnerRecord, course: CourseOutline): readonly TopicLevel[] {
-  const all = evidenceOf(record, course);
-  return course.topics.map((topic) => {
-    const evidence = all.filter(({ lesson }) => topic.lessons.includes(lesson));
-    const weighted = faded(evidence);
-    const points = weighted.reduce((sum, { weight, score }) => sum + weight * score, 0);
-    const score = rounded(points / (weightOf(weighted) || 1));
-    return { topic, level: levelOf(evidence, score), score, evidence };
-  });
+/** Help alone is no mistake, and a quiz's total names no lesson. */
+function isMistake({ source, isDone, flaws }: Evidence): boolean {
+  return source !== 'score' && (!isDone || flaws.includes('harm') || flaws.includes('wrongCause'));
 }
 
-/** The lessons that the placement test lets the learner skip, except in a topic that is weak by now. */
-export function skippableLessons(record: LearnerRecord, levels: readonly TopicLevel[]): readonly string[] {
-  const weak = levels.filter(({ level }) => level === 'weak').flatMap(({ topic }) => topic.lessons);
-  return placedLessons(record).filter((lesson) => !weak.includes(lesson));
-}
-
-/** Up to three, the weakest first. A topic that is good or not assessed is never among them. */
-export function weakestTopics(levels: readonly TopicLevel[]): readonly TopicLevel[] {
-  return levels
-    .filter(({ level }) => level === 'weak' || level === 'fair')
-    .toSorted((a, b) => a.score - b.score)
-    .slice(0, WEAKEST_COUNT);
+/** @param all The learner's evidence for the whole course. */
+export function moduleLevel({ lessons }: ModuleOutline, all: readonly Evidence[]): ModuleLevel {
+  const evidence = all.filter(({ lesson }) => lessons.some(({ id }) => id === lesson));
+  const weighted = faded(evidence);
+  const points = weighted.reduce((sum, { weight, score }) => sum + weight * score, 0);
+  const level = levelOf(evidence, rounded(points / (weightOf(weighted) || 1)));
+  const mistakes = level === 'weak' || level === 'fair' ? evidence.filter(isMistake) : [];
+  return { level, evidence, gaps: [...new Set(mistakes.map(({ lesson }) => lesson))] };
 }

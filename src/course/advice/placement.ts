@@ -4,44 +4,44 @@ import { type Answer, isRightAnswer, isSkipped } from '../quiz/grade.ts';
 import { idOfKey } from '../quiz/key.ts';
 import { type BankQuestion, instantiate } from '../quiz/local-bank.ts';
 import type { Questions, Round } from '../quiz/round.ts';
+import { toSavedRound } from '../quiz/saved-round.ts';
 import { shuffled } from '../quiz/shuffle.ts';
-import type { PlacementResult } from '../record/sections.ts';
-import type { TopicOutline } from './outline.ts';
+import type { PlacementResult, Score } from '../record/sections.ts';
 
 /** The id of the running test among the record's quizzes. */
 export const PLACEMENT_QUIZ = 'placement';
 
 export const DONT_KNOW: Answer = { kind: 'choice', chosen: [] };
 
-export interface PlacementTopic extends TopicOutline {
+export interface PlacementModule {
+  readonly id: string;
+  /** Those of its lessons that have questions. */
+  readonly lessons: readonly string[];
   /** The ids of the questions to draw from. */
-  readonly placement: readonly string[];
+  readonly questions: readonly string[];
 }
 
 type Answers = Pick<PlacementResult, 'right' | 'wrong' | 'unknown'>;
 
-const QUESTIONS_MIN = 3;
-const QUESTIONS_MAX = 5;
+/** Fewer correct answers could well be luck. */
+export const RIGHT_NEEDED = 3;
 
-/** One question for two lessons. */
-export function questionCount({ lessons }: TopicOutline): number {
-  return Math.min(QUESTIONS_MAX, Math.max(QUESTIONS_MIN, Math.ceil(lessons.length / 2)));
+/** One question for each lesson, and enough to pass a short module. */
+export function questionCount({ lessons }: PlacementModule): number {
+  return Math.max(RIGHT_NEEDED, lessons.length);
 }
 
-/** All of three or four, or four of five. With four options, chance achieves that at most once in 64 tries. */
-const rightNeeded = (topic: TopicOutline) => Math.min(4, questionCount(topic));
-
-/** The keys, topic by topic. They cover as many lessons as they can, and avoid the keys in `previous`. */
+/** The keys, module by module. They cover every lesson, and avoid the keys in `previous` where they can. */
 export function drawPlacement(
   bank: readonly BankQuestion[],
-  topics: readonly PlacementTopic[],
+  modules: readonly PlacementModule[],
   seed: number,
   previous: readonly string[] = [],
 ): readonly string[] {
   const seen = previous.map(idOfKey);
-  return topics.flatMap((topic) => {
-    const pool = bank.filter(({ id }) => topic.placement.includes(id));
-    const mixed = shuffled(pool.length, textSeed(`${topic.id} ${seed}`))
+  return modules.flatMap((module) => {
+    const pool = bank.filter(({ id }) => module.questions.includes(id));
+    const mixed = shuffled(pool.length, textSeed(`${module.id} ${seed}`))
       .flatMap((at) => pool[at] ?? [])
       .map((question) => ({ isSeen: seen.includes(question.id), ...instantiate(question, seed) }))
       .toSorted((a, b) => Number(a.isSeen) - Number(b.isSeen));
@@ -49,8 +49,8 @@ export function drawPlacement(
       mixed.slice(0, at).filter(({ lesson }) => lesson === mixed[at]?.lesson).length;
     return mixed
       .map(({ id, isSeen }, at) => ({ id, isSeen, rank: rank(at) }))
-      .toSorted((a, b) => Number(a.isSeen) - Number(b.isSeen) || a.rank - b.rank)
-      .slice(0, questionCount(topic))
+      .toSorted((a, b) => Math.sign(a.rank) - Math.sign(b.rank) || Number(a.isSeen) - Number(b.isSeen))
+      .slice(0, questionCount(module))
       .map(({ id }) => id);
   });
 }
@@ -67,32 +67,25 @@ const SLIPS_MAX = 5;
 /** When most answers are wrong, the right ones may well be luck. "I don't know" is not a wrong answer. */
 export const isGuessed = ({ right, wrong }: Answers) => wrong.length > Math.max(SLIPS_MAX, right.length);
 
-interface TopicPlacement {
-  readonly right: number;
-  readonly total: number;
-  /** The lessons behind the questions that were not answered correctly. */
-  readonly missed: readonly string[];
-}
-
-export function topicPlacement(
-  { lessons }: TopicOutline,
+/** The score in the questions on these lessons. */
+export function placementScore(
+  lessons: readonly string[],
   { right, wrong, unknown }: Answers,
   lessonOf: (key: string) => string | undefined,
-): TopicPlacement {
-  const inTopic = (keys: readonly string[]) =>
-    keys.flatMap((key) => lessonOf(key) ?? []).filter((lesson) => lessons.includes(lesson));
-  const missed = inTopic([...wrong, ...unknown]);
-  const count = inTopic(right).length;
-  return { right: count, total: count + missed.length, missed: lessons.filter((id) => missed.includes(id)) };
+): Score {
+  const count = (keys: readonly string[]): number =>
+    keys.filter((key) => lessons.includes(lessonOf(key) ?? '')).length;
+  return { right: count(right), total: count([...right, ...wrong, ...unknown]) };
 }
 
-/** A passed topic's lessons can be skipped, except for one whose question was missed. */
+/** A lesson can be skipped if it was asked about, all its answers are correct, and luck is unlikely. */
 export function gradePlacement(
-  { queue, given }: Round,
+  round: Round,
   questions: Questions,
-  topics: readonly TopicOutline[],
+  modules: readonly PlacementModule[],
   nowMs: number,
 ): PlacementResult {
+  const { queue, given } = round;
   const answers: Record<keyof Answers, string[]> = { right: [], wrong: [], unknown: [] };
   for (const key of queue) {
     const question = questions.get(key);
@@ -100,9 +93,15 @@ export function gradePlacement(
     if (isSkipped(question, given[key])) answers.unknown.push(key);
     else answers[isRightAnswer(question, given[key]) ? 'right' : 'wrong'].push(key);
   }
-  const skipped = topics.flatMap((topic) => {
-    const { right, missed } = topicPlacement(topic, answers, (key) => questions.get(key)?.lesson);
-    return right >= rightNeeded(topic) ? topic.lessons.filter((id) => !missed.includes(id)) : [];
-  });
-  return { finishedAt: nowMs, ...answers, skipped: isGuessed(answers) ? [] : skipped };
+  const scoreIn = (lessons: readonly string[]): Score =>
+    placementScore(lessons, answers, (key) => questions.get(key)?.lesson);
+  const isKnown = (lesson: string): boolean => {
+    const { right, total } = scoreIn([lesson]);
+    return total > 0 && right === total;
+  };
+  const isReliable = answers.right.length - answers.wrong.length >= RIGHT_NEEDED;
+  const skipped = modules
+    .filter(({ lessons }) => isReliable && scoreIn(lessons).right >= RIGHT_NEEDED)
+    .flatMap(({ lessons }) => lessons.filter(isKnown));
+  return { finishedAt: nowMs, ...answers, skipped, round: toSavedRound(round) };
 }

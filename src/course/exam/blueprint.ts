@@ -85,6 +85,8 @@ export const isInBlock = (block: Block, key: string) => block.modules.includes(m
 export interface WrittenScore extends Score {
   readonly percent: number;
   readonly isPassed: boolean;
+  /** Those that were asked about. */
+  readonly modules: readonly (Score & { readonly id: string })[];
   readonly blocks: readonly (Score & { readonly block: Block; readonly isTooLow: boolean })[];
 }
 
@@ -100,5 +102,9 @@ export function scoreWritten(questions: readonly string[], missed: readonly stri
   const { right, total } = scoreOf(questions);
   const percent = (right * 100) / Math.max(1, total);
   const isPassed = percent >= PASS_PERCENT && !blocks.some(({ isTooLow }) => isTooLow);
-  return { right, total, percent, isPassed, blocks };
+  const modules = EXAM_MODULES.map((id) => ({
+    id,
+    ...scoreOf(questions.filter((key) => moduleOfKey(key) === id)),
+  })).filter((score) => score.total > 0);
+  return { right, total, percent, isPassed, modules, blocks };
 }

@@ -44,6 +44,8 @@ export interface PlacementResult {
   readonly unknown: readonly string[];
   /** The ids of the lessons that the learner can skip. */
   readonly skipped: readonly string[];
+  /** The saved round, with the answers that were given. Older results lack it. */
+  readonly round?: unknown;
 }
 
 /** What a power cut cost a guest, in seconds. */

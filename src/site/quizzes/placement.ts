@@ -1,37 +1,38 @@
-/** The topics with their questions for the placement test. */
-import { type PlacementTopic, questionCount } from '../../course/advice/placement.ts';
+/** The modules with their questions for the placement test. */
+import { type PlacementModule, RIGHT_NEEDED } from '../../course/advice/placement.ts';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
-import { COURSE_FILE } from '../course-schema.ts';
+import { COURSE_FILE, type CourseModule } from '../course-schema.ts';
 
 /** A question with fewer would be too easy to guess. */
 const OPTIONS_MIN = 4;
 
-function problemOf(question: BankQuestion | undefined, { lessons }: PlacementTopic): string | undefined {
+function problemOf(question: BankQuestion | undefined): string | undefined {
   if (!question) return 'is not in content/quizzes/';
   const [first] = question.variants;
-  if (!lessons.includes(first.lesson))
-    return `belongs to ${first.lesson}, which is not a lesson of this topic`;
-  const isChoice = first.type === 'single' && first.options.length >= OPTIONS_MIN;
-  return isChoice ? undefined : `must be of type single, with at least ${OPTIONS_MIN} options`;
+  const isUsable =
+    first.type === 'numeric' || (first.type === 'single' && first.options.length >= OPTIONS_MIN);
+  return isUsable ? undefined : `must be of type single, with at least ${OPTIONS_MIN} options, or numeric`;
 }
 
-/** @throws Error with a line for each question that the test cannot ask. */
-export function placementTopics(
-  topics: readonly PlacementTopic[],
+/**
+ * A module with too few questions to pass it is not tested.
+ * @throws Error with a line for each question that the test cannot ask.
+ */
+export function placementModules(
+  course: readonly CourseModule[],
+  ids: readonly string[],
   bank: readonly BankQuestion[],
-): readonly PlacementTopic[] {
-  const problems = topics.flatMap((topic) => {
-    const own = topic.placement.flatMap((id) => {
-      const problem = problemOf(
-        bank.find((question) => question.id === id),
-        topic,
-      );
-      return problem ? [`${id} ${problem}`] : [];
-    });
-    const count = questionCount(topic);
-    if (new Set(topic.placement).size < count) own.push(`expected at least ${count} questions`);
-    return own.map((problem) => `${COURSE_FILE}: topic ${topic.id}: placement: ${problem}`);
+): readonly PlacementModule[] {
+  const problems = ids.flatMap((id) => {
+    const problem = problemOf(bank.find((question) => question.id === id));
+    return problem ? [`${COURSE_FILE}: placement: ${id} ${problem}`] : [];
   });
   if (problems.length > 0) throw new Error(problems.join('\n'));
-  return topics.map(({ id, lessons, placement }) => ({ id, lessons, placement }));
+  const questionsOn = (lesson: string): readonly string[] =>
+    bank.filter(({ id, variants }) => ids.includes(id) && variants[0].lesson === lesson).map(({ id }) => id);
+  return course.flatMap((module) => {
+    const lessons = module.lessons.map(({ id }) => id).filter((id) => questionsOn(id).length > 0);
+    const questions = lessons.flatMap(questionsOn);
+    return questions.length >= RIGHT_NEEDED ? [{ id: module.id, lessons, questions }] : [];
+  });
 }

@@ -1,4 +1,4 @@
-/** Remembers which lessons were read: by the button at the end, or when the end was in view after some reading. */
+/** Remembers which lessons were read: by hand, by going on from the end, or when the end was in view after some reading. */
 import { withEntry } from '../../course/record/record.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 import { drawProgress } from './progress-marks.ts';
@@ -14,7 +14,7 @@ export function followReading(): void {
   const end = document.querySelector<HTMLElement>('[data-mark-read]');
   if (end) followLesson(end);
   const draw = () => {
-    void drawProgress(recordStore.record);
+    drawProgress(recordStore.record);
     if (end) drawEnd(end);
   };
   draw();
@@ -45,8 +45,14 @@ function followLesson(end: HTMLElement): void {
     isTakenBack = recordStore.get('lessons', lesson) === true;
     recordStore.set('lessons', lesson, isTakenBack ? undefined : true);
   });
-  markWhenSeen(end, () => {
+  const mark = (): void => {
     if (!isTakenBack) recordStore.set('lessons', lesson, true);
+  };
+  markWhenSeen(end, mark);
+  const next = end.parentElement?.querySelector<HTMLElement>('[data-next-step]');
+  next?.addEventListener('click', () => {
+    // Someone who returns to the first hour has only looked something up.
+    if (next.dataset.kind !== 'first-hour') mark();
   });
 }
 

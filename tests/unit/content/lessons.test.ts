@@ -69,6 +69,7 @@ function checkLesson(page: Page, planned: ReturnType<typeof findLesson>) {
     const [next, ...rest] = blocks.slice(blocks.findIndex(isSummary) + 1);
     if (next) expect(textOf(lang, next).trim()).toBe(lang === 'de' ? 'Weiter' : 'Next');
     expect(rest.map(({ type }) => type).filter((type) => type !== 'paragraph')).toEqual([]);
+    expect(rest.flatMap((node) => nodesOf(node, ['link']))).toEqual([]);
   });
 
   it('has no paragraph that is a wall of text', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cardsDue, completionOf, placeToContinue } from '../../../src/course/progress.ts';
+import { cardsDue, completionOf } from '../../../src/course/progress.ts';
 import { EMPTY_RECORD, withEntry } from '../../../src/course/record/record.ts';
 
 const FIRST = {
@@ -15,7 +15,6 @@ const LESSONS = ['L0.1', 'L0.2', 'L1.1'];
 const recordWith = (...entries) =>
   entries.reduce((record, [section, id, value]) => withEntry(record, section, id, value, 1), EMPTY_RECORD);
 const read = (id: string) => ['lessons', id, true];
-const opened = (id: string) => ['place', 'lesson', id];
 const score = (id: string, right: number) => ['scores', id, { right, total: 10 }];
 const LAB = ['labs', 'LAB-01', { finishedAt: 1, hints: 0, solutions: 0 }];
 const ALL = [...LESSONS.map(read), LAB, score('first', 7), score('second', 10)];
@@ -39,25 +38,5 @@ describe('the completion of a module', () => {
 describe('flash cards', () => {
   it('counts only the cards that are due', () => {
     expect(cardsDue(recordWith(['cards', 'a', { due: 5 }], ['cards', 'b', { due: 11 }]), 10)).toBe(1);
-  });
-});
-
-describe('the place to continue', () => {
-  it.each([
-    [null, []],
-    ['L0.1', [opened('L0.1')]],
-    ['L0.2', [opened('L0.1'), read('L0.1')]],
-    ['L1.1', [opened('L1.1'), read('L1.1')]],
-    [
-      'L0.2',
-      [
-        opened('L0.1'),
-        read('L0.1'),
-        ['placement', 'result', { finishedAt: 1, right: [], wrong: [], unknown: [], skipped: ['L0.2'] }],
-      ],
-    ],
-    [null, [opened('L9.9')]],
-  ])('is %s', (expected, entries) => {
-    expect(placeToContinue(recordWith(...entries), LESSONS)).toBe(expected);
   });
 });

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { placeToContinue } from '../../../src/course/progress.ts';
 import { migrate } from '../../../src/course/record/migrate.ts';
-import { readSection } from '../../../src/course/record/record.ts';
-import { findLesson, LESSONS } from '../../../src/site/course-map.ts';
+import { readEntry, readSection } from '../../../src/course/record/record.ts';
+import { findLesson } from '../../../src/site/course-map.ts';
 import { readWager, writeWager } from '../../../src/widgets/study/bet/model.ts';
 import { samplesOf } from '../../released/samples.ts';
 
@@ -11,8 +10,7 @@ const lessonAt = (path: string) => findLesson(path.slice(1, -1))?.lesson.id;
 test.each(samplesOf('progress'))('$name names the same lessons', ({ local, expected: { kept } }) => {
   const { record } = migrate(local ?? {});
   expect([...readSection(record, 'lessons').keys()]).toEqual(kept.read?.map(lessonAt));
-  const lessons = LESSONS.map(({ id }) => id);
-  expect([placeToContinue(record, lessons)]).toEqual(kept.goesOnAt?.map(lessonAt));
+  expect([readEntry(record, 'place', 'lesson')]).toEqual(kept.goesOnAt?.map(lessonAt));
 });
 
 test.each(samplesOf('durations'))('$name keeps its values', ({ local }) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseCourse, parseTopics } from '../../../src/site/course-schema.ts';
+import { parseCourse, parsePlacement } from '../../../src/site/course-schema.ts';
 
 const COURSE = `modules:
   - id: M0
@@ -38,15 +38,7 @@ describe('the course file', () => {
   });
 });
 
-describe('the topics', () => {
-  const topic = (id: string, lesson: string) =>
-    `  - { id: ${id}, title: { de: A, en: A }, lessons: [${lesson}], placement: [] }\n`;
-
-  it.each([
-    [topic('b', 'L0.9'), '3: lessons: the course has no lesson L0.9'],
-    [topic('b', 'L0.1'), '3: lessons: L0.1 already belongs to the topic a'],
-    [topic('a', 'L0.2'), '3: id: another topic already has the id a'],
-  ])('refuse %s', (second, problem) => {
-    expect(() => parseTopics(`topics:\n${topic('a', 'L0.1')}${second}${COURSE}`)).toThrow(problem);
-  });
+it('takes the placement questions from the topics of an earlier course file', () => {
+  const topics = 'topics:\n  - { id: a, title: { de: A, en: A }, lessons: [L0.1], placement: [M0-Q1] }\n';
+  expect(parsePlacement(topics + COURSE)).toEqual(['M0-Q1']);
 });

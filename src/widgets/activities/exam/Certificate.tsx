@@ -7,7 +7,9 @@ import { EXAM_RELEASE, metTasks, type PracticalResult, REPORTS, TASKS } from '..
 import type { Lang } from '../../ui/frame/texts.ts';
 import { changeAttempt } from './actions.ts';
 import './certificate.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import { type Course, ticketTitle } from './course.ts';
+import { moduleName } from './module-names.ts';
 import { dateText, examTexts } from './texts.ts';
 
 interface Props {
@@ -67,8 +69,8 @@ function Parts({ lang, course, attempt, score, result }: Props) {
       <Part
         title={text('written')}
         total={text('score', { right: score.right, total: score.total, percent: Math.floor(score.percent) })}
-        rows={score.blocks.map(({ block, right, total }) => [
-          text(`block.${block.id}`),
+        rows={score.modules.map(({ id, right, total }) => [
+          moduleName(course.modules, id),
           countOf(right, total),
         ])}
       />
@@ -128,9 +130,9 @@ export function Certificate(props: Props) {
             }
           />
         </label>
-        <button type="button" class="button button-primary" onClick={() => print()}>
+        <Button isPrimary onClick={() => print()}>
           {text('certificate.print')}
-        </button>
+        </Button>
       </div>
       <div class="certificate">
         <div class="certificate-head">

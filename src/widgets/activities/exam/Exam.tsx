@@ -10,11 +10,12 @@ import { changeAttempt, enterPart, finishWritten } from './actions.ts';
 import type { Course } from './course.ts';
 import './exam.css';
 import './parts.css';
+import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
+import { WithQuestions } from '../../study/quiz/WithQuestions.tsx';
 import { Intro } from './Intro.tsx';
 import { Results } from './Results.tsx';
 import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
-import { WithQuestions } from './WithQuestions.tsx';
 import { Written } from './Written.tsx';
 
 interface Props {
@@ -36,11 +37,11 @@ function Part({ lang, course }: Props) {
     if (open) enterPart(open);
     if (drawn) changeAttempt(open, (now) => withoutRemovedIncident(now, course.tickets));
   }, [isLoaded]);
-  if (attempts.length === 0) return <Intro lang={lang} isLoaded={isLoaded} />;
+  if (attempts.length === 0) return <Intro lang={lang} modules={course.modules} isLoaded={isLoaded} />;
   if (!open) return <Results lang={lang} course={course} attempts={attempts} justEnded={lastOpen.current} />;
   if (!practical) {
     return (
-      <WithQuestions key={open.startedAt} lang={lang} keys={open.questions}>
+      <WithQuestions key={open.startedAt} lang={lang} keys={open.questions} modules={EXAM_MODULES}>
         {(questions) => {
           const finish = () => finishWritten(open, questions);
           return (

@@ -2,7 +2,6 @@
 import { useState } from 'preact/hooks';
 import {
   BLOCKS,
-  CORE_PERCENT,
   EXAM_SIZE,
   INCIDENT_MINUTES,
   INCIDENTS_TO_PASS,
@@ -12,16 +11,15 @@ import {
 } from '../../../course/exam/blueprint.ts';
 import { EXTENSION_MINUTES } from '../../../course/exam/clock.ts';
 import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
-import { PASS_PERCENT } from '../../../course/progress.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { startExam } from './actions.ts';
+import { type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
 import { StorageWarning } from './StorageWarning.tsx';
 import { examTexts } from './texts.ts';
 
 export const RULES = {
   questions: EXAM_SIZE,
-  pass: PASS_PERCENT,
-  core: CORE_PERCENT,
   total: TASKS.length,
   needed: TASKS_TO_PASS,
   extension: EXTENSION_MINUTES,
@@ -47,20 +45,21 @@ export function StartButton({ lang, label, isPrimary, isDisabled = false }: Star
   };
   return (
     <p class="exam-start">
-      <button
-        type="button"
-        class={isPrimary ? 'button button-primary' : 'button'}
-        disabled={isDisabled}
-        onClick={start}
-      >
+      <Button isPrimary={isPrimary} disabled={isDisabled} onClick={start}>
         {label}
-      </button>{' '}
+      </Button>{' '}
       <span role="status">{status ? text(status) : ''}</span>
     </p>
   );
 }
 
-export function Intro({ lang, isLoaded }: { readonly lang: Lang; readonly isLoaded: boolean }) {
+interface Props {
+  readonly lang: Lang;
+  readonly modules: ModuleTitles;
+  readonly isLoaded: boolean;
+}
+
+export function Intro({ lang, modules, isLoaded }: Props) {
   const text = examTexts(lang);
   return (
     <div class="exam-page">
@@ -71,14 +70,16 @@ export function Intro({ lang, isLoaded }: { readonly lang: Lang; readonly isLoad
           <ul class="exam-blocks">
             {BLOCKS.map((block) => (
               <li key={block.id}>
-                <span>
-                  {text(`block.${block.id}`)} {block.isCore ? <small>{text('core')}</small> : null}
-                </span>{' '}
+                <div>
+                  {block.modules.map((id) => (
+                    <p key={id}>{moduleName(modules, id)}</p>
+                  ))}
+                </div>{' '}
                 <span>{sizeOf(block)}</span>
               </li>
             ))}
           </ul>
-          <p>{text('writtenRule', RULES)}</p>
+          <p>{writtenRule(lang)}</p>
         </section>
         <section class="exam-card">
           <h2>{text('build')}</h2>

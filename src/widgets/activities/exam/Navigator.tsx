@@ -3,6 +3,7 @@ import { Flag } from 'lucide-preact';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { BLOCKS, isInBlock } from '../../../course/exam/blueprint.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { blockName } from './module-names.ts';
 import { examTexts } from './texts.ts';
 
 interface Props {
@@ -36,7 +37,7 @@ export function Navigator({ lang, attempt: { questions, flagged, at }, answered,
     <nav class="exam-navigator" aria-label={text('allQuestions')}>
       {BLOCKS.map((block) => (
         <div key={block.id}>
-          <p>{text(`block.${block.id}`)}</p>
+          <p>{blockName(lang, block)}</p>
           {questions.map((key, index) => (isInBlock(block, key) ? button(key, index) : null))}
         </div>
       ))}

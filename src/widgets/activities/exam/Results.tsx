@@ -1,16 +1,19 @@
 /** What follows a submitted part: the result, the certificate, the review and earlier attempts. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Attempt, gradeOf } from '../../../course/exam/attempt.ts';
-import { scoreWritten } from '../../../course/exam/blueprint.ts';
+import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';
 import { hasIncidents } from '../../../course/exam/incidents.ts';
 import { isPracticalPassed } from '../../../course/exam/tasks.ts';
+import { nextStep } from '../../../course/path.ts';
+import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
+import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
 import { Certificate } from './Certificate.tsx';
 import type { Course } from './course.ts';
 import { IncidentResults } from './IncidentResults.tsx';
 import { StartButton } from './Intro.tsx';
 import { PracticalResult } from './PartResults.tsx';
-import { Review } from './Review.tsx';
 import { StorageWarning } from './StorageWarning.tsx';
 import { dateText, examTexts } from './texts.ts';
 import { WrittenResult } from './WrittenResult.tsx';
@@ -32,6 +35,7 @@ function statusOf(attempt: Attempt) {
 
 export function Results({ lang, course, attempts, justEnded }: Props) {
   const text = examTexts(lang);
+  const { record } = useRecord();
   const [chosen, setChosen] = useState(justEnded);
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
@@ -47,6 +51,7 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
   const status = statusOf(attempt);
   const score = scoreWritten(attempt.questions, attempt.written?.missed ?? attempt.questions);
   const result = attempt.practical?.result;
+  const leadsToCourse = !score.isPassed && nextStep(record, course.path).slug !== course.path.exam.slug;
   return (
     <div class="exam-page">
       <div class="exam-headline">
@@ -76,9 +81,14 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
         <Certificate {...{ lang, course, attempt, score, result }} number={attempts.indexOf(attempt) + 1} />
       ) : null}
       {score.isPassed ? null : <p class="exam-prose exam-graded">{text('writtenFailed')}</p>}
+      {leadsToCourse ? (
+        <p class="exam-start">
+          <NextStepButton lang={lang} path={course.path} />
+        </p>
+      ) : null}
       <StorageWarning lang={lang} />
       <div class="exam-parts">
-        <WrittenResult lang={lang} score={score} />
+        <WrittenResult lang={lang} modules={course.modules} score={score} />
         <PracticalResult
           lang={lang}
           tasks={course.tasks}
@@ -92,8 +102,16 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
           />
         ) : null}
       </div>
-      <StartButton lang={lang} label={text('again')} isPrimary={!score.isPassed} />
-      <Review key={attempt.startedAt} lang={lang} attempt={attempt} />
+      <StartButton lang={lang} label={text('again')} isPrimary={!score.isPassed && !leadsToCourse} />
+      <AnswerReview
+        key={attempt.startedAt}
+        lang={lang}
+        keys={attempt.questions}
+        missed={attempt.written?.missed ?? []}
+        answers={attempt.answers}
+        seed={attempt.seed}
+        modules={EXAM_MODULES}
+      />
     </div>
   );
 }

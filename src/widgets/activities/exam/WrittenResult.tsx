@@ -1,7 +1,7 @@
-/** The score of the written part, block by block. */
+/** The score of the written part, module by module. */
 import { CORE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
-import { PASS_PERCENT } from '../../../course/progress.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { blockName, type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
 import { examTexts } from './texts.ts';
 
 export function Verdict({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
@@ -12,7 +12,14 @@ export function Verdict({ lang, isPassed }: { readonly lang: Lang; readonly isPa
   );
 }
 
-export function WrittenResult({ lang, score }: { readonly lang: Lang; readonly score: WrittenScore }) {
+interface Props {
+  readonly lang: Lang;
+  readonly modules: ModuleTitles;
+  readonly score: WrittenScore;
+}
+
+export function WrittenResult({ lang, modules, score }: Props) {
+  const low = score.blocks.filter(({ isTooLow }) => isTooLow);
   const text = examTexts(lang);
   return (
     <section class="exam-card">
@@ -23,22 +30,21 @@ export function WrittenResult({ lang, score }: { readonly lang: Lang; readonly s
         {text('score', { right: score.right, total: score.total, percent: Math.floor(score.percent) })}
       </p>
       <ul class="exam-blocks">
-        {score.blocks.map(({ block, right, total, isTooLow }) => (
-          <li key={block.id} data-low={isTooLow}>
-            <span>
-              {text(`block.${block.id}`)}{' '}
-              {block.isCore ? (
-                <small>{text(isTooLow ? 'coreLow' : 'core', { core: CORE_PERCENT })}</small>
-              ) : null}
-            </span>{' '}
-            <span>{`${right}/${total}`}</span>
+        {score.modules.map(({ id, right, total }) => (
+          <li key={id} data-low={low.some(({ block }) => block.modules.includes(id))}>
+            <span>{moduleName(modules, id)}</span> <span>{`${right}/${total}`}</span>
             <span class="exam-meter" aria-hidden="true">
               <span style={{ inlineSize: `${(right * 100) / Math.max(1, total)}%` }} />
             </span>
           </li>
         ))}
       </ul>
-      <p class="exam-note">{text('writtenRule', { pass: PASS_PERCENT, core: CORE_PERCENT })}</p>
+      {low.map(({ block, right, total }) => (
+        <p key={block.id} class="exam-low">
+          {text('coreLow', { modules: blockName(lang, block), right, total, core: CORE_PERCENT })}
+        </p>
+      ))}
+      <p class="exam-note">{writtenRule(lang)}</p>
     </section>
   );
 }

@@ -1,5 +1,7 @@
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import type { Path } from '../../../course/path.ts';
 import type { LessonLinks } from '../drill/DebriefView.tsx';
+import type { ModuleTitles } from './module-names.ts';
 
 /** What the build tells the exam, so that it shows a result without loading the simulator. */
 export interface Course {
@@ -8,6 +10,8 @@ export interface Course {
   /** Those that ask for the cause. */
   readonly tickets: readonly (TicketEntry & { readonly title: string })[];
   readonly lessons: LessonLinks;
+  readonly modules: ModuleTitles;
+  readonly path: Path;
   readonly hours: number;
 }
 

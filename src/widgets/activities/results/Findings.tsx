@@ -3,12 +3,12 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
 import { isAttempt } from '../../../course/assignment/table.ts';
-import { CORE_PERCENT } from '../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../course/progress.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { costTexts } from '../drill/costs.ts';
+import { writtenRule } from '../exam/module-names.ts';
 import { metText, StatusWord } from './Outcome.tsx';
 import { helpText, isQuestions, noteTexts, type ResultsTexts } from './texts.ts';
 
@@ -39,7 +39,7 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
         {met ? `: ${met}` : null}
       </p>
       {task.kind === 'quiz' || task.kind === 'exam' ? (
-        <p>{text(`rule.${task.kind}`, { pass: PASS_PERCENT, core: CORE_PERCENT })}</p>
+        <p>{task.kind === 'exam' ? writtenRule(lang) : text('rule.quiz', { pass: PASS_PERCENT })}</p>
       ) : null}
       {status === 'reported' ? <p>{text('details.reported')}</p> : null}
       {noteTexts(text, result).map((note) => (

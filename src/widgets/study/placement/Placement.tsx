@@ -1,10 +1,12 @@
 /** The placement test: its start, the questions without feedback, and the result. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { type PlacementTopic, questionCount } from '../../../course/advice/placement.ts';
+import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
+import { isNewcomer } from '../../../course/path.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
 import type { TitledCourse } from '../progress/outline.ts';
 import { quizTexts } from '../quiz/texts.ts';
 import { PlacementQuestion } from './PlacementQuestion.tsx';
@@ -16,15 +18,16 @@ import { usePlacement } from './usePlacement.ts';
 interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
-  readonly topics: readonly PlacementTopic[];
+  readonly modules: readonly PlacementModule[];
 }
 
-function Placement({ lang, course, topics }: Props) {
+function Placement({ lang, course, modules }: Props) {
   const text = placementTexts(lang);
   const quizText = quizTexts(lang);
-  const { record, result, round, question, isReady, hasFailed, isLost, start, cancel, answer } = usePlacement(
+  const { record } = useRecord();
+  const { result, round, question, isReady, hasFailed, isLost, start, cancel, answer } = usePlacement(
     lang,
-    topics,
+    modules,
   );
   const frame = useRef<HTMLElement>(null);
   const hasMoved = useRef(false);
@@ -40,8 +43,8 @@ function Placement({ lang, course, topics }: Props) {
     step();
   };
 
-  const count = topics.reduce((sum, topic) => sum + questionCount(topic), 0);
-  const topic = course.topics.find(({ lessons }) => question && lessons.includes(question.lesson));
+  const count = modules.reduce((sum, module) => sum + questionCount(module), 0);
+  const module = course.modules.find(({ lessons }) => lessons.some(({ id }) => id === question?.lesson));
   return (
     <section class="quiz placement not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
       <p class="quiz-notice" role="status">
@@ -56,7 +59,7 @@ function Placement({ lang, course, topics }: Props) {
             id={`placement-${round.at}`}
             question={question}
             seed={round.seed}
-            label={`${quizText('progress', { at: round.at + 1, count: round.queue.length })} · ${topic?.title}`}
+            label={`${quizText('progress', { at: round.at + 1, count: round.queue.length })} · ${module?.title}`}
             onAnswer={(given) => move(() => answer(given))}
           />
           <div class="quiz-foot placement-foot">
@@ -70,14 +73,16 @@ function Placement({ lang, course, topics }: Props) {
       ) : (
         <>
           {result ? (
-            <PlacementResult {...{ lang, course, record, result }} />
+            <PlacementResult {...{ lang, course, result }} />
           ) : (
             <>
-              <p>{text('intro', { count, topics: topics.length })}</p>
+              <p>{text('intro', { count })}</p>
               <p>{text('noGuessing')}</p>
-              <p>
-                {text('newcomer')} <a href={pagePath(lang, 'first-hour')}>{text('firstHour')}</a>
-              </p>
+              {isNewcomer(record, course.path) ? (
+                <p>
+                  {text('newcomer')} <a href={pagePath(lang, 'first-hour')}>{text('firstHour')}</a>
+                </p>
+              ) : null}
             </>
           )}
           <p>

@@ -1,7 +1,7 @@
 /** One question of the placement test. It can be answered or declined, and gets no feedback. */
 import { useState } from 'preact/hooks';
 import { DONT_KNOW } from '../../../course/advice/placement.ts';
-import type { Answer } from '../../../course/quiz/grade.ts';
+import { type Answer, grade } from '../../../course/quiz/grade.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { QuestionProps } from '../quiz/entry.ts';
 import { QuestionFields } from '../quiz/QuestionFields.tsx';
@@ -16,27 +16,31 @@ export function PlacementQuestion({ onAnswer, ...props }: Props) {
   const text = placementTexts(props.lang);
   const [draft, setDraft] = useState<Answer>();
   const [isMissing, setMissing] = useState(false);
+  const isAnswered = draft !== undefined && grade(props.question, draft, props.lang).verdict !== 'unclear';
   return (
     <form
       class="question"
       noValidate
-      onKeyDown={({ key, ctrlKey, altKey, metaKey, repeat }) => {
+      onKeyDown={({ key, ctrlKey, altKey, metaKey, repeat, target }) => {
+        if (target instanceof HTMLInputElement && target.type === 'text') return;
         if (key === '0' && !ctrlKey && !altKey && !metaKey && !repeat) onAnswer(DONT_KNOW);
       }}
       onSubmit={(event) => {
         event.preventDefault();
-        if (draft) onAnswer(draft);
+        if (isAnswered) onAnswer(draft);
         else setMissing(true);
       }}
     >
       <QuestionFields {...props} answer={draft} onChange={setDraft} />
       <p class="question-verdict" role="status">
-        {isMissing && !draft ? text('missing') : ''}
+        {isMissing && !isAnswered
+          ? text(props.question.type === 'numeric' ? 'missingNumber' : 'missing')
+          : ''}
       </p>
       <div class="quiz-actions">
-        <button type="submit" class="button button-primary">
+        <Button type="submit" isPrimary>
           {text('next')}
-        </button>
+        </Button>
         <Button onClick={() => onAnswer(DONT_KNOW)}>{text('dontKnow')}</Button>
       </div>
     </form>

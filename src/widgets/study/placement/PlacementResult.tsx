@@ -1,89 +1,77 @@
-/** What the placement test found: where to start, and for each topic the lessons to skip or to read. */
+/** What the placement test found: the next step, the lessons to skip in each module, and the answers. */
 import { BookOpen, SkipForward } from 'lucide-preact';
-import { skippableLessons, topicLevels } from '../../../course/advice/levels.ts';
-import { isGuessed, topicPlacement } from '../../../course/advice/placement.ts';
+import type { JSX } from 'preact';
+import { isGuessed, placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
-import type { LearnerRecord } from '../../../course/record/record.ts';
+import { parseRound } from '../../../course/quiz/saved-round.ts';
 import type { PlacementResult as Result } from '../../../course/record/sections.ts';
-import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { stepLinks, type TitledCourse } from '../progress/outline.ts';
-import { Recommendation } from '../progress/Recommendation.tsx';
-import { progressTexts } from '../progress/texts.ts';
+import { NextStepButton } from '../progress/NextStepButton.tsx';
+import type { TitledCourse } from '../progress/outline.ts';
+import { AnswerReview } from '../quiz/AnswerReview.tsx';
 import { quizTexts } from '../quiz/texts.ts';
 import { placementTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
-  readonly record: LearnerRecord;
   readonly result: Result;
 }
 
-interface RowProps extends Omit<Props, 'record'> {
-  readonly topic: TitledCourse['topics'][number];
-  readonly skippable: readonly string[];
-}
-
-function TopicRow({ lang, course, result, topic, skippable }: RowProps) {
+function Modules({ lang, course, result }: Props): JSX.Element {
   const text = placementTexts(lang);
-  const { right, total } = topicPlacement(topic, result, (key) => course.lessonOf.question[idOfKey(key)]);
-  const lessons = course.modules
-    .flatMap((module) => stepLinks(lang, module))
-    .filter(({ kind, id }) => kind === 'lesson' && topic.lessons.includes(id));
-  const toRead = lessons.filter(({ id }) => !skippable.includes(id));
-  const skippedCount = lessons.length - toRead.length;
-  const isSkipped = skippedCount > 0;
-  const isWithdrawn = !isSkipped && topic.lessons.some((id) => result.skipped.includes(id));
   return (
-    <li data-skipped={isSkipped}>
-      {isSkipped ? <SkipForward /> : <BookOpen />}
-      <div>
-        <p>
-          <strong>{topic.title}</strong> <span>{text('score', { right, total })}</span>
-        </p>
-        {isSkipped ? <p>{text('skip', { count: skippedCount, total: lessons.length })}</p> : null}
-        {isWithdrawn ? <p>{text('withdrawn')}</p> : null}
-        {toRead.length > 0 ? (
-          <p>
-            {text('read')}{' '}
-            {toRead.map(({ id, href, label }) => (
-              <a key={id} href={href}>
-                {label}
-              </a>
-            ))}
-          </p>
-        ) : null}
-      </div>
-    </li>
+    <ul class="placement-modules">
+      {course.modules.map(({ slug, title, lessons }, number) => {
+        const ids = lessons.map(({ id }) => id);
+        const score = placementScore(ids, result, (key) => course.lessonOf.question[idOfKey(key)]);
+        const skipped = ids.filter((id) => result.skipped.includes(id)).map((id) => id.slice(1));
+        return (
+          <li key={slug} data-skipped={skipped.length > 0}>
+            {skipped.length > 0 ? <SkipForward /> : <BookOpen />}
+            <div>
+              <strong>{`${number} ${title}`}</strong>{' '}
+              <p>{score.total > 0 ? text('score', { ...score }) : text('notTested')}</p>{' '}
+              {skipped.length > 0 ? <p>{text('skip', { lessons: skipped.join(', ') })}</p> : null}
+            </div>
+          </li>
+        );
+      })}
+    </ul>
   );
 }
 
-export function PlacementResult({ lang, course, record, result }: Props) {
+export function PlacementResult({ lang, course, result }: Props): JSX.Element {
   const text = placementTexts(lang);
-  const levels = topicLevels(record, course);
-  const skippable = skippableLessons(record, levels);
-  const none = result.skipped.length > 0 ? 'summaryWithdrawn' : 'summaryNone';
-  const count = course.topics.filter(({ lessons }) => lessons.some((id) => skippable.includes(id))).length;
-  const values = { count, total: course.topics.length, lessons: skippable.length };
+  const { right, wrong, unknown, skipped } = result;
+  const total = course.modules.flatMap(({ lessons }) => lessons).length;
+  const saved = parseRound(result.round);
+  const round = saved.kind === 'found' ? saved.round : undefined;
   return (
     <div class="quiz-result">
       <h2 class="quiz-result-title" tabIndex={-1}>
         {quizTexts(lang)('result')}
       </h2>
-      <p class="quiz-score">{text(count > 0 ? 'summary' : none, values)}</p>
-      {isGuessed(result) ? (
-        <p>{text('guessed', { wrong: result.wrong.length, right: result.right.length })}</p>
-      ) : null}
-      <Recommendation {...{ lang, course, record, levels }} />
-      <ul class="placement-topics">
-        {course.topics.map((topic) => (
-          <TopicRow key={topic.id} {...{ lang, course, result, topic, skippable }} />
-        ))}
-      </ul>
-      <p class="question-hint">
-        {text('effect')} <a href={pagePath(lang, 'progress')}>{progressTexts(lang)('all')}</a>
+      <p class="quiz-score">
+        {text(skipped.length > 0 ? 'summary' : 'summaryNone', { count: skipped.length, total })}
       </p>
+      {isGuessed(result) ? <p>{text('guessed', { wrong: wrong.length, right: right.length })}</p> : null}
+      <p>
+        <NextStepButton lang={lang} path={course.path} />
+      </p>
+      <Modules {...{ lang, course, result }} />
+      <p class="question-hint">
+        {text(round ? 'rule' : 'earlierRule')} {text('effect')}
+      </p>
+      <AnswerReview
+        key={result.finishedAt}
+        lang={lang}
+        keys={round?.queue ?? [...wrong, ...unknown, ...right]}
+        missed={[...wrong, ...unknown]}
+        unanswered={unknown}
+        answers={round?.given}
+        seed={round?.seed ?? 0}
+      />
     </div>
   );
 }

@@ -4,7 +4,7 @@ import {
   drawPlacement,
   gradePlacement,
   PLACEMENT_QUIZ,
-  type PlacementTopic,
+  type PlacementModule,
   withPlacementAnswer,
 } from '../../../course/advice/placement.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
@@ -18,7 +18,7 @@ import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { loadBank } from '../quiz/load-bank.ts';
 
-export function usePlacement(lang: Lang, topics: readonly PlacementTopic[]) {
+export function usePlacement(lang: Lang, modules: readonly PlacementModule[]) {
   const { record, isLoaded } = useRecord();
   const [bank, setBank] = useState<readonly BankQuestion[]>();
   const [hasFailed, setFailed] = useState(false);
@@ -32,8 +32,8 @@ export function usePlacement(lang: Lang, topics: readonly PlacementTopic[]) {
 
   const load = async () => {
     setFailed(false);
-    const modules = new Set(topics.flatMap(({ placement }) => placement.map(moduleOfKey)));
-    const loaded = await loadBank(lang, [...modules]).catch(() => setFailed(true));
+    const files = new Set(modules.flatMap((module) => module.questions.map(moduleOfKey)));
+    const loaded = await loadBank(lang, [...files]).catch(() => setFailed(true));
     if (loaded) setBank(loaded);
     return loaded;
   };
@@ -46,7 +46,7 @@ export function usePlacement(lang: Lang, topics: readonly PlacementTopic[]) {
     if (!loaded) return;
     const [seed = 1] = crypto.getRandomValues(new Int32Array(1));
     const previous = result ? [...result.right, ...result.wrong, ...result.unknown] : [];
-    const drawn = drawPlacement(loaded, topics, seed, previous);
+    const drawn = drawPlacement(loaded, modules, seed, previous);
     recordStore.set('quizzes', PLACEMENT_QUIZ, toSavedRound(startRound(drawn, seed)));
   };
   const cancel = () => void recordStore.set('quizzes', PLACEMENT_QUIZ, undefined);
@@ -64,13 +64,12 @@ export function usePlacement(lang: Lang, topics: readonly PlacementTopic[]) {
         nowMs,
       );
       return isOver
-        ? withEntry(moved, 'placement', 'result', gradePlacement(next, questions, topics, nowMs), nowMs)
+        ? withEntry(moved, 'placement', 'result', gradePlacement(next, questions, modules, nowMs), nowMs)
         : moved;
     });
   };
   const isWaiting = stored !== undefined && !bank;
   return {
-    record,
     result: isWaiting ? undefined : result,
     round,
     question: round && questions.get(presentId(round) ?? ''),

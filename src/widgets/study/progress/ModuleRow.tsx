@@ -1,10 +1,21 @@
 /** One module on the progress page. It unfolds into its lessons, labs and quiz. */
-import { ChevronRight, Circle, CircleCheck, CircleDashed, SkipForward } from 'lucide-preact';
+import {
+  ChevronRight,
+  Circle,
+  CircleCheck,
+  CircleDashed,
+  CircleX,
+  SkipForward,
+  TriangleAlert,
+} from 'lucide-preact';
+import type { Evidence } from '../../../course/advice/evidence.ts';
+import { moduleLevel } from '../../../course/advice/levels.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
-import { completionOf, isQuizPassed } from '../../../course/progress.ts';
+import { completionOf, isQuizPassed, placedLessons } from '../../../course/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { type StepLink, stepLinks, type TitledModule } from './outline.ts';
+import { basisOf } from './basis.ts';
+import { type StepLink, stepLinks, type TitledCourse, type TitledModule } from './outline.ts';
 import { progressTexts } from './texts.ts';
 
 interface Props {
@@ -12,7 +23,8 @@ interface Props {
   readonly module: TitledModule;
   readonly number: number;
   readonly record: LearnerRecord;
-  readonly skippable: readonly string[];
+  readonly course: TitledCourse;
+  readonly evidence: readonly Evidence[];
 }
 
 const ICONS = {
@@ -24,55 +36,74 @@ const ICONS = {
   unaided: CircleCheck,
 } as const;
 
-function statusOf(
-  record: LearnerRecord,
-  { kind, id }: StepLink,
-  skippable: readonly string[],
-): keyof typeof ICONS {
+const LEVEL_ICONS = { weak: <CircleX />, fair: <TriangleAlert />, good: <CircleCheck /> } as const;
+
+function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof ICONS {
   if (kind === 'lab') return labStatus(record, id);
   if (kind === 'lesson') {
     if (readEntry(record, 'lessons', id)) return 'finished';
-    return skippable.includes(id) ? 'skipped' : 'new';
+    return placedLessons(record).includes(id) ? 'skipped' : 'new';
   }
   const score = readEntry(record, 'scores', id);
   if (isQuizPassed(score)) return 'finished';
   return score || readEntry(record, 'quizzes', id) ? 'started' : 'new';
 }
 
-export function ModuleRow({ lang, module, number, record, skippable }: Props) {
+export function ModuleRow({ lang, course, module, number, record, evidence }: Props) {
   const text = progressTexts(lang);
   const { lessons, labs, quiz, percent } = completionOf(record, module);
+  const { level, gaps, evidence: own } = moduleLevel(module, evidence);
+  const basis = basisOf(lang, course, record, module, own);
+  const parts = [
+    text('part.lessons', { ...lessons }),
+    ...(labs.total > 0 ? [text('part.labs', { ...labs })] : []),
+    quiz ? text('part.quiz', { ...quiz }) : text('part.noQuiz'),
+  ];
+  const notesOn = ({ kind, id }: StepLink): readonly string[] =>
+    kind === 'lesson'
+      ? [
+          ...(gaps.includes(id) ? [text('gap')] : []),
+          ...(readEntry(record, 'place', 'lesson') === id ? [text('openedLast')] : []),
+        ]
+      : [];
   return (
-    <li>
+    <li data-level={level}>
       <details>
         <summary>
           <span class="progress-title">
-            <ChevronRight /> {`${number} ${module.title}`}
+            <ChevronRight />{' '}
+            <span>
+              {`${number} ${module.title}`} {percent > 0 || quiz ? <small>{parts.join(' · ')}</small> : null}
+            </span>
           </span>{' '}
-          <span class="progress-parts">
-            <span>{text('part.lessons', { ...lessons })}</span>{' '}
-            <span>{labs.total > 0 ? text('part.labs', { ...labs }) : ''}</span>{' '}
-            <span>{quiz ? text('part.quiz', { ...quiz }) : text('part.noQuiz')}</span>
+          <span class="progress-level">
+            {level !== 'unassessed' ? (
+              <>
+                {LEVEL_ICONS[level]} {text(`level.${level}`)}
+              </>
+            ) : null}
           </span>{' '}
           <span class="progress-bar" aria-hidden="true">
             <span style={{ inlineSize: `${percent}%` }} />
           </span>
-          <span class="progress-percent">{text('percent', { percent })}</span>
+          <span class="progress-percent">{percent > 0 ? text('percent', { percent }) : ''}</span>
         </summary>
         <ul class="progress-steps">
           {stepLinks(lang, module).map((link) => {
-            const status = statusOf(record, link, skippable);
+            const status = statusOf(record, link);
             const Icon = ICONS[status];
             return (
               <li key={link.href} data-status={status}>
                 <Icon />
                 <span>
-                  <a href={link.href}>{link.label}</a> <small>{text(`status.${status}`)}</small>
+                  <a href={link.href}>{link.label}</a>{' '}
+                  <small>{[text(`status.${status}`), ...notesOn(link)].join(' · ')}</small>
                 </span>
               </li>
             );
           })}
         </ul>
+        {basis.length > 0 ? <p class="progress-basis">{basis.join(' · ')}</p> : null}
       </details>
     </li>
   );

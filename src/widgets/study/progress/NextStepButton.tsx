@@ -12,6 +12,8 @@ import { pathTexts } from './path-texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly from?: LabOrigin | undefined;
+  /** Saves the download on a page that already has it. */
+  readonly path?: Path;
 }
 
 async function loadPath(lang: Lang): Promise<Path> {
@@ -23,14 +25,14 @@ async function loadPath(lang: Lang): Promise<Path> {
 }
 
 /** Until the path has loaded, or if it cannot, the button leads to the progress page, which names the same step. */
-export function NextStepButton({ lang, from }: Props): JSX.Element {
-  const { record } = useRecord();
-  const [path, setPath] = useState<Path>();
+export function NextStepButton({ lang, from, path: known }: Props): JSX.Element {
+  const { record, isLoaded } = useRecord();
+  const [path, setPath] = useState(known);
   useEffect(() => {
-    loadPath(lang).then(setPath, () => setPath(undefined));
+    if (!known) loadPath(lang).then(setPath, () => setPath(undefined));
   }, [lang]);
   const { href, label } = path
-    ? linkAfterActivity(lang, record, path, location.pathname, from)
+    ? linkAfterActivity(lang, record, path, isLoaded ? location.pathname : '', from)
     : { href: pagePath(lang, 'progress'), label: pathTexts(lang)('unknown') };
   return (
     <LinkButton isPrimary href={href} data-control="next-step">

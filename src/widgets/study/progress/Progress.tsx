@@ -1,6 +1,7 @@
-/** The progress page: the next step, the level of each topic, and how much of the course is done. */
-import { skippableLessons, topicLevels } from '../../../course/advice/levels.ts';
+/** The progress page: the next step, what is done so far, and the level in each module. */
+import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { keptIds } from '../../../course/assignment/kept-ids.ts';
+import { LinkButton } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -9,7 +10,6 @@ import { ModuleRow } from './ModuleRow.tsx';
 import type { TitledCourse } from './outline.ts';
 import './progress.css';
 import { Recommendation } from './Recommendation.tsx';
-import { Topics } from './Topics.tsx';
 import { Totals } from './Totals.tsx';
 import { progressTexts } from './texts.ts';
 
@@ -20,27 +20,24 @@ interface Props {
 
 function Progress({ lang, course }: Props) {
   const { record } = useRecord();
-  const levels = topicLevels(record, course);
-  const skippable = skippableLessons(record, levels);
+  const evidence = evidenceOf(record, course);
   return (
     <div class="progress not-content" data-pagefind-ignore>
       {keptIds(record).length > 0 ? (
         <p>
-          <a class="button" href={pagePath(lang, 'assignment')}>
-            {progressTexts(lang)('assignments')}
-          </a>
+          <LinkButton href={pagePath(lang, 'assignment')}>{progressTexts(lang)('assignments')}</LinkButton>
         </p>
       ) : null}
-      <Recommendation {...{ lang, course, record, levels }} />
+      <Recommendation {...{ lang, course, record }} />
       <Totals {...{ lang, course, record }} />
-      <Topics {...{ lang, course, record, levels }} />
       <section aria-labelledby="progress-modules">
         <h2 id="progress-modules">{progressTexts(lang)('modules')}</h2>
         <ol class="progress-modules">
           {course.modules.map((module, number) => (
-            <ModuleRow key={module.slug} {...{ lang, module, number, record, skippable }} />
+            <ModuleRow key={module.slug} {...{ lang, course, module, number, record, evidence }} />
           ))}
         </ol>
+        <p class="progress-note">{progressTexts(lang)('levelRule')}</p>
       </section>
     </div>
   );

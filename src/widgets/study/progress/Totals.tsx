@@ -1,11 +1,13 @@
-/** How much the learner has done of each kind of work. */
+/** How much the learner has done of each kind of work that they have begun. */
 import { attemptId, readAttempts } from '../../../course/exam/attempt.ts';
 import { scoreWritten } from '../../../course/exam/blueprint.ts';
 import { isIncidentPassed } from '../../../course/exam/incidents.ts';
 import { metTasks, TASKS } from '../../../course/exam/tasks.ts';
+import { labStatus } from '../../../course/exercise/credit.ts';
 import { cardsDue, completionOf } from '../../../course/progress.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
+import type { Section } from '../../../course/record/sections.ts';
 import { bestExam } from '../../../course/record/standing.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -38,7 +40,7 @@ function examTile({ lang, record }: Props) {
 
 function drillTile({ lang, course, record }: Props) {
   const text = progressTexts(lang);
-  const ids = course.tickets.flatMap(({ drills }) => drills);
+  const ids = course.drills;
   const harm = ids.filter((id) => readEntry(record, 'drills', id)?.isHarmless === false).length;
   const tally = { ...drillTally(record, ids), harm };
   const notes = (['unaided', 'helped', 'harm'] as const)
@@ -67,7 +69,24 @@ export function Totals(props: Props) {
     const sum = (key: 'done' | 'total') => all.reduce((total, one) => total + one[part][key], 0);
     return { value: sum('done'), notes: [text('of', { total: sum('total') })] };
   };
+  const firstHour = labStatus(record, course.path.firstHour.id);
+  const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
+  const isBegun = {
+    firstHour: firstHour !== 'new',
+    lessons: countTile('lessons').value > 0,
+    labs: countTile('labs').value > 0,
+    drills: hasAny('drills'),
+    cards: hasAny('cards'),
+    exam: hasAny('exams') || hasAny('grades'),
+    hardware: true,
+  };
   const tiles = [
+    {
+      slug: course.path.firstHour.slug,
+      name: 'firstHour',
+      value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
+      notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
+    },
     { slug: '', name: 'lessons', ...countTile('lessons') },
     { slug: 'labs', name: 'labs', ...countTile('labs') },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
@@ -82,14 +101,16 @@ export function Totals(props: Props) {
   ] as const;
   return (
     <ul class="progress-totals">
-      {tiles.map(({ slug, name, value, notes }) => (
-        <li key={name} data-total={name}>
-          <a href={pagePath(lang, slug)}>{text(`total.${name}`)}</a> <strong>{value}</strong>{' '}
-          {notes.map((note) => (
-            <span key={note}>{note} </span>
-          ))}
-        </li>
-      ))}
+      {tiles
+        .filter(({ name }) => isBegun[name])
+        .map(({ slug, name, value, notes }) => (
+          <li key={name} data-total={name}>
+            <a href={pagePath(lang, slug)}>{text(`total.${name}`)}</a> <strong>{value}</strong>{' '}
+            {notes.map((note) => (
+              <span key={note}>{note} </span>
+            ))}
+          </li>
+        ))}
     </ul>
   );
 }

@@ -1,11 +1,10 @@
-/** What a topic's level rests on, in words. */
+/** What a module's level rests on, in words. */
 import { type Evidence, SOURCES, type Source } from '../../../course/advice/evidence.ts';
-import type { TopicLevel } from '../../../course/advice/levels.ts';
-import { topicPlacement } from '../../../course/advice/placement.ts';
+import { placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
-import type { TitledCourse } from './outline.ts';
+import type { TitledCourse, TitledModule } from './outline.ts';
 import { progressTexts } from './texts.ts';
 
 const FLAWS = ['helped', 'copied', 'wrongCause', 'harm'] as const;
@@ -25,7 +24,8 @@ export function basisOf(
   lang: Lang,
   course: TitledCourse,
   record: LearnerRecord,
-  { topic, evidence }: TopicLevel,
+  module: TitledModule,
+  evidence: readonly Evidence[],
 ): readonly string[] {
   const placed = readEntry(record, 'placement', 'result');
   return SOURCES.flatMap((source) => {
@@ -33,14 +33,14 @@ export function basisOf(
     if (own.length === 0) return [];
     if (source === 'placement' && placed) {
       // The test's own score: the evidence lacks the questions that were answered again since.
-      const { right, total } = topicPlacement(topic, placed, (key) => course.lessonOf.question[idOfKey(key)]);
+      const { right, total } = placementScore(
+        module.lessons.map(({ id }) => id),
+        placed,
+        (key) => course.lessonOf.question[idOfKey(key)],
+      );
       return [progressTexts(lang)('basis.placement', { done: right, total })];
     }
     if (source !== 'score') return [tally(lang, source, own)];
-    return course.modules
-      .filter(({ slug }) => own.some(({ id }) => id === slug))
-      .map(({ slug, title }) =>
-        progressTexts(lang)('basis.score', { title, ...readEntry(record, 'scores', slug) }),
-      );
+    return [progressTexts(lang)('basis.score', { ...readEntry(record, 'scores', module.slug) })];
   });
 }

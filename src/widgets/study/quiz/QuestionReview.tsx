@@ -9,17 +9,19 @@ interface Props extends QuestionProps {
   readonly label: string;
   /** Undefined if the question was skipped. */
   readonly answer: Answer | undefined;
+  /** For a result that has kept the verdict but not the answer. */
+  readonly storedVerdict?: 'right' | 'wrong' | undefined;
 }
 
 export function QuestionReview(props: Props) {
-  const { lang, id, question } = props;
+  const { lang, id, question, storedVerdict } = props;
   const answer = isSkipped(question, props.answer) ? undefined : props.answer;
   const graded = finalGrade(question, answer, lang);
   return (
-    <div class="question" data-verdict={graded.verdict}>
+    <div class="question" data-verdict={storedVerdict ?? graded.verdict}>
       <QuestionFields {...props} answer={answer} graded={graded} onChange={() => undefined} />
       <p class="question-verdict" id={`${id}-verdict`}>
-        {quizTexts(lang)(answer ? graded.verdict : 'unanswered')}
+        {quizTexts(lang)(answer ? graded.verdict : (storedVerdict ?? 'unanswered'))}
       </p>
       <QuestionLinks lang={lang} question={question} />
     </div>

@@ -5,6 +5,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
 
@@ -37,11 +38,8 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
           : null}
       </p>
       <div class="quiz-actions">
-        {wrong > 0 ? (
-          <Button isPrimary onClick={onRetry}>
-            {text('retry')}
-          </Button>
-        ) : null}
+        <NextStepButton lang={lang} />
+        {wrong > 0 ? <Button onClick={onRetry}>{text('retry')}</Button> : null}
         <Button onClick={onRestart}>{text('restart')}</Button>
       </div>
       {missed.length > 0 ? (

@@ -1,20 +1,25 @@
 /** Builds records on the real course, as its pages would write them. */
-import { topicLevels, weakestTopics } from '../../../../src/course/advice/levels.ts';
-import { nextStep } from '../../../../src/course/advice/next-step.ts';
+
+import { evidenceOf } from '../../../../src/course/advice/evidence.ts';
+import { type ModuleLevel, moduleLevel } from '../../../../src/course/advice/levels.ts';
 import {
   DONT_KNOW,
   drawPlacement,
   gradePlacement,
   withPlacementAnswer,
 } from '../../../../src/course/advice/placement.ts';
+import { NO_HELP } from '../../../../src/course/exercise/help.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
+import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
+import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
-import { TOPICS } from '../../../../src/site/course-map.ts';
+import { COURSE, PLACEMENT_QUESTIONS } from '../../../../src/site/course-map.ts';
 import { courseOutline } from '../../../../src/site/progress-outline.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { placementModules } from '../../../../src/site/quizzes/placement.ts';
 
-export const course = await courseOutline('en');
+export const course = await courseOutline('en', () => true);
 export const bank = localBank('en');
 export const questions = byKey(bank);
 export const HOUR = 3_600_000;
@@ -30,29 +35,47 @@ export function recordOf(...sittings) {
   return record;
 }
 
-export function advise(...sittings) {
-  const record = recordOf(...sittings);
-  const levels = topicLevels(record, course);
-  return {
-    step: nextStep(record, course, levels, 1000 * HOUR),
-    weakest: weakestTopics(levels).map(({ topic }) => topic.id),
-    levels: Object.fromEntries(levels.map(({ topic, level }) => [topic.id, level])),
-  };
+export const LESSONS = course.modules.flatMap(({ lessons }) => lessons.map(({ id }) => id));
+export const LABS = course.modules.flatMap(({ lessons }) =>
+  lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
+);
+export const idsIn = (...lessons: string[]) =>
+  bank.filter(({ variants }) => lessons.includes(variants[0].lesson)).map(({ id }) => id);
+
+export const open = (id: string) => [
+  ['place', 'lesson', id],
+  ['visits', id, (at) => at],
+];
+export const read = (...ids: string[]) => ids.flatMap((id) => [...open(id), ['lessons', id, true]]);
+export const quiz = (ids: string[], isRight: boolean) =>
+  ids.map((id) => ['quizAnswers', id, (answeredAt) => ({ isRight, answeredAt })]);
+export const score = (slug: string, right: number) => ['scores', slug, { right, total: 10 }];
+export const lab = (id: string, help = {}) => [
+  'labs',
+  id,
+  (finishedAt) => ({ finishedAt, ...NO_HELP, ...help }),
+];
+const CLEAN = { isSolved: true, isHarmless: true, isUnaided: true, isCauseRight: true };
+export const drill = (id: string, result = {}) => ['drills', id, { ...CLEAN, ...result }];
+export const placed = (result) => [['placement', 'result', result]];
+export const PASS = ['grades', '1', { finishedAt: HOUR, percent: 90, isPassed: true }];
+
+/** The levels, by module number. */
+export function assess(...sittings: unknown[][]): ModuleLevel[] {
+  const evidence = evidenceOf(recordOf(...sittings), course);
+  return course.modules.map((module) => moduleLevel(module, evidence));
 }
 
-export const topicOf = (lesson: string) => TOPICS.find(({ lessons }) => lessons.includes(lesson))?.id;
-
-export const knowing = ({ options }) => ({
-  kind: 'choice',
-  chosen: [options.findIndex(({ right }) => right)],
-});
+export const MODULES = placementModules(COURSE, PLACEMENT_QUESTIONS, bank);
+export const moduleOf = (lesson: string) => MODULES.find(({ lessons }) => lessons.includes(lesson))?.id;
+export const knowing = (question: LocalQuestion) => rightAnswer(question, 'en');
 
 export function takePlacement(answer, seed = 1) {
-  let round = startRound(drawPlacement(bank, TOPICS, seed), seed);
+  let round = startRound(drawPlacement(bank, MODULES, seed), seed);
   for (const key of round.queue) round = withPlacementAnswer(round, answer(questions.get(key)));
-  return gradePlacement(round, questions, TOPICS, HOUR);
+  return gradePlacement(round, questions, MODULES, HOUR);
 }
 
-/** The result of someone who knows these topics and declines all other questions. */
+/** The result of someone who knows these modules and declines all other questions. */
 export const placedIn = (...known: string[]) =>
-  takePlacement((question) => (known.includes(topicOf(question.lesson)) ? knowing(question) : DONT_KNOW));
+  takePlacement((question) => (known.includes(moduleOf(question.lesson)) ? knowing(question) : DONT_KNOW));

@@ -1,72 +1,103 @@
 import { describe, expect, it } from 'vitest';
-import { DONT_KNOW, drawPlacement, isGuessed } from '../../../../src/course/advice/placement.ts';
+import {
+  DONT_KNOW,
+  drawPlacement,
+  gradePlacement,
+  isGuessed,
+} from '../../../../src/course/advice/placement.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
+import { startRound } from '../../../../src/course/quiz/round.ts';
+import { parseRound } from '../../../../src/course/quiz/saved-round.ts';
 import { shownOrder, shuffled } from '../../../../src/course/quiz/shuffle.ts';
 import { completion } from '../../../../src/course/record/standing.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { LESSONS, TOPICS } from '../../../../src/site/course-map.ts';
+import { COURSE, LESSONS } from '../../../../src/site/course-map.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { placementTopics } from '../../../../src/site/quizzes/placement.ts';
-import { bank, knowing, placedIn, questions, recordOf, takePlacement, topicOf } from './learners.ts';
+import { placementModules } from '../../../../src/site/quizzes/placement.ts';
+import {
+  bank,
+  knowing,
+  MODULES,
+  moduleOf,
+  placedIn,
+  questions,
+  recordOf,
+  takePlacement,
+} from './learners.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, seed) => seed);
 const choose = (option: number) => ({ kind: 'choice', chosen: [option] });
-const lessonsOf = (id: string) => TOPICS.find((topic) => topic.id === id).lessons;
+const lessonsOf = (id: string) => MODULES.find((module) => module.id === id).lessons;
 
 describe('the questions', () => {
-  it('are at least three per topic, from several lessons, and take about six minutes to read', () => {
+  it('cover each lesson, include calculations, and have at most 51 words on average', () => {
+    const tested = LESSONS.map(({ id }) => id).filter((id) => id !== 'L9.1' && id !== 'L11.1');
     for (const seed of seeds(50)) {
-      const asked = drawPlacement(bank, placementTopics(TOPICS, bank), seed).map((key) => questions.get(key));
-      for (const { lessons } of TOPICS) {
-        const own = asked.filter(({ lesson }) => lessons.includes(lesson));
-        expect(own.length).toBeGreaterThanOrEqual(3);
-        expect(new Set(own.map(({ lesson }) => lesson)).size).toBeGreaterThanOrEqual(2);
-      }
-      const texts = asked.flatMap(({ question, options }) => [question, ...options.map(({ text }) => text)]);
-      expect(texts.join(' ').split(' ').length).toBeLessThanOrEqual(1350);
+      const asked = drawPlacement(bank, MODULES, seed).map((key) => questions.get(key));
+      expect(asked).toHaveLength(37);
+      expect(new Set(asked.map(({ lesson }) => lesson))).toEqual(new Set(tested));
+      expect(asked.filter(({ lesson }) => /L2\.[123]/.test(lesson)).map(({ type }) => type)).toEqual(
+        Array(3).fill('numeric'),
+      );
+      const texts = asked.flatMap(({ question, options = [] }) => [
+        question,
+        ...options.map(({ text }) => text),
+      ]);
+      expect(texts.join(' ').split(' ').length / asked.length).toBeLessThanOrEqual(51);
     }
   });
 
   it('are all new in a second test', () => {
-    const first = drawPlacement(bank, TOPICS, 1);
-    const second = drawPlacement(bank, TOPICS, 2, first).map(idOfKey);
+    const first = drawPlacement(bank, MODULES, 1);
+    const second = drawPlacement(bank, MODULES, 2, first).map(idOfKey);
     expect(first.filter((key) => second.includes(idOfKey(key)))).toEqual([]);
   });
 
   it.each([
     ['M99-Q1', 'M99-Q1 is not in content/quizzes/'],
     ['M1-Q3', 'M1-Q3 must be of type single'],
-    ['M7-Q2', 'M7-Q2 belongs to L7.3'],
-    ['M1-Q1', 'expected at least 3 questions'],
-  ])('cannot be only %s', (id, problem) => {
-    expect(() => placementTopics([{ ...TOPICS[0], placement: [id] }], bank)).toThrow(problem);
+  ])('cannot include %s', (id, problem) => {
+    expect(() => placementModules(COURSE, [id], bank)).toThrow(problem);
   });
 });
 
 describe('the result', () => {
-  it('skips the lessons of known topics, and no others', () => {
-    expect(placedIn('quorum', 'ceph').skipped).toEqual([...lessonsOf('quorum'), ...lessonsOf('ceph')]);
+  it('skips the lessons of known modules, and no others', () => {
+    expect(placedIn('M1', 'M10').skipped).toEqual([...lessonsOf('M1'), ...lessonsOf('M10')]);
     expect(placedIn()).toMatchObject({ skipped: [], wrong: [], right: [] });
   });
 
-  it('allows one miss only in a topic of five questions, and keeps its lesson', () => {
-    const missed = new Map();
-    const { skipped } = takePlacement((question) => {
-      if (missed.has(topicOf(question.lesson))) return knowing(question);
-      missed.set(topicOf(question.lesson), question.lesson);
-      return DONT_KNOW;
-    });
-    expect(skipped).toEqual(lessonsOf('availability').filter((id) => id !== missed.get('availability')));
+  it('never skips a lesson that was missed or not asked about', () => {
+    for (const seed of seeds(50)) {
+      const { right, unknown, skipped } = takePlacement(
+        (question) => (textSeed(`${question.id} ${seed}`) % 5 ? knowing(question) : DONT_KNOW),
+        seed,
+      );
+      expect(skipped.length).toBeGreaterThan(0);
+      expect(right.map((key) => questions.get(key).lesson)).toEqual(expect.arrayContaining([...skipped]));
+      expect(unknown.filter((key) => skipped.includes(questions.get(key).lesson))).toEqual([]);
+    }
+  });
+
+  it('skips only what a shorter test, begun in an earlier version, asked about', () => {
+    const keys = drawPlacement(bank, MODULES, 1).filter((key) => /L4\.[124]/.test(questions.get(key).lesson));
+    const given = Object.fromEntries(keys.map((key) => [key, knowing(questions.get(key))]));
+    const round = { ...startRound(keys, 1), at: keys.length, given };
+    const result = gradePlacement(round, questions, MODULES, 1);
+    expect(result.skipped).toEqual(['L4.1', 'L4.2', 'L4.4']);
+    expect(parseRound(result.round)).toEqual({ kind: 'found', round });
   });
 
   it('does not hold a few slips against an expert', () => {
     let count = 0;
     const result = takePlacement((question) =>
-      count++ < 6 ? choose(question.options.findIndex(({ right }) => !right)) : knowing(question),
+      question.options && count++ < 6
+        ? choose(question.options.findIndex(({ right }) => !right))
+        : knowing(question),
     );
     expect(isGuessed(result)).toBe(false);
-    expect(result.skipped).toEqual(expect.arrayContaining(lessonsOf('ha')));
+    expect(result.skipped).toEqual(expect.arrayContaining(lessonsOf('M7')));
   });
 
   it('changes nothing that an LMS is told', () => {
@@ -84,7 +115,7 @@ describe('the result', () => {
 describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
   const local = new Map(localBank(lang).flatMap(({ variants }) => variants.map((one) => [one.id, one])));
   const byLength = ({ id }) => {
-    const { options } = local.get(id);
+    const { options = [] } = local.get(id);
     return options.map((_, at) => at).toSorted((a, b) => options[a].text.length - options[b].text.length);
   };
   const atRandom = ({ id }, seed) => shuffled(4, textSeed(`guess ${id} ${seed}`))[0];
@@ -94,16 +125,16 @@ describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
 
   it.each([
     ['at random', atRandom],
-    ['the first option', (question, seed) => shownOrder(question, seed)[0]],
+    ['the first option', (question, seed) => (question.options ? shownOrder(question, seed)[0] : 0)],
     ['the longest option', (question) => byLength(question).at(-1)],
     ['the shortest option', (question) => byLength(question)[0]],
   ])('%s skips anything in at most 1 of 100 tests', (_, pick) => {
     expect(rateOf((question, seed) => choose(pick(question, seed)))).toBeLessThanOrEqual(0.01);
   });
 
-  it.each(['ha', 'availability'])('in %s alone skips it in about 1 of 64 tests', (topic) => {
+  it.each(['M7', 'M3'])('in %s alone skips it in at most 3 of 100 tests', (module) => {
     const answer = (question, seed) =>
-      topicOf(question.lesson) === topic ? choose(atRandom(question, seed)) : DONT_KNOW;
+      moduleOf(question.lesson) === module ? choose(atRandom(question, seed)) : DONT_KNOW;
     expect(rateOf(answer)).toBeLessThanOrEqual(0.03);
   });
 });

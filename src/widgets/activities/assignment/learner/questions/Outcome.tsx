@@ -3,12 +3,11 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { scoreWritten } from '../../../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../../../course/progress.ts';
 import { isRightAnswer } from '../../../../../course/quiz/grade.ts';
-import { moduleOfKey } from '../../../../../course/quiz/key.ts';
 import '../../../exam/exam.css';
-import { Review } from '../../../exam/Review.tsx';
+import { AnswerReview } from '../../../../study/quiz/AnswerReview.tsx';
 import { WrittenResult } from '../../../exam/WrittenResult.tsx';
 import { assignmentTexts } from '../../texts.ts';
-import { attemptOf, type Sheet } from './sheet.ts';
+import type { Sheet } from './sheet.ts';
 
 export function Outcome(sheet: Sheet & { readonly isExam: boolean }) {
   const { lang, keys, questions, work, backHref, isExam } = sheet;
@@ -17,14 +16,13 @@ export function Outcome(sheet: Sheet & { readonly isExam: boolean }) {
     const question = questions.get(key);
     return !question || !isRightAnswer(question, work.answers[key]);
   });
-  const attempt = { ...attemptOf(sheet, work), written: { finishedAt: 0, missed } };
   const score = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => score.current?.focus(), []);
   return (
     <div class="exam exam-page learner-narrow">
       <div ref={score} tabIndex={-1}>
         {isExam ? (
-          <WrittenResult lang={lang} score={scoreWritten(keys, missed)} />
+          <WrittenResult lang={lang} modules={sheet.modules} score={scoreWritten(keys, missed)} />
         ) : (
           <p class="exam-size">{text('score', { right: keys.length - missed.length, count: keys.length })}</p>
         )}
@@ -36,7 +34,7 @@ export function Outcome(sheet: Sheet & { readonly isExam: boolean }) {
           {text('goOn')}
         </a>
       </p>
-      <Review {...{ lang, attempt }} modules={[...new Set(keys.map(moduleOfKey))]} />
+      <AnswerReview {...{ lang, keys, missed }} answers={work.answers} seed={sheet.seed} />
     </div>
   );
 }

@@ -3,8 +3,8 @@ import type { TaskOf } from '../../../../../course/assignment/assignment.ts';
 import { workKey } from '../../../../../course/assignment/kept.ts';
 import { readQuestionWork, writeQuestionWork } from '../../../../../course/assignment/question-work.ts';
 import { readEntry, withEntry } from '../../../../../course/record/record.ts';
+import { WithQuestions } from '../../../../study/quiz/WithQuestions.tsx';
 import { recordStore } from '../../../../ui/record/store.ts';
-import { WithQuestions } from '../../../exam/WithQuestions.tsx';
 import { keptFragment } from '../../links.ts';
 import { assignmentTexts } from '../../texts.ts';
 import type { Kept } from '../task-rows.ts';
@@ -40,7 +40,12 @@ export function Questions({ kept: { lang, syllabus, record, id }, task }: Props)
                 {text('unknownQuestions', { known: keys.length, count: assigned.length })}
               </p>
             )}
-            <View {...{ lang, keys, questions, work, change }} seed={task.seed} backHref={keptFragment(id)} />
+            <View
+              {...{ lang, keys, questions, work, change }}
+              modules={syllabus.modules}
+              seed={task.seed}
+              backHref={keptFragment(id)}
+            />
           </>
         );
       }}

@@ -2,6 +2,7 @@ import type { QuestionWork } from '../../../../../course/assignment/question-wor
 import type { Attempt } from '../../../../../course/exam/attempt.ts';
 import type { Questions } from '../../../../../course/quiz/round.ts';
 import type { Lang } from '../../../../ui/frame/texts.ts';
+import type { ModuleTitles } from '../../../exam/module-names.ts';
 
 /** What a quiz and an exam draw work on. */
 export interface Sheet {
@@ -13,6 +14,7 @@ export interface Sheet {
   readonly work: QuestionWork;
   /** The function gets the latest work, including that of other tabs. */
   readonly change: (change: (work: QuestionWork) => QuestionWork) => void;
+  readonly modules: ModuleTitles;
   /** Leads back to the assignment. */
   readonly backHref: string;
 }

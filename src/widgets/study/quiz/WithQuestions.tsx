@@ -1,22 +1,22 @@
 /** Downloads the questions of an attempt before it renders them. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
-import { loadQuestions } from '../../study/quiz/load-bank.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { examTexts } from './texts.ts';
+import { loadQuestions } from './load-bank.ts';
+import { quizTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly keys: readonly string[];
   /** The modules that the keys may come from. */
-  readonly modules?: readonly string[] | undefined;
+  readonly modules: readonly string[];
   readonly children: (questions: Questions) => ComponentChildren;
 }
 
-export function WithQuestions({ lang, keys, modules = EXAM_MODULES, children }: Props) {
-  const text = examTexts(lang);
+export function WithQuestions({ lang, keys, modules, children }: Props) {
+  const text = quizTexts(lang);
   const [state, setState] = useState<Questions | 'loading' | 'failed'>('loading');
   useEffect(() => {
     if (state === 'loading') loadQuestions(lang, modules, keys).then(setState, () => setState('failed'));
@@ -25,10 +25,7 @@ export function WithQuestions({ lang, keys, modules = EXAM_MODULES, children }: 
   if (state !== 'failed') return <>{children(state)}</>;
   return (
     <p role="alert">
-      {text('notLoaded')}{' '}
-      <button type="button" class="button" onClick={() => setState('loading')}>
-        {text('retry')}
-      </button>
+      {text('notice.failed')} <Button onClick={() => setState('loading')}>{text('reload')}</Button>
     </p>
   );
 }

@@ -1,0 +1,26 @@
+/** The exam names its questions by the modules of the course. */
+import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
+import { PASS_PERCENT } from '../../../course/progress.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { examTexts } from './texts.ts';
+
+export type ModuleTitles = readonly { readonly id: string; readonly title: string }[];
+
+/** "6 ZFS: limitations" */
+export function moduleName(modules: ModuleTitles, id: string): string {
+  return `${id.slice(1)} ${modules.find((module) => module.id === id)?.title ?? ''}`;
+}
+
+function numbersOf({ modules }: Block): string {
+  return [...new Set([modules[0], modules.at(-1)])].map((id) => id?.slice(1)).join('–');
+}
+
+/** "Module 6", "Modules 7–8" */
+export function blockName(lang: Lang, block: Block): string {
+  return examTexts(lang)(block.modules.length === 1 ? 'module' : 'modules', { numbers: numbersOf(block) });
+}
+
+export function writtenRule(lang: Lang): string {
+  const numbers = new Intl.ListFormat(lang).format(BLOCKS.filter(({ isCore }) => isCore).map(numbersOf));
+  return examTexts(lang)('writtenRule', { pass: PASS_PERCENT, core: CORE_PERCENT, numbers });
+}

@@ -1,0 +1,95 @@
+/** Every question of a finished test, with the answer that was given and the explanation. */
+import { Check, Minus, X } from 'lucide-preact';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { type Answer, isSkipped } from '../../../course/quiz/grade.ts';
+import { moduleOfKey } from '../../../course/quiz/key.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import './answer-review.css';
+import { QuestionReview } from './QuestionReview.tsx';
+import { quizTexts } from './texts.ts';
+import { WithQuestions } from './WithQuestions.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  readonly keys: readonly string[];
+  readonly missed: readonly string[];
+  readonly seed: number;
+  /** Undefined for an older placement test, which stored only the verdicts. */
+  readonly answers: Readonly<Record<string, Answer>> | undefined;
+  /** By default, those without an answer. */
+  readonly unanswered?: readonly string[];
+  /** The modules that the keys may come from. By default, all that they name. */
+  readonly modules?: readonly string[];
+}
+
+const ICONS = { right: Check, wrong: X, skipped: Minus };
+
+function Item({
+  lang,
+  keys,
+  missed,
+  seed,
+  answers,
+  unanswered,
+  question,
+}: Props & { readonly question: LocalQuestion }): JSX.Element {
+  const text = quizTexts(lang);
+  const [isOpen, setOpen] = useState(false);
+  const number = keys.indexOf(question.id) + 1;
+  const answer = answers?.[question.id];
+  const miss = (unanswered?.includes(question.id) ?? isSkipped(question, answer)) ? 'skipped' : 'wrong';
+  const result = missed.includes(question.id) ? miss : 'right';
+  const Icon = ICONS[result];
+  return (
+    <li data-result={result}>
+      <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+        <summary>
+          <Icon />
+          <span>
+            {`${number}. `}
+            <strong class={result === 'skipped' ? undefined : 'sr-only'}>{text(`review.${result}`)} </strong>
+            <Words text={question.question} />
+          </span>
+        </summary>
+        {isOpen ? (
+          <div class="quiz">
+            <QuestionReview
+              {...{ lang, question, seed, answer }}
+              id={`review-${number}`}
+              label={text('review.question', { number })}
+              storedVerdict={answers || result === 'skipped' ? undefined : result}
+            />
+          </div>
+        ) : null}
+      </details>
+    </li>
+  );
+}
+
+export function AnswerReview(props: Props): JSX.Element {
+  const { lang, keys, missed, modules = [...new Set(keys.map(moduleOfKey))] } = props;
+  const text = quizTexts(lang);
+  const [showsAll, setShowsAll] = useState(missed.length === 0);
+  return (
+    <section class="answer-review">
+      <h2>{text('review.title')}</h2>
+      <Checkbox label={text('review.showAll')} value={showsAll} onChange={setShowsAll} />
+      <WithQuestions {...{ lang, keys, modules }}>
+        {(questions) => (
+          <ul>
+            {keys
+              .filter((key) => showsAll || missed.includes(key))
+              .flatMap((key) => questions.get(key) ?? [])
+              .map((question) => (
+                <Item key={question.id} {...props} question={question} />
+              ))}
+          </ul>
+        )}
+      </WithQuestions>
+    </section>
+  );
+}

@@ -1,0 +1,34 @@
+import { expect, test } from '@playwright/test';
+import { formatRecord } from '../../src/course/record/format.ts';
+import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
+import { expectNoViolations } from './support/accessibility.ts';
+import { complaintsOf } from './support/complaints.ts';
+
+test('one button leads from the finished first hour through module 0 into module 1 @main', async ({
+  page,
+}) => {
+  const complaints = complaintsOf(page);
+  const record = withEntry(EMPTY_RECORD, 'labs', 'first-hour', { finishedAt: 1, hints: 2, solutions: 3 }, 1);
+  await page.goto('/en/about/');
+  await page.evaluate((text) => localStorage.setItem('quorate.record /', text), formatRecord(record));
+  await page.goto('/en/dual-node/qdevice/');
+  await page.goto('/en/progress/');
+  await expect(page.locator('.progress-totals li')).toHaveText(['The first hour done finished with help']);
+  await expect(page.locator('.next-step')).toContainText('7 % of the course done');
+  await expect(page.locator('.progress-modules > li')).toHaveCount(12);
+  await expectNoViolations(page);
+
+  const next = page.getByRole('link', { name: /^Continue: / });
+  for (const slug of ['arriving', 'route-map', 'quiz']) {
+    await next.press('Enter');
+    await page.waitForURL(`**/en/getting-started/${slug}/`);
+    await expect(page.locator('main a[href*="first-hour"]')).toHaveCount(0);
+  }
+  await next.press('Enter');
+  await page.waitForURL('**/en/clustering/what-a-cluster-is/');
+  await next.press('Enter');
+  await page.waitForURL('**/en/clustering/live-migration/');
+  await page.goto('/en/');
+  await expect(next).toHaveText('Continue: 1.2 Live migration');
+  expect(complaints).toEqual([]);
+});
