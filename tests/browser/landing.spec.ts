@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 
 test('one click on the landing page shows a failover @main', async ({ page }) => {
   const downloads: string[] = [];
@@ -47,4 +47,44 @@ test('the picture works by keyboard at 320 px, and its menu leaves the drawing v
   await page.getByRole('button', { name: 'Strom aus: PMX2' }).press('Enter');
   await expect(page.getByRole('button', { name: 'Strom an: PMX2' })).toBeFocused();
   await expectNoSidewaysScroll(page);
+});
+
+for (const { lang, root } of LANGUAGES) {
+  test(`new and returning learners get one primary button and at most 45 links (${lang})`, async ({
+    page,
+  }) => {
+    const primary = page.locator('.button-primary:visible');
+    const progress = page.locator('.site-progress .num');
+    const expectShortPage = async (): Promise<void> => {
+      await page.goto(root, { waitUntil: 'networkidle' });
+      await expect(primary).toHaveCount(1);
+      await expect(primary).toBeInViewport();
+      // The failover adds a link to the sandbox.
+      await page.locator('.failover-run').click();
+      await expect(page.locator('.failover a')).toBeVisible();
+      expect(await page.locator('a[href]').count()).toBeLessThanOrEqual(45);
+    };
+    await expectShortPage();
+    await expect(primary).toHaveAttribute('href', `${root}first-hour/`);
+    await expect(progress).toBeHidden();
+
+    await page.goto(`${root}getting-started/arriving/`);
+    await page.locator('a[data-next-step]').click();
+    await page.waitForURL(/route-map/);
+    await expectShortPage();
+    await expect(primary).toHaveAttribute('href', `${root}getting-started/route-map/`);
+    await expect(progress).toHaveText(/^[1-9]\s%$/);
+  });
+}
+
+test('each picture card opens its widget', async ({ page }) => {
+  for (const [name, id] of [
+    ['Live demo', 'live-demo'],
+    ['Availability calculator', 'calculator'],
+    ['Expand a pool', 'expansion-game'],
+  ] as const) {
+    await page.goto('/en/');
+    await page.locator('.feature-cards li', { hasText: name }).click();
+    await expect(page.locator(`#${id}`)).toBeInViewport();
+  }
 });

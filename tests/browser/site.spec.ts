@@ -24,7 +24,7 @@ for (const { lang, root } of LANGUAGES) {
       const lengths = await page.locator('.station-facts > .num:first-child').allInnerTexts();
       expect(lengths.filter((length) => /^[1-9]\d*\smin$/.test(length))).toHaveLength(COURSE.length);
       const minutes = lengths.reduce((sum, length) => sum + Number.parseInt(length, 10), 0);
-      await expect(page.locator('.opening-facts')).toContainText(
+      await expect(page.getByRole('main')).toContainText(
         new RegExp(`\\b${Math.round(minutes / 60)}\\s(hours|Stunden)`),
       );
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
@@ -67,10 +67,10 @@ test.describe('reading progress', () => {
     await mark(page).click();
     await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
     await page.goto('/');
-    await expect(page.locator('.station').nth(2)).toContainText('1 von 4 gelesen');
+    await expect(page.locator('.station').nth(2)).toContainText(/8\s% erledigt/);
     await expect(page.locator('a[data-continue]')).toHaveAttribute('href', /\/availability\/table\/$/);
     await page.goto('/en/');
-    await expect(page.locator('.station').nth(2)).toContainText('1 of 4 read');
+    await expect(page.locator('.station').nth(2)).toContainText(/8\s% done/);
   });
 
   test('notes a lesson by itself after its end was in view for a while, but not at once', async ({

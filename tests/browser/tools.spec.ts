@@ -3,14 +3,14 @@ import { awakeWidget, openWidget, tabTo } from './support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('each tool is linked from the sidebar and fits one screen', async ({ page }) => {
+test('each tool is linked from the sidebar or a tab and fits one screen', async ({ page }) => {
   await page.goto('/tools/');
   for (const [name, id] of [
     ['Verfügbarkeitsrechner', 'calculator'],
-    ['vdev-Baukasten', 'vdev-builder'],
-    ['vdev-Erweiterung', 'expansion-game'],
+    ['ZFS-Pools', 'expansion-game'],
+    ['Kapazität berechnen', 'vdev-builder'],
   ] as const) {
-    await page.getByRole('navigation', { name: 'Werkzeuge' }).getByRole('link', { name }).click();
+    await page.getByRole('navigation').getByRole('link', { name }).click();
     await expect(page.locator(`#${id}`)).toBeInViewport({ ratio: 1 });
   }
 });

@@ -80,6 +80,7 @@ export const SECTIONS: readonly Section[] = [
     id: 'tools',
     home: 'tools',
     entries: [
+      { slug: 'tools', label: 'overview' },
       { slug: 'tools/availability-calculator', label: 'calculator' },
       {
         slug: 'tools/vdev-expansion',
@@ -97,6 +98,7 @@ export const SECTIONS: readonly Section[] = [
     id: 'teach',
     home: 'trainer',
     entries: [
+      { slug: 'trainer', label: 'overview' },
       { slug: 'presenter', label: 'presenter' },
       { slug: 'presenter/builder', label: 'deckBuilder' },
       { slug: 'trainer/workshop', label: 'workshop' },

@@ -5,8 +5,10 @@ import { keepEarlyEntries } from './early-entries.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { followInDepthLinks } from './in-depth.ts';
 import { keepFieldsAcrossReload } from './kept-fields.ts';
+import { followCompletion } from './progress-map.ts';
 import { followReading } from './reading-progress.ts';
 import { awaitSearch } from './search-start.ts';
+import { revealCurrentPage } from './sidebar.ts';
 
 keepEarlyEntries();
 keepFieldsAcrossReload();
@@ -14,6 +16,8 @@ recoverFailedScripts();
 followInDepthLinks();
 followAddress();
 followReading();
+followCompletion();
+revealCurrentPage();
 awaitSearch();
 
 // The other language's page shows the same widgets: their settings go along.

@@ -1,23 +1,28 @@
-/** Draws how much of each module is done into the course map. */
-import { completionOf, type ModuleOutline } from '../../course/progress.ts';
+/** Shows how much is done: of the course in the header, and of each module in the course map. */
+import { completionOf, coursePercent, type ModuleOutline } from '../../course/progress.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 
-function draw(): void {
-  const { record } = recordStore;
-  for (const item of document.querySelectorAll<HTMLElement>('.station[data-module]')) {
-    const module: ModuleOutline = JSON.parse(item.dataset.module ?? '');
-    const { percent } = completionOf(record, module);
-    const label = item.querySelector<HTMLElement>('[data-completion]');
-    if (!label) continue;
-    label.textContent = label.dataset.completion?.replace('{percent}', String(percent)) ?? '';
-    label.hidden = percent === 0;
-    item.style.setProperty('--completion', `${percent}%`);
-    if (percent > 0) item.dataset.percent = String(percent);
-    else delete item.dataset.percent;
-  }
+function showPercent(parent: HTMLElement, percent: number): void {
+  const label = parent.querySelector<HTMLElement>('[data-completion]');
+  if (!label || parent.dataset.percent === String(percent)) return;
+  label.textContent = label.dataset.completion?.replace('{percent}', String(percent)) ?? '';
+  label.hidden = percent === 0;
+  parent.dataset.percent = String(percent);
+  parent.style.setProperty('--completion', `${percent}%`);
 }
 
-export function drawCompletion(): void {
+export function followCompletion(): void {
+  const link = document.querySelector<HTMLElement>('.site-progress');
+  if (!link) return;
+  const modules: readonly ModuleOutline[] = JSON.parse(link.dataset.modules ?? '');
+  const items = document.querySelectorAll<HTMLElement>('.station');
+  const draw = (): void => {
+    showPercent(link, coursePercent(recordStore.record, modules));
+    for (const item of items) {
+      const module = modules.find(({ slug }) => slug === item.dataset.module);
+      if (module) showPercent(item, completionOf(recordStore.record, module).percent);
+    }
+  };
   draw();
   recordStore.subscribe(draw);
 }

@@ -1,0 +1,99 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { parse } from 'node-html-parser';
+import { ROUTES } from '../released/samples.ts';
+import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+
+/** Pages that open from a shared link or from a script's button. */
+const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/)/;
+
+const sectionsOf = (page: Page): Locator => page.getByRole('banner').getByRole('navigation');
+const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
+
+test('each of the five sections is marked and has its own sidebar @main', async ({ page }) => {
+  await page.goto('/en/');
+  for (const [name, entries] of Object.entries({
+    Course: ['The first hour', 'Placement test', 'Overview', /^\s*0\.1 /, /^\s*0\.2 /, 'Quiz'],
+    Practice: ['Labs', 'Incident drills', 'Sandbox', 'Review', 'Final exam'],
+    Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
+    Tools: ['Overview', 'Availability calculator', 'ZFS pools', 'My cluster'],
+    Teach: ['Overview', 'Presenting', 'Deck builder', 'workshop', 'exercise', 'assignment', 'Results'],
+  })) {
+    await sectionsOf(page).getByRole('link', { name }).press('Enter');
+    await expect(sectionsOf(page).locator('[aria-current]')).toHaveText(name);
+    await expect(sidebarOf(page).getByRole('link')).toContainText(entries);
+    await expect(sidebarOf(page).getByRole('link')).toHaveCount(entries.length);
+    await expect(sidebarOf(page).locator('[aria-current]')).toHaveCount(1);
+  }
+});
+
+test('links lead from the landing page to every released page', async ({ request }) => {
+  const reached = new Set(['/en/']);
+  for (const path of reached) {
+    const html = await (await request.get(path, { failOnStatusCode: true })).text();
+    for (const link of parse(html).querySelectorAll('a[href^="/en/"]'))
+      reached.add(link.getAttribute('href')?.replace(/[?#].*/, '') ?? path);
+  }
+  const pages = ROUTES.filter((route) => /^\/en\/.*\/$/.test(route) && !OPENED_WITH_STATE.test(route));
+  expect(pages.length).toBeGreaterThan(100);
+  expect(pages.filter((route) => !reached.has(route))).toEqual([]);
+});
+
+test('the sidebar scrolls to a late lesson', async ({ page }) => {
+  await page.goto('/ceph/zfs-or-ceph/');
+  await expect(sidebarOf(page).locator('[aria-current]')).toBeInViewport({ ratio: 1 });
+});
+
+test('the review has the cards and the mixed quiz', async ({ page }) => {
+  await page.goto('/en/flash-cards/');
+  await page.getByRole('link', { name: 'Mixed quiz' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Review: Mixed quiz');
+  await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Review');
+});
+
+test('each preset of the sandbox keeps its run', async ({ page }) => {
+  const node = page.locator('[data-node=PMX1]');
+  await page.goto('/en/sandbox/', { waitUntil: 'networkidle' });
+  await node.getByRole('button', { name: /power.*: PMX1/i }).click();
+  await expect(node).toHaveAttribute('data-power', 'off');
+  await page.getByRole('link', { name: 'First commands' }).click();
+  await expect(page).toHaveURL(/\/en\/terminal\/$/);
+  await expect(node).toHaveAttribute('data-power', 'on');
+  await page.getByRole('link', { name: 'Failover', exact: true }).click();
+  await expect(node).toHaveAttribute('data-power', 'off');
+});
+
+for (const { lang, root } of LANGUAGES) {
+  test(`the header fits every width (${lang})`, async ({ page }) => {
+    for (const slug of ['', 'how-to/', 'trainer/results/']) {
+      await page.goto(root + slug);
+      for (const width of [1152, 896, 800, 544, 320]) {
+        await page.setViewportSize({ width, height: 640 });
+        const overflow = await page
+          .locator('.site-header')
+          .evaluate((row) => row.scrollWidth - row.clientWidth);
+        expect(overflow, `${slug} at ${width} px`).toBe(0);
+      }
+    }
+    await sectionsOf(page).getByRole('button').press('Enter');
+    await expectNoViolations(page, { within: 'header.header' });
+  });
+}
+
+test.describe('at 320 px without JavaScript', () => {
+  test.use({ javaScriptEnabled: false, viewport: { width: 320, height: 640 } });
+
+  test('the keyboard reaches the sections, with or without a sidebar', async ({ page }) => {
+    for (const slug of ['', 'sandbox/', 'glossary/']) {
+      await page.goto(`/en/${slug}`);
+      await sectionsOf(page).getByRole('button').press('Enter');
+      for (const name of ['Course', 'Practice', 'Guides', 'Tools', 'Teach', 'Progress']) {
+        await page.keyboard.press('Tab');
+        await expect(sectionsOf(page).getByRole('link', { name })).toBeFocused();
+      }
+    }
+    await sectionsOf(page).getByRole('link', { name: 'Tools' }).click();
+    await expect(sectionsOf(page).getByRole('button')).toHaveText('Sections: Tools');
+    await page.getByRole('button', { name: 'Menu' }).click();
+    await expect(sidebarOf(page).getByRole('link', { name: 'ZFS pools' })).toBeVisible();
+  });
+});
