@@ -1,5 +1,5 @@
 title: "Die erste Stunde: aufbauen, ausfallen lassen, reparieren"
-intro: Sie haben zwei simulierte Server mit Proxmox VE, PMX1 und PMX2, und eine virtuelle Maschine, VM 100. Sie soll einen Stromausfall überstehen. Hier geht nichts kaputt, und Ihr Stand wird gespeichert. Im Bild sind LAN sowie Corosync 1 und 2 Netze; die Raute ist ein dritter Rechner, den Sie später brauchen.
+intro: Sie haben zwei simulierte Server mit Proxmox VE, PMX1 und PMX2, und eine virtuelle Maschine, VM 100. Sie soll einen Stromausfall überstehen. Hier geht nichts kaputt, und Ihr Stand wird gespeichert.
 onHardware: Dialoge und Befehle sind dieselben. Geben Sie dem Cluster einen zweiten Link in einem anderen Netz, und machen Sie weiter Backups, denn ein Replikat übernimmt auch Ihre Fehler.
 checks:
   measured: der Ausfall von VM 100 nach dem Stromausfall ist gemessen
@@ -17,7 +17,7 @@ steps:
     done: PMX1 ist jetzt ein Cluster aus einem Node.
   join:
     title: Den zweiten Node aufnehmen
-    task: Lassen Sie PMX2 dem Cluster von PMX1 beitreten, mit 10.10.10.12 als Link 0. Das root-Passwort ist `proxmox`. Zu PMX2 kommen Sie über seinen Tab (`pmx2:8006` für die Weboberfläche). Im Terminal ist 192.0.2.11 die LAN-Adresse von PMX1. Sein Fingerprint ist eine Prüfsumme, die ihn ausweist; bestätigen Sie ihn mit `yes`.
+    task: Lassen Sie PMX2 dem Cluster von PMX1 beitreten, mit 10.10.10.12 als Link 0. Das root-Passwort ist `proxmox`. Im Terminal ist 192.0.2.11 die LAN-Adresse von PMX1. Sein Fingerprint ist eine Prüfsumme, die ihn ausweist; bestätigen Sie ihn mit `yes`.
     warnings:
       powered: Eine Maschine ist aus. Schalten Sie sie im Bild ein oder setzen Sie den Schritt zurück.
       own-cluster: PMX2 hat jetzt einen eigenen Cluster. Setzen Sie den Schritt zurück und treten Sie bei, statt einen Cluster zu erstellen.
@@ -28,7 +28,7 @@ steps:
     chapter: Das Quorum verlieren
     title: PMX2 vom Strom trennen
     idea: Ein Node kann nicht erkennen, ob ein stummer Nachbar ausgefallen oder nur abgeschnitten ist. Deshalb hat jeder Node eine **Stimme** und darf nur etwas ändern, solange er mehr als die Hälfte aller Stimmen sieht. Diese Mehrheit heißt **Quorum**.
-    task: Nach Ihrer Vorhersage erscheint die Schaltfläche „PMX2 vom Strom trennen“. Wählen Sie sie.
+    task: Trennen Sie PMX2 vom Strom und beobachten Sie PMX1 im Bild. Die Linien zwischen den Nodes sind ihre Netze.
     predict:
       question: Was passiert, wenn PMX2 ausfällt?
       options:
@@ -65,7 +65,7 @@ steps:
   witness:
     chapter: Die dritte Stimme
     title: Den Zeugen vorbereiten
-    idea: Ein **QDevice** ist eine dritte Stimme von einem kleinen Rechner, auf dem keine VMs laufen. Bei Ihnen ist das ein Debian-Host namens zeuge, weil er bezeugt, welcher Node erreichbar ist. Er spricht mit Corosync, dem Dienst, mit dem die Nodes ihre Stimmen zählen.
+    idea: Ein **QDevice** ist eine dritte Stimme von einem kleinen Rechner, auf dem keine VMs laufen. Bei Ihnen ist das ein Debian-Host namens zeuge, im Bild die Raute. Er spricht mit Corosync, dem Dienst, mit dem die Nodes ihre Stimmen zählen.
     task: Installieren Sie `corosync-qnetd` auf zeuge. Für ein QDevice hat Proxmox VE keinen Dialog, deshalb braucht dieses Kapitel vier Befehle.
     warnings:
       whole: *Ausfall
@@ -86,7 +86,7 @@ steps:
     done: Der Cluster hat drei Stimmen.
   lose-again:
     title: Noch einmal den Strom trennen
-    task: Wiederholen Sie den Versuch. Nach Ihrer Vorhersage erscheint die Schaltfläche „PMX2 vom Strom trennen“. Wählen Sie sie.
+    task: Wiederholen Sie den Versuch. Trennen Sie PMX2 vom Strom und achten Sie auf die Stimmen von PMX1.
     predict:
       question: Was passiert diesmal, wenn PMX2 ausfällt?
       options:
@@ -106,7 +106,7 @@ steps:
     chapter: Replikation
     title: Einen Pool auf PMX2 erstellen
     idea: Das Dateisystem **ZFS** fasst Disks zu einem **Pool** zusammen; in einem **Mirror** enthält jede Disk alle Daten. Die Disk von VM 100 liegt im Pool tank auf PMX1. Für eine Kopie braucht PMX2 einen gleichnamigen Pool.
-    task: Erstellen Sie auf PMX2 den Pool tank als Mirror aus den beiden NVMe-Disks. In der Weboberfläche scrollen Sie im Menü des Nodes bis ZFS und entfernen den Haken bei „Storage hinzufügen“, der den nächsten Schritt vorwegnähme. Im Terminal legt `ashift=12` fest, dass ZFS Blöcke von mindestens 4 KiB schreibt.
+    task: Erstellen Sie auf PMX2 den Pool tank als Mirror aus den beiden NVMe-Disks. Der Storage folgt im nächsten Schritt. Im Terminal legt `ashift=12` fest, dass ZFS Blöcke von mindestens 4 KiB schreibt.
     warnings:
       whole: *Ausfall
       other-name: Der Pool auf PMX2 muss tank heißen. Setzen Sie den Schritt zurück und erstellen Sie ihn neu.
@@ -142,7 +142,7 @@ steps:
     done: Alles ist bereit für den Ernstfall.
   plug:
     title: Bei PMX1 den Stecker ziehen
-    task: Nach Ihrer Vorhersage erscheint die Schaltfläche „PMX1 vom Strom trennen“. Wählen Sie sie und beobachten Sie dann nur VM 100 im Bild. Die Uhr läuft im Zeitraffer.
+    task: Trennen Sie PMX1 vom Strom und beobachten Sie VM 100 im Bild. Die Uhr läuft im Zeitraffer.
     predict:
       question: Wie lange fällt VM 100 aus?
       options:
@@ -157,7 +157,7 @@ steps:
   power-on:
     title: PMX1 zurückholen
     idea: Der Neustart auf einem anderen Node heißt **Failover**. Die VM bleibt auf PMX2, und ihr Replikationsjob kehrt die Richtung um. Sein nächster Lauf überschreibt die alte Disk auf PMX1.
-    task: Wählen Sie „PMX1 einschalten“ und warten Sie, bis die VM dorthin repliziert ist. Bleibt die Uhr vorher stehen, wählen Sie „Zeit laufen lassen“.
+    task: Wählen Sie „PMX1 einschalten“ und warten Sie, bis die VM dorthin repliziert ist.
     warnings:
       other-plug: *Maschine
     done: Der Cluster ist für den nächsten Ausfall bereit.
@@ -165,7 +165,7 @@ steps:
     chapter: Ein Störfall
     title: Den Fehler finden
     idea: Ein Kollege hat gerade auf PMX1 „aufgeräumt“. Die VM läuft noch, aber ihre Replikation ist fehlgeschlagen. Das Replikat veraltet, und bei einem Failover ginge alles seit dem letzten erfolgreichen Lauf verloren.
-    task: Lesen Sie auf PMX2 das Log des Replikationsjobs und finden Sie die Ursache. In der Weboberfläche steht „Replizierung“ weit unten im Menü des Nodes.
+    task: Lesen Sie auf PMX2 das Log des Replikationsjobs und finden Sie die Ursache.
     questions:
       cause:
         question: Warum schlägt die Replikation fehl?
@@ -178,4 +178,4 @@ steps:
   repair:
     title: Die Replikation reparieren
     task: Starten Sie auf PMX1 den SSH-Dienst; `ssh` und `sshd` sind zwei Namen dafür. Führen Sie dann zur Probe auf PMX2 den Replikationsjob sofort aus.
-    done: Sie haben einen Cluster aufgebaut, ausfallen lassen und repariert. So viel hat Ihr Stromausfall gekostet.
+    done: Die Replikation läuft wieder. Sie haben einen Cluster aufgebaut, ausfallen lassen und repariert.

@@ -1,5 +1,5 @@
 title: "The first hour: build it, break it, repair it"
-intro: You have two simulated Proxmox VE servers, PMX1 and PMX2, and one virtual machine, VM 100. Make that VM survive a power cut. Nothing can be damaged here, and your place is saved. In the picture, LAN and Corosync 1 and 2 are networks; the diamond is a third machine that you will need later.
+intro: You have two simulated Proxmox VE servers, PMX1 and PMX2, and one virtual machine, VM 100. Make that VM survive a power cut. Nothing can be damaged here, and your place is saved.
 onHardware: The dialogs and commands are the same. Give the cluster a second link on another network, and keep making backups, because a replica also copies your mistakes.
 checks:
   measured: the outage of VM 100 after the power cut has been measured
@@ -17,7 +17,7 @@ steps:
     done: PMX1 is now a cluster of one node.
   join:
     title: Add the second node
-    task: Let PMX2 join the cluster of PMX1, with 10.10.10.12 as link 0. The root password is `proxmox`. To get to PMX2, select its tab (`pmx2:8006` for the web interface). In the terminal, 192.0.2.11 is the LAN address of PMX1. Its fingerprint is a checksum that identifies it; accept it with `yes`.
+    task: Let PMX2 join the cluster of PMX1, with 10.10.10.12 as link 0. The root password is `proxmox`. In the terminal, 192.0.2.11 is the LAN address of PMX1. Its fingerprint is a checksum that identifies it; accept it with `yes`.
     warnings:
       powered: A machine is off. Switch it on in the picture, or reset the step.
       own-cluster: PMX2 has a cluster of its own now. Reset the step, and join instead of creating a cluster.
@@ -28,7 +28,7 @@ steps:
     chapter: Losing quorum
     title: Cut the power to PMX2
     idea: A node cannot tell whether a silent neighbour has failed or is only cut off. So each node has one **vote**, and may change things only while it sees more than half of all votes. This majority is called **quorum**.
-    task: After your prediction, the button “Cut power to PMX2” appears. Select it.
+    task: Cut the power to PMX2 and watch PMX1 in the picture. The lines between the nodes are their networks.
     predict:
       question: What happens when PMX2 fails?
       options: { keeps: PMX1 keeps quorum, loses: PMX1 loses quorum }
@@ -63,7 +63,7 @@ steps:
   witness:
     chapter: The third vote
     title: Prepare the witness
-    idea: A **QDevice** is a third vote from a small machine that runs no VMs. Yours is a Debian host named zeuge, German for “witness”. It talks to Corosync, the service with which the nodes count their votes.
+    idea: A **QDevice** is a third vote from a small machine that runs no VMs. Yours is a Debian host named zeuge, German for “witness”, and the diamond in the picture. It talks to Corosync, the service with which the nodes count their votes.
     task: Install `corosync-qnetd` on zeuge. Proxmox VE has no dialog for a QDevice, so this chapter needs four commands.
     warnings:
       whole: *whole
@@ -84,7 +84,7 @@ steps:
     done: The cluster has three votes.
   lose-again:
     title: Cut the power again
-    task: Repeat the experiment. After your prediction, the button “Cut power to PMX2” appears. Select it.
+    task: Repeat the experiment. Cut the power to PMX2 and watch the votes of PMX1.
     predict:
       question: What happens this time when PMX2 fails?
       options: { keeps: PMX1 keeps quorum, loses: PMX1 loses quorum }
@@ -102,7 +102,7 @@ steps:
     chapter: Replication
     title: Create a pool on PMX2
     idea: The file system **ZFS** combines disks into a **pool**; in a **mirror**, each disk holds all the data. The disk of VM 100 is in the pool tank on PMX1. To hold a copy, PMX2 needs a pool with the same name.
-    task: On PMX2, create the pool tank as a mirror of the two NVMe disks. In the web interface, scroll down the node’s menu to ZFS, and untick “Add Storage”, which would do the next step for you. In the terminal, `ashift=12` tells ZFS to write in blocks of at least 4 KiB.
+    task: On PMX2, create the pool tank as a mirror of the two NVMe disks. The storage follows in the next step. In the terminal, `ashift=12` tells ZFS to write in blocks of at least 4 KiB.
     warnings:
       whole: *whole
       other-name: The pool on PMX2 must be called tank. Reset the step and create it again.
@@ -138,7 +138,7 @@ steps:
     done: Everything is in place for the real test.
   plug:
     title: Pull the plug on PMX1
-    task: After your prediction, the button “Cut power to PMX1” appears. Select it, then just watch VM 100 in the picture. The clock runs faster than real time.
+    task: Cut the power to PMX1 and watch VM 100 in the picture. The clock runs faster than real time.
     predict:
       question: How long will VM 100 be down?
       options:
@@ -153,7 +153,7 @@ steps:
   power-on:
     title: Bring PMX1 back
     idea: The restart on another node is called a **failover**. The VM stays on PMX2, and its replication job reverses direction. Its next run overwrites the old disk on PMX1.
-    task: Select “Power on PMX1”, and wait until the VM has been replicated to it. If the clock stops first, select “Let time run”.
+    task: Select “Power on PMX1”, and wait until the VM has been replicated to it.
     warnings:
       other-plug: *spared
     done: The cluster is ready for the next failure.
@@ -161,7 +161,7 @@ steps:
     chapter: An incident
     title: Find out what is wrong
     idea: A colleague has just “tidied up” PMX1. The VM still runs, but its replication has failed. The replica is getting older, and a failover would lose everything since its last update.
-    task: Read the log of the replication job on PMX2, and find the cause. In the web interface, Replication is near the end of the node’s menu.
+    task: Read the log of the replication job on PMX2, and find the cause.
     questions:
       cause:
         question: Why does replication fail?
@@ -174,4 +174,4 @@ steps:
   repair:
     title: Repair the replication
     task: Start the SSH service on PMX1; `ssh` and `sshd` are two names for it. Then run the replication job on PMX2 at once, to prove that it works.
-    done: You have built a cluster, broken it and repaired it. This is what your power cut cost.
+    done: Replication works again. You have built a cluster, broken it and repaired it.

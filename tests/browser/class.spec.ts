@@ -1,7 +1,9 @@
 /** A trainer and two learners, each in a fresh profile. Only a link and files pass between them. */
+
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { PATIENT } from './support/admin.ts';
 import { answerQuiz, compose, handIn, quizOf, share, tasksOf } from './support/assignment.ts';
+import { goOn } from './support/guide.ts';
 import { DRILL, recordDrill, typeCommand } from './support/maker.ts';
 import { dropFiles, readTable, waitForGrading } from './support/results.ts';
 
@@ -41,12 +43,14 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await startTask(ada, 0);
   await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible(PATIENT);
   await typeOn(ada, DRILL.host, DRILL.solution);
+  await goOn(ada);
   await leaveTask(ada, 'Continue with');
   await startTask(ada, 1);
-  await ada.getByRole('button', { name: /^Hint/ }).click(PATIENT);
+  await ada.getByRole('button', { name: /^Help: hint/ }).click(PATIENT);
   await typeOn(ada, 'PMX2', CREATE_POOL);
-  await expect(ada.getByText('Step 2 of 2')).toBeVisible(PATIENT);
+  await goOn(ada);
   await typeOn(ada, 'PMX2', ADD_STORAGE);
+  await goOn(ada);
   await leaveTask(ada, 'Continue with');
   await startTask(ada, 2);
   await answerQuiz(ada, questions);
@@ -59,7 +63,7 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await leaveTask(ben, 'Back to');
   await startTask(ben, 1);
   await typeOn(ben, 'PMX2', CREATE_POOL);
-  await expect(ben.getByText('Step 2 of 2')).toBeVisible(PATIENT);
+  await goOn(ben);
   await leaveTask(ben, 'Back to');
   await startTask(ben, 2);
   await answerQuiz(ben, questions, questions.length - 1);

@@ -2,7 +2,9 @@ import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { Admin, PATIENT } from './support/admin.ts';
 import { complaintsOf } from './support/complaints.ts';
+import { goOn } from './support/guide.ts';
 import { keyboard, mouse } from './support/hands.ts';
+import { changeLanguage, speedUp } from './support/workbench.ts';
 
 const DESKTOP = { width: 1366, height: 768 };
 const DATACENTER = /^Datacenter/;
@@ -13,14 +15,15 @@ test.use({ actionTimeout: 30_000, viewport: DESKTOP });
 const button = ({ page }: Admin, name: string) =>
   page.locator('.lab').getByRole('button', { name, exact: true });
 
-async function expectStep({ page }: Admin, title: string) {
-  await expect(page.locator('.lab-task h2')).toHaveText(title, PATIENT);
-  await expect(page.locator('.lab-task h2')).toBeInViewport();
+async function goOnTo({ page }: Admin, title: string) {
+  await goOn(page);
+  await expect(page.locator('.guide h2')).toHaveText(title, PATIENT);
+  await expect(page.locator('.guide h2')).toBeInViewport();
 }
 
 async function answer({ page, hands }: Admin, option: RegExp) {
   await hands.press(page.locator('.lab').getByRole('radio', { name: option }));
-  await hands.press(page.locator('.lab-task [type=submit]'));
+  await hands.press(page.locator('.guide [type=submit]'));
 }
 
 async function expectAccessible({ page }: Admin, state: string) {
@@ -39,7 +42,7 @@ async function createCluster(admin: Admin) {
 }
 
 async function joinCluster(admin: Admin) {
-  await expectStep(admin, 'Add the second node');
+  await goOnTo(admin, 'Add the second node');
   await admin.press('Cluster Information', 'Join Information');
   await admin.submit('Copy Information');
   await admin.submit('Close');
@@ -62,50 +65,47 @@ async function startVm(admin: Admin) {
 }
 
 async function loseQuorum(admin: Admin) {
-  await expectStep(admin, 'Cut the power to PMX2');
+  await goOnTo(admin, 'Cut the power to PMX2');
   await answer(admin, /loses quorum/);
   await admin.hands.press(button(admin, 'Cut power to PMX2'));
-  await expectStep(admin, 'Try to start the VM');
-  await expect(button(admin, 'Your prediction in step 3 was right. See why')).toBeInViewport();
-  await admin.hands.press(button(admin, 'Open the web interface of PMX1'));
+  await expect(admin.page.getByText('Predicted correctly')).toBeInViewport(PATIENT);
+  await goOnTo(admin, 'Try to start the VM');
   await startVm(admin);
   await expect(admin.page.getByRole('alertdialog').or(admin.dialog)).toContainText('no quorum');
   await admin.page.keyboard.press('Escape');
   await answer(admin, /no quorum/);
-  await expectStep(admin, 'Bring PMX2 back');
+  await goOnTo(admin, 'Bring PMX2 back');
   await admin.hands.press(button(admin, 'Power on PMX2'));
-  await expectStep(admin, 'Start the VM');
-  await admin.hands.press(button(admin, 'Open the web interface of PMX1'));
+  await goOnTo(admin, 'Start the VM');
   await startVm(admin);
 }
 
 async function addThirdVote(admin: Admin) {
   const type = async (host: string, line: string, answers: Parameters<Admin['type']>[2] = []) => {
     await expect(admin.page.locator('.lab-where')).toContainText(line);
-    await admin.hands.press(button(admin, `Open the terminal of ${host}`));
+    if (host === 'PMX2') await admin.hands.press(button(admin, `Open the terminal of ${host}`));
     // After a power cut, Enter logs in again.
     await admin.page.getByLabel(`Command line on ${host}`).press('Enter');
     await admin.type(host, line, answers);
   };
-  await expectStep(admin, 'Prepare the witness');
+  await goOnTo(admin, 'Prepare the witness');
   await type('zeuge', 'apt install -y corosync-qnetd');
-  await expectStep(admin, 'Prepare both nodes');
+  await goOnTo(admin, 'Prepare both nodes');
   for (const node of ['PMX1', 'PMX2']) await type(node, 'apt install -y corosync-qdevice');
-  await expectStep(admin, 'Add the third vote');
+  await goOnTo(admin, 'Add the third vote');
   await type('PMX1', 'pvecm qdevice setup 192.0.2.20', [
     [/yes\/no/, 'yes'],
     [/password/, 'proxmox'],
   ]);
-  await expectStep(admin, 'Cut the power again');
+  await goOnTo(admin, 'Cut the power again');
   await answer(admin, /keeps quorum/);
   await admin.hands.press(button(admin, 'Cut power to PMX2'));
-  await expectStep(admin, 'Bring PMX2 back again');
+  await goOnTo(admin, 'Bring PMX2 back again');
   await admin.hands.press(button(admin, 'Power on PMX2'));
 }
 
 async function replicate(admin: Admin) {
-  await expectStep(admin, 'Create a pool on PMX2');
-  await admin.hands.press(button(admin, 'Open the web interface of PMX2'));
+  await goOnTo(admin, 'Create a pool on PMX2');
   await admin.open(/^PMX2/, 'ZFS');
   await admin.press('ZFS', 'Create: ZFS');
   await admin.fill('Name', 'tank');
@@ -115,14 +115,14 @@ async function replicate(admin: Admin) {
   await admin.tick('/dev/nvme1n1');
   await admin.submit('Create');
   await admin.closeTask('ZFS Storage tank - Create');
-  await expectStep(admin, 'Allow the storage on both nodes');
+  await goOnTo(admin, 'Allow the storage on both nodes');
   await admin.open(DATACENTER, 'Storage');
   await admin.hands.press(admin.row('Storage', /^tank /));
   await admin.press('Storage', 'Edit');
   await admin.hands.press(admin.field('button', 'Nodes PMX1'));
   await admin.tick('PMX2');
   await admin.submit('OK');
-  await expectStep(admin, 'Replicate the VM');
+  await goOnTo(admin, 'Replicate the VM');
   await admin.open(VM, 'Replication');
   await admin.press('Replication', 'Add');
   await admin.choose('Target', 'PMX2');
@@ -131,30 +131,29 @@ async function replicate(admin: Admin) {
 }
 
 async function pullPlug(admin: Admin) {
-  await expectStep(admin, 'Turn on high availability');
+  await goOnTo(admin, 'Turn on high availability');
   await admin.open(DATACENTER, 'HA');
   await admin.press('Resources', 'Add');
   await admin.choose('VM', '100 (web)');
   await admin.submit('Add');
-  await expectStep(admin, 'Pull the plug on PMX1');
+  await goOnTo(admin, 'Pull the plug on PMX1');
   await answer(admin, /^One to six/);
   await admin.hands.press(button(admin, 'Cut power to PMX1'));
   await expect(admin.page.locator('[data-pane=timeline]')).toBeInViewport();
-  await expectStep(admin, 'Bring PMX1 back');
+  await goOnTo(admin, 'Bring PMX1 back');
   await admin.hands.press(button(admin, 'Power on PMX1'));
 }
 
 async function solveIncident(admin: Admin) {
   const job = admin.row('Replication', /PMX1/);
-  await expectStep(admin, 'Find out what is wrong');
-  await admin.hands.press(button(admin, 'Open the web interface of PMX2'));
+  await goOnTo(admin, 'Find out what is wrong');
   await admin.open(/^PMX2/, 'Replication');
   await admin.hands.press(job);
   await admin.press('Replication', 'Log');
   await expect(admin.dialog.getByRole('log')).toContainText('port 22: Connection refused');
   await admin.submit('Close');
   await answer(admin, /SSH/);
-  await expectStep(admin, 'Repair the replication');
+  await goOnTo(admin, 'Repair the replication');
   await admin.open(/^PMX1/, 'System');
   await admin.hands.press(admin.page.getByRole('row', { name: /^sshd/ }));
   await admin.hands.press(
@@ -176,25 +175,28 @@ test('a newcomer clicks through the first hour and keeps the result @main', asyn
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/');
   await page.getByRole('link', { name: 'Start here' }).click();
-  await expectStep(admin, 'Create a cluster');
+  await expect(page.locator('.guide h2')).toHaveText('Create a cluster', PATIENT);
   await expect(page.locator('.lab-where')).toContainText('demo');
   await expect(admin.tree).toBeVisible(PATIENT);
   await expectAccessible(admin, 'start');
-  await admin.hands.choose(page.getByRole('combobox', { name: 'Speed' }), '60×');
+  await speedUp(page);
 
   await createCluster(keys);
   for (const chapter of [joinCluster, loseQuorum, addThirdVote, replicate, pullPlug, solveIncident])
     await test.step(chapter.name, () => chapter(admin));
 
+  await goOn(page);
   const figures = page.locator('.tour-figure');
   await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], PATIENT);
   const measured = await figures.allInnerTexts();
   await expectAccessible(admin, 'end');
-  await page.getByRole('link', { name: 'Deutsch' }).press('Enter');
+  await changeLanguage(page, 'Deutsch');
   await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit', PATIENT);
   await expect(figures).toHaveText(measured);
-  await page.getByRole('link', { name: 'Der ganze Kurs der Reihe nach' }).press('Enter');
-  await expect(page).toHaveURL(/\/getting-started\/$/);
+  await page.getByRole('link', { name: /^Weiter: 0\.1/ }).press('Enter');
+  await expect(page).toHaveURL(/\/getting-started\/.+/);
+  await page.goto('/en/labs/lab-01/');
+  await expect(admin.tree).toBeVisible(PATIENT);
   expect(complaints).toEqual([]);
 });
 
@@ -202,6 +204,7 @@ test('on a phone, a fault button brings the picture to the front', async ({ page
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/en/labs/lab-02/');
   await page.getByRole('button', { name: 'Skip', exact: true }).click(PATIENT);
+  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   await expect(page.locator('[data-picture]')).toBeHidden();
   await page.getByRole('button', { name: 'Power off PMX2' }).click();
   await expect(page.locator('[data-picture]')).toBeInViewport();

@@ -31,7 +31,7 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await expect(page.getByRole('note').getByRole('link')).toHaveAttribute('href', /pve-docs/);
   await expectNoViolations(page);
   await follow('Practise this');
-  await expect(page.locator('.lab-instruction')).toContainText('rpool', { timeout: 30_000 });
+  await expect(page.locator('.guide-task')).toContainText('rpool', { timeout: 30_000 });
   await follow('How-to guide');
   await expect(page).toHaveURL(/\/en\/how-to\/replace-boot-disk\/$/);
 });

@@ -1,6 +1,9 @@
 /** Labs done with the web interface alone, where the real one could do them too. */
+
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { goOn } from './support/guide.ts';
+import { speedUp } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
 
@@ -10,10 +13,10 @@ const control = (within: Locator, name: string) => within.locator(`[data-control
 async function openWeb(page: Page, id: string, isPhone = false): Promise<Locator> {
   await page.goto(`/en/labs/${id}/`);
   const lab = page.locator(`#${id}`);
-  await expect(lab.locator('.lab-progress')).toBeVisible(PATIENT);
+  await expect(lab.locator('.guide-steps > button')).toBeVisible(PATIENT);
   await lab.getByRole('button', { name: isPhone ? 'Web interface' : 'https://pmx1:8006' }).click();
   await expect(lab.getByRole('treeitem').first()).toBeVisible(PATIENT);
-  await lab.getByRole('combobox', { name: 'Speed' }).selectOption('60');
+  await speedUp(lab);
   return lab;
 }
 
@@ -25,8 +28,6 @@ test('a node is isolated under HA without a terminal @main', async ({ page }) =>
     await lab.getByRole('radio', { name: answer }).check(PATIENT);
     await page.keyboard.press('Enter');
   };
-  const step = (number: number) =>
-    expect(lab.locator('.lab-progress')).toHaveText(`Step ${number} of 4`, PATIENT);
 
   await lab.getByRole('treeitem', { name: /^100/ }).click();
   await control(lab, 'menu:more').click();
@@ -43,23 +44,27 @@ test('a node is isolated under HA without a terminal @main', async ({ page }) =>
   await dialog.getByLabel(/Priority.*PMX1/).fill('2');
   await control(dialog, 'submit').click();
 
-  await step(2);
+  await goOn(page);
   await choose('PMX1 shuts it down cleanly.');
   await lab.getByRole('button', { name: 'Disconnect PMX1' }).click();
   await control(lab, 'tab:PMX2').click();
   await control(lab, 'page:ha').click();
   await letTimeRun();
-  await step(3);
-  await expect(lab).toContainText('What happened: It stops because PMX1 resets itself.');
+  await expect(lab.locator('[data-pane=cluster]')).toBeVisible();
+  await expect(lab).toContainText('What happened: It stops because PMX1 resets itself.', PATIENT);
+  await goOn(page);
   await choose('One to six minutes');
   await letTimeRun();
   await choose('The agent lock of PMX1');
-  await step(4);
+  await goOn(page);
+  await control(lab, 'tab:PMX2').click();
   const resource = lab.getByRole('row', { name: /vm:100/ }).first();
   await expect(resource).toContainText('PMX2');
   await expectNoViolations(page, { within: '#lab-10', state: 'the lab with its web interface' });
   await lab.getByRole('button', { name: 'Reconnect the networks' }).click();
-  await expect(lab).toContainText('Lab complete', PATIENT);
+  await goOn(page);
+  await expect(lab).toContainText('Lab complete');
+  await control(lab, 'tab:PMX2').click();
   await expect(resource).toContainText('PMX1');
 });
 
@@ -76,9 +81,8 @@ test.describe('on a phone', () => {
       await page.getByRole('dialog').getByRole('button', { name: 'Migrate' }).tap();
     };
     await moveTo(/^100/, 'PMX2');
-    await expect(lab.locator('.lab-progress')).toHaveText('Step 2 of 2', PATIENT);
+    await goOn(page);
     await expectNoSidewaysScroll(page);
-    await control(lab, 'close').first().tap();
     await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
     await lab.getByRole('button', { name: 'Skip', exact: true }).tap();
     await lab.getByRole('button', { name: 'Enlarge guide' }).tap();

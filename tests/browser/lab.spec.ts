@@ -2,12 +2,20 @@ import { expect, type Page } from '@playwright/test';
 import { labIds, loadExercise } from '../../labs/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
+import { goOn } from './support/guide.ts';
 import { LabHands } from './support/lab-hands.ts';
 import { test } from './support/network.ts';
+import { changeLanguage } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
-const TASK = ['.lab-instruction', '.lab-actions', '.term-entry'];
-const WORKBENCH = [...TASK, '.lab-goals, .lab-predict', '[data-picture]', '[data-pane=timeline]'];
+const TASK = ['.guide-task', '.guide-actions'];
+const WORKBENCH = [
+  ...TASK,
+  '.term-entry',
+  ':is(.lab-goals, .guide .question) >> nth=0',
+  '[data-picture]',
+  '[data-pane=timeline]',
+];
 
 const labs = (await Promise.all(labIds.map((id) => loadExercise(id, 'de')))).filter(({ start }) => start);
 const joinCluster = await loadExercise('LAB-01', 'de');
@@ -50,17 +58,18 @@ test('an attempt survives a reload, a link to the lesson and a change of languag
   await hands.open();
   for (const step of joinCluster.steps.slice(0, 1)) await hands.solve(step);
   const { hash } = new URL(await hands.link());
-  await page.getByRole('button', { name: 'Lösung zeigen' }).click();
-  await expect(page.locator('.lab-goals')).toContainText('Erreicht: PMX2 sieht');
   await page.reload();
   await expect(page.locator('.lab-goals')).toContainText('Offen: PMX2 sieht', PATIENT);
 
   await page.goto(`/clustering/what-a-cluster-is/${hash}`, { waitUntil: 'commit' });
-  await expect(page.locator('.lab-progress')).toHaveText('Schritt 2 von 3', PATIENT);
+  await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 2 von 3', PATIENT);
   for (const step of joinCluster.steps.slice(1)) await hands.solve(step);
   const figures = (await page.locator('.lab-figures').innerText()).match(/\d[\d:]*/g);
-  await page.getByRole('link', { name: 'English' }).click();
-  await page.getByRole('link', { name: 'Back to the lesson' }).click(PATIENT);
+  await page.getByRole('button', { name: 'Fehler vorführen' }).click();
+  await page.getByRole('button', { name: 'Korrektur vorführen' }).click(PATIENT);
+  await expect(page.locator('.guide h2')).toHaveText(joinCluster.mistake.wayBack.title);
+  await changeLanguage(page, 'English');
+  await page.getByRole('link', { name: /^Back to lesson/ }).click(PATIENT);
   await page.getByRole('link', { name: 'Continue lab' }).click();
   await expect(page.locator('.lab-figures')).toHaveText(`Cluster time: ${figures?.[0]} · Inputs: 6`, PATIENT);
 });
@@ -88,17 +97,16 @@ test('a lab begins after a failed download, and no state of it breaks a rule', a
   await expect(page.locator('.lab-predict')).toBeVisible(PATIENT);
   await expectNoViolations(page);
   await page.getByRole('button', { name: 'Skip', exact: true }).click();
-  await page.getByRole('button', { name: /^Hint/ }).click();
-  await page.getByRole('button', { name: 'Show solution' }).click();
+  await page.getByRole('button', { name: /^Help: hint/ }).click();
   await expectNoViolations(page);
-  await page.getByRole('button', { name: 'Back to my attempt' }).click();
-  await page.getByText('Common mistake').click();
   await page.getByRole('button', { name: 'Power off PMX2' }).click();
   await page.getByRole('radio', { name: 'cluster not ready' }).check(PATIENT);
   await expectNoViolations(page);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('Enter');
-  await expect(page.locator('.lab-progress')).toHaveText('Step 2 of 4');
+  await expectInView(page, ['.guide-result']);
+  await goOn(page);
+  await expect(page.locator('.guide-steps > button')).toHaveText('Step 2 of 4');
   await expectInView(page, TASK);
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);

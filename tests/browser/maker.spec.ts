@@ -1,9 +1,11 @@
 /** Making an exercise in the browser. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { PATIENT } from './support/admin.ts';
 import { complaintsOf } from './support/complaints.ts';
+import { goOn } from './support/guide.ts';
 import { DRILL, guideOf, recordDrill, typeCommand } from './support/maker.ts';
 import { awakeWidget } from './support/widgets.ts';
 import { chooseInMenu, expectPictureReady } from './support/workbench.ts';
@@ -58,9 +60,10 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
   await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeVisible();
 
   await page.goto(link);
-  await expect(page.locator('.lab-caption')).toContainText(DRILL.task, PATIENT);
+  await expect(page.locator('.guide-task > p')).toContainText(DRILL.task, PATIENT);
   await typeCommand(page, DRILL.solution);
-  await expect(page.locator('.played-ending')).toBeVisible(PATIENT);
+  await goOn(page);
+  await expect(page.locator('.played-harms')).toBeVisible(PATIENT);
   expect(complaints).toEqual([]);
 });
 

@@ -23,7 +23,7 @@ const TEXT = {
     build: 'Diesen Cluster aufbauen',
     built: 'Der neue Cluster läuft.',
     machines: 'Hosts',
-    picture: 'Bild und Zeitverlauf',
+    picture: 'Terminal und Übersicht',
     returns: /Ohne Eingriff ist VM 100 in .* auf PMX2 wieder erreichbar/,
     blocked: 'PMX1 hat kein Quorum: 1 von 3 Stimmen',
     resets: /setzt der Watchdog PMX1 in .* zurück/,

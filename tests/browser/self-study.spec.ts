@@ -101,7 +101,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expect(page.locator('[data-control=next-step]')).toContainText('Start the first hour');
 
   await page.goto(unsolved.replace('step:create', 'step:9'));
-  await expect(page.locator('.lab-progress')).toHaveText('Schritt 1 von 3', PATIENT);
+  await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 1 von 3', PATIENT);
   await page.goto('/about/');
   await page.goto(solved);
   await expect(page.getByText('Dieser Durchgang zählt nicht')).toBeVisible(PATIENT);

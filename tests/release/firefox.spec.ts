@@ -31,7 +31,7 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
   await textOf('[data-counter=lost]').toMatch(/[1-9]/);
 
   await page.goto(nginx + LAB);
-  await see('.lab-progress');
+  await see('.guide-steps > button');
   await click('.term-entry input');
   await page.keyboard.type('pveversion\n');
   await textOf('.xterm-rows').toContain('pve-manager/');
@@ -40,8 +40,9 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
     (rows) => /pve-manager\/([\d.]+)/.exec(rows.textContent)?.[1],
   );
   await click(`form.question label::-p-text(${version})`);
-  await click('form.question button[type=submit]');
-  await textOf('.lab-progress').toContain('2');
+  await click('.guide [type=submit]');
+  await click('.lab-next');
+  await textOf('.guide-steps > button').toContain('2');
 
   await page.goto(nginx + QUIZ);
   await click('.quiz-start button:enabled');

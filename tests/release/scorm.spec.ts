@@ -209,7 +209,7 @@ test('a lesson, search, a lab, a quiz and a drill work, and the next learner see
   await page.setViewportSize({ width: 1366, height: 500 });
   await open(LAB);
   await doLabStep(course);
-  for (const part of ['.lab-actions', '[data-pane=timeline]'])
+  for (const part of ['.guide-actions', '[data-pane=timeline]'])
     await expect(course.locator(part)).toBeInViewport({ ratio: 0.99 });
   expect(await course.locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
   await open(QUIZ);
@@ -224,7 +224,7 @@ test('a lesson, search, a lab, a quiz and a drill work, and the next learner see
   await other.open(QUIZ);
   await expect(other.course.locator('.quiz-start button')).toBeEnabled();
   await other.open(LAB);
-  await expect(other.course.locator('.lab-progress')).toContainText('1');
+  await expect(other.course.locator('.guide-steps > button')).toContainText('1');
   await expect(other.course.locator('[data-pane=terminal]')).not.toContainText('pveversion');
   await other.close();
   expect(lms.missing).toEqual([]);

@@ -1,5 +1,4 @@
 /** A learner's way through the steps of an exercise: what is reached, and where each step began. */
-import type { Fault } from '../../simulator/hardware/types.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import type { Failure } from '../script/run.ts';
 import type { Stage, StageMark } from '../script/stage.ts';
@@ -140,16 +139,10 @@ export class Attempt {
     if (this.step) playSetup(this.step, this.#stage);
   }
 
-  /** Plays the solution of the current step from its beginning, after the `repairs`. */
-  solve(repairs: readonly Fault[] = []): Failure | undefined {
+  /** Plays the solution of the current step from its beginning. */
+  solve(): Failure | undefined {
     this.#returnTo(this.stepIndex);
-    for (const fault of repairs) this.#stage.apply({ kind: 'hardware.fault', fault });
     return this.step && playStep(this.step, this.#stage);
-  }
-
-  /** Has the step at which the usual mistake is made begun? */
-  get canGoWrong(): boolean {
-    return this.#marks[this.#mistakeIndex] !== undefined;
   }
 
   /** Plays the usual mistake from the beginning of its step. */

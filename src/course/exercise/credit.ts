@@ -5,7 +5,7 @@ import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
 import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from './help.ts';
 
 export type LabEvent =
-  | { readonly kind: HelpKind | 'predicted' }
+  | { readonly kind: HelpKind | 'predicted' | 'continued' }
   /** A step was finished or, with `question`, one of its questions was answered correctly. */
   | {
       readonly kind: 'done';
@@ -50,7 +50,8 @@ export function withLabEvent(
   event: LabEvent,
   nowMs: number,
 ): LearnerRecord {
-  if (event.kind === 'predicted' || readEntry(record, 'labs', lab.id)) return record;
+  if (event.kind === 'predicted' || event.kind === 'continued' || readEntry(record, 'labs', lab.id))
+    return record;
   if (event.kind !== 'done') return withLabHelp(record, lab.id, event.kind, nowMs);
   const key = tallyKey(lab.id);
   const tally = readEntry(record, 'runs', key) ?? writeHelp(NO_HELP);

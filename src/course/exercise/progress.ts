@@ -11,6 +11,8 @@ export interface StepOrder {
 export interface Progress {
   /** Index of the current step; the number of steps when all are done. */
   readonly step: number;
+  /** Index of a finished step whose result the learner has not left yet. */
+  readonly result?: number | undefined;
   /** Answered questions and revealed hints of the current step. */
   readonly answered: readonly string[];
   readonly hints: number;
@@ -42,7 +44,9 @@ export function readProgress(fields: Fields, order: StepOrder): Progress {
     const [, name = String(position), count, atMs] = /^(?:(.+)\.)?(\d*)-(\d*)$/.exec(mark) ?? [];
     return { index: indexOf(name, order), position: readCount(count), atMs: readCount(atMs) };
   });
+  const result = indexOf(fields.result ?? '', order);
   return {
+    ...(result < 0 ? {} : { result }),
     step: Math.max(0, indexOf(fields.step ?? '', order)),
     answered: readList(fields.answered),
     hints: readCount(fields.hints),
@@ -54,7 +58,7 @@ export function readProgress(fields: Fields, order: StepOrder): Progress {
 }
 
 export function writeProgress(
-  { step, answered, hints, marks, predicted }: Progress,
+  { step, result = step, answered, hints, marks, predicted }: Progress,
   { steps }: StepOrder,
 ): Fields {
   const idOf = (index: number) => steps[index]?.id ?? END;
@@ -63,6 +67,7 @@ export function writeProgress(
   );
   const fields = {
     step: idOf(step),
+    result: result < step ? idOf(result) : '',
     answered: answered.join(SEPARATOR),
     hints: hints > 0 ? String(hints) : '',
     marks: begun.join(SEPARATOR),

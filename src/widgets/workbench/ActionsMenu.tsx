@@ -1,8 +1,10 @@
 /** The toolbar's menu of rare actions. */
 import { Ellipsis } from 'lucide-preact';
+import { useState } from 'preact/hooks';
 import { Button, LinkButton } from '../ui/controls/Button.tsx';
 import { Menu } from '../ui/controls/Menu.tsx';
 import { CopyLink } from '../ui/frame/CopyLink.tsx';
+import { useModule } from '../ui/frame/useModule.ts';
 import { resetTabs } from './browser.ts';
 import type { WorkbenchProps } from './props.ts';
 import { ReleaseChoice } from './scene/ReleaseChoice.tsx';
@@ -34,6 +36,8 @@ function LanguageLinks() {
 export function ActionsMenu(props: Props) {
   const { lang, scene, desk, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } = props;
   const text = workbenchTexts(lang);
+  const [isAsking, setAsking] = useState(false);
+  const Confirm = useModule(() => import('../ui/controls/Confirm.tsx'), isAsking)?.Confirm;
   const reset = () => {
     if (onReset) onReset();
     else void scene.reset();
@@ -41,28 +45,37 @@ export function ActionsMenu(props: Props) {
     resetTabs(scene);
   };
   const chooseReset = (close: () => void): void => {
-    if (confirmReset) confirmReset(reset);
+    if (confirmReset && scene.canUndo.peek()) setAsking(true);
     else reset();
     close();
   };
+  const onAnswer = (isSure: boolean): void => {
+    setAsking(false);
+    if (isSure) reset();
+  };
   return (
-    <Menu class="wb-menu" name={text('menu')} label={<Ellipsis />}>
-      {(close) => (
-        <>
-          {typeof menu === 'function' ? menu(close) : menu}
-          {isFinal ? null : (
-            <Button onClick={() => chooseReset(close)}>{props.resetLabel ?? text('reset')}</Button>
-          )}
-          {link ? <CopyLink lang={lang} link={link} /> : null}
-          <TerminalActions
-            {...{ lang, scene, host, screen }}
-            link={isFinal ? undefined : (link ?? (() => location.href))}
-            onScreenChange={close}
-          />
-          {canBeOlder ? <ReleaseChoice lang={lang} scene={scene} /> : null}
-          {props.isGuided ? <LanguageLinks /> : null}
-        </>
-      )}
-    </Menu>
+    <>
+      <Menu class="wb-menu" name={text('menu')} label={<Ellipsis />}>
+        {(close) => (
+          <>
+            {typeof menu === 'function' ? menu(close) : menu}
+            {isFinal ? null : (
+              <Button onClick={() => chooseReset(close)}>{confirmReset?.action ?? text('reset')}</Button>
+            )}
+            {link ? <CopyLink lang={lang} link={link} /> : null}
+            <TerminalActions
+              {...{ lang, scene, host, screen }}
+              link={isFinal ? undefined : (link ?? (() => location.href))}
+              onScreenChange={close}
+            />
+            {canBeOlder ? <ReleaseChoice lang={lang} scene={scene} /> : null}
+            {props.isGuided ? <LanguageLinks /> : null}
+          </>
+        )}
+      </Menu>
+      {Confirm && confirmReset && isAsking ? (
+        <Confirm {...confirmReset} text={(key) => text(`confirm.${key}`)} onAnswer={onAnswer} />
+      ) : null}
+    </>
   );
 }

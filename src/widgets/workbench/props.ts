@@ -61,9 +61,8 @@ export interface WorkbenchProps {
   readonly link?: (() => string) | undefined;
   /** Replaces the default, which resets the scene. */
   readonly onReset?: () => void;
-  readonly resetLabel?: string;
-  /** Asks first, and calls `reset` if the user agrees. */
-  readonly confirmReset?: ((reset: () => void) => void) | undefined;
+  /** Reset asks this first if there is work to lose. `action` also names the menu's entry. */
+  readonly confirmReset?: Readonly<Record<'title' | 'warning' | 'action', string>> | undefined;
   /** Adds a close button. */
   readonly onClose?: () => void;
   /** Additional menu entries. */

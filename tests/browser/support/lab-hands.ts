@@ -13,6 +13,7 @@ import { toStart } from '../../../src/course/start/start.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
+import { expectFewButtons } from './guide.ts';
 import { typeOver } from './widgets.ts';
 
 /** Some steps let minutes of the cluster pass. */
@@ -38,9 +39,12 @@ export class LabHands {
   async open(): Promise<void> {
     await this.#page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     await this.#page.goto(`/${labSlug(this.#lab.id)}/`);
-    await expect(this.#frame.locator('.lab-progress')).toBeVisible(PATIENT);
+    await expect(this.#frame.locator('.guide-steps > button')).toBeVisible(PATIENT);
+    await this.#reach(this.#frame.locator('.wb-time > button'));
+    await this.#page.keyboard.press('Enter');
     await this.#reach(this.#frame.getByRole('combobox', { name: 'Geschwindigkeit' }));
     await this.#page.keyboard.press('ArrowDown');
+    await this.#page.keyboard.press('Escape');
   }
 
   /** One way through the step in hand, and the answers to what it asks. */
@@ -53,6 +57,10 @@ export class LabHands {
       if (line.kind === 'command') await this.#type(line);
     }
     if (step.questions.length > 0) await this.#answer(step, step.questions);
+    await expect(this.#frame.locator('.guide-result')).toBeInViewport(PATIENT);
+    await this.#reach(this.#frame.locator('.lab-next'));
+    await this.#page.keyboard.press('Enter');
+    await expectFewButtons(this.#page);
     const next = this.#lab.steps.indexOf(step) + 2;
     const isDone =
       next > this.#lab.steps.length
@@ -100,7 +108,7 @@ export class LabHands {
   }
 
   async #untilPaused(): Promise<void> {
-    await expect(this.#frame.locator('.wb-play')).not.toHaveText('Pause', PATIENT);
+    await expect(this.#frame.locator('.wb-controls')).toHaveAttribute('data-paused', 'true', PATIENT);
   }
 
   async #type({ host: on, text: line, answers = [], stopWhen: until }: Command): Promise<void> {
@@ -164,8 +172,8 @@ export class LabHands {
 
   async #fill(form: Locator, question: LocalQuestion): Promise<void> {
     const answer = rightAnswer(question, 'de');
-    await this.#reach(form.getByRole('button'));
-    await this.#page.keyboard.press('Shift+Tab');
+    await this.#reach(this.#frame.locator('.guide-help'));
+    await this.#reach(form);
     if (answer.kind === 'number') await typeOver(this.#page, answer.typed);
     for (const at of answer.kind === 'choice' ? answer.chosen : []) {
       const option = form.locator(`input[value="${at}"]`);

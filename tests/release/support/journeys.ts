@@ -29,8 +29,9 @@ export async function doLabStep(view: View): Promise<void> {
   await keyboardOf(view).press('Enter');
   await expect(view.locator('.xterm-rows:visible')).toContainText('pve-manager/');
   await view.getByRole('radio', { name: /^\d+\.\d+\.\d+$/ }).check();
-  await view.locator('form.question button[type=submit]').click();
-  await expect(view.locator('.lab-progress')).toContainText('2');
+  await view.locator('.guide [type=submit]').click();
+  await view.locator('.lab-next').click();
+  await expect(view.locator('.guide-steps > button')).toContainText('2');
 }
 
 export async function answerQuestion(view: View): Promise<void> {

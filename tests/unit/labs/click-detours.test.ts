@@ -24,7 +24,6 @@ describe('a node that was unplugged in the picture', () => {
   it.each([
     ['the button', (learner) => learner.follow()],
     ['“Do it for me”', (learner) => learner.doIt()],
-    ['the solution', (learner) => learner.guide.solve()],
   ])('is reconnected by %s', async (_, reconnect) => {
     const learner = await openUnplugged();
     learner.doIt();

@@ -1,16 +1,17 @@
-/** Every cluster lab can be finished with either button of Click mode, on the guide's own clock. */
+/** Every cluster lab can be finished with each kind of help, on the guide's own clock. */
 import { describe, expect, it } from 'vitest';
 import { openClickLab } from './click-learner.ts';
 import { clusterLabs } from './learner.ts';
 
 const WAYS = [
-  ['Show me where', (learner) => learner.follow(), 'hints'],
-  ['Do it for me', (learner) => learner.doIt(false), 'solutions'],
+  ['Show me where', (learner) => learner.follow(), 'hints', 'click'],
+  ['Do it for me', (learner) => learner.doIt(false), 'solutions', 'click'],
+  ['Do it for me, typed', (learner) => learner.doIt(false), 'solutions', 'type'],
 ] as const;
 
 describe.each(clusterLabs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
-  it.each(WAYS)('is finished with “%s”, which leaves the questions open', async (_, take, kind) => {
-    const learner = await openClickLab(lab);
+  it.each(WAYS)('is finished with “%s”, which leaves the questions open', async (_, take, kind, mode) => {
+    const learner = await openClickLab(lab, { mode });
     for (const [index, step] of lab.steps.entries()) {
       if (step.prediction) learner.guide.predict('');
       take(learner);

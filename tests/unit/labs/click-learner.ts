@@ -17,7 +17,7 @@ import { openLab } from './learner.ts';
 const TICKS_MAX = 20_000;
 const INSTRUCTIONS_MAX = 120;
 
-export async function openClickLab(source: Exercise | string) {
+export async function openClickLab(source: Exercise | string, { mode = 'click', goesOn = true } = {}) {
   const events: LabEvent[] = [];
   let afterTick = () => {};
   const learner = await openLab(
@@ -25,13 +25,14 @@ export async function openClickLab(source: Exercise | string) {
     undefined,
     () => afterTick(),
     (event) => events.push(event),
+    goesOn,
   );
   const { guide, scene, desk, view, untilPaused } = learner;
   const stage = clickStageOf(scene, 'en');
   afterTick = () => {
     stage.browser = withAnswers(stage.browser, stage.world, stage.text);
   };
-  const clicks = new ClickGuide(guide, scene, desk);
+  const clicks = new ClickGuide(guide, scene, desk, mode);
   const leave = clicks.begin(() => () => {});
   const { marker } = browserOf(scene);
   const sentence = () => clicks.instruction.value?.sentence ?? '';

@@ -28,15 +28,6 @@ describe('the tab in front', () => {
     expect([browser().front, desk.active.value]).toEqual([undefined, 'zeuge']);
   });
 
-  it('stays with the task viewer when a step completes, and the guide offers the next place', async () => {
-    const learner = await openAt('LAB-01', 'join');
-    learner.follow();
-    expect(learner.view().stepIndex).toBe(2);
-    expect(learner.browser().front).toBe('PMX2');
-    expect(tabOf(learner.browser(), 'PMX2').task).toContain('clusterjoin');
-    expect(learner.clicks.elsewhere.value).toEqual({ host: 'PMX1', isTerminal: true });
-  });
-
   it('changes after a prediction, when the learner is in the guide', async () => {
     const learner = await openClickLab('LAB-02');
     learner.make({ kind: 'tab', host: 'PMX1' });

@@ -21,6 +21,7 @@ export async function openLab(
   link?: Fields,
   afterTick?: () => void,
   report?: (event: LabEvent) => void,
+  goesOn = true,
 ) {
   const lab = typeof source === 'string' ? await loadExercise(source) : source;
   const scene = openScene(lab.id, { scenario: lab.start, lang: 'en', pace: 'paused' });
@@ -32,11 +33,17 @@ export async function openLab(
   guide.begin(() => (scene.source ? link : undefined));
   await new Promise((resolve) => guide.view.subscribe(({ isReady }) => isReady && resolve(isReady)));
 
+  /** Leaves each result, as a learner does who has read it. */
+  function goOn(): void {
+    while (goesOn && guide.view.peek().openIndex < guide.view.peek().stepIndex) guide.next();
+  }
+
   function untilPaused(): void {
     while (scene.pace.peek() !== 'paused') {
       scene.tick(TICK_MS);
       afterTick?.();
     }
+    goOn();
   }
 
   function enter(session: string, text: string): void {
@@ -50,6 +57,7 @@ export async function openLab(
     desk,
     guide,
     untilPaused,
+    goOn,
     view: () => guide.view.value,
     link: (): Fields => ({ run: scene.save() ?? '', ...guide.fields }),
     type(on: string, line: string, answers: Command['answers'] = []): void {
@@ -66,9 +74,11 @@ export async function openLab(
     },
     answer(): void {
       for (const { id } of guide.view.value.questions) guide.settle(id);
+      goOn();
     },
     /** Presses the buttons and types the commands of the current step's solution, and waits for its goals. */
     solve(): void {
+      goOn();
       const { stepIndex } = guide.view.value;
       for (const line of lab.steps[stepIndex].solution) {
         if (line.kind === 'fault') learner.press(line.fault);

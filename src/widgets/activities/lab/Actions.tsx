@@ -1,86 +1,87 @@
-/** The buttons of the current step. They stay in view below the guide's text. */
-
+/** The buttons of an open step: Help, its faults, and at most two more. */
+import { useComputed } from '@preact/signals';
 import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import { browserOf, showTab } from '../../workbench/browser.ts';
-import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { browserOf } from '../../workbench/browser.ts';
+import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
+import { CheckButton } from './Ask.tsx';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
 import type { GuideProps } from './guide-props.ts';
-import { HintButton } from './Hints.tsx';
-import { ResetButton } from './ResetButton.tsx';
+import { type HelpLevel, nextHelp, stepMoves } from './next-move.ts';
 import { labTexts } from './texts.ts';
-import type { ClickMode } from './useClickMode.ts';
+import type { ClickHelp } from './useClickMode.ts';
 
-/** Faults and waiting: what moves the cluster towards the goals. */
-function GoalActions({ lang, guide, scene, step }: GuideProps & { readonly step: Step }) {
-  const isRunning = scene.pace.value !== 'paused';
-  const hasActed = step.buttons.length === 0 || guide.view.value.goals.some(({ isMet }) => isMet);
-  const isWaitNext = step.clock === 'manual' && hasActed;
-  const marked = browserOf(scene).marker.value?.control;
-  const control = (name: string) => ({ 'data-control': name, 'data-next': name === marked });
+interface Props extends GuideProps {
+  readonly step: Step;
+  readonly help: ClickHelp;
+  readonly hintCount: number;
+}
+
+function Help({ lang, guide, help: { clicks, doIt }, hintCount }: Props) {
+  const level = nextHelp(guide, clicks, hintCount);
+  const give: Record<HelpLevel, () => void> = {
+    hint: () => guide.showHint(),
+    where: () => clicks?.showWhere(),
+    do: doIt,
+    redo() {
+      guide.resetStep();
+      doIt();
+    },
+    stop: () => clicks?.stop(),
+    answer: () => guide.revealAnswer(),
+  };
+  const values = { number: guide.view.value.hints + 1, hints: hintCount };
   return (
-    <div class="button-row">
-      {step.buttons.map(({ label, fault }) => (
-        <button
-          key={label}
-          type="button"
-          class={isWaitNext || guide.hasInjected(fault) ? 'button' : 'button button-primary'}
-          {...control(faultControl(fault))}
-          onClick={() => {
-            guide.inject(fault);
-            if (guide.lab.guided) showTab(scene, undefined);
-          }}
-        >
-          {label}
-        </button>
-      ))}
-      <button
-        type="button"
-        class={isWaitNext && !isRunning ? 'button button-primary' : 'button'}
-        {...control(WAIT_CONTROL)}
-        onClick={() => guide.clock.wait()}
-      >
-        <Hourglass />
-        {labTexts(lang)(isRunning ? 'waiting' : 'wait')}
-      </button>
-    </div>
+    <HelpButton
+      lang={lang}
+      offer={level && { label: labTexts(lang)(`offer.${level}`, values), give: give[level] }}
+    />
   );
 }
 
-export function Actions({ mode, ...props }: GuideProps & { readonly mode: ClickMode | undefined }) {
-  const { lang, guide } = props;
+export function Actions(props: Props) {
+  const { lang, guide, scene, step } = props;
+  const { clicks, parts } = props.help;
   const text = labTexts(lang);
-  const { aside, hasFailed, stepIndex, isReached, hints } = guide.view.value;
-  const step = guide.lab.steps[stepIndex];
-  if (aside) {
-    return (
-      <>
-        <p role="status">{text(hasFailed ? 'failed' : 'aside')}</p>
-        <button type="button" class="button button-primary" onClick={() => guide.returnToMine()}>
-          {text('mine')}
-        </button>
-      </>
-    );
-  }
-  if (!step) return null;
+  // Renders again after each input, but not on each tick of the clock.
+  useComputed(() => [scene.version.value, scene.generation.value, scene.mark().position].at(-1)).value;
+  const isPaused = scene.pace.value === 'paused';
+  const { faults, offersWait, primary } = stepMoves(guide, step, clicks, isPaused);
+  const marked = browserOf(scene).marker.value?.control;
+  const control = (name: string) => ({ 'data-control': name, 'data-next': name === marked });
+  const shortcut = clicks && parts?.shortcutOf(clicks, lang);
+  const needsReset = guide.view.value.warnings.length > 0 || clicks?.ending.value === 'stuck';
+  const isDoing = clicks?.activity.value === 'doing';
+  const hasWait =
+    marked === WAIT_CONTROL || (offersWait && !isDoing && !(shortcut && (needsReset || primary === 'open')));
   return (
     <>
-      {isReached || guide.isPredicting ? null : <GoalActions {...props} step={step} />}
-      {mode && !guide.isPredicting ? <mode.HelpButtons {...props} clicks={mode.clicks} /> : null}
-      <div class="button-row">
-        <HintButton
-          lang={lang}
-          hints={mode?.hintsOf(step, { ...props, clicks: mode.clicks }) ?? step.hints}
-          shown={hints}
-          onShow={() => guide.showHint()}
-        />
-        {guide.lab.guided ? null : (
-          <button type="button" class="button" onClick={() => loadAllPrograms().then(() => guide.solve())}>
-            {text('solve')}
-          </button>
-        )}
-        <ResetButton {...props} />
-      </div>
+      <Help {...props} />
+      {needsReset ? <Button onClick={() => guide.resetStep()}>{text('reset')}</Button> : null}
+      {shortcut ? (
+        <Button isPrimary={primary === 'open'} onClick={shortcut.take}>
+          {shortcut.label}
+        </Button>
+      ) : null}
+      {hasWait ? (
+        <Button isPrimary={primary === 'wait'} {...control(WAIT_CONTROL)} onClick={() => guide.wait()}>
+          <Hourglass />
+          {text(isPaused ? 'wait' : 'waiting')}
+        </Button>
+      ) : null}
+      {faults.map((button) => (
+        <Button
+          key={button.label}
+          isPrimary={primary === button}
+          {...control(faultControl(button.fault))}
+          // It appears where Next was, and must not take the second half of a double click.
+          onClick={({ detail }) => detail <= 1 && guide.inject(button.fault)}
+        >
+          {button.label}
+        </Button>
+      ))}
+      {guide.question ? <CheckButton lang={lang} isPrimary={primary === 'answer'} /> : null}
     </>
   );
 }

@@ -8,6 +8,7 @@ import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Words } from '../../ui/text/Words.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { remarkOn } from './remark.ts';
@@ -18,13 +19,25 @@ interface Props {
   /** Unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;
+  /** Scrolls the guide to the question when it appears. */
+  readonly isInView: boolean;
   readonly onRight: (answer: Answer) => void;
   readonly onWrong: () => void;
 }
 
 const SEED = 0;
+const FORM_ID = 'lab-question';
 
-export function Ask({ lang, id, question, onRight, onWrong }: Props) {
+/** Submits the question from the guide's row of buttons. */
+export function CheckButton({ lang, isPrimary }: { readonly lang: Lang; readonly isPrimary: boolean }) {
+  return (
+    <Button type="submit" form={FORM_ID} isPrimary={isPrimary}>
+      {quizTexts(lang)('submit')}
+    </Button>
+  );
+}
+
+export function Ask({ lang, id, question, isInView, onRight, onWrong }: Props) {
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
   const [said, setSaid] = useState<Grade>();
   const check = () => {
@@ -36,8 +49,9 @@ export function Ask({ lang, id, question, onRight, onWrong }: Props) {
   return (
     <form
       class="question"
+      id={FORM_ID}
       noValidate
-      ref={reveal}
+      ref={isInView ? reveal : null}
       data-verdict={said?.verdict}
       onSubmit={(event) => {
         event.preventDefault();
@@ -61,10 +75,6 @@ export function Ask({ lang, id, question, onRight, onWrong }: Props) {
           }}
         />
       </fieldset>
-
-      <button type="submit" class="button button-primary">
-        {quizTexts(lang)('submit')}
-      </button>
 
       <p class="question-verdict" id={`${id}-verdict`} role="status" ref={said ? reveal : null}>
         {said ? verdictSentence(question, said, lang) : ''}

@@ -1,11 +1,12 @@
-/** Says at the end of a lab whether it counts. */
+/** Says at the end of a lab whether it counts, and where to go on. */
 
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { HELP_KINDS, type Help } from '../../../course/exercise/help.ts';
 import { readEntry } from '../../../course/record/record.ts';
-import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
+import type { LessonLink } from './guide-props.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
@@ -19,14 +20,18 @@ export function Credit({ lang, id, isHowTo }: Props) {
   const { record, isLoaded } = useRecord();
   if (!isLoaded) return null;
   const status = labStatus(record, id);
-  if (status === 'new' || status === 'started') return <p class="lab-warning">{text('notCounted')}</p>;
+  if (status === 'new' || status === 'started') return <p class="guide-warning">{text('notCounted')}</p>;
   const help: Help = readEntry(record, 'labs', id) ?? {};
   const taken = HELP_KINDS.flatMap((kind) => (help[kind] ? text(`help.${kind}`, { count: help[kind] }) : []));
   return (
-    <p>
+    <p class="guide-result">
       {text(`status.${status}`)}
-      {taken.length > 0 ? ` (${taken.join(', ')})` : ''}.{' '}
-      <a href={pagePath(lang, 'progress')}>{text(isHowTo ? 'counted.howTo' : 'counted')}</a>
+      {taken.length > 0 ? ` (${taken.join(', ')})` : ''}. {isHowTo ? null : text('counted')}
     </p>
   );
+}
+
+export function WayOn({ lang, lesson }: { readonly lang: Lang; readonly lesson: LessonLink | undefined }) {
+  const next = useModule(() => import('../../study/progress/NextStepButton.tsx'), true);
+  return next ? <next.NextStepButton lang={lang} from={lesson} /> : null;
 }

@@ -1,52 +1,52 @@
-/** The checklist of the current step, and advice after a near miss. */
-
-import { Square, SquareCheck } from 'lucide-preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Step } from '../../../course/exercise/exercise.ts';
+/** The checklist of a step, and advice after a near miss. */
+import { Circle, CircleCheck } from 'lucide-preact';
+import type { Warning } from '../../../course/exercise/attempt.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
-import type { LabView } from './guide.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly step: Step;
-  readonly view: LabView;
+  readonly goals: readonly { readonly text: string; readonly isMet: boolean }[];
 }
 
-export function Goals({ lang, step, view: { settled, warnings, ...view } }: Props) {
+export function Goals({ lang, goals }: Props) {
   const text = labTexts(lang);
-  const goals = view.goals.map((goal) => ({ label: goal.text, isMet: goal.isMet }));
-  const questions = step.questions.length;
-  if (questions > 0) {
-    const answered = settled.length;
-    goals.push({
-      label: text(questions > 1 ? 'answerMany' : 'answerOne', { answered, questions }),
-      isMet: answered >= questions,
-    });
-  }
-  const list = useRef<HTMLUListElement>(null);
-  const reached = goals.filter(({ isMet }) => isMet).length;
-  useLayoutEffect(() => reveal(reached > 0 && !view.isReached ? list.current : null), [reached]);
+  if (goals.length === 0) return null;
   return (
-    <div aria-live="polite">
-      <ul class="lab-goals" aria-label={text('goals')} ref={list}>
-        {goals.map(({ label, isMet }) => (
-          <li key={label} data-met={isMet} aria-atomic="true">
-            {isMet ? <SquareCheck /> : <Square />}
-            <span>
-              <span class="sr-only">{text(isMet ? 'met' : 'open')} </span>
-              <Words text={label} />
-            </span>
-          </li>
-        ))}
-      </ul>
-      {warnings.map((warning) => (
-        <p key={warning.id} class="lab-warning" ref={reveal}>
-          <Words text={'text' in warning ? warning.text : text('wrongHost', { ...warning })} />
+    <ul class="lab-goals" aria-label={text('goals')}>
+      {goals.map(({ text: label, isMet }) => (
+        <li key={label} data-met={isMet} aria-atomic="true">
+          {isMet ? <CircleCheck /> : <Circle />}
+          <span>
+            <span class="sr-only">{text(isMet ? 'met' : 'open')} </span>
+            <Words text={label} />
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface WarningsProps {
+  readonly lang: Lang;
+  readonly warnings: readonly Warning[];
+  /** About a failed request. */
+  readonly failure: string | undefined;
+}
+
+export function Warnings({ lang, warnings, failure }: WarningsProps) {
+  const texts = warnings.map((warning) =>
+    'text' in warning ? warning.text : labTexts(lang)('wrongHost', { ...warning }),
+  );
+  return (
+    <>
+      {[...new Set(texts.concat(failure ?? []))].map((text) => (
+        <p key={text} class="guide-warning" ref={reveal}>
+          <Words text={text} />
         </p>
       ))}
-    </div>
+    </>
   );
 }

@@ -1,7 +1,8 @@
 /** A lab on its own page: the workbench with the lab's guide. */
 
-import { useEffect, useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Start } from '../../../course/start/start.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
@@ -42,7 +43,8 @@ interface Props {
 }
 
 function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }: Props) {
-  useEffect(() => (isGuided ? suggestInputMode('click') : undefined), []);
+  // Before the workbench reads the preference.
+  useMemo(() => isGuided && typeof document !== 'undefined' && suggestInputMode('click'), []);
   const { lang, name, hosts, canBeOlder } = workbench;
   const loading = useRef<ReturnType<typeof loadLab>>();
   const loadMore = () => {
@@ -52,10 +54,9 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
   const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand', loadMore });
   const place = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
   const { guide, LabGuide, link } = useGuide(loadMore, { ...place, store: host?.store });
-  const step = guide?.lab.steps[guide.view.value.stepIndex];
-  const pressed = guide?.pressed.value;
-  const hasFault = pressed !== undefined && pressed.stepIndex === guide?.view.value.stepIndex;
-  const showsPicture = hasFault || step?.solution.every(({ kind }) => kind !== 'command');
+  const text = labTexts(lang);
+  const step = guide?.lab.steps[guide.view.value.openIndex];
+  const front = guide?.subject.front.value;
   return (
     <Workbench
       {...workbench}
@@ -66,8 +67,26 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
       conceal={guide?.hidesGuests ? 'guests' : guide?.isConcealed}
       highlight={step?.show}
       marksHighlight={step?.questions.length === 0}
-      pane={showsPicture ? 'cluster' : 'terminal'}
-      paneKey={pressed?.count ?? 0}
+      pane={front?.pane ?? 'terminal'}
+      paneKey={front?.key ?? 0}
+      isGuided
+      offersInputMode
+      confirmReset={{
+        title: text('restart.title'),
+        warning: text('restart.warning'),
+        action: text('restart'),
+      }}
+      menu={(close: () => void) => (
+        <Button
+          disabled={!guide?.step}
+          onClick={() => {
+            guide?.resetStep();
+            close();
+          }}
+        >
+          {text('reset')}
+        </Button>
+      )}
       ownsClock
       {...host?.workbench(guide)}
       guide={
@@ -78,7 +97,7 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
             <p>
               <Words text={goal} />
             </p>
-            <p role="status">{labTexts(lang)('loading')}</p>
+            <p role="status">{text('loading')}</p>
           </>
         )
       }

@@ -1,11 +1,17 @@
 /** A lab that needs no cluster: the same guide, with pen and paper. */
-import type { ComponentChildren } from 'preact';
+
 import { useState } from 'preact/hooks';
+import { Button } from '../../ui/controls/Button.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import type { LessonLink } from './guide-props.ts';
-import { HintButton, Hints } from './Hints.tsx';
+import { Words } from '../../ui/text/Words.tsx';
+import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
+import { Answered } from './Answered.tsx';
+import { CheckButton } from './Ask.tsx';
+import { Credit, WayOn } from './Credit.tsx';
+import type { LessonLink, Screen } from './guide-props.ts';
+import { Hints } from './Hints.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
 import { labTexts } from './texts.ts';
@@ -20,64 +26,91 @@ interface Props extends PaperSteps {
   readonly lesson: LessonLink;
   /** Another page keeps the work, and says what follows the last step. */
   readonly store?: PaperStore;
-  readonly ending?: ComponentChildren;
+  readonly ending?: Screen;
 }
 
 function PaperLab({ name, ...props }: Props) {
-  const { lang, steps } = props;
+  const { lang, id, lesson, steps, ending } = props;
   const text = labTexts(lang);
-  const { progress, ownership, answer, showHint, countHelp, restart } = usePaperProgress(
+  const { progress, ownership, answer, next, showHint, countHelp, restart } = usePaperProgress(
     props.id,
     name,
     props,
     props.store,
   );
-  const [isRevealed, setRevealed] = useState(false);
+  const [revealed, setRevealed] = useState<object>();
   if (ownership && ownership.state.value !== 'owner')
     return <ContinueHere {...{ lang, ownership }} id={name} />;
+  const openIndex = Math.min(progress.result ?? progress.step, progress.step);
   const step = steps[progress.step];
-  const toggleSolution = () => {
-    if (!isRevealed) countHelp('solutions');
-    setRevealed(!isRevealed);
+  const { hints = [], questions = [] } = step ?? {};
+  const question = questions.find((one) => !progress.answered.includes(one.id));
+  const revealAnswer = (): void => {
+    countHelp('solutions');
+    setRevealed(question);
   };
-  const actions = (
-    <div class="button-row">
-      {step ? (
-        <>
-          <HintButton lang={lang} hints={step.hints} shown={progress.hints} onShow={showHint} />
-          <button type="button" class="button" onClick={toggleSolution}>
-            {text(isRevealed ? 'mine' : 'solve')}
-          </button>
-        </>
-      ) : null}
-      <button type="button" class="button lab-reset" disabled={isRevealed} onClick={restart}>
-        {text('restart')}
-      </button>
-    </div>
+  const startOver = (): void => {
+    setRevealed(undefined);
+    restart();
+  };
+  const hint = {
+    label: text('offer.hint', { number: progress.hints + 1, hints: hints.length }),
+    give: showHint,
+  };
+  const solution = revealed === question ? undefined : { label: text('offer.answer'), give: revealAnswer };
+  const restartButton = progress.step + progress.answered.length > 0 && (
+    <Button isQuiet onClick={startOver}>
+      {text('restart')}
+    </Button>
   );
-  return (
-    <div class="lab-paper not-content" id={name} data-pagefind-ignore>
-      <Steps
-        {...props}
-        stepIndex={progress.step}
-        asked={steps.map(({ questions }) => questions)}
-        actions={actions}
-      >
-        {step ? (
+  const screen: Screen = step
+    ? {
+        content: (
           <>
+            <p class="guide-task">
+              <Words text={step.task} />
+            </p>
             <Questions
-              lang={lang}
+              {...{ lang, questions }}
               id={`${name}-${step.id}`}
-              questions={step.questions}
               answered={progress.answered}
-              isRevealed={isRevealed}
+              revealed={revealed === question ? question?.id : undefined}
               onRight={answer}
               onWrong={() => countHelp('retries')}
             />
-            <Hints hints={step.hints} shown={progress.hints} />
+            <Hints hints={hints} shown={progress.hints} />
           </>
-        ) : null}
-      </Steps>
+        ),
+        actions: (
+          <>
+            <HelpButton lang={lang} offer={progress.hints < hints.length ? hint : solution} />
+            {restartButton}
+            <CheckButton lang={lang} isPrimary />
+          </>
+        ),
+      }
+    : {
+        content: ending?.content ?? <Credit {...{ lang, id }} isHowTo={lesson.isHowTo} />,
+        actions: (
+          <>
+            {restartButton}
+            {ending?.actions ?? <WayOn {...{ lang, lesson }} />}
+          </>
+        ),
+      };
+  return (
+    <div class="lab-paper not-content" id={name} data-pagefind-ignore>
+      <Steps
+        {...{ lang, steps, openIndex }}
+        intro={props.goal}
+        laterIntro="open"
+        stepIndex={progress.step}
+        onNext={next}
+        screen={openIndex === progress.step ? screen : undefined}
+        resultOf={(index) => ({
+          after: steps[index]?.questions.map((one) => <Answered key={one.id} lang={lang} question={one} />),
+        })}
+      />
     </div>
   );
 }

@@ -2,9 +2,9 @@
 import { useState } from 'preact/hooks';
 import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
-import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
@@ -12,7 +12,21 @@ interface Props {
   readonly prediction: Prediction;
 }
 
-/** `onPredict` gets the id of an option, or '' when the learner skips. */
+const FORM_ID = 'lab-prediction';
+
+export function PredictButtons({ lang, onSkip }: { readonly lang: Lang; readonly onSkip: () => void }) {
+  const text = labTexts(lang);
+  return (
+    <>
+      <Button onClick={onSkip}>{text('predict.skip')}</Button>
+      <Button type="submit" form={FORM_ID} isPrimary>
+        {text('predict.submit')}
+      </Button>
+    </>
+  );
+}
+
+/** `onPredict` gets the id of an option. */
 export function Predict({
   lang,
   prediction,
@@ -23,7 +37,7 @@ export function Predict({
   return (
     <form
       class="question lab-predict"
-      ref={reveal}
+      id={FORM_ID}
       onSubmit={(event) => {
         event.preventDefault();
         onPredict(chosen);
@@ -48,14 +62,6 @@ export function Predict({
           </label>
         ))}
       </fieldset>
-      <div class="button-row">
-        <button type="submit" class="button button-primary">
-          {text('predict.submit')}
-        </button>
-        <button type="button" class="button" onClick={() => onPredict('')}>
-          {text('predict.skip')}
-        </button>
-      </div>
     </form>
   );
 }
@@ -67,7 +73,7 @@ interface ResultProps extends Props {
 }
 
 /** Undefined if the prediction was skipped or is still open. */
-export function verdictOf({ prediction, predicted, outcome }: Omit<ResultProps, 'lang'>) {
+function verdictOf({ prediction, predicted, outcome }: Omit<ResultProps, 'lang'>) {
   const index = prediction.options.findIndex(({ id }) => id === predicted);
   const own = outcome && 'options' in outcome ? outcome.options[index] : undefined;
   return own && (own.right ? 'right' : 'wrong');

@@ -2,6 +2,7 @@
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import { Answered } from './Answered.tsx';
 import { Ask } from './Ask.tsx';
 
@@ -11,14 +12,16 @@ interface Props {
   readonly id: string;
   readonly questions: readonly LocalQuestion[];
   readonly answered: readonly string[];
-  /** Shows every answer instead of asking. */
-  readonly isRevealed: boolean;
+  /** The question whose answer is shown below it. */
+  readonly revealed: string | undefined;
+  /** The first question appears after the task was read, so the guide may scroll to it. */
+  readonly isInView?: boolean;
   readonly onRight: (question: string, answer: Answer) => void;
   readonly onWrong: () => void;
 }
 
-export function Questions({ lang, id, questions, answered, isRevealed, onRight, onWrong }: Props) {
-  const closed = questions.filter((asked) => isRevealed || answered.includes(asked.id));
+export function Questions({ lang, id, questions, answered, revealed, isInView, onRight, onWrong }: Props) {
+  const closed = questions.filter((asked) => answered.includes(asked.id));
   const open = questions.find((asked) => !closed.includes(asked));
   return (
     <>
@@ -31,10 +34,18 @@ export function Questions({ lang, id, questions, answered, isRevealed, onRight, 
           lang={lang}
           id={`${id}-${open.id}`}
           question={open}
+          isInView={isInView || closed.length > 0}
           onRight={(answer) => onRight(open.id, answer)}
           onWrong={onWrong}
         />
       ) : null}
+      <div role="status">
+        {open && open.id === revealed ? (
+          <div ref={reveal}>
+            <Answered lang={lang} question={open} />
+          </div>
+        ) : null}
+      </div>
     </>
   );
 }

@@ -1,143 +1,161 @@
-/** The layout of every lab's guide: finished steps, the current task, what comes next, and the buttons. */
-
+/** Shows one step of a lab at a time: its task, then its result until the learner goes on. */
 import { Check } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import { pagePath } from '../../ui/frame/page-path.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
-import { Answered } from './Answered.tsx';
-import { Idea, Position, Upcoming } from './Chapters.tsx';
-import { Credit } from './Credit.tsx';
-import type { LessonLink, StepLessons } from './guide-props.ts';
+import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
+import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
+import type { Screen, StepLessons } from './guide-props.ts';
 import './lab.css';
-import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
-import { useGuideFocus } from './useGuideFocus.ts';
+
+type ShownStep = Pick<Step, 'id' | 'chapter' | 'title' | 'idea' | 'lesson' | 'task' | 'done'>;
 
 interface Props {
   readonly lang: Lang;
-  readonly id: string;
-  readonly lesson: LessonLink;
-  readonly goal: string;
-  readonly steps: readonly Pick<Step, 'id' | 'chapter' | 'title' | 'idea' | 'lesson' | 'task' | 'done'>[];
+  readonly steps: readonly ShownStep[];
   readonly lessons?: StepLessons;
+  readonly intro: string;
+  /** How the later steps offer the introduction, which the first one shows. */
+  readonly laterIntro?: 'open' | 'folded' | undefined;
+  /** The number of finished steps. */
   readonly stepIndex: number;
-  /** Replaces the task of the current step. */
-  readonly task?: string | undefined;
-  readonly asked: readonly (readonly LocalQuestion[])[];
-  /** Shown above the explanation of a finished step. */
-  readonly resultOf?: (index: number) => ComponentChildren;
-  /** On the prediction of the previous step. */
-  readonly verdict?: 'right' | 'wrong' | undefined;
-  /** The switch between clicking and typing, beside the number of the current step. */
-  readonly inputMode?: ComponentChildren;
-  /** Follows the current task, or the closing heading. */
-  readonly children: ComponentChildren;
-  /** Replaces the credit and the links after the last step. */
-  readonly ending?: ComponentChildren;
-  readonly endTitle?: string | undefined;
-  readonly actions: ComponentChildren;
-  /** Follows the list of upcoming steps. */
-  readonly extra?: ComponentChildren;
+  /** The step that the learner has gone on to. If it is finished, its result is shown. */
+  readonly openIndex: number;
+  readonly onNext: () => void;
+  /** The open step, or what follows the last one. */
+  readonly screen: Screen | undefined;
+  /** What stands before and after the explanation of a finished step. */
+  readonly resultOf: (index: number) => {
+    readonly before?: ComponentChildren;
+    readonly after: ComponentChildren;
+  };
 }
 
-/** The explanation of a finished step stays visible; its task and answers unfold on demand. */
-function Finished({ lang, lessons, steps, stepIndex, asked, resultOf }: Props) {
-  return (
-    <ol class="lab-finished" aria-live="polite">
-      {steps.slice(0, stepIndex).map(({ id, title, task, done }, index) => (
-        <li key={id}>
-          <details>
-            <summary>
-              <Check />
-              <span class="sr-only">{labTexts(lang)('done')} </span>
-              {`${index + 1}. ${title}`}
-            </summary>
-            <Idea step={steps[index]} lessons={lessons} />
-            <p>
-              <Words text={task} />
-            </p>
-            {asked[index]?.map((question) => (
-              <Answered key={question.id} lang={lang} question={question} />
-            ))}
-          </details>
-          {resultOf?.(index)}
-          <p>
-            <Words text={done} />
-          </p>
-        </li>
-      ))}
-    </ol>
-  );
-}
-
-function Task({ ending, lessons, ...props }: Props) {
-  const { lang, id, lesson, steps, stepIndex, task, verdict, inputMode, children } = props;
+function Result({
+  lang,
+  lessons,
+  resultOf,
+  step,
+  index,
+}: Props & { readonly step: ShownStep; readonly index: number }) {
   const text = labTexts(lang);
-  const step = steps[stepIndex];
-  const ref = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => reveal(ref.current), [stepIndex]);
+  const { before, after } = resultOf(index);
+  const link = lessons?.[step.lesson ?? ''];
   return (
-    <div class="lab-task" ref={ref}>
-      {stepIndex > 0 ? (
-        <button
-          type="button"
-          class="lab-previous"
-          data-predicted={verdict !== undefined}
-          onClick={() => reveal(ref.current?.previousElementSibling?.lastElementChild ?? null)}
-        >
-          {verdict === 'wrong' ? null : <Check />}
-          {text(verdict ? `previous.${verdict}` : 'previous', { step: stepIndex })}
-        </button>
-      ) : null}
-      {step ? inputMode : null}
-      <div class="lab-instruction" aria-live="polite" aria-atomic="true">
-        {step ? <Position {...{ lang, steps, stepIndex }} /> : null}
-        <h2 tabIndex={-1}>{step ? step.title : (props.endTitle ?? text('complete'))}</h2>
-        <Idea step={step} lessons={lessons} />
-        {step ? (
-          <p class="lab-caption">
-            <Words text={task ?? step.task} />
+    <>
+      {before}
+      <div class="guide-result">
+        <p class="lab-done">
+          <Check />
+          {text('done')}
+        </p>
+        {step.done ? (
+          <p>
+            <Words text={step.done} />
           </p>
         ) : null}
       </div>
-      {children}
-      {step ? null : (ending ?? <Credit lang={lang} id={id} isHowTo={lesson.isHowTo} />)}
-      {step || ending ? null : (
-        <p class="button-row">
-          <a class="button button-primary" href={lesson.href}>
-            {text(lesson.isHowTo ? 'backToHowTo' : 'backToLesson')}
-          </a>
-          <a class="button" href={pagePath(lang, 'labs')}>
-            {text('all')}
-          </a>
+      {after}
+      {link ? (
+        <p class="guide-note">
+          {text('more')} <a href={link.href}>{link.label}</a>
         </p>
-      )}
-    </div>
+      ) : null}
+    </>
   );
 }
 
-export function Steps(props: Props) {
-  const { lang, goal, steps, stepIndex, actions, extra } = props;
+function positionOf({ lang, steps }: Props, index: number): string {
   const text = labTexts(lang);
+  if (index >= steps.length) return text('allDone');
+  const chapter = steps.slice(0, index + 1).findLast((step) => step.chapter)?.chapter;
+  return [text('progress', { step: index + 1, steps: steps.length }), chapter].filter(Boolean).join(' · ');
+}
+
+export function Steps(props: Props) {
+  const { lang, steps, intro, laterIntro, stepIndex, openIndex, onNext, screen } = props;
+  const text = labTexts(lang);
+  const [chosen, setChosen] = useState<number>();
+  useLayoutEffect(() => setChosen(undefined), [stepIndex, openIndex]);
+  const index = Math.min(chosen ?? openIndex, openIndex);
+  const step = steps[index];
+  const isEarlier = index < openIndex;
+  const isDone = index < stepIndex;
+  const hasTask = step && (isEarlier || !isDone);
+  const following = steps[index + 1];
+  const next = isEarlier ? (
+    <Button key="back" isPrimary onClick={() => setChosen(undefined)}>
+      {text(openIndex < steps.length ? 'backToStep' : 'backToEnd', { step: openIndex + 1 })}
+    </Button>
+  ) : (
+    // It appears where Check was, and must not take the second half of a double click.
+    <Button key="next" isPrimary class="lab-next" onClick={({ detail }) => detail <= 1 && onNext()}>
+      {following ? (
+        <>
+          {text('next')} <span>{following.title}</span>
+        </>
+      ) : (
+        text('finish')
+      )}
+    </Button>
+  );
+  const title = step?.title ?? screen?.title ?? text('complete');
+  const items = steps.map((one, at) => ({
+    ...one,
+    isDone: at < stepIndex && at <= openIndex,
+    isLocked: at > openIndex,
+  }));
   return (
-    <div class="lab" ref={useGuideFocus()}>
-      <div class="lab-text">
-        <details class="lab-scenario" open>
+    <GuideFrame
+      class="lab"
+      stepKey={`${index} ${title}`}
+      isDone={isDone}
+      title={title}
+      position={
+        <StepMenu
+          lang={lang}
+          label={positionOf(props, index)}
+          steps={items}
+          shown={index}
+          onShow={setChosen}
+        />
+      }
+      actions={isDone ? next : screen?.actions}
+    >
+      {hasTask && intro && index === 0 ? (
+        <p class="lab-intro">
+          <Words text={intro} />
+        </p>
+      ) : null}
+      {hasTask && step.idea ? (
+        <p class="lab-idea">
+          <Words text={step.idea} />
+        </p>
+      ) : null}
+      {step && isEarlier ? (
+        <p class="guide-task">
+          <Words text={step.task} />
+        </p>
+      ) : null}
+      <div class="lab-stack" aria-live="polite">
+        {step && isDone ? <Result key={index} {...props} {...{ step, index }} /> : null}
+      </div>
+      {/* Stays mounted behind an earlier step, so that a half-entered answer is kept. */}
+      <div class="lab-stack" hidden={isDone}>
+        {screen?.content}
+      </div>
+      {hasTask && intro && index > 0 && laterIntro ? (
+        <details class="guide-note" open={laterIntro === 'open'}>
           <summary>{text('scenario')}</summary>
           <p>
-            <Words text={goal} />
+            <Words text={intro} />
           </p>
         </details>
-        <Finished {...props} />
-        <Task {...props} />
-        <Upcoming {...{ lang, steps, stepIndex }} />
-        {extra}
-      </div>
-      <div class="lab-actions">{actions}</div>
-    </div>
+      ) : null}
+    </GuideFrame>
   );
 }

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { Guide } from './guide.ts';
@@ -7,6 +8,14 @@ export interface GuideProps {
   readonly lang: Lang;
   readonly guide: Guide;
   readonly scene: ClusterScene;
+}
+
+/** What the guide pane shows at one time. */
+export interface Screen {
+  /** Default: the step's title. */
+  readonly title?: string | undefined;
+  readonly content: ComponentChildren;
+  readonly actions: ComponentChildren;
 }
 
 /** By id: the lessons that steps refer to. */

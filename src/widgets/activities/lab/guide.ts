@@ -1,7 +1,7 @@
-/** Leads through a lab on the page's cluster: tracks the goals, and shows solutions without losing the learner's attempt. */
+/** Leads through a lab on the page's cluster: tracks the goals, and holds each step's result until the learner goes on. */
 
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
-import { Attempt, type History, type StepState } from '../../../course/exercise/attempt.ts';
+import { Attempt, type History } from '../../../course/exercise/attempt.ts';
 import type { LabEvent } from '../../../course/exercise/credit.ts';
 import type { Exercise, Step } from '../../../course/exercise/exercise.ts';
 import { isOff } from '../../../course/exercise/facts/cluster.ts';
@@ -14,8 +14,8 @@ import {
 } from '../../../course/exercise/progress.ts';
 import { verifyProgress } from '../../../course/exercise/verify.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { SavedRun } from '../../../course/saved-run.ts';
-import { faultWords } from '../../../course/script/directives.ts';
 import type { Failure } from '../../../course/script/run.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import { type Task, withDownloads } from '../../../course/task.ts';
@@ -32,43 +32,13 @@ import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { LabClock } from './clock.ts';
 import { repairsFor } from './repairs.ts';
-
-/** What is shown instead of the learner's own attempt. */
-type Aside = 'solution' | 'mistake' | 'way-back';
-
-export interface LabView extends StepState {
-  readonly isReady: boolean;
-  readonly stepIndex: number;
-  readonly predicted: Progress['predicted'];
-  /** Answered questions of the current step. */
-  readonly settled: readonly string[];
-  /** Number of revealed hints of the current step. */
-  readonly hints: number;
-  readonly aside?: Aside | undefined;
-  readonly hasFailed?: boolean | undefined;
-  /** The saved attempt claimed a later step than its replay reaches. */
-  readonly isSetBack?: boolean;
-  readonly canGoWrong: boolean;
-}
-
-const START: LabView = {
-  isReady: false,
-  stepIndex: 0,
-  goals: [],
-  warnings: [],
-  isReached: false,
-  predicted: {},
-  questions: [],
-  settled: [],
-  hints: 0,
-  canGoWrong: false,
-};
+import { paneOf, Subject } from './subject.ts';
+import { type Aside, type LabView, START } from './view.ts';
 
 export class Guide {
   readonly lab: Exercise;
   readonly view: Signal<LabView> = signal(START);
-  /** The step in which a fault button was pressed last. Each press is a new value. */
-  readonly pressed = signal({ stepIndex: -1, count: 0 });
+  readonly subject: Subject;
   readonly clock: LabClock;
   readonly #scene: ClusterScene;
   readonly #desk: Desk;
@@ -86,6 +56,7 @@ export class Guide {
     this.#desk = desk;
     this.#scene = scene;
     this.#run = new Attempt(lab, stageOf(scene));
+    this.subject = new Subject(scene);
     this.clock = new LabClock(scene, () => this.#openStep());
   }
 
@@ -111,11 +82,25 @@ export class Guide {
     };
   }
 
+  /** The step that the learner works on. Undefined while a result or a demonstration is shown. */
+  get step(): Step | undefined {
+    const { isReady, stepIndex, openIndex, aside } = this.view.value;
+    return isReady && !aside && openIndex === stepIndex ? this.lab.steps[stepIndex] : undefined;
+  }
+
+  /** The question that is being asked. */
+  get question(): LocalQuestion | undefined {
+    const { questions, settled } = this.view.value;
+    return this.step && questions.find(({ id }) => !settled.includes(id));
+  }
+
   /** Whether the step still waits for the learner's prediction. */
   get isPredicting(): boolean {
-    const { stepIndex, predicted, outcome, aside } = this.view.value;
-    const step = this.lab.steps[stepIndex];
-    return step?.prediction !== undefined && predicted[step.id] === undefined && !outcome && !aside;
+    const { predicted, outcome } = this.view.value;
+    const { step, lab } = this;
+    return (
+      lab.kind === 'lab' && step?.prediction !== undefined && predicted[step.id] === undefined && !outcome
+    );
   }
 
   /** Whether the picture and the timeline must hide their details now. */
@@ -149,11 +134,14 @@ export class Guide {
 
   /** What a link needs besides the run; undefined while saved progress is still being checked. */
   get fields(): Fields | undefined {
-    const { isReady, stepIndex, settled, hints, predicted } = this.view.peek();
+    const { isReady, stepIndex, openIndex, settled, hints, predicted } = this.view.peek();
     if (!isReady) return undefined;
     const startMs = this.#scene.startMs.peek();
     const marks = this.history.marks.map((mark) => ({ ...mark, atMs: mark.atMs - startMs }));
-    const progress = writeProgress({ step: stepIndex, answered: settled, hints, marks, predicted }, this.lab);
+    const progress = writeProgress(
+      { step: stepIndex, result: openIndex, answered: settled, hints, marks, predicted },
+      this.lab,
+    );
     const fields = { ...progress, revision: String(this.lab.revision) };
     return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
   }
@@ -172,16 +160,32 @@ export class Guide {
 
   /** One of the step's buttons. */
   inject(fault: Fault): void {
-    this.pressed.value = { stepIndex: this.#run.stepIndex, count: this.pressed.peek().count + 1 };
+    this.subject.show('cluster');
     this.prepareFor(fault);
     this.#scene.apply({ kind: 'hardware.fault', fault });
   }
 
-  /** Whether the learner has caused this fault in the current step, by its button or in the picture. */
-  hasInjected(fault: Fault): boolean {
-    return this.inputs.some(
-      (input) => input.kind === 'hardware.fault' && faultWords(input.fault) === faultWords(fault),
-    );
+  /** Lets time run. A step without commands is watched in the picture. */
+  wait(): void {
+    if (this.lab.kind === 'lab' && commandsOf(this.step?.solution ?? []).length === 0)
+      this.subject.show('cluster');
+    this.clock.wait();
+  }
+
+  /** Leaves a result. Only now does the next step's setup, such as its fault, happen. */
+  next(): void {
+    if (!this.#isHeld) return;
+    const hasSetup = this.#lacksSetup;
+    batch(() => {
+      if (this.#scene.isInPast.peek()) this.#scene.returnToPresent();
+      this.#change({ openIndex: this.view.peek().openIndex + 1 });
+      const { step } = this;
+      if (step && hasSetup) this.#run.setUpStep();
+      if (step && this.lab.kind === 'lab') this.subject.open(step);
+      this.#chooseTerminal(step);
+      this.#update();
+    });
+    this.#report({ kind: 'continued' });
   }
 
   showHint(): void {
@@ -198,6 +202,7 @@ export class Guide {
   predict(option: string): void {
     this.#change({ predicted: { ...this.view.peek().predicted, [this.#run.step?.id ?? '']: option } });
     this.#report({ kind: 'predicted' });
+    if (this.step) this.subject.open(this.step);
   }
 
   /** A question has been answered correctly. */
@@ -213,12 +218,9 @@ export class Guide {
     this.#scene.setPace('paused');
   }
 
-  solve(): void {
+  revealAnswer(): void {
     this.#report({ kind: 'solutions' });
-    const { step } = this.#run;
-    const earlier = this.#inputsIn(0, this.#stepStart);
-    const repairs = step?.buttons.flatMap(({ fault }) => repairsFor(fault, this.lab, earlier));
-    this.#show('solution', step, () => this.#run.solve(repairs));
+    this.#change({ revealed: this.question?.id });
   }
 
   showMistake(): void {
@@ -226,8 +228,6 @@ export class Guide {
   }
 
   showWayBack(): void {
-    // The fix for a mistake in the current step is one way through that step.
-    if (this.#run.step?.id === this.lab.mistake?.at) this.#report({ kind: 'solutions' });
     this.#show('way-back', this.lab.mistake?.wayBack, () => this.#run.takeWayBack());
   }
 
@@ -243,9 +243,14 @@ export class Guide {
     return this.history.marks.at(-1)?.position ?? 0;
   }
 
+  get #isHeld(): boolean {
+    return this.view.peek().openIndex < this.#run.stepIndex;
+  }
+
   /** True as a step with a setup begins, and again after a reset or an undo has taken some of it back. */
   get #lacksSetup(): boolean {
     const needed = this.#run.step?.setup?.filter(({ kind }) => kind !== 'advance') ?? [];
+    if (this.#isHeld) return needed.length > 0;
     return needed.some(({ kind }, index) => this.inputs.filter(isLearnerInput)[index]?.kind !== kind);
   }
 
@@ -255,7 +260,9 @@ export class Guide {
 
   #openStep(): Step | undefined {
     const { isReady, aside } = this.view.peek();
-    return isReady && !aside && !this.#run.look().isReached ? this.#run.step : undefined;
+    const step = isReady && !aside && !this.#run.look().isReached ? this.#run.step : undefined;
+    // A command that is tried beside a result must not start the next step's long wait.
+    return step && this.#isHeld ? { ...step, waitMs: undefined } : step;
   }
 
   #onRun(fields: Fields | undefined, handOver?: () => boolean): void {
@@ -283,16 +290,24 @@ export class Guide {
     return yield* withDownloads(() => verifyProgress(this.lab, simulation, run, progress), download);
   }
 
-  #resume(history: History, { step, answered, hints, predicted }: Progress): void {
+  #resume(history: History, { step, result = step, answered, hints, predicted }: Progress): void {
     this.#run.resume(history);
     const { stepIndex } = this.#run;
     const isSetBack = stepIndex < step;
     if (!isSetBack) for (const question of answered) this.#run.settle(question);
-    const { world } = this.#scene;
-    const host = commandsOf(this.#run.step?.solution ?? [])[0]?.host;
-    if (world && host && isOff(world, this.#desk.active.peek())) this.#desk.choose(host);
-    this.#change({ isReady: true, stepIndex, isSetBack, predicted, hints: isSetBack ? 0 : hints });
+    const openIndex = Math.min(result, stepIndex);
+    const open = this.lab.steps[openIndex];
+    if (open) this.subject.prepare(paneOf(open));
+    this.#chooseTerminal(open);
+    this.#change({ isReady: true, stepIndex, openIndex, isSetBack, predicted, hints: isSetBack ? 0 : hints });
     this.#update({ isOpening: true });
+  }
+
+  /** A guided lab names the host anyway. Elsewhere, choosing it is part of the task. */
+  #chooseTerminal(step: Step | undefined): void {
+    const { world } = this.#scene;
+    const host = commandsOf(step?.solution ?? [])[0]?.host;
+    if (world && host && (this.lab.guided || isOff(world, this.#desk.active.peek()))) this.#desk.choose(host);
   }
 
   #show(aside: Aside, step: Step | undefined, play: () => Failure | undefined): void {
@@ -301,6 +316,7 @@ export class Guide {
     this.#own ??= { run, saved: this.#scene.save() ?? '' };
     batch(() => {
       this.#change({ aside });
+      this.subject.show(step ? paneOf(step) : 'cluster');
       if (play()) this.#change({ hasFailed: true });
       this.#desk.choose(commandsOf(step?.solution ?? []).at(-1)?.host ?? this.#desk.active.peek());
     });
@@ -321,18 +337,19 @@ export class Guide {
         state = this.#run.look();
       }
     }
-    if (isLive && this.#lacksSetup && !this.#scene.pending.peek()) {
+    if (isLive && !this.#isHeld && this.#lacksSetup && !this.#scene.pending.peek()) {
       batch(() => this.#run.setUpStep());
       state = this.#run.look();
     }
-    const { stepIndex, settled, canGoWrong } = this.#run;
+    const { stepIndex, settled } = this.#run;
     this.#change({
       stepIndex,
       settled,
-      canGoWrong,
+      openIndex: Math.min(before.openIndex, stepIndex),
+      undoesInputs: this.#isHeld && this.#lacksSetup && this.inputs.some(isLearnerInput),
       outcome: undefined,
       ...state,
-      ...(stepIndex === before.stepIndex ? {} : { hints: 0, isSetBack: false }),
+      ...(stepIndex === before.stepIndex ? {} : { hints: 0, revealed: undefined, isSetBack: false }),
     });
   }
 

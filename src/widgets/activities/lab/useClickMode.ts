@@ -1,23 +1,46 @@
-/** Loads the guide's Click mode when it is chosen, and runs it for as long as it is. */
-import { useEffect, useState } from 'preact/hooks';
-import { download } from '../../ui/frame/download.ts';
+/** Loads the code that follows and performs a step's moves: in Click mode at once, else for "do it for me". */
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
+import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
-import type * as parts from './click/ClickMode.tsx';
+import type * as ClickMode from './click/ClickMode.tsx';
 import type { GuideProps } from './guide-props.ts';
 
-export type ClickMode = typeof parts & { readonly clicks: parts.ClickGuide };
+export interface ClickHelp {
+  readonly clicks: ClickMode.ClickGuide | undefined;
+  /** Only in Click mode. */
+  readonly parts: typeof ClickMode | undefined;
+  readonly doIt: () => void;
+}
 
-export function useClickMode({ guide, scene }: GuideProps): ClickMode | undefined {
-  const isChosen = inputMode.value === 'click';
-  const [mode, setMode] = useState<ClickMode>();
+export function useClickMode({ guide, scene }: GuideProps): ClickHelp {
+  const mode = inputMode.value;
+  const [request, setRequest] = useState<{ readonly step: string | undefined }>();
+  const isNeeded = guide.lab.kind === 'lab' && (mode === 'click' || request !== undefined);
+  const parts = useModule(() => import('./click/ClickMode.tsx'), isNeeded);
+  const clicks = useMemo(
+    () => parts && new parts.ClickGuide(guide, scene, deskOf(scene, []), mode),
+    [parts, guide, mode],
+  );
+  useEffect(() => clicks?.begin(), [clicks]);
   useEffect(() => {
-    if (!isChosen || mode) return;
-    void download(() => import('./click/ClickMode.tsx')).then((loaded) =>
-      setMode({ ...loaded, clicks: new loaded.ClickGuide(guide, scene, deskOf(scene, [])) }),
-    );
-  }, [isChosen]);
-  useEffect(() => (isChosen ? mode?.keepTaskInView() : undefined), [isChosen, mode]);
-  useEffect(() => (isChosen ? mode?.clicks.begin() : undefined), [isChosen, mode]);
-  return isChosen ? mode : undefined;
+    if (!clicks || !request) return undefined;
+    let isWanted = true;
+    void loadAllPrograms().then(() => {
+      if (!isWanted) return;
+      setRequest(undefined);
+      // The learner may have finished the step during the download.
+      if (request.step === guide.step?.id)
+        clicks.doIt(matchMedia('(prefers-reduced-motion: reduce)').matches);
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [clicks, request]);
+  return {
+    clicks,
+    parts: mode === 'click' ? parts : undefined,
+    doIt: () => setRequest({ step: guide.step?.id }),
+  };
 }

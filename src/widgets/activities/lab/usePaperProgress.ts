@@ -44,10 +44,10 @@ function courseStore(id: string, name: string, { steps }: PaperSteps): PaperStor
   };
 }
 
-/** Moves on when every question of the current step is answered. */
+/** Finishes the current step when all its questions are answered. */
 function advance(steps: readonly AskedStep[], progress: Progress): Progress {
-  const isDone = steps[progress.step]?.questions.every(({ id }) => progress.answered.includes(id)) ?? true;
-  return isDone ? { ...NO_PROGRESS, step: Math.min(progress.step + 1, steps.length) } : progress;
+  const isDone = steps[progress.step]?.questions.every(({ id }) => progress.answered.includes(id));
+  return isDone ? { ...NO_PROGRESS, step: progress.step + 1, result: progress.step } : progress;
 }
 
 export function usePaperProgress(id: string, name: string, order: PaperSteps, ownStore?: PaperStore) {
@@ -77,6 +77,7 @@ export function usePaperProgress(id: string, name: string, order: PaperSteps, ow
       if (next.step > progress.step) report({ kind: 'done', step });
       save(next);
     },
+    next: () => save({ ...progress, result: undefined }),
     showHint: () => {
       report({ kind: 'hints' });
       save({ ...progress, hints: progress.hints + 1 });

@@ -1,7 +1,5 @@
 /** The workbench on which a trainer records an exercise. */
-import { useState } from 'preact/hooks';
 import type { Start } from '../../../course/start/start.ts';
-import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
@@ -20,35 +18,21 @@ function Maker({ start, ...shared }: Props) {
   const scene = openScene(MAKER, { scenario: start, lang, pace: '10' });
   const session = useDraft(scene);
   const text = makerTexts(lang);
-  const [asked, setAsked] = useState<{ readonly reset: () => void }>();
-  const confirmReset = (reset: () => void): void => (scene.canUndo.peek() ? setAsked({ reset }) : reset());
-  const onAnswer = (isSure: boolean): void => {
-    if (isSure) asked?.reset();
-    setAsked(undefined);
-  };
   return (
-    <>
-      <Workbench
-        {...shared}
-        name={MAKER}
-        scene={scene}
-        layout="page"
-        guide={<Guide {...{ lang, scene, session }} />}
-        pane="cluster"
-        offersInputMode
-        confirmReset={confirmReset}
-      />
-      {asked ? (
-        <div class="not-content">
-          <Confirm
-            {...{ text, onAnswer }}
-            title={text('reset.title')}
-            warning={text('reset.warning')}
-            action={text('reset.accept')}
-          />
-        </div>
-      ) : null}
-    </>
+    <Workbench
+      {...shared}
+      name={MAKER}
+      scene={scene}
+      layout="page"
+      guide={<Guide {...{ lang, scene, session }} />}
+      pane="cluster"
+      offersInputMode
+      confirmReset={{
+        title: text('reset.title'),
+        warning: text('reset.warning'),
+        action: text('reset.accept'),
+      }}
+    />
   );
 }
 

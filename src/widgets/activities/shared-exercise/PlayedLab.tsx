@@ -11,10 +11,10 @@ import type { Guide } from '../lab/guide.ts';
 import * as parts from '../lab/guide-parts.ts';
 import Lab, { type LabHost } from '../lab/Lab.tsx';
 import type { LoadedLab } from '../lab/useGuide.ts';
-import { DrillGuide } from './DrillGuide.tsx';
+import { DrillAccess } from './DrillAccess.tsx';
 import { StepsStore } from './kept-attempt.ts';
 import { StepsVerdict, useOwnVerdict } from './StepsVerdict.tsx';
-import { Ending, Note } from './Surroundings.tsx';
+import { NextLink, Note } from './Surroundings.tsx';
 import type { Setting } from './setting.ts';
 import { sharedTexts } from './texts.ts';
 
@@ -40,20 +40,24 @@ function hostOf({ setting, lab, start }: Props) {
     useEffect(() => {
       if (verdict) asOwner(scene, () => attempt.noteVerdict(verdict.status === 'not-passed'));
     }, [verdict]);
-    const endTitle = verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined;
-    const ending = (
-      <Ending setting={setting} status={verdict?.status}>
-        <StepsVerdict {...{ lang, verdict }} />
-      </Ending>
-    );
+    const ending = {
+      title: verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined,
+      content: (
+        <>
+          <StepsVerdict {...{ lang, verdict }} />
+          <p>{setting.ending}</p>
+        </>
+      ),
+      actions: <NextLink setting={setting} />,
+    };
     return (
       <>
         <Note setting={setting} />
-        {isDrill ? (
-          <DrillGuide {...props} {...{ cluster, ending, endTitle }} />
-        ) : (
-          <parts.LabGuide {...props} {...{ ending, endTitle }} />
-        )}
+        <parts.LabGuide
+          {...props}
+          ending={ending}
+          extra={isDrill && <DrillAccess {...props} cluster={cluster} />}
+        />
       </>
     );
   };
@@ -64,7 +68,6 @@ function hostOf({ setting, lab, start }: Props) {
       picture: isOpen ? (
         <ServerRoom key={scene.runs.value} {...{ lang, scene }} incident={room} />
       ) : undefined,
-      offersInputMode: isOpen,
       ...{ pane: 'terminal', highlight: [] },
     };
   };

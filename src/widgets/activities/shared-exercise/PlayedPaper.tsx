@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import PaperLab from '../lab/PaperLab.tsx';
 import { StepsStore } from './kept-attempt.ts';
 import type { Paper } from './paper.ts';
-import { Ending, Note } from './Surroundings.tsx';
+import { NextLink, Note } from './Surroundings.tsx';
 import type { Setting } from './setting.ts';
 
 export function PlayedPaper({ setting, paper }: { readonly setting: Setting; readonly paper: Paper }) {
@@ -19,7 +19,7 @@ export function PlayedPaper({ setting, paper }: { readonly setting: Setting; rea
         {...{ ...lab, lang, store }}
         name="paper-exercise"
         lesson={{ ...back, path: back.href }}
-        ending={<Ending setting={setting} />}
+        ending={{ content: <p>{setting.ending}</p>, actions: <NextLink setting={setting} /> }}
       />
     </div>
   );

@@ -122,7 +122,7 @@ export class StepsStore implements PaperStore {
   }
 
   report(event: LabEvent): void {
-    if (event.kind === 'predicted') return;
+    if (event.kind === 'predicted' || event.kind === 'continued') return;
     if (event.kind !== 'done') this.#attempt.count(event.kind);
     else if (event.answer) {
       const given = { answer: event.answer, at: this.#now };

@@ -7,6 +7,8 @@ import './guide.css';
 interface Props {
   /** When it changes, the text starts at its top and the heading takes the focus. */
   readonly stepKey: string;
+  /** The step shows its result, which also starts at the top. */
+  readonly isDone?: boolean;
   /** Stands above the heading: a `StepMenu`, or a line such as the ticket's number. */
   readonly position?: ComponentChildren;
   readonly title: string;
@@ -23,6 +25,7 @@ const FOCUS_HEIRS = ['.question :is(input, select)', '.guide-actions .button-pri
 
 export function GuideFrame({
   stepKey,
+  isDone,
   position,
   title,
   children,
@@ -35,10 +38,12 @@ export function GuideFrame({
   const shownKey = useRef(takesFocus ? undefined : stepKey);
   const focused = root.current?.querySelector(':focus');
   useLayoutEffect(() => {
+    if (text.ref.current?.scrollTop) text.ref.current.scrollTop = 0;
+  }, [stepKey, isDone]);
+  useLayoutEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
     if (shownKey.current !== stepKey) {
       shownKey.current = stepKey;
-      text.ref.current?.scrollTo(0, 0);
       // Undo and Reset change the step too, but the learner is still using their buttons.
       if (focused || document.activeElement === document.body) find('h2')?.focus();
     } else if (focused && !focused.isConnected) {

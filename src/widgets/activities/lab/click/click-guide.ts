@@ -1,4 +1,4 @@
-/** A lab in Click mode: what is in front, "Show me where" and "Do it for me". */
+/** Follows the moves of a lab's step: what is in front, "Show me where" and "Do it for me". */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
 import { tabOf } from '../../../../course/clicks/browser.ts';
 import { makeGesture } from '../../../../course/clicks/make-gesture.ts';
@@ -7,17 +7,20 @@ import type { Move } from '../../../../course/clicks/path.ts';
 import { isAnswering } from '../../../../course/clicks/press.ts';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { browserOf, showTab } from '../../../workbench/browser.ts';
+import type { InputMode } from '../../../workbench/input-mode.ts';
 import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
 import type { Desk } from '../../../workbench/terminal/desk.ts';
 import { clickStageOf } from '../../../workbench/web-interface/click-stage.ts';
-import type { Guide, LabView } from '../guide.ts';
+import type { Guide } from '../guide.ts';
+import { paneOf } from '../subject.ts';
+import type { LabView } from '../view.ts';
 import { failureAdvice } from './failure.ts';
 import { type Instruction, instructionFor } from './instruction.ts';
-import { isChange, openMoves } from './open-moves.ts';
+import { isChange, isRunning, openMoves } from './open-moves.ts';
 import { inOwnWay } from './own-way.ts';
 import { type Ending, type Performance, type Place, perform } from './performance.ts';
-import { stepPath, taskForClicks } from './step-path.ts';
+import { stepPath, taskForClicks, typedPath } from './step-path.ts';
 import { clickTexts } from './texts.ts';
 
 /** A node's web interface, or a host's terminal. */
@@ -45,6 +48,11 @@ export class ClickGuide {
   readonly failure: Signal<string | undefined> = signal(undefined);
   /** The first move that is still to be made. */
   next: Move | undefined;
+  readonly nextKind: Signal<'command' | 'fault' | 'wait' | undefined> = signal(undefined);
+  /** How "Do it for me" has ended in this step. */
+  readonly ending: Signal<Ending | undefined> = signal(undefined);
+  /** In Type mode every command is typed, and nothing is brought to the front unasked. */
+  readonly mode: InputMode;
   readonly #place: Place;
   readonly #paths = new Map<Step, readonly Move[]>();
   readonly #seen = new Set<Move>();
@@ -55,7 +63,8 @@ export class ClickGuide {
   /** The ids of the advice in spite of which the learner wants to be shown the way. */
   #passedAdvice: readonly string[] = [];
 
-  constructor(guide: Guide, scene: ClusterScene, desk: Desk) {
+  constructor(guide: Guide, scene: ClusterScene, desk: Desk, mode: InputMode = 'click') {
+    this.mode = mode;
     this.#place = { guide, scene, desk, stage: clickStageOf(scene, guide.lab.lang) };
   }
 
@@ -63,7 +72,9 @@ export class ClickGuide {
   get moves(): readonly Move[] {
     const step = this.#step;
     if (!step) return [];
-    const moves = this.#paths.get(step) ?? stepPath(step, this.#place.stage.world);
+    const moves =
+      this.#paths.get(step) ??
+      (this.mode === 'click' ? stepPath(step, this.#place.stage.world) : typedPath(step));
     this.#paths.set(step, moves);
     return moves;
   }
@@ -74,13 +85,8 @@ export class ClickGuide {
 
   /** Follows the learner until the returned function is called. `runClock` is for tests. */
   begin(runClock = runPageClock): () => void {
-    const { guide, scene, desk, stage } = this.#place;
-    const fronts = this.moves.flatMap(frontOf);
-    const tabs = fronts.filter(({ isTerminal }) => !isTerminal);
-    const [front] = [...tabs.filter(({ host }) => isAnswering(stage.world, host)), ...tabs, ...fronts];
-    const node = Object.keys(stage.world.hardware.hosts).find((host) => isAnswering(stage.world, host));
-    if (front) this.bringToFront(front);
-    else showTab(scene, node);
+    const { guide, scene, desk } = this.#place;
+    this.#showNextMove();
     let before = { view: guide.view.peek(), isPredicting: guide.isPredicting };
     const stops = [
       guide.view.subscribe((view) => {
@@ -108,8 +114,11 @@ export class ClickGuide {
   }
 
   bringToFront({ host, isTerminal }: Front): void {
-    if (isTerminal) this.#place.desk.choose(host);
-    showTab(this.#place.scene, isTerminal ? undefined : host);
+    const { guide, scene, desk } = this.#place;
+    if (isTerminal) {
+      desk.choose(host);
+      guide.subject.show('terminal');
+    } else showTab(scene, host);
   }
 
   showWhere(): void {
@@ -175,14 +184,11 @@ export class ClickGuide {
   }
 
   get #step(): Step | undefined {
-    const { guide } = this.#place;
-    return guide.lab.steps[guide.view.peek().stepIndex];
+    return untracked(() => this.#place.guide.step);
   }
 
   get #canHelp(): boolean {
-    const { guide } = this.#place;
-    const { isReady, aside } = guide.view.peek();
-    return isReady && !aside && !guide.isPredicting && this.#step !== undefined;
+    return !this.#place.guide.isPredicting && this.#step !== undefined;
   }
 
   get #hasWindow(): boolean {
@@ -226,6 +232,7 @@ export class ClickGuide {
     this.#performance = undefined;
     desk.onHands = undefined;
     this.activity.value = undefined;
+    this.ending.value = ending;
     this.instruction.value = ending && { sentence: sentences[ending] };
     marker.value = undefined;
     isScripted.value = false;
@@ -241,17 +248,23 @@ export class ClickGuide {
   }
 
   #onView(before: LabView, view: LabView, hasPredicted: boolean): void {
-    const hasMoved = view.stepIndex !== before.stepIndex || view.aside !== before.aside;
+    const hasMoved = view.stepIndex !== before.stepIndex || view.openIndex !== before.openIndex;
     if (hasMoved) {
       this.#end();
       this.#forget();
     }
-    // A demonstration is typed.
-    if (view.aside && hasMoved) showTab(this.#place.scene, undefined);
-    // A step that ends by its goals leaves a result on the screen. After a question, the learner is in the guide.
-    const isInGuide = hasPredicted || (hasMoved && (before.isReached || before.aside !== undefined));
-    const [front] = isInGuide && !this.#hasWindow ? this.#openMoves().flatMap(frontOf) : [];
-    if (front && this.#canHelp) this.bringToFront(front);
+    if (hasPredicted || view.openIndex > before.openIndex) this.#showNextMove();
+  }
+
+  /** A fault is watched in the picture, and so is the wait after it. */
+  #showNextMove(): void {
+    if (this.mode === 'type' || !this.#step) return;
+    const { guide, stage } = this.#place;
+    const move = this.#openMoves().find((open) => open.kind !== 'line' || isChange(open));
+    const [front] = move ? frontOf(move) : [];
+    if (front && (front.isTerminal || isAnswering(stage.world, front.host))) this.bringToFront(front);
+    else if (!front && paneOf(this.#step) === 'cluster' && this.#step.goals.length > 0)
+      guide.subject.show('cluster');
   }
 
   #follow(): void {
@@ -273,7 +286,17 @@ export class ClickGuide {
     assign(this.elsewhere, isThere ? undefined : front);
     const previous = this.next;
     this.next = open[0] && this.#inOwnWay(open[0]);
+    this.nextKind.value = this.next && this.#kindOf(this.next);
     if (this.activity.peek() === 'showing') this.#show(previous);
+  }
+
+  #kindOf(move: Move): 'command' | 'fault' | 'wait' {
+    if (move.kind === 'line') return move.line.kind === 'fault' ? 'fault' : 'wait';
+    const isWatching =
+      move.kind === 'click'
+        ? this.#isInView(move)
+        : move.command.stopWhen && isRunning(move.command, this.#place.stage.world);
+    return isWatching ? 'wait' : 'command';
   }
 
   #show(previous: Move | undefined): void {

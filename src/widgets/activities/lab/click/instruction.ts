@@ -14,8 +14,8 @@ import type { Fault } from '../../../../simulator/hardware/types.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { describeValue, resourceLabel, rowLabel } from '../../../workbench/click-path/describe.ts';
 import { faultControl, WAIT_CONTROL } from '../controls.ts';
-import type { LabView } from '../guide.ts';
 import { labTexts } from '../texts.ts';
+import type { LabView } from '../view.ts';
 import { isRunning } from './open-moves.ts';
 import { clickTexts } from './texts.ts';
 

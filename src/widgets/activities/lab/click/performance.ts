@@ -7,7 +7,7 @@ import type { Step } from '../../../../course/exercise/exercise.ts';
 import { type Failure, type Pause, timeToPass, type Wait } from '../../../../course/script/run.ts';
 import type { Condition } from '../../../../course/script/script.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
-import { browserOf, showTab } from '../../../workbench/browser.ts';
+import { browserOf } from '../../../workbench/browser.ts';
 import { TICK_MS } from '../../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
 import type { Desk } from '../../../workbench/terminal/desk.ts';
@@ -57,10 +57,10 @@ function* runOf(
   return yield* runClicks(part, stage, { goals: [...goals, ...guards], timeoutMs });
 }
 
-function* typeLine(pause: Pause & { kind: 'typing' }, { scene, desk }: Place, isAtOnce: boolean) {
+function* typeLine(pause: Pause & { kind: 'typing' }, { guide, scene, desk }: Place, isAtOnce: boolean) {
   const { session, line, isSecret } = pause;
   browserOf(scene).marker.value = undefined;
-  showTab(scene, undefined);
+  guide.subject.show('terminal');
   try {
     if (isAtOnce) return;
     for (let length = 0; length < line.length && !isSecret; length += CHARACTERS_PER_TICK) {
@@ -112,7 +112,7 @@ export function* perform(moves: readonly Move[], step: Step, place: Place, isAtO
     } else if (pause.kind === 'fault') {
       if (!isAtOnce) yield* pointAt(faultControl(pause.fault), place);
       guide.prepareFor(pause.fault);
-      if (guide.lab.guided) showTab(scene, undefined);
+      guide.subject.show('cluster');
     } else if (isAtOnce) continue;
     else if (pause.kind === 'shown') yield READING_MS;
     else yield* pointAt(controlOf(pause.gesture), place);

@@ -13,6 +13,13 @@ export function stepPath({ solution, inShell = [] }: Step, world: ShellWorld): r
   );
 }
 
+/** The step's solution as it is written, for Type mode. */
+export function typedPath({ solution }: Step): readonly Move[] {
+  return solution.map((line) =>
+    line.kind === 'command' ? { kind: 'shell', command: line, reason: 'detail' } : { kind: 'line', line },
+  );
+}
+
 /** A task may end with a sentence about its commands, which a step without Shell moves does not need. */
 export function taskForClicks({ task }: Step, moves: readonly Move[], lang: Lang): string {
   if (moves.some(({ kind }) => kind === 'shell')) return task;

@@ -51,7 +51,7 @@ it.each([
   ['helped', 'a reset of the step', ({ guide }) => guide.resetStep()],
   ['helped', 'a reset of the lab', ({ scene }) => scene.reset()],
   ['helped', 'a wrong answer', ({ guide }) => guide.countHelp('retries')],
-  ['helped', 'a shown solution and a reset', ({ guide, scene }) => [guide.solve(), scene.reset()][1]],
+  ['helped', 'a shown answer and a reset', ({ guide, scene }) => [guide.revealAnswer(), scene.reset()][1]],
   [
     'helped',
     'continuing from the past',

@@ -42,18 +42,13 @@ describe('the guide of a lab', () => {
     expect(learner.view().stepIndex).toBe(1);
   });
 
-  it('shows a solution without counting it or losing the attempt', async () => {
+  it('shows the mistake without losing the attempt', async () => {
     const learner = await withCluster();
-    const { scene, guide, view, desk, link } = learner;
+    const { scene, guide, view, link } = learner;
     learner.type('PMX1', 'touch /root/mine');
     const before = [JSON.stringify(scene.world), link()];
-    guide.solve();
-    expect([view().aside, view().stepIndex, missing(learner), desk.active.value]).toEqual([
-      'solution',
-      1,
-      [],
-      'PMX2',
-    ]);
+    guide.showMistake();
+    expect([view().aside, view().stepIndex]).toEqual(['mistake', 1]);
     expect(link()).toEqual(before[1]);
     await guide.returnToMine();
     expect([view().aside, view().stepIndex]).toEqual([undefined, 1]);
@@ -61,9 +56,7 @@ describe('the guide of a lab', () => {
   });
 
   it('shows the common mistake and its fix, also after a reload', async () => {
-    expect((await openLab(joinCluster)).view().canGoWrong).toBe(false);
     const { guide, view, stage } = await openLab(joinCluster, (await withCluster()).link());
-    expect(view().canGoWrong).toBe(true);
     guide.showMistake();
     expect(memberCount(stage.world, 'PMX1')).toBe(1);
     guide.showWayBack();

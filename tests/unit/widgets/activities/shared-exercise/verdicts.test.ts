@@ -82,17 +82,6 @@ describe('a step', () => {
     expect(await page.handIn()).toMatchObject({ ...PASSED, help: { resets: 1 } });
   });
 
-  it('is not passed by watching its solution', async () => {
-    const page = await open([off, up]);
-    page.solve();
-    page.guide.solve();
-    expect(page.view().isReached).toBe(true);
-    expect(await page.handIn()).toMatchObject({ ...OPEN, help: { solutions: 1 } });
-    await page.guide.returnToMine();
-    page.solve();
-    expect(await page.handIn()).toMatchObject({ ...PASSED, help: { solutions: 1 } });
-  });
-
   it('that needs nothing but waiting passes', async () => {
     const wait = { id: 'wait', solution: '@ advance 1m', goals: [{ id: 'lost', not: { quorate: 'PMX1' } }] };
     const page = await open([wait], { start: { cluster: 'pair', setup: OFF } });

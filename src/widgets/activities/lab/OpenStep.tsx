@@ -1,0 +1,78 @@
+/** The text of the step that the learner works on: task, way, goals, question and hints. */
+import type { VNode } from 'preact';
+import type { Step } from '../../../course/exercise/exercise.ts';
+import { commandsOf } from '../../../course/script/script.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import { Goals, Warnings } from './Goals.tsx';
+import type { GuideProps } from './guide-props.ts';
+import { Hints } from './Hints.tsx';
+import { Predict } from './Prediction.tsx';
+import { Questions } from './Questions.tsx';
+import { labTexts } from './texts.ts';
+import type { ClickHelp } from './useClickMode.ts';
+
+interface Props extends GuideProps {
+  readonly step: Step;
+  readonly help: ClickHelp;
+  readonly hints: readonly (string | VNode)[];
+}
+
+/** A guided lab shows its commands or clicks. Other labs say only where to click. */
+function Way({ help: { clicks, parts }, hints: _, ...props }: Props) {
+  if (clicks && parts) return <parts.Where {...props} clicks={clicks} />;
+  const { guided, kind } = props.guide.lab;
+  return (
+    <>
+      {commandsOf(guided && kind === 'lab' ? props.step.solution : []).map(({ host, text }, index) => (
+        <p key={index}>
+          <Words text={`${host}: \`${text}\``} />
+        </p>
+      ))}
+    </>
+  );
+}
+
+export function OpenStep(props: Props) {
+  const { lang, guide, step, help, hints } = props;
+  const text = labTexts(lang);
+  const view = guide.view.value;
+  const { isPredicting } = guide;
+  const counts = { answered: view.settled.length, questions: step.questions.length };
+  const isAskingOne = counts.questions === 1 && view.isReached;
+  const answers = { text: text(counts.questions > 1 ? 'answerMany' : 'answerOne', counts), isMet: false };
+  return (
+    <>
+      {view.isSetBack ? <p class="guide-warning">{text('setBack')}</p> : null}
+      <div class="guide-task">
+        <p>
+          <Words text={(help.parts && help.clicks?.task) ?? step.task} />
+        </p>
+        {isPredicting ? null : <Way {...props} />}
+      </div>
+      {step.prediction && isPredicting ? (
+        <Predict lang={lang} prediction={step.prediction} onPredict={(option) => guide.predict(option)} />
+      ) : (
+        <>
+          <div class="lab-stack" aria-live="polite">
+            <Goals
+              lang={lang}
+              goals={counts.questions > 0 && !isAskingOne ? [...view.goals, answers] : view.goals}
+            />
+            <Warnings lang={lang} warnings={view.warnings} failure={help.clicks?.failure.value} />
+          </div>
+          <Questions
+            lang={lang}
+            id={`${guide.lab.id}-${step.id}`}
+            questions={view.questions}
+            answered={view.settled}
+            revealed={view.revealed}
+            isInView={step.goals.length > 0}
+            onRight={(question, answer) => guide.settle(question, answer)}
+            onWrong={() => guide.countHelp('retries')}
+          />
+          <Hints hints={hints} shown={view.hints} />
+        </>
+      )}
+    </>
+  );
+}

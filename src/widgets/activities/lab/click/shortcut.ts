@@ -1,0 +1,36 @@
+/** The one button that takes the learner, and the keyboard focus, to where the next move is made. */
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { ClickGuide, Front } from './click-guide.ts';
+import { focusControl, focusTerminal } from './focus.ts';
+import { clickTexts } from './texts.ts';
+
+export interface Shortcut {
+  readonly label: string;
+  readonly take: () => void;
+}
+
+export function shortcutOf(clicks: ClickGuide, lang: Lang): Shortcut | undefined {
+  const text = clickTexts(lang);
+  const open = (front: Front): Shortcut => ({
+    label: text(front.isTerminal ? 'openTerminal' : 'openTab', { host: front.host }),
+    take() {
+      clicks.bringToFront(front);
+      if (front.isTerminal) focusTerminal();
+      else focusControl(`tab:${front.host}`);
+    },
+  });
+  const isCommandNext = clicks.nextKind.value === 'command';
+  if (!clicks.activity.value)
+    return isCommandNext ? clicks.elsewhere.value && open(clicks.elsewhere.value) : undefined;
+  const { isAdvice, terminal, control } = clicks.instruction.value ?? {};
+  if (isAdvice) return { label: text('anyway'), take: () => clicks.showAnyway() };
+  if (terminal !== undefined) return open({ host: terminal, isTerminal: true });
+  if (control === undefined || control.startsWith('lab-')) return undefined;
+  return {
+    label: text('goThere'),
+    take() {
+      clicks.openPage();
+      focusControl(clicks.instruction.peek()?.control ?? control);
+    },
+  };
+}

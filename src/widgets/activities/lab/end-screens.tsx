@@ -1,0 +1,84 @@
+/** What follows the last step of a lab: its credit, the common mistake to look at, and the way on. */
+import type { Mistake } from '../../../course/exercise/exercise.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import { clockText } from '../../workbench/scene/clock-text.ts';
+import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
+import { Credit, WayOn } from './Credit.tsx';
+import type { GuideProps, LessonLink, Screen } from './guide-props.ts';
+import { labTexts } from './texts.ts';
+
+function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake): Screen {
+  const text = labTexts(lang);
+  const { aside, hasFailed } = guide.view.value;
+  const { title, task, done } = aside === 'mistake' ? step : wayBack;
+  const hasFix = aside === 'mistake' && !hasFailed;
+  return {
+    title: aside === 'mistake' ? text('mistake', { title }) : title,
+    content: (
+      <>
+        <p>
+          <Words text={task} />
+        </p>
+        <p class={aside === 'mistake' || hasFailed ? 'guide-warning' : 'guide-result'}>
+          <Words text={hasFailed ? text('failed') : done} />
+        </p>
+        <p class="guide-note">{text('aside')}</p>
+      </>
+    ),
+    actions: (
+      <>
+        <Button isPrimary={!hasFix} onClick={() => guide.returnToMine()}>
+          {text('mine')}
+        </Button>
+        {hasFix ? (
+          <Button isPrimary onClick={() => guide.showWayBack()}>
+            {text('showWayBack')}
+          </Button>
+        ) : null}
+      </>
+    ),
+  };
+}
+
+function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLink }) {
+  const { lang, guide } = props;
+  const { id, guided = false } = guide.lab;
+  const tour = useModule(() => import('./TourEnd.tsx'), guided);
+  if (guided) return tour ? <tour.TourEnd {...props} /> : null;
+  const { ms, inputs } = guide.taken;
+  return (
+    <>
+      <Credit {...{ lang, id }} isHowTo={lesson.isHowTo} />
+      <p class="lab-figures guide-note">{labTexts(lang)('figures', { time: clockText(ms), inputs })}</p>
+    </>
+  );
+}
+
+/** `own` is the ending of a page that plays the exercise outside the course. */
+export function endScreen(props: GuideProps, lesson: LessonLink, own: Screen | undefined): Screen {
+  const { lang, guide } = props;
+  const text = labTexts(lang);
+  const { mistake, guided } = guide.lab;
+  if (mistake && guide.view.value.aside) return mistakeScreen(props, mistake);
+  const showMistake = async (): Promise<void> => {
+    await loadAllPrograms();
+    guide.showMistake();
+  };
+  return {
+    title: own ? own.title : text(guide.lab.id === 'first-hour' ? 'tourComplete' : 'complete'),
+    content: (
+      <>
+        {own?.content ?? <Summary {...props} lesson={lesson} />}
+        {mistake ? (
+          <div class="lab-mistake">
+            <p>{text('mistake', { title: mistake.step.title })}</p>
+            <Button onClick={showMistake}>{text('showMistake')}</Button>
+          </div>
+        ) : null}
+      </>
+    ),
+    actions: own?.actions ?? <WayOn lang={lang} lesson={guided ? undefined : lesson} />,
+  };
+}

@@ -1,0 +1,88 @@
+/** Chooses the buttons of an open step: the next kind of help, and the one move that is primary. */
+import type { Step } from '../../../course/exercise/exercise.ts';
+import { faultWords } from '../../../course/script/directives.ts';
+import type { ScriptLine } from '../../../course/script/script.ts';
+import type { Input } from '../../../simulator/kernel/types.ts';
+import type { ClickGuide } from './click/click-guide.ts';
+import type { Guide } from './guide.ts';
+
+/** `redo` resets the step before it performs it. */
+export type HelpLevel = 'hint' | 'where' | 'do' | 'redo' | 'stop' | 'answer';
+
+const isAction = ({ kind }: ScriptLine): boolean => kind === 'command' || kind === 'fault';
+const isCommand = ({ kind }: Input): boolean => kind === 'shell.line' || kind === 'shell.request';
+
+/** A drill gives only its hints. `clicks` is undefined until its code has loaded. */
+export function nextHelp(
+  guide: Guide,
+  clicks: ClickGuide | undefined,
+  hintCount: number,
+): HelpLevel | undefined {
+  const { hints, isReached, warnings, revealed } = guide.view.value;
+  const activity = clicks?.activity.value;
+  const ending = clicks?.ending.value;
+  if (activity === 'doing') return 'stop';
+  if (hints < hintCount) return 'hint';
+  if (guide.lab.kind !== 'lab') return undefined;
+  const hasMoves = clicks ? clicks.nextKind.value !== undefined : guide.step?.solution.some(isAction);
+  if (isReached && (!hasMoves || ending === 'done' || ending === 'stuck'))
+    return revealed === guide.question?.id ? undefined : 'answer';
+  if (warnings.length > 0 || ending === 'stuck') return 'redo';
+  return clicks?.mode === 'click' && !activity && !ending ? 'where' : 'do';
+}
+
+export interface StepMoves {
+  /** Without the fault that the learner has just caused. */
+  readonly faults: Step['buttons'];
+  readonly offersWait: boolean;
+  /** Undefined while the next move is made outside the guide, or time is passing. */
+  readonly primary: Step['buttons'][number] | 'wait' | 'open' | 'answer' | undefined;
+}
+
+/** The first action of the solution that the learner has not matched. Commands are only counted, because any may serve. */
+function openAction(
+  { solution }: Step,
+  inputs: readonly Input[],
+  caused: readonly string[],
+): ScriptLine | undefined {
+  let commands = inputs.filter(isCommand).length;
+  return solution
+    .filter(isAction)
+    .find((line) => (line.kind === 'fault' ? !caused.includes(faultWords(line.fault)) : commands-- <= 0));
+}
+
+export function stepMoves(
+  guide: Guide,
+  step: Step,
+  clicks: ClickGuide | undefined,
+  isPaused: boolean,
+): StepMoves {
+  const { isReached, warnings } = guide.view.value;
+  if (guide.lab.kind !== 'lab')
+    return { faults: [], offersWait: !isReached, primary: isReached ? 'answer' : undefined };
+  const inputs = guide.inputs.slice(step.setup?.filter(({ kind }) => kind !== 'advance').length);
+  const caused = inputs.flatMap((input) => (input.kind === 'hardware.fault' ? faultWords(input.fault) : []));
+  const faults = isReached ? [] : step.buttons.filter(({ fault }) => faultWords(fault) !== caused.at(-1));
+  const action = openAction(step, inputs, caused);
+  const tracked = clicks?.mode === 'click' ? clicks : undefined;
+  const kind = tracked ? tracked.nextKind.value : action?.kind;
+  const isWaitNext = kind !== 'command' && kind !== 'fault';
+  const offersWait =
+    !isReached &&
+    (isWaitNext ||
+      inputs.length > 0 ||
+      step.clock === 'manual' ||
+      action !== step.solution[0] ||
+      warnings.length > 0);
+  const primary = (): StepMoves['primary'] => {
+    if (warnings.length > 0 || clicks?.activity.value === 'doing') return undefined;
+    if (!isReached && kind === 'fault')
+      return faults.find(({ fault }) => !caused.includes(faultWords(fault)));
+    if (kind === 'command') return tracked?.elsewhere.value ? 'open' : undefined;
+    if (isReached) return 'answer';
+    // A typed command that missed its goal is more likely wrong than slow.
+    const isSlow = tracked || step.clock === 'manual' || !inputs.some(isCommand);
+    return isPaused && isSlow ? 'wait' : undefined;
+  };
+  return { faults, offersWait, primary: primary() };
+}

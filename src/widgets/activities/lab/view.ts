@@ -1,0 +1,40 @@
+/** What the guide pane draws. */
+import type { StepState } from '../../../course/exercise/attempt.ts';
+import type { Progress } from '../../../course/exercise/progress.ts';
+
+/** What is shown instead of the learner's own attempt. */
+export type Aside = 'mistake' | 'way-back';
+
+export interface LabView extends StepState {
+  readonly isReady: boolean;
+  /** The number of finished steps. The goals, warnings and questions are those of the next. */
+  readonly stepIndex: number;
+  /** The step that the learner has gone on to. While it is less than `stepIndex`, its result is shown. */
+  readonly openIndex: number;
+  /** The next step's setup will take back what the learner has done since the result. */
+  readonly undoesInputs?: boolean;
+  /** The question whose answer the learner has asked for. */
+  readonly revealed?: string | undefined;
+  readonly predicted: Progress['predicted'];
+  /** Answered questions of the current step. */
+  readonly settled: readonly string[];
+  /** Number of revealed hints of the current step. */
+  readonly hints: number;
+  readonly aside?: Aside | undefined;
+  readonly hasFailed?: boolean | undefined;
+  /** The saved attempt claimed a later step than its replay reaches. */
+  readonly isSetBack?: boolean;
+}
+
+export const START: LabView = {
+  isReady: false,
+  stepIndex: 0,
+  openIndex: 0,
+  goals: [],
+  warnings: [],
+  isReached: false,
+  predicted: {},
+  questions: [],
+  settled: [],
+  hints: 0,
+};

@@ -1,0 +1,67 @@
+/** What a drill with steps offers instead of click paths and fault buttons: the password, and jobs for the server room. */
+
+import { useMemo, useState } from 'preact/hooks';
+import { otherJobs } from '../../../course/drill/other-jobs.ts';
+import { JOB_MS } from '../../../course/drill/remote-hands.ts';
+import { faultLabel } from '../../../course/exercise/sentence.ts';
+import type { ClusterSpec } from '../../../simulator/scenario.ts';
+import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { checkSentences } from '../../ui/text/check-sentences.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import type { GuideProps } from '../lab/guide-props.ts';
+import { sharedTexts } from './texts.ts';
+
+interface Props extends GuideProps {
+  readonly cluster: ClusterSpec;
+}
+
+function OtherJobs({ lang, guide, scene, cluster }: Props) {
+  const text = sharedTexts(lang);
+  const jobs = useMemo(() => {
+    const wording = { lang, sentences: checkSentences(lang) };
+    return otherJobs(guide.lab, cluster).map((fault) => ({ fault, label: faultLabel(fault, wording) }));
+  }, [guide]);
+  const [chosen, setChosen] = useState(0);
+  const [report, setReport] = useState('');
+  const order = (event: Event) => {
+    event.preventDefault();
+    const job = jobs[chosen];
+    if (!job) return;
+    scene.advance(JOB_MS);
+    scene.apply({ kind: 'hardware.fault', fault: job.fault });
+    setReport(text('jobs.done', { job: job.label }));
+  };
+  return (
+    <details class="guide-note">
+      <summary>{text('jobs')}</summary>
+      <form class="played-jobs" onSubmit={order}>
+        <select
+          aria-label={text('jobs.choice')}
+          value={chosen}
+          onChange={({ currentTarget }) => setChosen(currentTarget.selectedIndex)}
+        >
+          {jobs.map(({ label }, index) => (
+            <option key={label} value={index}>
+              {label}
+            </option>
+          ))}
+        </select>
+        <Button type="submit">{text('jobs.order')}</Button>
+        <p role="status">{report}</p>
+      </form>
+    </details>
+  );
+}
+
+export function DrillAccess(props: Props) {
+  const text = sharedTexts(props.lang);
+  return (
+    <>
+      <p class="guide-note">
+        <Words text={text('access.text', { password: ROOT_PASSWORD })} />
+      </p>
+      <OtherJobs {...props} />
+    </>
+  );
+}

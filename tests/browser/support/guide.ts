@@ -1,0 +1,19 @@
+/** The guide pane of labs and own exercises. */
+import { expect, type Page } from '@playwright/test';
+
+const PATIENT = { timeout: 60_000 };
+
+/** Waits for the step's result and leaves it. */
+export async function goOn(page: Page): Promise<void> {
+  await page.locator('.lab-next').press('Enter', PATIENT);
+  await expect(page.locator('.guide h2')).toBeFocused();
+}
+
+/** At most four buttons apart from answers and faults, and at most one primary button on the screen. */
+export async function expectFewButtons(page: Page): Promise<void> {
+  const buttons = page.locator(
+    '[data-pane=guide] button:visible:not([type=submit], [data-control^=lab-fault])',
+  );
+  expect(await buttons.count()).toBeLessThanOrEqual(4);
+  expect(await page.locator('.button-primary:visible').count()).toBeLessThanOrEqual(1);
+}

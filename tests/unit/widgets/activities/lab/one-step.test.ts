@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import { tabOf } from '../../../../../src/course/clicks/browser.ts';
+import { nextHelp, stepMoves } from '../../../../../src/widgets/activities/lab/next-move.ts';
+import { openClickLab } from '../../../labs/click-learner.ts';
+import { openLab } from '../../../labs/learner.ts';
+
+const open = (id, mode = 'click') => openClickLab(id, { mode, goesOn: false });
+const reopen = (learner) => openLab(learner.guide.lab, learner.link(), undefined, undefined, false);
+const position = ({ view }) => [view().openIndex, view().stepIndex];
+
+/** Stops at the result of that step. */
+function finish(learner, id) {
+  for (const step of learner.guide.lab.steps) {
+    learner.solve();
+    learner.answer();
+    if (step.id === id) return;
+    learner.guide.next();
+  }
+}
+
+describe('a result', () => {
+  it('stays until Next, also after a reload', async () => {
+    const learner = await open('LAB-01');
+    learner.solve();
+    expect([position(learner), learner.guide.step]).toEqual([[0, 1], undefined]);
+    expect(position(await reopen(learner))).toEqual([0, 1]);
+    learner.guide.next();
+    learner.guide.next();
+    expect(position(await reopen(learner))).toEqual([1, 1]);
+  });
+
+  it('gives way to its task after an undo', async () => {
+    const learner = await open('LAB-01');
+    learner.solve();
+    learner.scene.undo();
+    expect(position(learner)).toEqual([0, 0]);
+  });
+
+  it('is shown for each step that the learner did ahead', async () => {
+    const learner = await open('LAB-01');
+    learner.solve();
+    learner.solve();
+    learner.guide.next();
+    expect(position(learner)).toEqual([1, 2]);
+  });
+
+  it('holds back the next fault, whatever is typed meanwhile', async () => {
+    const learner = await open('first-hour');
+    finish(learner, 'power-on');
+    const sshRuns = ({ stage, guide }) => guide.lab.steps.at(-1).goals[0].isMet(stage.world);
+    expect(learner.view().undoesInputs).toBe(false);
+    for (const line of ['hostname', 'uptime', 'date']) learner.type('PMX1', line);
+    for (const one of [learner, await reopen(learner)]) {
+      expect([sshRuns(one), one.view().undoesInputs]).toEqual([true, true]);
+      one.guide.next();
+      expect([sshRuns(one), one.guide.step.id]).toEqual([false, 'find']);
+    }
+  });
+});
+
+describe('the view', () => {
+  it('stays with the task viewer until Next, and then shows the next place', async () => {
+    const learner = await open('LAB-01');
+    finish(learner, 'create');
+    learner.guide.next();
+    learner.follow();
+    expect(learner.browser().front).toBe('PMX2');
+    expect(tabOf(learner.browser(), 'PMX2').task).toContain('clusterjoin');
+    learner.guide.next();
+    expect([learner.browser().front, learner.desk.active.value]).toEqual([undefined, 'PMX1']);
+    expect(tabOf(learner.browser(), 'PMX2').task).toBeUndefined();
+  });
+
+  it.each(['click', 'type'])('shows the picture for a step that is watched, in mode %s', async (mode) => {
+    const learner = await open('LAB-10', mode);
+    const { guide, clicks } = learner;
+    const front = () => learner.browser().front ?? guide.subject.front.value.pane;
+    const primary = () => stepMoves(guide, guide.step, clicks, true).primary;
+    finish(learner, 'arm');
+    guide.next();
+    guide.predict('');
+    expect([front(), primary()]).toEqual(['cluster', guide.step.buttons[0]]);
+    guide.inject(guide.step.buttons[0].fault);
+    expect(primary()).toBe('wait');
+    learner.make({ kind: 'tab', host: 'PMX2' });
+    guide.wait();
+    learner.untilPaused();
+    expect([front(), position(learner)]).toEqual(['cluster', [1, 2]]);
+  });
+});
+
+describe('Help', () => {
+  it('goes from the hints to showing where, and then to doing it', async () => {
+    const { guide, clicks } = await open('LAB-01');
+    const offers = [
+      () => {},
+      () => guide.showHint(),
+      () => clicks.showWhere(),
+      () => clicks.doIt(false),
+      () => clicks.stop(),
+    ].map((take) => {
+      take();
+      return nextHelp(guide, clicks, 1);
+    });
+    expect(offers).toEqual(['hint', 'where', 'do', 'stop', 'do']);
+  });
+
+  it('redoes a step that went wrong', async () => {
+    const { guide, type } = await open('LAB-01', 'type');
+    expect(nextHelp(guide, undefined, 0)).toBe('do');
+    type('PMX1', 'pvecm create demo');
+    expect(nextHelp(guide, undefined, 0)).toBe('redo');
+  });
+
+  it('ends with the answer, which counts as a solution and is still to be given', async () => {
+    const { guide, clicks, doIt, help, view } = await open('L1.4', 'type');
+    guide.predict('');
+    doIt();
+    expect(nextHelp(guide, clicks, 0)).toBe('answer');
+    guide.revealAnswer();
+    expect([nextHelp(guide, clicks, 0), help(), view().settled]).toEqual([
+      undefined,
+      ['solutions', 'solutions'],
+      [],
+    ]);
+  });
+});
