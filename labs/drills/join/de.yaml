@@ -3,9 +3,9 @@ intro: Der Cluster soll einen dritten Node bekommen, aber der Beitritt bricht ab
 from: Serverteam
 steps:
   ticket:
-    task: '{c} soll der dritte Node im Cluster `{cluster}` werden, aber `pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}` bricht ab. Falls auf {c} noch etwas läuft, darf es kurz ausfallen, aber nicht verloren gehen.'
+    task: '{c} soll der dritte Node im Cluster `{cluster}` werden, aber der Beitritt über {a} ({aIp}) mit Link 0 {cRing0} und Link 1 {cRing1} bricht ab. Falls auf {c} noch etwas läuft, darf es kurz ausfallen, aber nicht verloren gehen.'
     hints:
-      - Wiederholen Sie den Beitritt auf {c} und lesen Sie jede Zeile der Fehlermeldung. Ein Beitritt ersetzt dort das ganze `/etc/pve`.
+      - 'Wiederholen Sie den Beitritt (`{c}# pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}`) und lesen Sie jede Zeile der Fehlermeldung. Lässt er sich gar nicht starten, klären Sie den Grund. Ein Beitritt ersetzt auf {c} das ganze `/etc/pve`.'
     goals:
       guests: Jede VM ist erreichbar und läuft nur auf dem Node, auf dem ihre Konfiguration liegt
 variants:

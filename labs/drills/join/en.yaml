@@ -3,9 +3,9 @@ intro: The cluster is due to get a third node, but the join fails.
 from: Server team
 steps:
   ticket:
-    task: '{c} is to become the third node of the `{cluster}` cluster, but `pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}` fails. If anything is still running on {c}, it may go down briefly, but it must not be lost.'
+    task: '{c} is to become the third node of the `{cluster}` cluster, but joining through {a} ({aIp}) with link 0 {cRing0} and link 1 {cRing1} fails. If anything is still running on {c}, it may go down briefly, but it must not be lost.'
     hints:
-      - Repeat the join on {c} and read every line of the error. Joining replaces the whole of `/etc/pve` on that node.
+      - 'Repeat the join (`{c}# pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}`) and read every line of the error. If you cannot even begin, find out why. Joining replaces the whole of `/etc/pve` on {c}.'
     goals:
       guests: Every VM is reachable and runs only on the node that holds its configuration
 variants:

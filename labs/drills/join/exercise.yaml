@@ -57,6 +57,7 @@ variants:
           {c}# pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}
           @ answer "password" proxmox
         shows: cluster config '/etc/pve/corosync.conf' already exists
+        inShell: true
       - run: '{c}# pvecm status'
         shows: Activity blocked
     harms:

@@ -5,7 +5,7 @@ steps:
   ticket:
     task: '{a} bekommt gleich neuen Arbeitsspeicher. VM {vm} (`{vmName}`) muss vorher nach {b}, aber die Live-Migration bricht ab. Die VM darf nicht ausfallen.'
     hints:
-      - Wiederholen Sie die Migration mit `qm migrate {vm} {b} --online --with-local-disks` und vergleichen Sie die Meldung mit `qm config {vm}`.
+      - 'Wiederholen Sie die Migration (`{a}# qm migrate {vm} {b} --online --with-local-disks`). Vergleichen Sie die Meldung mit der Konfiguration der VM (`{a}# qm config {vm}`).'
 variants:
   local-iso:
     label: Die VM nutzte ein lokales ISO-Image.

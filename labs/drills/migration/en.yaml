@@ -5,7 +5,7 @@ steps:
   ticket:
     task: '{a} is about to get new memory. VM {vm} (`{vmName}`) has to move to {b} first, but the live migration fails. The VM must not go down.'
     hints:
-      - Repeat the migration with `qm migrate {vm} {b} --online --with-local-disks` and compare the message with `qm config {vm}`.
+      - 'Repeat the migration (`{a}# qm migrate {vm} {b} --online --with-local-disks`). Compare the message with the configuration of the VM (`{a}# qm config {vm}`).'
 variants:
   local-iso:
     label: The VM was using a local ISO image.

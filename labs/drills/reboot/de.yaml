@@ -5,7 +5,7 @@ steps:
   ticket:
     task: Wir haben vorhin an einem Switch gearbeitet, und ausgerechnet da hat {a} neu gestartet. Angeblich ist bei Ihnen doch alles redundant? Heute Nacht machen wir weiter, immer nur an einem Switch auf einmal.
     hints:
-      - '`journalctl -b -1` zeigt auf {a} die letzten Minuten vor dem Neustart, `corosync-cfgtool -n` den Zustand jedes Links.'
+      - 'Lesen Sie im Log die letzten Minuten vor dem Neustart (`{a}# journalctl -b -1`). Prüfen Sie dann jeden Link (`{a}# corosync-cfgtool -n`).'
 variants:
   single-link:
     label: 'Fencing: Corosync hatte nur einen Link.'

@@ -5,7 +5,7 @@ steps:
   ticket:
     task: We were working on a switch earlier, and {a} picked that moment to reboot. We thought everything on your side was redundant? We will carry on tonight, one switch at a time.
     hints:
-      - On {a}, `journalctl -b -1` shows the last minutes before the reboot, and `corosync-cfgtool -n` the state of each link.
+      - 'Read the log of the last minutes before the reboot (`{a}# journalctl -b -1`). Then check each link (`{a}# corosync-cfgtool -n`).'
 variants:
   single-link:
     label: 'Fencing: Corosync had only one link.'

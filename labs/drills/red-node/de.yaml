@@ -5,7 +5,7 @@ steps:
   ticket:
     task: Seit dem Wartungsfenster zeigt die Weboberfläche {c} mit einem roten Kreuz. VM {vm2} (`{vm2Name}`) ist dort nicht wieder gestartet. Der Kollege, der die Wartung gemacht hat, ist im Urlaub.
     hints:
-      - Prüfen Sie auf {c} der Reihe nach `pve-cluster`, `corosync` und das Netzwerk. `journalctl -b -u DIENST` nennt den Grund, wenn ein Dienst aufgibt.
+      - 'Prüfen Sie auf {c} der Reihe nach `pve-cluster`, `corosync` und das Netzwerk. Wenn ein Dienst aufgibt, nennt sein Log den Grund. Beginnen Sie mit dem ersten (`{c}# journalctl -b -u pve-cluster`).'
 variants:
   old-config:
     label: Seine Corosync-Konfiguration war veraltet.

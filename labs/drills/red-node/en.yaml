@@ -5,7 +5,7 @@ steps:
   ticket:
     task: Since the maintenance window, the web interface has shown {c} with a red cross. VM {vm2} (`{vm2Name}`) has not come back up on it. The colleague who did the maintenance is on holiday.
     hints:
-      - On {c}, check `pve-cluster`, `corosync` and the network in turn. `journalctl -b -u SERVICE` says why a service gave up.
+      - 'On {c}, check `pve-cluster`, `corosync` and the network in turn. The log of a service says why it gave up. Start with the first one (`{c}# journalctl -b -u pve-cluster`).'
 variants:
   old-config:
     label: Its Corosync configuration was outdated.

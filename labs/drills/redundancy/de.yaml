@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'WARNUNG: Ein ZFS-Pool auf {a} würde den Ausfall einer weiteren Disk nicht sicher überstehen. Ersatz-Disks sind im Server eingebaut. VM {vm} (`{vmName}`) muss weiterlaufen.'
     hints:
-      - Achten Sie in `zpool status` auf Zustand, Fehlerzähler und Einrückung. `lsblk -o NAME,SERIAL,FSTYPE` zeigt, welche Disks vorhanden und frei sind.
+      - 'Achten Sie bei jedem Pool auf Zustand, Fehlerzähler und Einrückung (`{a}# zpool status`). Sehen Sie dann nach, welche Disks vorhanden und frei sind (`{a}# lsblk -o NAME,SERIAL,FSTYPE`).'
 variants:
   failing-disk:
     label: Eine Disk des Daten-Pools war defekt.

@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'WARNING: A ZFS pool on {a} might not survive the next disk failure. Spare disks are installed in the server. VM {vm} (`{vmName}`) must keep running.'
     hints:
-      - In `zpool status`, look at the states, the error counters and the indentation. `lsblk -o NAME,SERIAL,FSTYPE` shows which disks are present and free.
+      - 'For each pool, look at the states, the error counters and the indentation (`{a}# zpool status`). Then see which disks are present and free (`{a}# lsblk -o NAME,SERIAL,FSTYPE`).'
 variants:
   failing-disk:
     label: A disk of the data pool was failing.

@@ -5,7 +5,7 @@ steps:
   ticket:
     task: "Wir bekommen ständig Mails mit dem Betreff „Replication Job: '{vm}-0' failed“. Die VM `{vmName}` läuft normal. Können Sie dafür sorgen, dass das aufhört?"
     hints:
-      - '`pvesr status` auf {a} nennt den letzten Fehler. Das ganze Protokoll steht in `/var/log/pve/replicate/{vm}-0`.'
+      - 'Lesen Sie den letzten Fehler des Jobs (`{a}# pvesr status`) und danach sein ganzes Log (`{a}# cat /var/log/pve/replicate/{vm}-0`).'
 variants:
   snapshots-deleted:
     label: Auf dem Ziel fehlten die Snapshots.

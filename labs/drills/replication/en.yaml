@@ -5,7 +5,7 @@ steps:
   ticket:
     task: "We keep getting emails with the subject “Replication Job: '{vm}-0' failed”. The `{vmName}` VM is running normally. Can you make them stop?"
     hints:
-      - '`pvesr status` on {a} shows the last error. The full log is in `/var/log/pve/replicate/{vm}-0`.'
+      - 'Read the last error of the job (`{a}# pvesr status`), then its full log (`{a}# cat /var/log/pve/replicate/{vm}-0`).'
 variants:
   snapshots-deleted:
     label: The snapshots on the target were gone.

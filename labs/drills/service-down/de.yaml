@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'KRITISCH: `{vmName}` (VM {vm}, normalerweise auf {a}) antwortet seit einigen Minuten nicht. Stellen Sie den Dienst wieder her und halten Sie den Datenverlust so klein wie möglich.'
     hints:
-      - Klären Sie zuerst, ob {a} noch läuft, wo die Konfiguration der VM liegt und wo ihre Disk.
+      - 'Klären Sie zuerst, ob {a} noch läuft, welchem Node die VM zugeordnet ist (`{b}# pvesh get /cluster/resources --type vm`) und wo ihre Disk liegt (`{b}# zfs list`).'
 variants:
   dead-node:
     label: Der Node war defekt, die VM nicht in HA.

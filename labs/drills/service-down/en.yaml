@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'CRITICAL: `{vmName}` (VM {vm}, normally on {a}) has not responded for several minutes. Restore the service and lose as little data as you can.'
     hints:
-      - First establish whether {a} is still running, where the configuration of the VM is, and where its disk is.
+      - 'First establish whether {a} is still running, which node holds the configuration of the VM (`{b}# pvesh get /cluster/resources --type vm`), and where its disk is (`{b}# zfs list`).'
 variants:
   dead-node:
     label: The node was dead, and the VM was not in HA.

@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'Wir haben an {a} gearbeitet. Seitdem stimmt etwas mit dem Storage `{storage}` nicht, und VM {vm} (`{vmName}`) antwortet nicht. Vorsicht: Von dieser VM gibt es weder Backup noch Replikat.'
     hints:
-      - '`zpool status` zeigt importierte Pools. `zpool import` ohne Namen zeigt die übrigen und ändert nichts.'
+      - 'Sehen Sie sich die importierten Pools an (`{a}# zpool status`). Ein Import ohne Namen zeigt die übrigen und ändert nichts (`{a}# zpool import`).'
 variants:
   new-host-id:
     label: Der Node hatte eine neue Host-ID.

@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'We have been working on {a}. Since then, something has been wrong with storage `{storage}`, and VM {vm} (`{vmName}`) is not responding. Be careful: this VM has neither a backup nor a replica.'
     hints:
-      - '`zpool status` shows the imported pools. `zpool import` without a name shows the others and changes nothing.'
+      - 'Look at the imported pools (`{a}# zpool status`). An import without a name shows the others and changes nothing (`{a}# zpool import`).'
 variants:
   new-host-id:
     label: The node had been given a new host ID.

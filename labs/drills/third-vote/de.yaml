@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'Laut Betriebshandbuch hat unser Cluster drei Stimmen: {a}, {b} und das QDevice auf `{qdevice}` ({qdeviceIp}). Das neue Monitoring zählt nur zwei. Bitte bringen Sie das vor dem Patchday in Ordnung.'
     hints:
-      - '`pvecm status` zeigt, ob das QDevice gar nicht eingerichtet ist oder nur nicht abstimmt. Prüfen Sie dann beide Seiten: `corosync-qdevice` auf den Nodes und `corosync-qnetd` auf `{qdevice}`.'
+      - 'Klären Sie, ob das QDevice gar nicht eingerichtet ist oder nur nicht abstimmt (`{a}# pvecm status`). Prüfen Sie dann beide Seiten: `corosync-qdevice` auf den Nodes und `corosync-qnetd` auf `{qdevice}`.'
 variants:
   qnetd-disabled:
     label: Der Dienst auf dem QDevice-Host war aus.

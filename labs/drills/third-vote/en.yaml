@@ -5,7 +5,7 @@ steps:
   ticket:
     task: 'According to the runbook, our cluster has three votes: {a}, {b} and the QDevice on `{qdevice}` ({qdeviceIp}). The new monitoring counts only two. Please fix this before patch day.'
     hints:
-      - '`pvecm status` shows whether the QDevice is not set up at all or just not voting. Then check both ends: `corosync-qdevice` on the nodes and `corosync-qnetd` on `{qdevice}`.'
+      - 'Find out whether the QDevice is not set up at all or just not voting (`{a}# pvecm status`). Then check both ends: `corosync-qdevice` on the nodes and `corosync-qnetd` on `{qdevice}`.'
 variants:
   qnetd-disabled:
     label: The service on the QDevice host was off.

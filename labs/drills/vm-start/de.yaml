@@ -5,7 +5,7 @@ steps:
   ticket:
     task: VM {vm} (`{vmName}`) auf {a} ist aus. Wenn ich auf „Start“ klicke, kommt nur eine Fehlermeldung. Wir brauchen sie für den Monatsabschluss.
     hints:
-      - Starten Sie die VM selbst und lesen Sie die Meldung. `pvenode task list` zeigt, was zuvor geschah.
+      - 'Starten Sie die VM selbst (`{a}# qm start {vm}`) und lesen Sie die Meldung. Die früheren Tasks zeigen, was zuvor geschah (`{a}# pvenode task list`).'
 variants:
   node-off:
     label: Der zweite Node war ausgeschaltet.

@@ -5,7 +5,7 @@ steps:
   ticket:
     task: VM {vm} (`{vmName}`) on {a} is off. When I click “Start”, all I get is an error. We need it for the month-end close.
     hints:
-      - Start the VM yourself and read the message. `pvenode task list` shows what happened before.
+      - 'Start the VM yourself (`{a}# qm start {vm}`) and read the message. The earlier tasks show what happened before (`{a}# pvenode task list`).'
 variants:
   node-off:
     label: The second node was powered off.

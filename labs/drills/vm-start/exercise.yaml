@@ -88,6 +88,7 @@ variants:
         shows: VM is locked (snapshot-delete)
       - run: '{a}# qm config {vm}'
         shows: 'lock: snapshot-delete'
+        inShell: true
       - run: '{a}# pvenode task list --errors'
         shows: ':qmdelsnapshot:{vm}:'
       - run: '{a}# zpool history {pool}'

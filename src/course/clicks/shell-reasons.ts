@@ -25,7 +25,11 @@ const ON_NODES: readonly Rule[] = [
   [/^ifreload\b|^(sed|nano) .*\/etc\/network\/interfaces$/, 'network'],
   [/^(pvecm (status|nodes)|corosync-(quorumtool|qdevice-tool))\b/, 'votes'],
   [/^corosync-cfgtool\b/, 'links'],
-  [/^ping\b/, 'ping'],
+  [/^(ping\b|ssh .* true$)/, 'ping'],
+  [/^ip\b/, 'interfaces'],
+  [/^(vzdump|qmrestore)\b/, 'backup'],
+  [/^pvecm updatecerts\b/, 'keys'],
+  [/^(killall )?pmxcfs\b/, 'local-mode'],
   [/^(timedatectl|chronyc)\b/, 'time'],
   [/^(apt(-get)? (update|(full-|dist-)?upgrade)|dpkg -l|(zfs|zpool) version|pveversion -+v)/, 'updates'],
   [/^(apt|apt-get|dpkg)\b/, 'packages'],
@@ -47,7 +51,7 @@ const ON_NODES: readonly Rule[] = [
   [/^proxmox-boot-tool\b/, 'boot-loader'],
   [/^(sgdisk|mkfs\.\w+|mount|umount)\b/, 'partitions'],
   [
-    /^(cat|cd|cmp|cp|dd|df|diff|du|echo|grep|head|ls|mkdir|mv|nano|rm|sed|sha256sum|sync|tail|touch|truncate|wc|yes)\b/,
+    /^(cat|cd|cmp|cp|dd|df|diff|du|echo|grep|head|ls|mkdir|mv|nano|rm|scp|sed|sha256sum|sync|tail|touch|truncate|wc|yes)\b/,
     'files',
   ],
 ];

@@ -24,6 +24,8 @@ export interface Clue {
   readonly script: readonly ScriptLine[];
   readonly command: Command;
   readonly shows: string;
+  /** The command's page in the web interface does not show it. */
+  readonly inShell: boolean;
 }
 
 export interface Incident extends Setting {
@@ -97,12 +99,12 @@ export function incidentOf(ticket: Ticket, cause: number, seed: number): Inciden
     from: texts.from ?? '',
     reading: [variant.lesson, variant.howTo].filter((id) => id !== undefined),
     deadNode: variant.deadNode && names[variant.deadNode],
-    clues: variant.clues.map(({ run, shows }, index) =>
+    clues: variant.clues.map(({ run, shows, inShell = false }, index) =>
       at([...path, 'clues', index], () => {
         const script = parse(run, 'clues', index, 'run');
         const [command] = commandsOf(script);
         if (!command) throw new RangeError("A clue needs a command, such as '{a}# pvecm status'.");
-        return { script, command, shows };
+        return { script, command, shows, inShell };
       }),
     ),
     harms: at(['harms'], () => bindGoals(allHarms, {}, scope)).map((harm, index) => ({

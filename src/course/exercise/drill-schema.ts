@@ -40,9 +40,9 @@ const variant = fields({
   setup: script.optional(),
   /** A node that cannot be switched on again. */
   deadNode: role.optional(),
-  /** A command, with any answers that it needs, and a text that it prints. */
+  /** A command, with any answers that it needs, and a text that it prints. `inShell`: its page does not show that. */
   clues: z
-    .array(fields({ run: script, shows: z.string().min(1).max(1000) }))
+    .array(fields({ run: script, shows: z.string().min(1).max(1000), inShell: z.boolean().optional() }))
     .min(1)
     .max(10),
   /** Replace the ticket's goals of the same id. */

@@ -1,8 +1,10 @@
 /** The question between closing a ticket and its debrief. */
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {
@@ -15,20 +17,26 @@ interface Props {
 export function CauseQuestion({ lang, incident, onAnswer }: Props) {
   const text = drillTexts(lang);
   const [chosen, setChosen] = useState<string>();
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
+  const form = useId();
   const submit = (event: Event) => {
     event.preventDefault();
     if (chosen !== undefined) onAnswer(chosen);
   };
   return (
-    <form class="drill drill-question" onSubmit={submit}>
-      <div class="drill-text">
-        <p class="drill-label">{incident.exercise.title}</p>
-        <h2 ref={heading} tabIndex={-1} id="drill-question">
-          {text('question')}
-        </h2>
-        <div class="drill-choices" role="radiogroup" aria-labelledby="drill-question">
+    <GuideFrame
+      class="drill drill-question"
+      stepKey="question"
+      takesFocus
+      position={incident.exercise.title}
+      title={text('question')}
+      actions={
+        <Button isPrimary type="submit" form={form}>
+          {text('answer')}
+        </Button>
+      }
+    >
+      <form id={form} onSubmit={submit}>
+        <div class="drill-choices" role="radiogroup" aria-label={text('question')}>
           {[...incident.choices, { id: '', text: text('unsure') }].map((choice) => (
             <label key={choice.id}>
               <input
@@ -44,12 +52,7 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
             </label>
           ))}
         </div>
-      </div>
-      <div class="drill-actions">
-        <button type="submit" class="button button-primary">
-          {text('answer')}
-        </button>
-      </div>
-    </form>
+      </form>
+    </GuideFrame>
   );
 }

@@ -1,41 +1,30 @@
-/** The debrief of a closed ticket: verdict, cause, clues, fix and the lesson to reread. */
+/** The debrief of a closed ticket, one page at a time: result and cause, clues, fix. */
 import { CircleCheck, CircleX } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import type { ClueResult } from '../../../course/drill/clues.ts';
-import type { Incident } from '../../../course/drill/incident.ts';
-import type { ScriptLine } from '../../../course/script/script.ts';
+import { useState } from 'preact/hooks';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
+import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
+import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
+import { type CaseProps, Reading } from './Reading.tsx';
 import { drillTexts } from './texts.ts';
 import type { Closing } from './ticket-work.ts';
+import { useDirections } from './useDirections.ts';
 import { Verdict } from './Verdict.tsx';
 
-/** By lesson id. */
-export type LessonLinks = Readonly<Record<string, { readonly href: string; readonly label: string }>>;
-
-interface Props {
-  readonly lang: Lang;
-  readonly incident: Incident;
+interface Props extends CaseProps {
   readonly closing: Closing;
-  readonly lessons: LessonLinks;
   readonly earlier?: Fields | undefined;
-  /** The ways on. */
-  readonly children: ComponentChildren;
+  /** Says whether graded work passes. */
+  readonly grade?: { readonly isPassed: boolean; readonly text: string } | undefined;
+  /** The button that leaves the debrief. It is the next move on the last page. */
+  readonly exit: (isPrimary: boolean) => ComponentChildren;
 }
 
-/** A script line as the learner would carry it out. Waits are left out. */
-function solutionStep(line: ScriptLine, lang: Lang): string[] {
-  if (line.kind === 'command') return [`\`${line.host}# ${line.text}\``];
-  if (line.kind !== 'fault') return [];
-  const { fault } = line;
-  if (fault.kind !== 'power-on' && fault.kind !== 'plug' && fault.kind !== 'plug-disk') return [];
-  const part = 'nic' in fault ? ` ${fault.nic}` : 'disk' in fault ? ` ${fault.disk}` : '';
-  return [`${fault.host}${part}: ${drillTexts(lang)(`job.${fault.kind}`)}`];
-}
-
-function Answer({ lang, incident, closing: { answer } }: Pick<Props, 'lang' | 'incident' | 'closing'>) {
+function Answer({ lang, incident, closing: { answer } }: Props) {
   if (answer === undefined) return null;
   const text = drillTexts(lang);
   const isRight = answer === incident.cause.id;
@@ -52,73 +41,109 @@ function Answer({ lang, incident, closing: { answer } }: Pick<Props, 'lang' | 'i
   );
 }
 
-function Clue({ lang, clue }: { readonly lang: Lang; readonly clue: ClueResult }) {
-  const text = drillTexts(lang);
-  const { command, shows, typed, isFound } = clue;
-  const status = typed === undefined ? 'untyped' : isFound ? 'found' : 'missed';
+function Result(props: Props) {
+  const { lang, incident, closing, grade, earlier } = props;
   return (
-    <li data-status={status}>
-      <code>{`${command.host}# ${command.text}`}</code>
-      <samp>… {shows.trim()} …</samp>
-      <span class="drill-label">
-        {text(`clue.${status}`, { host: command.host })} {typed && <code>{typed}</code>}
-      </span>
-    </li>
+    <>
+      {grade ? (
+        <p role="status" class={grade.isPassed ? 'guide-result' : 'guide-warning'}>
+          {grade.text}
+        </p>
+      ) : null}
+      <Verdict {...{ lang, closing }} />
+      <h3>{drillTexts(lang)('cause')}</h3>
+      <Answer {...props} />
+      <p>
+        <Words text={incident.cause.text} />
+      </p>
+      {earlier ? <EarlierAttempt lang={lang} fields={earlier} /> : null}
+    </>
   );
 }
 
-export function DebriefView({ lang, incident, closing, lessons, earlier, children }: Props) {
+function Clues({ lang, incident, closing }: Props) {
   const text = drillTexts(lang);
-  const lesson = lessons[incident.reading[0] ?? ''];
-  const paragraph = (words: string) => (
-    <p>
-      <Words text={words} />
-    </p>
-  );
+  const { clues } = closing.debrief;
+  const directions = useDirections(incident, lang);
   return (
-    <div class="drill drill-debrief">
-      <div class="drill-text">
-        <p class="drill-label">{incident.exercise.title}</p>
-        <Verdict {...{ lang, closing }} />
-        <h3>{text('cause')}</h3>
-        <Answer {...{ lang, incident, closing }} />
-        {paragraph(incident.cause.text)}
-        <h3>{text('clues')}</h3>
-        <ul class="drill-clues">
-          {closing.debrief.clues.map((clue) => (
-            <Clue key={clue.command} {...{ lang, clue }} />
-          ))}
-        </ul>
-        {closing.debrief.clues.some(({ isFound }) => !isFound) ? (
-          <p class="drill-label">{text('cluesNote')}</p>
-        ) : null}
-        <h3>{text('fix')}</h3>
-        {paragraph(incident.fix)}
-        <details class="drill-notes">
-          <summary>{text('steps')}</summary>
-          <ol>
-            {incident.step.solution
-              .flatMap((line) => solutionStep(line, lang))
-              .map((step) => (
-                <li key={step}>
-                  <Words text={step} />
-                </li>
-              ))}
-          </ol>
-        </details>
-        <h3>{text('trap')}</h3>
-        {paragraph(incident.trap.text)}
-        {earlier ? <EarlierAttempt lang={lang} fields={earlier} /> : null}
-        {lesson && (
-          <>
-            <h3>{text('reread')}</h3>
-            <p>
-              <a href={lesson.href}>{lesson.label}</a>
-            </p>
-          </>
-        )}
-      </div>
-      <div class="drill-actions">{children}</div>
-    </div>
+    <>
+      <ul class="drill-clues">
+        {clues.map(({ command, shows, typed, isFound }, index) => {
+          const steps = directions?.clues[index] ?? [];
+          const status = typed === undefined ? 'untyped' : isFound ? 'found' : 'missed';
+          const isOnPage = steps.every((step) => step.command === undefined);
+          return (
+            <li key={command} data-status={status}>
+              <ClickPath steps={steps} detail="all" />
+              <samp>… {shows.trim()} …</samp>
+              {isOnPage && status === 'untyped' ? null : (
+                <p class="guide-note">
+                  {text(`clue.${status}`, { host: command.host })} {typed && <code>{typed}</code>}
+                </p>
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      {clues.some(({ isFound }) => !isFound) ? <p class="guide-note">{text('cluesNote')}</p> : null}
+    </>
+  );
+}
+
+function Fix({ lang, incident, lessons }: Props) {
+  const directions = useDirections(incident, lang);
+  return (
+    <>
+      <p>
+        <Words text={incident.fix} />
+      </p>
+      <div class="guide-task">{directions && <ClickPath steps={directions.solution} detail="all" />}</div>
+      <h3>{drillTexts(lang)('trap')}</h3>
+      <p>
+        <Words text={incident.trap.text} />
+      </p>
+      <Reading {...{ lang, incident, lessons }} />
+    </>
+  );
+}
+
+const PAGES = [
+  { id: 'result', Page: Result },
+  { id: 'clues', Page: Clues },
+  { id: 'fix', Page: Fix },
+] as const;
+
+export function DebriefView(props: Props) {
+  const { lang, closing, exit } = props;
+  const text = drillTexts(lang);
+  const [shown, setShown] = useState(0);
+  const { id, Page } = PAGES[shown] ?? PAGES[0];
+  const next = PAGES[shown + 1];
+  const steps = PAGES.map((page, index) => ({ title: text(page.id), isDone: index < shown }));
+  const label = text('debrief', {
+    number: shown + 1,
+    total: PAGES.length,
+    title: props.incident.exercise.title,
+  });
+  return (
+    <GuideFrame
+      class="drill drill-debrief"
+      stepKey={id}
+      takesFocus
+      position={<StepMenu {...{ lang, label, steps, shown }} onShow={setShown} />}
+      title={text(id === 'result' ? `result.${closing.debrief.result}` : id)}
+      actions={
+        <>
+          {exit(!next)}
+          {next ? (
+            <Button isPrimary onClick={() => setShown(shown + 1)}>
+              {text('next', { title: text(next.id) })}
+            </Button>
+          ) : null}
+        </>
+      }
+    >
+      <Page {...props} />
+    </GuideFrame>
   );
 }

@@ -11,7 +11,7 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { PART } from './cases.ts';
-import type { LessonLinks } from './DebriefView.tsx';
+import type { LessonLinks } from './Reading.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {

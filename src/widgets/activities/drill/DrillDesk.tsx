@@ -2,7 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { DrillCase } from '../../../course/drill/case-number.ts';
-import type { Incident } from '../../../course/drill/incident.ts';
+import type { Debrief } from '../../../course/drill/debrief.ts';
+import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { recordStore } from '../../ui/record/store.ts';
@@ -13,7 +14,8 @@ import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { CauseQuestion } from './CauseQuestion.tsx';
 import { casePath, drawCase } from './cases.ts';
-import { DebriefView, type LessonLinks } from './DebriefView.tsx';
+import { DebriefView } from './DebriefView.tsx';
+import type { CaseProps } from './Reading.tsx';
 import { saveReachedGoals } from './save-goals.ts';
 import './drill.css';
 import { ServerRoom } from './ServerRoom.tsx';
@@ -21,13 +23,7 @@ import { TicketView } from './TicketView.tsx';
 import { drillTexts } from './texts.ts';
 import { courseTicketStore, type TicketStore, TicketWork } from './ticket-work.ts';
 
-interface Case {
-  readonly lang: Lang;
-  readonly incident: Incident;
-  readonly lessons: LessonLinks;
-}
-
-interface Props extends Case {
+interface Props extends CaseProps {
   readonly number: number;
   readonly store: TicketStore;
   readonly heading: Pick<WorkbenchProps, 'title' | 'back' | 'link'>;
@@ -35,23 +31,18 @@ interface Props extends Case {
   readonly note?: ComponentChildren;
   /** The debrief says whether the work passes. */
   readonly isGraded?: boolean;
-  /** The ways on from the debrief. */
-  readonly children: ComponentChildren;
+  /** Where the debrief leads. Called when it appears, because the result may change that. */
+  readonly next: () => { readonly href: string; readonly label: string };
+}
+
+function gradeOf({ isPassed, result }: Debrief, lang: Lang): { isPassed: boolean; text: string } {
+  const failure = result === 'harmed' ? 'failed.harm' : 'failed.open';
+  return { isPassed, text: drillTexts(lang)(isPassed ? 'passed' : failure) };
 }
 
 let visits = 0;
 
-export function TicketDesk({
-  lang,
-  number,
-  incident,
-  lessons,
-  store,
-  heading,
-  note,
-  isGraded,
-  children,
-}: Props) {
+export function TicketDesk({ lang, number, incident, lessons, store, heading, note, isGraded, next }: Props) {
   const name = `drill-${number}`;
   // Going back to a case within the page opens what the record holds, not the scene of the earlier visit.
   const visit = useMemo(() => visits++, [number]);
@@ -76,25 +67,24 @@ export function TicketDesk({
   // The question and the debrief need the room, and the debrief refers to the timeline.
   useEffect(() => closing && showTab(scene, undefined), [scene, Boolean(closing)]);
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
+  const exit = useMemo(() => (isDebrief ? next() : undefined), [isDebrief]);
   const guide = !closing ? (
     <TicketView
-      {...{ lang, incident, work, scene }}
+      {...{ lang, incident, lessons, work, scene }}
       onHint={andSave(() => work.showHint())}
       onClose={andSave(() => work.close())}
     />
-  ) : isDebrief ? (
-    <DebriefView {...{ lang, incident, closing, lessons }} earlier={work.earlier}>
-      {isGraded ? (
-        <p role="status">
-          {drillTexts(lang)(
-            closing.debrief.isPassed
-              ? 'passed'
-              : `failed.${closing.debrief.result === 'harmed' ? 'harm' : 'open'}`,
-          )}
-        </p>
-      ) : null}
-      {children}
-    </DebriefView>
+  ) : exit ? (
+    <DebriefView
+      {...{ lang, incident, closing, lessons }}
+      earlier={work.earlier}
+      grade={isGraded ? gradeOf(closing.debrief, lang) : undefined}
+      exit={(isPrimary) => (
+        <LinkButton isPrimary={isPrimary} href={exit.href}>
+          {exit.label}
+        </LinkButton>
+      )}
+    />
   ) : (
     <CauseQuestion {...{ lang, incident }} onAnswer={(id) => work.answer(id)} />
   );
@@ -109,24 +99,15 @@ export function TicketDesk({
         </>
       }
       conceal={!isDebrief}
-      offersInputMode={!closing}
+      isGuided
+      offersInputMode
       picture={isDebrief ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
       onReset={() => void work.restart()}
     />
   );
 }
 
-/** Draws the next case when the debrief appears, because the result changes the choice. */
-function NextCase({ lang, ticket }: { readonly lang: Lang; readonly ticket: DrillCase['ticket'] }) {
-  const next = useMemo(() => drawCase(recordStore.record, [ticket]), []);
-  return (
-    <a class="button button-primary" href={casePath(lang, next)}>
-      {drillTexts(lang)('again')}
-    </a>
-  );
-}
-
-export function DrillDesk({ drillCase, ...props }: Case & { readonly drillCase: DrillCase }) {
+export function DrillDesk({ drillCase, ...props }: CaseProps & { readonly drillCase: DrillCase }) {
   const { lang } = props;
   const { number, drillId, ticket } = drillCase;
   const text = drillTexts(lang);
@@ -138,11 +119,7 @@ export function DrillDesk({ drillCase, ...props }: Case & { readonly drillCase: 
       number={number}
       store={courseTicketStore(recordStore, drillId)}
       heading={{ title: text('case', { number }), back, link }}
-    >
-      <NextCase {...{ lang, ticket }} />
-      <a class="button" href={back.href}>
-        {back.label}
-      </a>
-    </TicketDesk>
+      next={() => ({ href: casePath(lang, drawCase(recordStore.record, [ticket])), label: text('again') })}
+    />
   );
 }

@@ -1,7 +1,6 @@
 /** What an open ticket says: the report, the goals and how to get in. */
 import { useComputed } from '@preact/signals';
 import { Square, SquareCheck } from 'lucide-preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -14,7 +13,6 @@ interface Props {
   readonly incident: Incident;
   /** For each goal. */
   readonly met: readonly boolean[];
-  readonly takesFocus?: boolean;
 }
 
 export function useGoalsMet({ step }: Incident, scene: ClusterScene): readonly boolean[] {
@@ -28,25 +26,14 @@ export function useGoalsMet({ step }: Incident, scene: ClusterScene): readonly b
   return step.goals.map((_, index) => states[index] === '1');
 }
 
-export function TicketBrief({ lang, incident: { exercise, step, from }, met, takesFocus }: Props) {
+export function TicketBrief({ lang, incident: { step }, met }: Props) {
   const text = drillTexts(lang);
-  const heading = useRef<HTMLHeadingElement>(null);
-  useLayoutEffect(() => {
-    if (takesFocus) heading.current?.focus();
-  }, []);
   return (
     <>
-      <article class="drill-ticket">
-        <p class="drill-label">{text('from', { from })}</p>
-        <h2 ref={heading} tabIndex={takesFocus ? -1 : undefined}>
-          {exercise.title}
-        </h2>
-        <p>
-          <Words text={step.task} />
-        </p>
-      </article>
-      <h3 class="drill-label">{text('goals')}</h3>
-      <ul class="drill-goals" aria-live="polite">
+      <p class="guide-task">
+        <Words text={step.task} />
+      </p>
+      <ul class="drill-goals" aria-label={text('goals')} aria-live="polite">
         {step.goals.map((goal, index) => (
           <li key={goal.id} data-met={met[index]} aria-atomic="true">
             {met[index] ? <SquareCheck /> : <Square />}

@@ -1,89 +1,78 @@
-/** The open ticket: the report, the goals, optional hints, and the buttons that end the attempt. */
+/** The open ticket: the report, the goals, the latest hint, and the buttons that end the attempt. */
 import { useState } from 'preact/hooks';
-import type { Incident } from '../../../course/drill/incident.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
-import { Words } from '../../ui/text/Words.tsx';
-import { inputMode } from '../../workbench/input-mode.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
+import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
+import type { CaseProps } from './Reading.tsx';
 import { TicketBrief, useGoalsMet } from './TicketBrief.tsx';
+import { TicketHints } from './TicketHints.tsx';
 import { drillTexts } from './texts.ts';
 import type { TicketWork } from './ticket-work.ts';
+import { WaitButton } from './WaitButton.tsx';
 
-interface Props {
-  readonly lang: Lang;
-  readonly incident: Incident;
+interface Props extends CaseProps {
   readonly work: TicketWork;
   readonly scene: ClusterScene;
   readonly onHint: () => void;
   readonly onClose: () => void;
 }
 
-/** From where to look, through the commands that show the cause, to the fix. */
-function hintsOf({ step, clues, fix }: Incident, lang: Lang): string[] {
-  const text = drillTexts(lang);
-  const commands = clues.map(({ command }) =>
-    text('commandOn', { host: command.host, command: command.text }),
-  );
-  const list = new Intl.ListFormat(lang).format(commands);
-  const repair = inputMode.value === 'click' ? `${fix} ${text('hintShell')}` : fix;
-  return [...step.hints, text('hintCommands', { commands: list }), repair];
-}
+/** By the number of hints that are left. */
+const OFFERS = ['giveUp', 'fix', 'clues'] as const;
 
-function scrollTo(element: Element | null): void {
-  element?.scrollIntoView({ block: 'nearest' });
-}
-
-export function TicketView({ lang, incident, work, scene, onHint, onClose }: Props) {
+export function TicketView({ lang, incident, lessons, work, scene, onHint, onClose }: Props) {
   const text = drillTexts(lang);
-  const [isAsking, setAsking] = useState(false);
+  const [wantsToGiveUp, setGivingUp] = useState(false);
   const met = useGoalsMet(incident, scene);
   const isRestored = met.every(Boolean);
+  const isAsking = wantsToGiveUp && !isRestored;
   const shown = work.hints.value;
   const isReady = work.isReady.value;
   const outdated = work.outdated.value;
+  const help = OFFERS[work.hintsMax - shown] ?? 'hint';
+  const offer = { label: text(`offer.${help}`), give: help === 'giveUp' ? () => setGivingUp(true) : onHint };
+  const actions = (
+    <>
+      {isAsking ? <Button onClick={({ detail }) => detail <= 1 && onClose()}>{text('giveUp')}</Button> : null}
+      {isAsking || (isRestored && help === 'giveUp') ? null : <HelpButton {...{ lang, offer }} />}
+      <WaitButton {...{ lang, scene }} />
+      <Button
+        isPrimary={isRestored || isAsking}
+        onClick={() => (isRestored ? onClose() : setGivingUp(!isAsking))}
+      >
+        {text(isAsking ? 'carryOn' : 'close')}
+      </Button>
+    </>
+  );
   return (
-    <div class="drill" data-ready={isReady}>
-      <div class="drill-text">
-        <div role="status">{outdated && <p class="drill-outdated">{text(`outdated.${outdated}`)}</p>}</div>
-        {work.earlier ? <EarlierAttempt lang={lang} fields={work.earlier} /> : null}
-        <TicketBrief {...{ lang, incident, met }} />
-        <ol class="drill-hints" aria-live="polite">
-          {hintsOf(incident, lang)
-            .slice(0, shown)
-            .map((hint) => (
-              <li key={hint} ref={scrollTo}>
-                <Words text={hint} />
-              </li>
-            ))}
-        </ol>
+    <GuideFrame
+      class="drill drill-ticket"
+      stepKey="ticket"
+      position={text('from', { from: incident.from })}
+      title={incident.exercise.title}
+      actions={isReady ? actions : null}
+    >
+      <div role="status">{outdated && <p class="guide-warning">{text(`outdated.${outdated}`)}</p>}</div>
+      {work.earlier ? <EarlierAttempt lang={lang} fields={work.earlier} /> : null}
+      <TicketBrief {...{ lang, incident, met }} />
+      <div aria-live="polite">
+        {isReady && shown > 0 ? <TicketHints {...{ lang, incident, lessons, shown }} /> : null}
       </div>
-      <div class="drill-actions">
-        <p role="status">{isAsking && !isRestored ? text('notRestored') : null}</p>
-        <button
-          type="button"
-          class={isRestored ? 'button button-primary' : 'button'}
-          disabled={!isReady}
-          onClick={() => (isRestored ? onClose() : setAsking(!isAsking))}
-        >
-          {text(isAsking && !isRestored ? 'carryOn' : 'close')}
-        </button>
-        {isAsking && !isRestored ? (
-          <button type="button" class="button" onClick={onClose}>
-            {text('giveUp')}
-          </button>
-        ) : (
-          <button
-            type="button"
-            class="button"
-            disabled={!isReady}
-            aria-disabled={shown === work.hintsMax}
-            onClick={onHint}
-          >
-            {text('hint', { number: Math.min(shown + 1, work.hintsMax), hints: work.hintsMax })}
-          </button>
-        )}
+      <div role="status">
+        {isAsking ? (
+          <p class="guide-warning" ref={reveal}>
+            {text('notRestored')}
+          </p>
+        ) : null}
+        {isRestored && isReady ? (
+          <p class="guide-result" ref={reveal}>
+            {text('restored')}
+          </p>
+        ) : null}
       </div>
-    </div>
+    </GuideFrame>
   );
 }

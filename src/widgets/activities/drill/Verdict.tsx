@@ -1,6 +1,5 @@
-/** The top of a debrief: the result, the help that was taken, the cost, and what is still wrong. */
-import { CircleCheck, CircleX, TriangleAlert } from 'lucide-preact';
-import { useEffect, useRef } from 'preact/hooks';
+/** The result of a ticket: the help that was taken, the cost, and what is still wrong. */
+import { TriangleAlert } from 'lucide-preact';
 import { HELP_KINDS, helpVerdict } from '../../../course/exercise/help.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
@@ -14,8 +13,6 @@ interface Props {
   readonly lang: Lang;
   readonly closing: Closing;
 }
-
-const ICONS = { solved: CircleCheck, harmed: TriangleAlert, patched: TriangleAlert, unsolved: CircleX };
 
 function helpText({ help, debrief }: Closing, lang: Lang): string | undefined {
   const text = drillTexts(lang);
@@ -43,7 +40,7 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
       <h3>{title}</h3>
       <ul class="drill-harms">
         {items.map((item) => (
-          <li key={item}>
+          <li key={item} class="guide-warning">
             <TriangleAlert />{' '}
             <span>
               <Words text={item} />
@@ -57,10 +54,7 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
 
 export function Verdict({ lang, closing }: Props) {
   const text = drillTexts(lang);
-  const { result, harms, remains, dataErrors, downBefore } = closing.debrief;
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
-  const Icon = ICONS[result];
+  const { harms, remains, dataErrors, downBefore } = closing.debrief;
   const help = helpText(closing, lang);
   const notes = [
     ...downBefore.map(({ vmid, ms }) => text('downBefore', { vmid, span: spanText(ms, lang) })),
@@ -69,12 +63,9 @@ export function Verdict({ lang, closing }: Props) {
   const sentences = (found: readonly { readonly text: string }[]) => found.map((one) => `${one.text}.`);
   return (
     <>
-      <h2 ref={heading} tabIndex={-1} data-result={result}>
-        <Icon /> {text(`result.${result}`)}
-      </h2>
       {help && <p class="drill-help">{help}</p>}
       <Costs {...{ lang, closing }} />
-      {notes.length > 0 && <p class="drill-label">{notes.join(' ')}</p>}
+      {notes.length > 0 && <p class="guide-note">{notes.join(' ')}</p>}
       <Warnings title={text('harm')} items={sentences(harms)} />
       <Warnings
         title={text('remains')}

@@ -12,8 +12,11 @@ import {
   saveIncident,
   withIncidentRevision,
 } from '../../../course/exam/incidents.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { showTab } from '../../workbench/browser.ts';
+import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
@@ -21,8 +24,11 @@ import { quickSave } from '../../workbench/scene/quick-save.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { CauseQuestion } from '../drill/CauseQuestion.tsx';
-import { DebriefView, type LessonLinks } from '../drill/DebriefView.tsx';
+import { DebriefView } from '../drill/DebriefView.tsx';
+import type { LessonLinks } from '../drill/Reading.tsx';
 import { saveReachedGoals } from '../drill/save-goals.ts';
+import { drillTexts } from '../drill/texts.ts';
+import { WaitButton } from '../drill/WaitButton.tsx';
 import '../drill/drill.css';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
 import { TicketBrief, useGoalsMet } from '../drill/TicketBrief.tsx';
@@ -89,24 +95,36 @@ export function IncidentDesk({ lang, attempt, drawn, incident, lessons }: Props)
   const met = useGoalsMet(incident, scene);
   const isRestored = met.every(Boolean);
 
+  const isPassed = isIncidentPassed(drawn);
   const guide = !isReady ? (
     <p role="status">{text('preparing')}</p>
   ) : !debrief ? (
-    <div class="drill">
-      <div class="drill-text">
-        <TicketBrief {...{ lang, incident, met }} takesFocus />
-        <p class="drill-label">{text('incident.brief')}</p>
-      </div>
-      <div class="drill-actions exam-actions">
-        <Timer lang={lang} attempt={attempt} onExpired={close} />
-        <Submit
-          lang={lang}
-          summary={text(isRestored ? 'incident.submit' : 'incident.submitOpen')}
-          isReady={isRestored}
-          onSubmit={close}
-        />
-      </div>
-    </div>
+    <GuideFrame
+      class="drill drill-ticket"
+      stepKey="ticket"
+      takesFocus
+      title={incident.exercise.title}
+      position={
+        <>
+          <Timer lang={lang} attempt={attempt} onExpired={close} />
+          {drillTexts(lang)('from', { from: incident.from })}
+        </>
+      }
+      actions={
+        <>
+          <WaitButton {...{ lang, scene }} />
+          <Submit
+            lang={lang}
+            summary={text(isRestored ? 'incident.submit' : 'incident.submitOpen')}
+            isReady={isRestored}
+            onSubmit={close}
+          />
+        </>
+      }
+    >
+      <TicketBrief {...{ lang, incident, met }} />
+      <p class="guide-note">{text('incident.brief')}</p>
+    </GuideFrame>
   ) : !result ? (
     <CauseQuestion
       {...{ lang, incident }}
@@ -116,18 +134,13 @@ export function IncidentDesk({ lang, attempt, drawn, incident, lessons }: Props)
     <DebriefView
       {...{ lang, incident, lessons }}
       closing={{ debrief, help: {}, isAsking: false, answer: result.answer }}
-    >
-      <p role="status" class="exam-graded">
-        {text(isIncidentPassed(drawn) ? 'incident.passed' : 'incident.failed')}
-      </p>
-      <button
-        type="button"
-        class="button button-primary"
-        onClick={() => changeAttempt(attempt, leaveIncident)}
-      >
-        {text('incident.leave')}
-      </button>
-    </DebriefView>
+      grade={{ isPassed, text: text(isPassed ? 'incident.passed' : 'incident.failed') }}
+      exit={(isPrimary) => (
+        <Button isPrimary={isPrimary} onClick={() => changeAttempt(attempt, leaveIncident)}>
+          {text('incident.leave')}
+        </Button>
+      )}
+    />
   );
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
   const number = before.filter(isIncidentPassed).length + 1;
@@ -138,7 +151,9 @@ export function IncidentDesk({ lang, attempt, drawn, incident, lessons }: Props)
       title={text('incident.title', { number, total: INCIDENTS_TO_PASS })}
       isFinal={!result}
       conceal={!result}
-      offersInputMode={!verdict}
+      isGuided
+      back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
+      offersInputMode
       picture={result ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
     />
   );

@@ -6,12 +6,11 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 
-const STEPS = ['cut', 'log'] as const;
-
 interface Props {
   readonly lang: Lang;
   /** Which failover is graded, or that there is none yet. */
   readonly status: string;
+  readonly hasFailover: boolean;
   /** The figures that are not passed yet. */
   readonly asked: readonly (keyof Reports)[];
   readonly reports: Reports;
@@ -23,20 +22,16 @@ function isUnreadable(typed: string, lang: Lang): boolean {
   return typed.trim() !== '' && verdict !== 'right' && verdict !== 'wrong';
 }
 
-export function Measurements({ lang, status, asked, reports, onChange }: Props) {
+export function Measurements({ lang, status, hasFailover, asked, reports, onChange }: Props) {
   const text = examTexts(lang);
   return (
-    <fieldset class="exam-reports">
-      <legend>{text('reports')}</legend>
-      <ol>
-        {[...STEPS, ...asked].map((step) => (
-          <li key={step}>
-            <Words text={text(`measure.${step}`, CLIENT_LOG)} />
-          </li>
-        ))}
-      </ol>
-      <p role="status" class="exam-graded">
+    <div class="exam-reports">
+      <p role="status" class="guide-task">
         <Words text={status} />
+      </p>
+      {hasFailover ? null : <p>{text('measure.cut')}</p>}
+      <p>
+        <Words text={text('measure.log', CLIENT_LOG)} />
       </p>
       {asked.map((report) => (
         <div key={report}>
@@ -53,8 +48,11 @@ export function Measurements({ lang, status, asked, reports, onChange }: Props) 
             />
           </label>
           <p role="status">{isUnreadable(reports[report], lang) ? text('notDuration') : ''}</p>
+          <p class="guide-note">
+            <Words text={text(`measure.${report}`)} />
+          </p>
         </div>
       ))}
-    </fieldset>
+    </div>
   );
 }

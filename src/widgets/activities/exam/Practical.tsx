@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { assignmentOf, EXAM_ID, practicalStart } from '../../../course/exam/tasks.ts';
 import { revisionOfPart } from '../../../course/exercise/revision.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { loadExercise, playableRevision } from '../../workbench/exercises.ts';
@@ -50,6 +51,8 @@ export function Practical(props: Props) {
       hosts={HOSTS}
       title={text('build')}
       layout="page"
+      isGuided
+      back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
       conceal
       offersInputMode
       guide={

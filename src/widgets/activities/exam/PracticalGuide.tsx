@@ -1,21 +1,24 @@
-/** The tasks and reports of the practical part, beside the cluster. */
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+/** The guide of the practical build: one task at a time, in any order, and last the measurements. */
+import { useMemo, useState } from 'preact/hooks';
 import { type Attempt, submitPractical } from '../../../course/exam/attempt.ts';
 import { type Failover, failoversOf } from '../../../course/exam/failovers.ts';
+import { nextOpenTask } from '../../../course/exam/next-task.ts';
 import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam/practical.ts';
 import { assignmentOf, REPORTS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
-import { asOwner } from '../../workbench/scene/owner.ts';
-import '../lab/lab.css';
 import { recordStore } from '../../ui/record/store.ts';
-import { Words } from '../../ui/text/Words.tsx';
+import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
+import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
+import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
+import { WaitButton } from '../drill/WaitButton.tsx';
 import { changeAttempt } from './actions.ts';
 import { Measurements } from './Measurements.tsx';
+import { PracticalTask } from './PracticalTask.tsx';
 import { Submit } from './Submit.tsx';
-import { TaskList } from './TaskList.tsx';
 import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
 
@@ -71,8 +74,9 @@ export function PracticalGuide(props: Props) {
   const asked = REPORTS.filter((report) => !earlier?.isRight[report]);
   const status = failoverStatus(props, failovers);
   const hasFailover = asked.length === 0 || gradedFailover(failovers, practical.revealedUntilS) !== undefined;
-  const heading = useRef<HTMLHeadingElement>(null);
-  useLayoutEffect(() => heading.current?.focus(), []);
+  const [shown, setShown] = useState(() =>
+    met.length >= TASKS_TO_PASS && asked.length > 0 ? steps.length : nextOpenTask(steps, met),
+  );
   const submit = () => {
     if (scene.isInPast.peek()) scene.returnToPresent();
     if (!scene.world) return;
@@ -88,52 +92,70 @@ export function PracticalGuide(props: Props) {
   const finish = () => asOwner(scene, submit);
   const counts = { met: met.length, total: steps.length, needed: TASKS_TO_PASS };
   const filled = REPORTS.filter((report) => practical.reports[report].trim() !== '').length;
+  const task = steps[shown];
+  const isMet = task !== undefined && met.includes(task.id);
+  const lastTitle = text(asked.length > 0 ? 'measureAndSubmit' : 'submission');
+  const pages = [
+    ...steps.map(({ id, title }) => ({ title, isDone: met.includes(id) })),
+    { title: lastTitle, isDone: false },
+  ];
+  const position = (
+    <>
+      <Timer lang={lang} attempt={attempt} onExpired={finish} />
+      <StepMenu {...{ lang, shown }} label={text('tasksMet', counts)} steps={pages} onShow={setShown} />
+      <p role="status" class="sr-only exam-count">
+        {text('tasksMet', counts)}
+      </p>
+    </>
+  );
+  const next = nextOpenTask(steps, met, shown);
+  const move = task ? (
+    <Button isPrimary={isMet} onClick={() => setShown(next)}>
+      {text(next < steps.length ? 'nextTask' : 'next')}
+    </Button>
+  ) : (
+    <Submit
+      lang={lang}
+      summary={`${text('practicalSummary', { ...counts, filled })} ${text(hasFailover ? 'submitPractical' : 'submitNoFailover')}`}
+      isReady={met.length >= TASKS_TO_PASS && filled === REPORTS.length && hasFailover}
+      onSubmit={finish}
+    />
+  );
+  const needsAnother = practical.revealedUntilS !== undefined && !hasFailover;
   return (
-    <div class="lab exam-guide">
-      <div class="lab-text">
-        <h2 tabIndex={-1} ref={heading}>
-          {exercise.title}
-        </h2>
-        <p>
-          {text(
-            practical.revealedUntilS === undefined || asked.length === 0
-              ? 'practicalBrief'
-              : 'practicalAgain',
-          )}{' '}
-          {earlier ? text('staysPassed') : ''}
-        </p>
-        <details>
-          <summary>{text('facts')}</summary>
-          <p>
-            <Words text={exercise.intro} />
-          </p>
-        </details>
-        <p role="status" class="exam-count">
-          {text('tasksMet', counts)}
-        </p>
-        <TaskList lang={lang} tasks={steps} met={met} />
-        {asked.length === 0 ? null : (
-          <Measurements
-            {...{ lang, status, asked }}
-            reports={practical.reports}
-            onChange={(report, typed) =>
-              changePractical(attempt, practical, (now) => ({
-                ...now,
-                reports: { ...now.reports, [report]: typed },
-              }))
-            }
-          />
-        )}
-      </div>
-      <div class="lab-actions exam-actions">
-        <Timer lang={lang} attempt={attempt} onExpired={finish} />
-        <Submit
-          lang={lang}
-          summary={`${text('practicalSummary', { ...counts, filled })} ${text(hasFailover ? 'submitPractical' : 'submitNoFailover')}`}
-          isReady={met.length >= TASKS_TO_PASS && filled === REPORTS.length && hasFailover}
-          onSubmit={finish}
+    <GuideFrame
+      class="exam-guide"
+      stepKey={String(shown)}
+      takesFocus
+      position={position}
+      title={task ? `${shown + 1}. ${task.title}` : lastTitle}
+      actions={
+        <>
+          <WaitButton {...{ lang, scene }} />
+          {move}
+        </>
+      }
+    >
+      {needsAnother ? <p>{text('practicalAgain')}</p> : null}
+      {task ? <PracticalTask key={task.id} {...{ lang, task, isMet }} facts={exercise.intro} /> : null}
+      {task || asked.length === 0 ? null : (
+        <Measurements
+          {...{ lang, status, asked, hasFailover }}
+          reports={practical.reports}
+          onChange={(report, typed) =>
+            changePractical(attempt, practical, (now) => ({
+              ...now,
+              reports: { ...now.reports, [report]: typed },
+            }))
+          }
         />
-      </div>
-    </div>
+      )}
+      {task && shown > 0 ? null : (
+        <p class="guide-note">
+          {text('practicalBrief')} {text('practicalRule', counts)}
+        </p>
+      )}
+      {earlier ? <p class="guide-note">{text('staysPassed')}</p> : null}
+    </GuideFrame>
   );
 }

@@ -1,5 +1,6 @@
 /** The button that ends a part, after asking. */
 import { useState } from 'preact/hooks';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { examTexts } from './texts.ts';
@@ -17,13 +18,9 @@ export function Submit({ lang, summary, isReady, onSubmit }: Props) {
   const [isAsking, setAsking] = useState(false);
   return (
     <>
-      <button
-        type="button"
-        class={isReady ? 'button button-primary' : 'button'}
-        onClick={() => setAsking(true)}
-      >
+      <Button isPrimary={isReady} onClick={() => setAsking(true)}>
         {text('submit')}
-      </button>
+      </Button>
       {isAsking ? (
         <Dialog title={text('submitTitle')} close={text('close')} onClose={() => setAsking(false)}>
           <div>
@@ -31,16 +28,12 @@ export function Submit({ lang, summary, isReady, onSubmit }: Props) {
           </div>
           <div>
             <p class="button-row">
-              <button type="button" class="button button-primary" onClick={onSubmit}>
+              <Button isPrimary onClick={onSubmit}>
                 {text('submitNow')}
-              </button>
-              <button
-                type="button"
-                class="button"
-                onClick={(event) => event.currentTarget.closest('dialog')?.close()}
-              >
+              </Button>
+              <Button onClick={(event) => event.currentTarget.closest('dialog')?.close()}>
                 {text('keepWorking')}
-              </button>
+              </Button>
             </p>
           </div>
         </Dialog>

@@ -1,4 +1,4 @@
-/** The ten tasks of the practical part, and which of them are done. */
+/** Tasks of the practical part, and which of them are done. */
 import { Square, SquareCheck } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../ui/frame/texts.ts';

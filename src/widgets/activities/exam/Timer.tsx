@@ -10,6 +10,7 @@ import {
   resumed,
   ticked,
 } from '../../../course/exam/clock.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { changeAttempt } from './actions.ts';
 import { examTexts } from './texts.ts';
@@ -62,15 +63,10 @@ export function Timer(props: Props) {
       <span role="timer" aria-label={text('timeLeft')}>
         <TimerIcon /> {`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`}
       </span>
-      <button
-        type="button"
-        class="button"
-        title={text('extendTitle')}
-        onClick={() => changeClock(props.attempt, extended)}
-      >
+      <Button title={text('extendTitle')} onClick={() => changeClock(props.attempt, extended)}>
         <span class="sr-only">{text('extendTitle')} </span>
         {text('extend', { minutes })}
-      </button>
+      </Button>
       <p role="status">{isShort ? text('timeShort') : ''}</p>
     </div>
   );

@@ -1,6 +1,6 @@
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Path } from '../../../course/path.ts';
-import type { LessonLinks } from '../drill/DebriefView.tsx';
+import type { LessonLinks } from '../drill/Reading.tsx';
 import type { ModuleTitles } from './module-names.ts';
 
 /** What the build tells the exam, so that it shows a result without loading the simulator. */

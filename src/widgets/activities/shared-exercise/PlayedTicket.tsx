@@ -2,7 +2,7 @@
 import type { Incident } from '../../../course/drill/incident.ts';
 import { TicketDesk } from '../drill/DrillDesk.tsx';
 import { ticketStore } from './kept-attempt.ts';
-import { NextLink, Note } from './Surroundings.tsx';
+import { Note } from './Surroundings.tsx';
 import type { Setting } from './setting.ts';
 
 interface Props {
@@ -21,8 +21,7 @@ export function PlayedTicket({ setting, incident, number = 0 }: Props) {
       heading={{ title: incident.exercise.title, back, link }}
       isGraded
       note={<Note setting={setting} />}
-    >
-      <NextLink setting={setting} />
-    </TicketDesk>
+      next={() => setting.next}
+    />
   );
 }

@@ -7,7 +7,7 @@ import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import type { LessonLinks } from '../drill/DebriefView.tsx';
+import type { LessonLinks } from '../drill/Reading.tsx';
 import './played.css';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 import { useAddressFields } from './useAddressFields.ts';

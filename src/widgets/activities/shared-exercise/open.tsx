@@ -11,7 +11,7 @@ import { linkWith } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { recordStore } from '../../ui/record/store.ts';
-import type { LessonLinks } from '../drill/DebriefView.tsx';
+import type { LessonLinks } from '../drill/Reading.tsx';
 import { KeptAttempt } from './kept-attempt.ts';
 import { PlayedFile } from './PlayedFile.tsx';
 import { exerciseProblemText } from './read.ts';

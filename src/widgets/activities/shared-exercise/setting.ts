@@ -1,5 +1,5 @@
 import type { Lang } from '../../ui/frame/texts.ts';
-import type { LessonLinks } from '../drill/DebriefView.tsx';
+import type { LessonLinks } from '../drill/Reading.tsx';
 import type { KeptAttempt } from './kept-attempt.ts';
 
 export interface Link {

@@ -1,0 +1,30 @@
+/** The lesson and the how-to guide for an incident's cause. */
+import { Fragment } from 'preact';
+import type { Incident } from '../../../course/drill/incident.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { drillTexts } from './texts.ts';
+
+/** By the id of a lesson or how-to guide. */
+export type LessonLinks = Readonly<Record<string, { readonly href: string; readonly label: string }>>;
+
+export interface CaseProps {
+  readonly lang: Lang;
+  readonly incident: Incident;
+  readonly lessons: LessonLinks;
+}
+
+export function Reading({ lang, incident, lessons }: CaseProps) {
+  const links = incident.reading.flatMap((id) => lessons[id] ?? []);
+  if (links.length === 0) return null;
+  return (
+    <p>
+      {drillTexts(lang)('reread')}:{' '}
+      {links.map(({ href, label }, index) => (
+        <Fragment key={href}>
+          {index > 0 ? ' · ' : ''}
+          <a href={href}>{label}</a>
+        </Fragment>
+      ))}
+    </p>
+  );
+}

@@ -1,0 +1,49 @@
+/** The latest hint of a ticket. They lead from the ticket's own, through the places that show the cause, to the fix. */
+import type { ComponentChildren } from 'preact';
+import { Words } from '../../ui/text/Words.tsx';
+import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
+import { inputMode } from '../../workbench/input-mode.ts';
+import { type CaseProps, Reading } from './Reading.tsx';
+import { drillTexts } from './texts.ts';
+import { useDirections } from './useDirections.ts';
+
+export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: number }) {
+  const { lang, incident } = props;
+  const text = drillTexts(lang);
+  const directions = useDirections(incident, lang);
+  if (!directions) return null;
+  const hint = (words: string, more?: ComponentChildren) => (
+    <div key={words}>
+      <p>
+        <Words text={words} />
+      </p>
+      {more}
+    </div>
+  );
+  const hints = [
+    ...directions.hints.map((words) => hint(words)),
+    hint(text('hintClues'), <ClickPath steps={directions.clues.flat()} detail="all" />),
+    hint(
+      incident.fix,
+      <>
+        {inputMode.value === 'click' ? <ClickPath steps={directions.solution} detail="where" /> : null}
+        <Reading {...props} />
+      </>,
+    ),
+  ];
+  return (
+    <>
+      <div class="drill-hint" key={shown} ref={reveal}>
+        <h3>{text('hint', { number: shown, hints: hints.length })}</h3>
+        {hints[shown - 1]}
+      </div>
+      {shown > 1 ? (
+        <details class="drill-notes">
+          <summary>{text('earlierHints')}</summary>
+          {hints.slice(0, shown - 1)}
+        </details>
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,16 @@
+/** Skips ahead while the cluster boots, replicates or recovers. */
+import { spanText } from '../../../simulator/story/span-text.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { drillTexts } from './texts.ts';
+
+const WAIT_MS = 60_000;
+
+export function WaitButton({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+  const wait = (): void => {
+    if (scene.isInPast.peek()) scene.returnToPresent();
+    scene.advance(WAIT_MS);
+  };
+  return <Button onClick={wait}>{drillTexts(lang)('wait', { span: spanText(WAIT_MS, lang) })}</Button>;
+}

@@ -1,0 +1,75 @@
+/** The hints, clues and solution of an incident as pages and buttons, derived from their commands. */
+import { clickPath, type Move } from '../../../course/clicks/path.ts';
+import { isAnswering } from '../../../course/clicks/press.ts';
+import { ticketBaseline } from '../../../course/drill/debrief.ts';
+import type { Incident } from '../../../course/drill/incident.ts';
+import { runFrom } from '../../../course/judge/baseline.ts';
+import { runAtOnce } from '../../../course/script/run.ts';
+import type { Command } from '../../../course/script/script.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { describeMove } from '../../workbench/click-path/describe.ts';
+import { ARROW, type PathStep } from '../../workbench/click-path/step.ts';
+import { workbenchTexts } from '../../workbench/texts.ts';
+import { clusterViewTexts } from '../../workbench/web-interface/texts.ts';
+import { type Directions, hintsWith, stepAt, typedSteps } from './directions.ts';
+import { drillTexts } from './texts.ts';
+
+function overviewTab(lang: Lang): string {
+  const text = workbenchTexts(lang);
+  return `${text('pane.terminal')} ${text('tab.andOverview')}`;
+}
+
+/** A page without the votes is no help in a diagnosis. */
+export function movesFor(command: Command, world: ShellWorld, inShell = false): readonly Move[] {
+  if (inShell) return [{ kind: 'shell', command, reason: 'detail' }];
+  return clickPath([command], world).map((move) =>
+    move.kind === 'click' && move.lacks === 'votes' ? { kind: 'shell', command, reason: 'votes' } : move,
+  );
+}
+
+/** What has no button goes to the node's Shell page, or to the host's console if no web interface answers there. */
+function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boolean): PathStep[] {
+  const { host } = command;
+  if (!isAnswering(world, host)) {
+    const isNode = world.os[host]?.pveVersion !== undefined;
+    const note = drillTexts(lang)(isNode ? 'noAnswer' : 'noInterface', { host });
+    return [{ ...stepAt(overviewTab(lang), host), command: command.text, note }];
+  }
+  const shell = stepAt(host, clusterViewTexts(lang)('page.shell'));
+  return movesFor(command, world, inShell).flatMap((move) => {
+    const step = describeMove(move, world, lang);
+    return step ? [move.kind === 'shell' ? { ...step, ...shell } : step] : [];
+  });
+}
+
+function inSentence({ tab, crumbs, command }: PathStep, lang: Lang): string {
+  const place = `**${crumbs.map(({ label }) => label).join(ARROW)}**`;
+  if (command !== undefined) return drillTexts(lang)('commandOnly', { command, place });
+  return tab ? `${tab.charAt(0).toLowerCase()}${tab.slice(1)} ${place}` : place;
+}
+
+/** Plays the solution, because a repair changes which nodes answer and which buttons they offer. */
+function solutionSteps({ step }: Incident, start: ShellWorld, lang: Lang): PathStep[] {
+  const run = runFrom(start);
+  const roomNote = drillTexts(lang)('roomPlace', { tab: overviewTab(lang) });
+  return step.solution.flatMap((line, index) => {
+    const steps = line.kind === 'command' ? stepsFor(line, run.world, lang) : typedSteps(line, lang);
+    if (index < step.solution.length - 1) runAtOnce([line], run, { timeoutMs: step.timeoutMs });
+    return line.kind === 'fault' ? steps.map((job) => ({ ...job, note: roomNote })) : steps;
+  });
+}
+
+/** Needs all of the shell's programs to be loaded. */
+export function clickDirections(incident: Incident, lang: Lang): Directions {
+  const { start } = ticketBaseline(incident);
+  return {
+    hints: hintsWith(incident, (command) =>
+      stepsFor(command, start, lang)
+        .map((step) => inSentence(step, lang))
+        .join('; '),
+    ),
+    clues: incident.clues.map(({ command, inShell }) => stepsFor(command, start, lang, inShell)),
+    solution: solutionSteps(incident, start, lang),
+  };
+}

@@ -1,0 +1,48 @@
+/** Where to look and what to do in an incident, for a learner who types. `click-directions.ts` is the counterpart. */
+import type { Incident } from '../../../course/drill/incident.ts';
+import type { Command, ScriptLine } from '../../../course/script/script.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { PathStep } from '../../workbench/click-path/step.ts';
+import { drillTexts } from './texts.ts';
+
+export interface Directions {
+  /** The ticket's own hints, as Markdown. */
+  readonly hints: readonly string[];
+  /** For each clue. */
+  readonly clues: readonly (readonly PathStep[])[];
+  readonly solution: readonly PathStep[];
+}
+
+/** Replaces each `HOST# COMMAND` in backticks. */
+export function hintsWith({ step, start }: Incident, describe: (command: Command) => string): string[] {
+  const replace = (code: string): string => {
+    const host = start.cluster.hosts.find(({ name }) => code.startsWith(`\`${name}# `))?.name;
+    return host ? describe({ kind: 'command', host, text: code.slice(code.indexOf(' ') + 1, -1) }) : code;
+  };
+  return step.hints.map((hint) => hint.replace(/`[^`]*`/g, replace));
+}
+
+export function stepAt(...labels: readonly string[]): PathStep {
+  return { tab: undefined, crumbs: labels.map((label) => ({ label })), groups: [] };
+}
+
+/** A command, a wait or a job in the server room. Empty for any other line. */
+export function typedSteps(line: ScriptLine, lang: Lang): PathStep[] {
+  const text = drillTexts(lang);
+  if (line.kind === 'command') return [{ ...stepAt(), command: `${line.host}# ${line.text}` }];
+  if (line.kind === 'advance') return [stepAt(text('wait', { span: spanText(line.ms, lang) }))];
+  if (line.kind !== 'fault') return [];
+  const { fault } = line;
+  if (fault.kind !== 'power-on' && fault.kind !== 'plug' && fault.kind !== 'plug-disk') return [];
+  const part = 'nic' in fault ? fault.nic : 'disk' in fault ? fault.disk : text('powerButton');
+  return [stepAt(text('room'), fault.host, part, text(`job.${fault.kind}`))];
+}
+
+export function typedDirections(incident: Incident, lang: Lang): Directions {
+  return {
+    hints: hintsWith(incident, ({ host, text }) => drillTexts(lang)('commandOn', { host, command: text })),
+    clues: incident.clues.map(({ command }) => typedSteps(command, lang)),
+    solution: incident.step.solution.flatMap((line) => typedSteps(line, lang)),
+  };
+}

@@ -1,0 +1,14 @@
+import { useMemo } from 'preact/hooks';
+import type { Incident } from '../../../course/drill/incident.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { inputMode } from '../../workbench/input-mode.ts';
+import { type Directions, typedDirections } from './directions.ts';
+
+/** For the learner's input mode. Undefined while the click paths load. Use it only once the scene has its run. */
+export function useDirections(incident: Incident, lang: Lang): Directions | undefined {
+  const isClicking = inputMode.value === 'click';
+  const clicks = useModule(() => import('./click-directions.ts'), isClicking);
+  const describe = isClicking ? clicks?.clickDirections : typedDirections;
+  return useMemo(() => describe?.(incident, lang), [describe, incident, lang]);
+}

@@ -1,0 +1,32 @@
+/** One task of the practical build, with the facts that it needs and whether it is complete now. */
+import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import { TaskList } from './TaskList.tsx';
+import { examTexts } from './texts.ts';
+
+/** What the candidate does after these decides the rescue and the measurements too. */
+const FAILOVER_TASKS = ['failover', 'master-failover'];
+
+interface Props {
+  readonly lang: Lang;
+  readonly task: Step;
+  readonly isMet: boolean;
+  readonly facts: string;
+}
+
+export function PracticalTask({ lang, task, isMet, facts }: Props) {
+  const text = examTexts(lang);
+  return (
+    <>
+      <div class={isMet ? 'guide-result' : 'guide-task'}>
+        <TaskList lang={lang} tasks={[task]} met={isMet ? [task.id] : []} />
+      </div>
+      <p class="guide-note">
+        <Words
+          text={FAILOVER_TASKS.includes(task.id) ? `**${text('readAhead')}** ${text('measure.cut')}` : facts}
+        />
+      </p>
+    </>
+  );
+}
