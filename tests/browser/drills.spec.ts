@@ -52,9 +52,9 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await page.keyboard.press('Control+a');
   await press(page, page.getByLabel('Fallnummer'), String(number));
 
-  await expect(page.locator('.drill[data-ready=true]')).toContainText(`VM ${vm}`, PATIENT);
+  await expect(page.locator('.drill-ticket:has(.guide-help)')).toContainText(`VM ${vm}`, PATIENT);
   expect(page.url()).toMatch(new RegExp(`/drills/ticket/#drill\\?drill=case:${number}$`));
-  await press(page, page.getByRole('button', { name: 'Hinweis 1 von 3' }));
+  await press(page, page.getByRole('button', { name: 'Hilfe: Hinweis zeigen' }));
   await press(page, page.locator('.wb-pane-tabs button').first());
   await expect(page.locator('[data-picture], .term-state')).toHaveCount(0);
   await press(page, page.getByRole('button', { name: `${a}, Kabel eno2` }));
@@ -71,13 +71,13 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await next.goto('/en/drills/');
   await expect(next.locator('#vm-start')).toContainText('In progress');
   await press(next, next.getByRole('link', { name: 'A VM will not start' }));
-  await expect(next.locator('.drill[data-ready=true] .drill-hints li')).toHaveCount(1, PATIENT);
+  await expect(next.locator('.drill-hint h3')).toHaveText('Hint 1 of 3', PATIENT);
   await press(next, next.getByRole('tab', { selected: true }));
   while ((await next.getByRole('tab', { selected: true }).textContent()) !== a)
     await next.keyboard.press('ArrowRight');
   await press(next, next.locator('.term-entry input'), `qm start ${vm}`);
   await next.keyboard.press('Escape');
-  await next.getByRole('combobox', { name: 'Speed' }).selectOption('60');
+  await press(next, next.getByRole('button', { name: 'Wait 1 min' }));
   await expect(next.locator('.drill-goals [data-met=true]')).toHaveCount(3, PATIENT);
   await press(next, next.getByRole('button', { name: 'Close ticket' }));
   await expect(next.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
@@ -90,14 +90,19 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expect(next.getByRole('heading', { name: 'Incident resolved' })).toBeFocused();
   await expect(next.locator('.drill-help')).toHaveText(/^With help.*: 1× hint\.$/);
   await expect(next.locator('.drill-answer')).toContainText('Your answer was right');
-  await expect(next.locator('.drill-clues [data-status=untyped]')).toHaveCount(4);
   await expect(next.locator('.drill-debrief')).toContainText('Both Corosync links were down');
+  await expectAccessible(next);
+  await press(next, next.getByRole('button', { name: 'Next: Clues' }));
+  await expect(next.getByRole('heading', { name: 'Clues' })).toBeFocused();
+  await expect(next.locator('.drill-clues [data-status=untyped]')).toHaveCount(4);
+  await expectAccessible(next);
+  await press(next, next.getByRole('button', { name: 'Next: Fix' }));
   await expect(next.locator('.drill-debrief').getByRole('link', { name: /^1\.3/ })).toHaveAttribute(
     'href',
     '/en/clustering/quorum/',
   );
   await expectAccessible(next);
-  await press(next, next.locator('.drill-actions').getByRole('link', { name: 'All tickets' }));
+  await press(next, next.getByRole('link', { name: 'All tickets' }));
   await expect(next.locator('#vm-start')).toContainText('1 of 3 causes fixed');
   await expect(next.locator('#vm-start')).toContainText('1 with help · 1 named correctly');
   await next.goto('/en/progress/');
@@ -121,7 +126,7 @@ test('a solution that was shown counts as help after a reset and a reload', asyn
   await page.setViewportSize({ width: 1366, height: 768 });
   await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto(`/en/drills/ticket/#drill?drill=case:${number}`);
-  await expect(page.locator('.drill[data-ready=true]')).toBeVisible(PATIENT);
+  await expect(page.locator('.drill-ticket:has(.guide-help)')).toBeVisible(PATIENT);
   const loaded = (await Promise.all(scripts)).join('');
   const titles = [...TICKETS, ...(await ticketSummaries('de'))].map(({ teaser }) => teaser);
   expect(titles.filter((teaser) => loaded.includes(teaser))).toEqual([
@@ -134,7 +139,7 @@ test('a solution that was shown counts as help after a reset and a reload', asyn
   await expect(page.getByRole('heading', { name: 'Not resolved' })).toBeFocused();
   await chooseInMenu(page, 'Reset');
   await page.reload();
-  await expect(page.locator('.drill[data-ready=true]')).toBeVisible(PATIENT);
+  await expect(page.locator('.drill-ticket:has(.guide-help)')).toBeVisible(PATIENT);
   await page.getByRole('tab', { name: a }).click();
   await page.locator('.term-entry input').fill(`zfs list -o space; zfs destroy ${pool}/import`);
   await page.keyboard.press('Enter');
@@ -144,5 +149,40 @@ test('a solution that was shown counts as help after a reset and a reload', asyn
   await page.reload();
   await expect(page.locator('.drill-help')).toContainText('1× solution shown', PATIENT);
   await expect(page.locator('.drill-answer')).toContainText('Your answer was wrong');
+  await button('Next: Clues').click();
   await expect(page.locator('.drill-clues [data-status=found]')).toHaveCount(1);
+});
+
+test('a choice of Click in the demo reaches the help of a drill, which fits the window', async ({ page }) => {
+  const guide = page.locator('.guide');
+  const use = async (name: string) => {
+    expect(await guide.getByRole('button').count()).toBeLessThanOrEqual(4);
+    expect(await page.locator('.button-primary:visible').count()).toBeLessThanOrEqual(1);
+    await guide.getByRole('button', { name }).click(PATIENT);
+  };
+  const expectInView = async (selector: string, words: RegExp) => {
+    await expect(guide.locator(selector)).toContainText(words, PATIENT);
+    await expect(guide.locator(selector)).toBeInViewport({ ratio: 0.99 });
+  };
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/en/live-demo/setting-up/');
+  await page.locator('.demo').scrollIntoViewIfNeeded();
+  await page.locator('.demo[data-phase=ready]').getByRole('button', { name: 'Click' }).click(PATIENT);
+  await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'replication-2', 3)}`);
+  await use('Help: show a hint');
+  await expectInView('.drill-hint', /Replication\s→ Guest \d+, Job 0\s→ Log/);
+  await use('Help: show the clues');
+  await expectInView('.drill-hint', /Shell.*zpool history/);
+  await use('Help: show the fix');
+  await expectInView('.drill-hint', /Schedule now/);
+  await use('Help: give up');
+  await use('Give up and show the cause');
+  await guide.getByRole('radio', { name: 'I do not know.' }).check();
+  await use('Answer and show the debrief');
+  await use('Next: Clues');
+  await use('Next: Fix');
+  await expectInView('.guide-task', /Shell.*zfs set quota=none.*Schedule now/);
+  await expectInView('a[href="/en/how-to/repair-replication/"]', /Repair replication/);
+  await page.getByRole('button', { name: 'Type', exact: true }).click();
+  await expectInView('.guide-task', /pvesr schedule-now/);
 });

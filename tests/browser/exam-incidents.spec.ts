@@ -44,7 +44,7 @@ test('an incident has no way back, and a failed one is repeated with another', a
   await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
   const title = await page.locator('.drill-ticket h2').innerText();
   await page.locator('.wb-menu > button').press('Enter');
-  await expect(page.getByRole('button', { name: /Undo|Reset|Hint|Copy link|Give up/ })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /Undo|Reset|Help:|Copy link|Give up/ })).toHaveCount(0);
   await expect(page.locator('.term-report, [type=range]')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expectAccessible(page);
@@ -82,7 +82,7 @@ test('the second incident ends in a certificate of one page @main', async ({ pag
   await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
   await page.getByRole('tab', { name: fix.host }).press('Enter', PATIENT);
   await enter(page, fix.text);
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('60');
+  await press(page, 'Wait 1 min');
   await expect(page.locator('.drill-goals [data-met=false]')).toHaveCount(0, PATIENT);
   await submit(page, cause);
   await expect(page.getByText('You have passed this incident')).toBeVisible();

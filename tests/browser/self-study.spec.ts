@@ -128,6 +128,12 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await page.locator('.term-entry input').fill(`ssh PMX2 pvesr enable ${vmid}-0`);
   await page.keyboard.press('Enter');
   await expect(page.locator('.exam-count')).toHaveText('8 of 10 tasks complete', PATIENT);
+  await expect(page.locator('.guide-result')).toContainText('Complete: The VM replicates');
+  await expectAccessible(page);
+  await press(page, 'Next task');
+  await expect(page.locator('.guide h2')).toBeFocused();
+  await press(page, '8 of 10 tasks complete');
+  await press(page, '11. Measure the failover and submit');
   await page.getByLabel('Downtime in s').fill(String(Math.round(failover.downtimeS)));
   await page.reload();
   await page.getByLabel('Data loss in s').fill(`${Math.round(failover.lostS)} s`, PATIENT);

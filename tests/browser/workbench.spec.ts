@@ -142,7 +142,7 @@ test('the sandbox opens as the learner chose, and a node’s Shell is its termin
   await page.goto('/en/drills/');
   await page.locator('#red-node a[href]').first().click();
   await expect(page.locator('[data-control^="tab:"][aria-pressed=true]')).toBeVisible();
-  await expect(page.locator('.drill[data-ready=true]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('.drill-ticket .guide-help')).toBeVisible({ timeout: 60_000 });
   await expect(page.locator('[data-pane="web"]')).toBeVisible();
   await expect(page.locator('[data-picture], .browser-tabs .sign')).toHaveCount(0);
   expect(complaints).toEqual([]);

@@ -87,6 +87,8 @@ async function passExam(course: Frame): Promise<void> {
   await course.locator('.term-entry input').fill(`ssh PMX2 pvesr enable ${vmid}-0`);
   await course.page().keyboard.press('Enter');
   await expect(course.locator('.exam-count')).toContainText('8');
+  await course.locator('.guide-steps > button').click();
+  await course.getByRole('button', { name: 'Failover messen und abgeben' }).click();
   await course.getByRole('textbox', { name: /Ausfallzeit/ }).fill(String(Math.round(failover.downtimeS)));
   await course.getByRole('textbox', { name: /Datenverlust/ }).fill(String(Math.round(failover.lostS)));
   await course.getByRole('button', { name: /abgeben/i }).click();
