@@ -1,5 +1,6 @@
 import type { World } from '../../simulator/cluster.ts';
 import { findPoolProperty } from '../../simulator/zfs/pool-properties.ts';
+import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../simulator/zfs/types.ts';
 import { poolStateName } from '../../simulator/zfs/views/pool-tree.ts';
 import { poolValue } from '../../simulator/zfs/views/pool-values.ts';
@@ -27,17 +28,15 @@ function numberOf(pool: Pool, name: string): number {
 
 /** The imported pools of a node by name. */
 export function zfsPoolRows(world: World, node: string): ZfsPoolRow[] {
-  return Object.values(world.zfs[node]?.pools ?? {})
-    .map((pool) => ({
-      name: pool.name,
-      size: numberOf(pool, 'size'),
-      alloc: numberOf(pool, 'allocated'),
-      free: numberOf(pool, 'free'),
-      frag: numberOf(pool, 'fragmentation'),
-      dedup: numberOf(pool, 'dedupratio'),
-      health: poolStateName(pool),
-    }))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  return importedPools(world, node).map((pool) => ({
+    name: pool.name,
+    size: numberOf(pool, 'size'),
+    alloc: numberOf(pool, 'allocated'),
+    free: numberOf(pool, 'free'),
+    frag: numberOf(pool, 'fragmentation'),
+    dedup: numberOf(pool, 'dedupratio'),
+    health: poolStateName(pool),
+  }));
 }
 
 const CONTAINER_VOLUME = /\/(?:subvol|basevol)-\d+-[^/]+$/;

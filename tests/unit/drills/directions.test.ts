@@ -88,3 +88,13 @@ it('leads to the console while a node has no web interface, and back once it is 
   expect(places[0]).toEqual(['Terminal and overview', c]);
   expect(places.at(-1)).toEqual([`${vm2} (${vm2Name})`, 'Start']);
 });
+
+it('does not offer the row of a pool that failed to import', () => {
+  const incident = incidentFor('storage-1');
+  const { a, pool } = incident.names;
+  const viewer = { world: ticketBaseline(incident).start, text: clusterViewTexts('en') };
+  expect(panelAt(viewer, { host: a, resource: `node/${a}`, page: 'zfs' }).parts).toMatchObject([
+    { rows: [] },
+  ]);
+  expect(clickDirections(incident, 'en').hints.join()).not.toContain(pool);
+});
