@@ -12,7 +12,7 @@ const position = ({ view }) => [view().openIndex, view().stepIndex];
 function finish(learner, id) {
   for (const step of learner.guide.lab.steps) {
     learner.solve();
-    learner.answer();
+    if (learner.guide.question) learner.answer();
     if (step.id === id) return;
     learner.guide.next();
   }
