@@ -250,8 +250,11 @@ export class ClickGuide {
   #onView(before: LabView, view: LabView, hasPredicted: boolean): void {
     const hasMoved = view.stepIndex !== before.stepIndex || view.openIndex !== before.openIndex;
     if (hasMoved) {
+      const wasPerforming = this.#performance !== undefined;
       this.#end();
       this.#forget();
+      // The last click may still open a window, which must not take the focus from the result.
+      browserOf(this.#place.scene).isScripted.value = wasPerforming;
     }
     if (hasPredicted || view.openIndex > before.openIndex) this.#showNextMove();
   }
@@ -268,7 +271,8 @@ export class ClickGuide {
   }
 
   #follow(): void {
-    const { guide, stage, desk } = this.#place;
+    const { guide, scene, stage, desk } = this.#place;
+    if (!this.#performance && scene.pace.peek() === 'paused') browserOf(scene).isScripted.value = false;
     assign(this.failure, this.#canHelp ? failureAdvice(guide, stage.world) : undefined);
     let open = this.#canHelp ? this.#openMoves() : [];
     for (let [move] = open; move?.kind === 'click' && this.#isInView(move); [move] = open) {
