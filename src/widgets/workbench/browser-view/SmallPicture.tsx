@@ -60,7 +60,12 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
         {faulty.length > 0 ? `${network.label}:` : network.label}
       </Part>
       {faulty.map((cable) => (
-        <Part key={cable.key} controls={controls} item={cable} class="small-link">
+        <Part
+          key={cable.key}
+          controls={controls}
+          item={{ ...cable, name: `${network.label}, ${cableName(cable.column)}` }}
+          class="small-link"
+        >
           <Sign />
           {cableName(cable.column)}
         </Part>
