@@ -4,7 +4,7 @@ import { ROUTES } from '../released/samples.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 
 /** Pages that open from a shared link or from a script's button. */
-const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/)/;
+const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/|drills\/ticket\/|presenter\/deck\/)/;
 
 const sectionsOf = (page: Page): Locator => page.getByRole('banner').getByRole('navigation');
 const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
