@@ -60,7 +60,7 @@ test('a link to a heading with settings scrolls there', async ({ page }) => {
 test.describe('reading progress', () => {
   const mark = (page: Page) => page.locator('[data-mark-read] button');
 
-  test('is kept: a lesson marked as read shows in the agenda, on the map, and as the place to go on', async ({
+  test('is kept: a lesson marked as read shows in the sidebar and on the map, and changes the next step', async ({
     page,
   }) => {
     await page.goto(`/${LESSON}`);
@@ -68,7 +68,7 @@ test.describe('reading progress', () => {
     await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
     await page.goto('/');
     await expect(page.locator('.station').nth(2)).toContainText(/8\s% erledigt/);
-    await expect(page.locator('a[data-continue]')).toHaveAttribute('href', /\/availability\/table\/$/);
+    await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/getting-started/arriving/');
     await page.goto('/en/');
     await expect(page.locator('.station').nth(2)).toContainText(/8\s% done/);
   });
@@ -96,7 +96,7 @@ test.describe('reading progress', () => {
     await page.getByRole('button', { name: 'Alles löschen' }).click();
     await page.getByRole('button', { name: 'Endgültig löschen' }).click();
     await page.goto('/');
-    await expect(page.locator('a[data-continue]')).toBeHidden();
+    await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/first-hour/');
   });
 
   for (const stored of ['{"version":1,"re', '42']) {
@@ -264,10 +264,10 @@ test('the skip link leads past the agenda', async ({ page }) => {
   await expect(page).toHaveURL(/#_top$/);
 });
 
-test('previous and next follow the course map', async ({ page }) => {
+test('the end of a lesson leads to the next one', async ({ page }) => {
   const written = COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson)));
   await page.goto(`/${LESSON}`);
-  await page.getByRole('link', { name: /Nächste/ }).click();
+  await page.locator('a[data-next-step]').click();
   const here = new URL(page.url()).pathname.replace(/^\/|\/$/g, '');
   expect(written.indexOf(here)).toBe(written.indexOf('availability/formula') + 1);
 });
