@@ -77,7 +77,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
     await next.keyboard.press('ArrowRight');
   await press(next, next.locator('.term-entry input'), `qm start ${vm}`);
   await next.keyboard.press('Escape');
-  await press(next, next.getByRole('button', { name: 'Wait 1 min' }));
+  await press(next, next.getByRole('button', { name: 'Wait 60 s' }));
   await expect(next.locator('.drill-goals [data-met=true]')).toHaveCount(3, PATIENT);
   await press(next, next.getByRole('button', { name: 'Close ticket' }));
   await expect(next.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
