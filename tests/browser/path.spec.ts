@@ -24,7 +24,7 @@ test('one button leads from the finished first hour through module 0 into module
     await page.waitForURL(`**/en/getting-started/${slug}/`);
     await expect(page.locator('main a[href*="first-hour"]')).toHaveCount(0);
   }
-  await next.press('Enter');
+  await page.getByRole('link', { name: 'Skip the quiz' }).press('Enter');
   await page.waitForURL('**/en/clustering/what-a-cluster-is/');
   await next.press('Enter');
   await page.waitForURL('**/en/clustering/live-migration/');

@@ -13,15 +13,14 @@ interface LinkData {
 export function followNextStep(): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-next-step]')) {
     const { lang, path, page }: LinkData = JSON.parse(link.dataset.nextStep ?? '');
-    let shown = link.textContent;
+    let shown: string | undefined;
     const draw = (): void => {
       const { href, label, kind } = nextLink(lang, recordStore.record, path, page);
       link.dataset.kind = kind;
+      if (link.textContent !== label) link.textContent = label;
       // A SCORM package completes the address during a click, which also changes the record.
-      if (label === shown) return;
-      shown = label;
-      link.href = href;
-      link.textContent = label;
+      if (href !== shown) link.href = href;
+      shown = href;
     };
     draw();
     recordStore.subscribe(draw);

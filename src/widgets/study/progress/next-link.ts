@@ -34,7 +34,10 @@ function stepAfter(record: LearnerRecord, path: Path, page: string): Step {
 
 /** @param page The slug of the lesson, module or quiz that the link ends. */
 export function nextLink(lang: Lang, record: LearnerRecord, path: Path, page?: string): NextLink {
-  if (page !== undefined) return linkTo(lang, stepAfter(record, path, page));
+  if (page !== undefined) {
+    const onward = linkTo(lang, stepAfter(record, path, page));
+    return page.endsWith('/quiz') ? { ...onward, label: pathTexts(lang)('skipQuiz') } : onward;
+  }
   const link = linkTo(lang, nextStep(record, path));
   return isNewcomer(record, path) ? { ...link, label: pathTexts(lang)('start') } : link;
 }

@@ -91,7 +91,7 @@ describe('the button', () => {
       expect(nextLink('en', recordOf(...sittings), path).href).toBe(`/en/${slug}/`);
       const atEnd = nextLink('en', recordOf(...sittings), path, slug);
       sittings.push(kind === 'quiz' ? [score(id, 8)] : read(id));
-      expect(atEnd).toEqual(nextLink('en', recordOf(...sittings), path));
+      expect(atEnd.href).toBe(nextLink('en', recordOf(...sittings), path).href);
     }
   });
 
@@ -102,8 +102,8 @@ describe('the button', () => {
     ['dual-node/qdevice', [], 'Continue: 7.4'],
     ['dual-node/fencing', [], 'Continue: Quiz on module 7'],
     ['zfs', read('L5.1'), 'Continue: 5.2'],
-    ['zfs/quiz', [], 'Continue: 6.1'],
-    ['exam/quiz', [], 'Continue: 0.1'],
+    ['zfs/quiz', [], 'Skip the quiz'],
+    ['exam/summary-and-exam', [score('exam', 8)], 'Continue: 0.1'],
   ])('ends %s (%#)', (page, entries, label) => {
     expect(nextLink('en', recordOf(entries), path, page).label).toContain(label);
   });
