@@ -106,6 +106,10 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       await expect(quiz.locator('.quiz-missed')).toContainText(wrong);
       expect(await quiz.innerText()).not.toMatch(/M\d+-Q\d|quorate\./);
       await page.keyboard.press('Tab');
+      await expect(quiz.locator('.button-primary')).toBeFocused();
+      await expect(quiz.locator('.button-primary')).toHaveAttribute('href', `${root}first-hour/`);
+      await expect(page.locator('.page-end')).toBeHidden();
+      await page.keyboard.press('Tab');
       await page.keyboard.press('Enter');
       await expect(quiz.locator('.question-label')).toContainText(/1 (?:von|of) 1$/);
       expect(await questionText(quiz)).toBe(wrong);
