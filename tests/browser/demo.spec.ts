@@ -98,7 +98,7 @@ test('a low terminal scrolls back to the deciding line', async ({ page }) => {
   await expect(demo(page).locator('.term-log mark').last()).toBeInViewport({ ratio: 0.9 });
 });
 
-test('the demo plays by clicking, can be taken over in a dialog, and remembers its own form', async ({
+test('the demo plays by clicking, can be taken over in a dialog, and follows the preference', async ({
   page,
 }) => {
   test.slow();
@@ -106,8 +106,7 @@ test('the demo plays by clicking, can be taken over in a dialog, and remembers i
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/live-demo/setting-up/#live-demo');
   await expectStep(page, 'look-around', 'ready');
-  await expect(button(page, 'Type')).toHaveAttribute('aria-pressed', 'true');
-  await button(page, 'Click').click();
+  await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
   await page.getByLabel('Jump to step').selectOption({ label: '2. Create the cluster' });
   await expectStep(page, 'create', 'ready');
   await expect(demo(page).locator('.click-path')).toContainText(/Datacenter.+Cluster.+Create Cluster/);
