@@ -60,7 +60,7 @@ test('a link to a heading with settings scrolls there', async ({ page }) => {
 test.describe('reading progress', () => {
   const mark = (page: Page) => page.locator('[data-mark-read] button');
 
-  test('is kept: a lesson marked as read shows in the sidebar and on the map, and changes the next step', async ({
+  test('is kept: a lesson marked as read shows in the sidebar and on the map, and does not skip the first hour', async ({
     page,
   }) => {
     await page.goto(`/${LESSON}`);
@@ -68,7 +68,7 @@ test.describe('reading progress', () => {
     await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
     await page.goto('/');
     await expect(page.locator('.station').nth(2)).toContainText(/8\s% erledigt/);
-    await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/getting-started/arriving/');
+    await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/first-hour/');
     await page.goto('/en/');
     await expect(page.locator('.station').nth(2)).toContainText(/8\s% done/);
   });
@@ -96,7 +96,7 @@ test.describe('reading progress', () => {
     await page.getByRole('button', { name: 'Alles löschen' }).click();
     await page.getByRole('button', { name: 'Endgültig löschen' }).click();
     await page.goto('/');
-    await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/first-hour/');
+    await expect(page.locator('.site-progress')).toHaveAttribute('data-percent', '0');
   });
 
   for (const stored of ['{"version":1,"re', '42']) {
