@@ -1,6 +1,7 @@
-/** From opening a page with an empty cache to the output of its first command, on a slow computer and network. */
+/** From opening a page with an empty cache to its first answer, on a slow computer and network. */
 import type { Browser, Response } from '@playwright/test';
 import { CPU_SLOWDOWN, LAPTOP, withBrowser } from './browser.ts';
+import { COLD_LOAD_CASES, type ColdLoadCase, playCase } from './cold-load-cases.ts';
 import { quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';
 
@@ -8,43 +9,7 @@ const RUNS = 5;
 const TEN_MBIT = 10_000_000 / 8;
 const NETWORK = { offline: false, latency: 40, downloadThroughput: TEN_MBIT, uploadThroughput: TEN_MBIT };
 
-interface Case {
-  readonly path: string;
-  readonly command: string;
-  /** A part of the output. */
-  readonly answer: string;
-}
-
-const STATUS = { command: 'pvecm status', answer: 'Total votes' };
-
-const CASES: readonly Case[] = [
-  { path: '/terminal/', ...STATUS },
-  { path: '/labs/lab-02/', ...STATUS },
-  { path: '/labs/lab-09/', ...STATUS },
-  { path: '/labs/lab-10/', ...STATUS },
-  // Unlike `pvecm`, this program does not come with the shell.
-  { path: '/labs/lab-09/', command: 'qm list', answer: 'BOOTDISK' },
-];
-
-/** Runs in the page: enters the command as soon as the terminal listens, and logs when its output has been painted. */
-function runCommand({ command, answer }: Case): void {
-  let isEntered = false;
-  const timer = setInterval(async () => {
-    const field = document.querySelector<HTMLInputElement>('astro-island:not([ssr]) .term-entry input');
-    if (field && !isEntered) {
-      isEntered = true;
-      field.value = command;
-      field.dispatchEvent(new Event('input', { bubbles: true }));
-      field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
-    }
-    if (!document.querySelector('.term-panel')?.textContent.includes(answer)) return;
-    clearInterval(timer);
-    await new Promise(requestAnimationFrame);
-    setTimeout(() => console.info(`output ${performance.now()}`));
-  }, 10);
-}
-
-async function loadOnce(browser: Browser, base: string, one: Case) {
+async function loadOnce(browser: Browser, base: string, one: ColdLoadCase) {
   const page = await browser.newPage(LAPTOP);
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
@@ -52,7 +17,7 @@ async function loadOnce(browser: Browser, base: string, one: Case) {
   await session.send('Network.enable');
   await session.send('Network.emulateNetworkConditions', NETWORK);
   await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
-  await page.addInitScript(runCommand, one);
+  await page.addInitScript(playCase, one);
   const [message] = await Promise.all([
     page.waitForEvent('console', { predicate: (one) => one.text().startsWith('output '), timeout: 120_000 }),
     page.goto(base + one.path, { waitUntil: 'commit' }),
@@ -71,7 +36,7 @@ function summary([, ...loads]: readonly Load[]) {
 }
 
 /** With `otherBase`, the two sites take turns, so that both see the same load on the machine. */
-async function measureCase(browser: Browser, one: Case, base: string, otherBase?: string) {
+async function measureCase(browser: Browser, one: ColdLoadCase, base: string, otherBase?: string) {
   const own: Load[] = [];
   const other: Load[] = [];
   for (let run = 0; run <= RUNS; run++) {
@@ -82,12 +47,12 @@ async function measureCase(browser: Browser, one: Case, base: string, otherBase?
   return otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;
 }
 
-/** `only` selects the cases whose path and command contain the text. */
+/** `only` selects the cases whose path and name contain the text. */
 export function measureColdLoad(base: string, otherBase?: string, only = '') {
   return withBrowser(async (browser) => {
     const results: Record<string, unknown> = {};
-    for (const one of CASES) {
-      const name = `${one.path} ${one.command}`;
+    for (const one of COLD_LOAD_CASES) {
+      const name = `${one.path} ${one.name}`;
       if (name.includes(only)) results[name] = await measureCase(browser, one, base, otherBase);
     }
     return results;

@@ -62,9 +62,9 @@ async function press(page: Page, key: string): Promise<void> {
   await page.waitForTimeout(HAND_MS);
 }
 
-/** What the cluster's clock shows, in seconds. */
+/** What the cluster's clock shows, in seconds; 0 on a page without one. */
 async function clockSeconds(page: Page): Promise<number> {
-  const shown = await page.locator('#sandbox .wb-clock').innerText();
+  const shown = (await page.locator('#sandbox .wb-clock').allInnerTexts()).join('');
   return (shown.match(/\d+/g) ?? []).reduce((seconds, part) => 60 * seconds + Number(part), 0);
 }
 
@@ -82,7 +82,7 @@ async function useSandbox(page: Page): Promise<void> {
   await clickOn(page, page.locator('[aria-label="Cut power: PMX1"], [aria-label="Power on: PMX1"]'));
 }
 
-/** Repeats a round of so many interactions in the sandbox, on a slowed processor. */
+/** Repeats a round of so many interactions on a slowed processor. */
 export async function timeRounds(
   page: Page,
   perRound: number,

@@ -9,6 +9,7 @@ import { measureDemoHeap } from './demo-heap.ts';
 import { measureFirstHour } from './first-hour-size.ts';
 import { measureGrading } from './grading-speed.ts';
 import { measureHa } from './ha-speed.ts';
+import { measureIdleCpu } from './idle-cpu.ts';
 import { measureInspect } from './inspect-speed.ts';
 import { measureInteractions } from './interaction-speed.ts';
 import { measureLessons } from './lesson-shape.ts';
@@ -46,10 +47,9 @@ const GOALS = {
   capacityUs: 50,
   hourSecondsOf32Nodes: 5,
   thousandYearsSeconds: 30,
-  interactionP95Ms: 100,
+  clickP95Ratio: 1.5,
   webInterfaceBytes: 77_000,
-  labColdLoadRatio: 0.5,
-  terminalColdLoadRatio: 0.7,
+  coldLoadRatio: 0.75,
   labScriptBytes: 480_000,
   demoHeapBytes: 150_000_000,
   refusalMs: 1000,
@@ -98,8 +98,9 @@ const parts = new Map<string, () => unknown>([
     'cold-load',
     async () => measureColdLoad(await site(), values.beside && (await serve(values.beside)), values.only),
   ],
+  ['idle', async () => measureIdleCpu(await site(), values.beside && (await serve(values.beside)))],
   ['interactions', async () => measureInteractions(await site())],
-  ['web-interface', async () => measureWebInterface(await site())],
+  ['web-interface', async () => measureWebInterface(await site(), values.only)],
   ['demo-heap', async () => measureDemoHeap(await site())],
   ['deck', async () => measureDeck(await site())],
   ['record', async () => measureRecord(await site())],

@@ -1,7 +1,8 @@
 /** What the web interface downloads, and how soon it answers a click while the sandbox's clock runs. */
 import type { Page, Response } from '@playwright/test';
+import { openBarePage } from './bare-page.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
-import { clickOn, PATIENT, timeRounds } from './interaction-speed.ts';
+import { clickOn, type InteractionSpeed, PATIENT, timeRounds } from './interaction-speed.ts';
 import { weightOf } from './page-weights.ts';
 
 /** The sandbox has two guests. */
@@ -68,20 +69,32 @@ async function timeClicks(page: Page, base: string, guests: number) {
   return { guests, ...(await timeRounds(page, CLICKS.length, useInterface)) };
 }
 
-/** Served at `base`. */
-export function measureWebInterface(base: string) {
+async function timeBarePage(page: Page): Promise<InteractionSpeed> {
+  await openBarePage(page);
+  return timeRounds(page, CLICKS.length, async () => {
+    for (const _ of CLICKS) await clickOn(page, page.locator('button'));
+  });
+}
+
+/** `only` selects `few` or `many` guests. Served at `base`. */
+export function measureWebInterface(base: string, only = '') {
   return withBrowser(async (browser) => {
     const inNewPage = async <T>(measure: (page: Page) => Promise<T>): Promise<T> => {
       const page = await browser.newPage(LAPTOP);
       return measure(page).finally(() => page.close());
     };
+    const barePage = await inNewPage(timeBarePage);
+    const clicks: object[] = [];
+    for (const [name, guests] of Object.entries(GUESTS)) {
+      if (!name.includes(only)) continue;
+      const speed = await inNewPage((page) => timeClicks(page, base, guests));
+      clicks.push({ ...speed, p95Ratio: speed.p95Ms / barePage.p95Ms });
+    }
     return {
       ownBytes: await inNewPage((page) => weighWebInterface(page, base, true)),
       withSharedBytes: await inNewPage((page) => weighWebInterface(page, base, false)),
-      clicks: [
-        await inNewPage((page) => timeClicks(page, base, GUESTS.few)),
-        await inNewPage((page) => timeClicks(page, base, GUESTS.many)),
-      ],
+      barePage,
+      clicks,
     };
   });
 }

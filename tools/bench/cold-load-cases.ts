@@ -1,0 +1,73 @@
+/** What a first visitor does. It uses only the terminal and the web interface, so that it also drives older builds. */
+
+interface Move {
+  readonly selector: string;
+  /** Typed into the element. Without it, the element is clicked. */
+  readonly value?: string;
+  readonly pressesEnter?: boolean;
+}
+
+export interface ColdLoadCase {
+  readonly path: string;
+  readonly name: string;
+  readonly moves: readonly Move[];
+  /** The load ends when this element contains this text. */
+  readonly answer: { readonly selector: string; readonly text: string };
+}
+
+const control = (name: string): Move => ({ selector: `[data-control="${name}"]` });
+
+function typed(path: string, command = 'pvecm status', text = 'Total votes'): ColdLoadCase {
+  const moves = [{ selector: '.term-entry input', value: command, pressesEnter: true }];
+  return { path, name: command, moves, answer: { selector: '.term-panel', text } };
+}
+
+export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
+  {
+    path: '/first-hour/',
+    name: 'first click',
+    moves: [control('page:cluster')],
+    answer: { ...control('button:cluster.create'), text: 'Cluster' },
+  },
+  {
+    path: '/first-hour/',
+    name: 'first task',
+    moves: [
+      control('page:cluster'),
+      control('button:cluster.create'),
+      { ...control('field:clustername'), value: 'demo' },
+      control('submit'),
+    ],
+    answer: { selector: '.pve-task', text: 'Corosync' },
+  },
+  typed('/terminal/'),
+  typed('/labs/lab-02/'),
+  typed('/labs/lab-09/'),
+  typed('/labs/lab-10/'),
+  // Unlike `pvecm`, this program does not come with the shell.
+  typed('/labs/lab-09/', 'qm list', 'BOOTDISK'),
+];
+
+/** Runs in the page: makes each move as soon as its element listens, and logs when the answer has been painted. */
+export function playCase({ moves, answer }: ColdLoadCase): void {
+  const open = [...moves];
+  const make = (element: HTMLElement, { value, pressesEnter }: Move): void => {
+    if (value !== undefined && element instanceof HTMLInputElement) {
+      element.value = value;
+      element.dispatchEvent(new Event('input', { bubbles: true }));
+    } else element.click();
+    if (pressesEnter) element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+  };
+  const timer = setInterval(async () => {
+    const [move] = open;
+    const element = move && document.querySelector<HTMLElement>(`astro-island:not([ssr]) ${move.selector}`);
+    if (move && element) {
+      open.shift();
+      make(element, move);
+    }
+    if (!document.querySelector(answer.selector)?.textContent.includes(answer.text)) return;
+    clearInterval(timer);
+    await new Promise(requestAnimationFrame);
+    setTimeout(() => console.info(`output ${performance.now()}`));
+  }, 10);
+}
