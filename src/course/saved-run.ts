@@ -53,18 +53,20 @@ export type SavedRunResult =
   | { readonly ok: false; readonly problem: SavedRunProblem; readonly detail: string };
 
 /** Unknown fields are ignored, so an optional one can be added without a new format. */
-const envelope = z.object({
-  s: z.unknown(),
-  n: z.int(),
-  b: z.optional(z.int().check(z.gte(0))),
-  e: z.int().check(z.gte(0)),
-  w: z.optional(z.string().check(z.maxLength(20))),
-  o: z.optional(z.string().check(z.maxLength(20))),
-  /** Milliseconds since the entry before. They stand by themselves: nothing foretells them, nor do they anything. */
-  t: z.array(z.int().check(z.gte(0))),
-  /** Kind and data of each entry. */
-  j: z.array(z.tuple([z.string(), z.record(z.string(), z.unknown())])),
-});
+const envelope = z.lazy(() =>
+  z.object({
+    s: z.unknown(),
+    n: z.int(),
+    b: z.optional(z.int().check(z.gte(0))),
+    e: z.int().check(z.gte(0)),
+    w: z.optional(z.string().check(z.maxLength(20))),
+    o: z.optional(z.string().check(z.maxLength(20))),
+    /** Milliseconds since the entry before. They stand by themselves: nothing foretells them, nor do they anything. */
+    t: z.array(z.int().check(z.gte(0))),
+    /** Kind and data of each entry. */
+    j: z.array(z.tuple([z.string(), z.record(z.string(), z.unknown())])),
+  }),
+);
 
 function journalFields(entries: UncheckedRun['entries'], startMs = 0) {
   return {

@@ -1,4 +1,5 @@
 /** Makes a compiled exercise playable: fills its placeholders, parses its scripts and connects its checks. */
+import { remembering } from '../../simulator/kernel/remembering.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { isObject } from '../record/sections.ts';
 import { faultWords, parseFault, parseSpan } from '../script/directives.ts';
@@ -12,7 +13,7 @@ import {
 } from '../script/script.ts';
 import type { Start } from '../start/start.ts';
 import { bindPrediction, bindQuestion } from './bind-question.ts';
-import { elsewhereOf, predicateOf, readCheck, type WrittenCheck } from './check.ts';
+import { type Check, elsewhereOf, predicateOf, readCheck, type WrittenCheck } from './check.ts';
 import type { CompiledExercise } from './compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step, Values } from './exercise.ts';
 import { at, type Path } from './problem.ts';
@@ -47,9 +48,13 @@ export function bindGoals(
   scope: Scope,
 ): readonly Goal[] {
   const checks = files.map((file) => ({ id: file.id, check: readCheck(file) }));
+  // On first use, because a page shows only one step's sentences.
+  const sentence = remembering((check: Check) => ({ text: sentenceOf(check, scope) }));
   return checks.map(({ id, check }) => ({
     id,
-    text: texts?.[id] ?? sentenceOf(check, scope),
+    get text(): string {
+      return texts?.[id] ?? sentence(check).text;
+    },
     isMet: predicateOf(check, scope.code),
     elsewhere: elsewhereOf(
       check,

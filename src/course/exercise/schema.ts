@@ -8,7 +8,7 @@ import { drillFields } from './drill-schema.ts';
 import { check, checkWith, fields, id, lesson, listById, questionId, script, span } from './schema-parts.ts';
 import { textsSchema } from './texts-schema.ts';
 
-const { cluster, seed, workload } = startSchema.shape;
+const { cluster, seed, workload } = startSchema().shape;
 
 /** YAML reads `8.4` as a number. */
 const release = z

@@ -18,8 +18,9 @@ export function fill(template: string, values: Values): string {
   );
 }
 
+/** A page's first use of `Intl` is slow, so single items and whole numbers go without it. */
 const joined = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
-  new Intl.ListFormat(LOCALES[lang], { type }).format(parts);
+  parts.length < 2 ? parts.join('') : new Intl.ListFormat(LOCALES[lang], { type }).format(parts);
 
 /** `VM 100` for `vm:100`. */
 export function guestName(guest: string, { sentences }: Pick<Wording, 'sentences'>): string {
@@ -35,7 +36,9 @@ function argumentText(kind: ArgumentKind, value: unknown, { lang, sentences }: W
   if (kind === 'text' || kind === 'host') return String(value);
   const [, amount = '', unit] = /^([\d.]+)\s*(.*)$/.exec(String(value)) ?? [];
   if (amount === '') return String(value);
-  const number = Number(amount).toLocaleString(lang, { useGrouping: false, maximumFractionDigits: 9 });
+  const number = Number.isSafeInteger(Number(amount))
+    ? String(Number(amount))
+    : Number(amount).toLocaleString(lang, { useGrouping: false, maximumFractionDigits: 9 });
   return unit ? `${number}\u00a0${unit === 'm' ? 'min' : unit}` : number;
 }
 

@@ -26,10 +26,13 @@ function chanceOf(logit: number): number {
 }
 
 /** Its inverse, for as many chances between 0 and 1. */
-const LOGITS = new Float64Array(LOGIT_STEPS);
-for (let step = 0, logit = -LOGIT_MAX; step < LOGIT_STEPS; step++) {
-  while (logit < LOGIT_MAX && chanceOf(logit) * LOGIT_STEPS < step + 0.5) logit += 1 / 256;
-  LOGITS[step] = logit;
+function logitTable(): Float64Array {
+  const logits = new Float64Array(LOGIT_STEPS);
+  for (let step = 0, logit = -LOGIT_MAX; step < LOGIT_STEPS; step++) {
+    while (logit < LOGIT_MAX && chanceOf(logit) * LOGIT_STEPS < step + 0.5) logit += 1 / 256;
+    logits[step] = logit;
+  }
+  return logits;
 }
 
 function mixed(hash: number, value: number): number {
@@ -48,6 +51,7 @@ function wordWith(word: number, byte: number): number {
 }
 
 export class Guesser {
+  readonly #logits = logitTable();
   /** What followed in each situation: the chance of a 1, and how often the situation was there. */
   readonly #chances = new Float32Array(SLOTS).fill(0.5);
   readonly #seen = new Uint8Array(SLOTS);
@@ -77,7 +81,7 @@ export class Guesser {
       const seen = this.#seen[slot] ?? 0;
       const chance = this.#chances[slot] ?? 0;
       if (seen > 0) longest = at + 1;
-      this.#opinions[at] = seen > 0 ? (LOGITS[Math.floor(chance * (LOGIT_STEPS - 1))] ?? 0) : 0;
+      this.#opinions[at] = seen > 0 ? (this.#logits[Math.floor(chance * (LOGIT_STEPS - 1))] ?? 0) : 0;
       this.#opinions[at + GUESSES] = ((chance - 0.5) * Math.min(seen, SEEN_SURE)) / 2;
     }
     this.#weightsAt = longest * OPINIONS;

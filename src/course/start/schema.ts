@@ -4,49 +4,56 @@ import { RELEASES } from '../../simulator/scenarios/releases.ts';
 import { clusterProblems, clusterSchema, hostNames, integer, list, name, text } from './cluster-schema.ts';
 import type { Start } from './start.ts';
 
-const pool = z.strictObject({
-  name,
-  vdevs: text(4000).check(z.regex(/^[\w ./:-]+$/, "expected vdevs such as 'mirror sda sdb'")),
-  hosts: z.optional(hostNames),
-  storage: z.optional(name),
-});
+// Functions, so that a page builds these schemas only when it opens a saved run.
+const pool = () =>
+  z.strictObject({
+    name,
+    vdevs: text(4000).check(z.regex(/^[\w ./:-]+$/, "expected vdevs such as 'mirror sda sdb'")),
+    hosts: z.optional(hostNames),
+    storage: z.optional(name),
+  });
 
 const schedule = text(100).check(z.regex(/^[\w */:.,-]+$/, "expected a schedule such as '*/5'"));
 
-const guest = z.strictObject({
-  id: integer(100, 999_999_999),
-  type: z.enum(['vm', 'ct']),
-  name,
-  host: z.optional(name),
-  memoryMib: integer(16, 2 ** 24),
-  storage: name,
-  diskGib: integer(1, 2 ** 20),
-  replication: z.optional(z.strictObject({ schedule, to: z.optional(hostNames) })),
-  ha: z.optional(z.boolean()),
-});
+const guest = () =>
+  z.strictObject({
+    id: integer(100, 999_999_999),
+    type: z.enum(['vm', 'ct']),
+    name,
+    host: z.optional(name),
+    memoryMib: integer(16, 2 ** 24),
+    storage: name,
+    diskGib: integer(1, 2 ** 20),
+    replication: z.optional(z.strictObject({ schedule, to: z.optional(hostNames) })),
+    ha: z.optional(z.boolean()),
+  });
 
 const line = text(10_000);
 
-const setupEntry = z.union([
-  line,
-  z.strictObject({ line, exit: z.union([integer(0, 255), z.literal('any')]) }),
-  z.strictObject({ lab: name, revision: z.optional(integer(2, 1000)) }),
-  z.strictObject({ demo: name }),
-]);
+const setupEntry = () =>
+  z.union([
+    line,
+    z.strictObject({ line, exit: z.union([integer(0, 255), z.literal('any')]) }),
+    z.strictObject({ lab: name, revision: z.optional(integer(2, 1000)) }),
+    z.strictObject({ demo: name }),
+  ]);
 
-export const startSchema = z.strictObject({
-  // The longest name is that of a bench with a hundred different disks.
-  cluster: z.union([text(2500), clusterSchema]),
-  release: z.optional(z.enum(RELEASES)),
-  seed: z.optional(z.int()),
-  workload: z.optional(
-    z.strictObject({ pools: z.optional(list(pool, 256)), guests: z.optional(list(guest, 200)) }),
-  ),
-  setup: z.optional(list(setupEntry, 2000)),
-  explainSetup: z.optional(z.boolean()),
-  isExam: z.optional(z.boolean()),
-  showSetup: z.optional(z.boolean()),
-});
+export const startSchema = () =>
+  z.strictObject({
+    // The longest name is that of a bench with a hundred different disks.
+    cluster: z.union([text(2500), clusterSchema]),
+    release: z.optional(z.enum(RELEASES)),
+    seed: z.optional(z.int()),
+    workload: z.optional(
+      z.strictObject({ pools: z.optional(list(pool(), 256)), guests: z.optional(list(guest(), 200)) }),
+    ),
+    setup: z.optional(list(setupEntry(), 2000)),
+    explainSetup: z.optional(z.boolean()),
+    isExam: z.optional(z.boolean()),
+    showSetup: z.optional(z.boolean()),
+  });
+
+const lazyStart = z.lazy(startSchema);
 
 /** The small build of zod ships without messages. */
 function messageOf(issue: z.core.$ZodIssue): string {
@@ -80,7 +87,7 @@ export type ParsedStart =
 
 /** Never throws. The reason names the field. */
 export function parseStart(data: unknown): ParsedStart {
-  const parsed = startSchema.safeParse(data);
+  const parsed = lazyStart.safeParse(data);
   if (!parsed.success) {
     const reasons = parsed.error.issues.slice(0, 3).map((issue) => describeIssue(issue));
     return { ok: false, reason: reasons.join('; ') };

@@ -12,6 +12,10 @@ export const catalog = {
     // Comes with the shell: most sessions begin with it.
     load: async () => cluster,
   },
+  containers: {
+    names: 'pct pveam',
+    load: () => import('./families/containers.ts'),
+  },
   core: {
     names: `basename bash cat chmod clear cmp cp cut date dd df diff dirname du env find head hostname
       id less ln ls md5sum mkdir more mv nproc printenv readlink realpath rm rmdir seq sh sha1sum
@@ -34,9 +38,9 @@ export const catalog = {
     names: 'editor nano',
     load: () => import('./families/editor.ts'),
   },
-  guests: {
-    names: 'ha-manager pct pveam pvesm pvesr qm qmrestore vzdump',
-    load: () => import('./families/guests.ts'),
+  ha: {
+    names: 'ha-manager pvesr',
+    load: () => import('./families/ha.ts'),
   },
   manual: {
     names: 'help man',
@@ -46,6 +50,10 @@ export const catalog = {
     names: `pve-firewall pvedaemon pvenode pveproxy pvescheduler pvesh pvestatd pvesubscription pveum
       pveversion spiceproxy pmxcfs`,
     load: () => import('./families/node.ts'),
+  },
+  storage: {
+    names: 'pvesm qmrestore vzdump',
+    load: () => import('./families/storage.ts'),
   },
   system: {
     names: `apt apt-get dmesg dpkg explain findmnt free getent halt hostnamectl ip journalctl lscpu
@@ -57,6 +65,10 @@ export const catalog = {
   text: {
     names: 'awk egrep grep sed',
     load: () => import('./families/text.ts'),
+  },
+  vms: {
+    names: 'qm',
+    load: () => import('./families/vms.ts'),
   },
   zfs: {
     names: 'arc_summary arcstat zarcstat zarcsummary zfs zgenhostid zpool',

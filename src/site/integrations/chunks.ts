@@ -25,6 +25,10 @@ export const WORKBENCH_RUNTIME = [
 /** What a lab imports lazily, but always needs, besides its own exercise. */
 export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
 
+const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';
+/** What a lab also needs in Click mode. */
+export const CLICK_RUNTIME = [BROWSER_VIEW, 'src/widgets/activities/lab/click/ClickMode.tsx'];
+
 const PAGE = 'src/site/scripts/page.ts';
 const WORKBENCH = 'src/widgets/workbench/Workbench.tsx';
 const SCENES = 'src/widgets/workbench/scene/page-scenes.ts';
@@ -43,6 +47,7 @@ const WIDGET_BASICS = [
   'ui/frame/page-path.ts',
   'ui/frame/useModule.ts',
   'workbench/inbox.ts',
+  'workbench/input-mode.ts',
   'workbench/scene/clock-text.ts',
   'workbench/scene/page-clock.ts',
 ].map((path) => `src/widgets/${path}`);
@@ -57,6 +62,7 @@ const SIMULATOR_BASICS = [
 const WIDGET_FRAME = [
   'browser/saves-data.ts',
   'controls/Button.tsx',
+  'controls/Menu.tsx',
   'frame/CopyButton.tsx',
   'frame/CopyLink.tsx',
   'frame/kept-part.ts',
@@ -77,8 +83,8 @@ const EXERCISES = [
 ];
 /** Those of the workbench and the labs. Imports do not tell, because they all go through the package's index. */
 const ICONS =
-  `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down ellipsis hourglass pause play power
-  rotate-ccw skip-forward square square-check undo-2 x`
+  `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down circle circle-check clock ellipsis hard-drive hourglass
+  network pause play power rotate-ccw skip-forward square square-check trash triangle-exclamation-point undo-2 unplug x`
     .split(/\s+/)
     .map((name) => `node_modules/lucide-preact/dist/esm/icons/${name}.mjs`);
 /** What widgets need to hand a cluster to a workbench, or to run a task. */
@@ -102,6 +108,9 @@ const ZFS_BASICS = [
   'texts/nicenum',
 ].map((name) => `src/simulator/zfs/${name}.ts`);
 
+const SMALL_MODELS = ['kernel/random', 'os/content', 'os/paths', 'zfs/survival'].map(
+  (name) => `src/simulator/${name}.ts`,
+);
 const SMALL_RULES = [
   'ha/leftover-locks',
   'hardware/ipv4',
@@ -116,18 +125,36 @@ const CEPH_EXPLORER = 'src/widgets/explorables/cluster/ceph/CephExplorer.tsx';
 const REMOVE_CHECK = 'src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
 const DECK_BUILDER = 'src/presenter/builder/Builder.tsx';
 
+const LAB = 'src/widgets/activities/lab/Lab.tsx';
+const PAPER_LAB = 'src/widgets/activities/lab/PaperLab.tsx';
+const CLICK_PATHS = [
+  'src/course/clicks/path.ts',
+  'src/course/clicks/run.ts',
+  'src/widgets/workbench/click-path/describe.ts',
+];
+
+const families = (...names: string[]): string[] =>
+  names.map((name) => `src/shell/programs/families/${name}.ts`);
+
 interface Layer {
   readonly name: string;
   /** The layer may take what these modules import statically. */
   readonly roots: readonly string[];
   /** It takes a module only if each island or script using it also imports one of these: no small widget grows. */
   readonly onlyWith?: readonly string[] | undefined;
+  /** It takes only what at least two of its roots import. */
+  readonly isShared?: boolean;
+  /** It takes only modules whose path matches. */
+  readonly within?: RegExp;
 }
 
 /** A module goes to the first layer that takes it. */
 const LAYERS: readonly Layer[] = [
   { name: 'page-base', roots: [PAGE, ...WIDGET_BASICS, ...SIMULATOR_BASICS] },
-  { name: 'widget-frame', roots: [...WIDGET_FRAME, NUMBER_FORMAT] },
+  {
+    name: 'widget-frame',
+    roots: [...WIDGET_FRAME, NUMBER_FORMAT, 'src/widgets/activities/lab/kept-work.ts'],
+  },
   { name: 'icons', roots: ICONS },
   { name: 'zfs-basics', roots: ZFS_BASICS },
   { name: 'starts', roots: STARTS },
@@ -136,6 +163,7 @@ const LAYERS: readonly Layer[] = [
     roots: SIMULATOR,
     onlyWith: [],
   },
+  { name: 'small-models', roots: SMALL_MODELS },
   { name: 'small-rules', roots: SMALL_RULES },
   { name: 'ceph-rules', roots: SIMULATOR, onlyWith: [CEPH_EXPLORER] },
   { name: 'pool-rules', roots: SIMULATOR, onlyWith: [REMOVE_CHECK, DECK_BUILDER] },
@@ -151,7 +179,29 @@ const LAYERS: readonly Layer[] = [
     onlyWith: [SCENES],
   },
   { name: 'exercises', roots: EXERCISES, onlyWith: [] },
+  { name: 'api', roots: [BROWSER_VIEW], within: /\/src\/(shell|simulator)\//, onlyWith: [] },
+  { name: 'click-actions', roots: CLICK_RUNTIME, isShared: true, onlyWith: [] },
+  { name: 'click-paths', roots: CLICK_PATHS, onlyWith: [] },
   { name: 'incidents', roots: ['src/widgets/activities/drill/load-incident.ts'], onlyWith: [] },
+  { name: 'guide-frame', roots: LAB_RUNTIME, within: /(widgets|i18n)\/workbench(\/guide\/|\/texts|\.)/ },
+  {
+    name: 'quantities',
+    roots: ['src/widgets/ui/controls/reading-note.ts', 'src/availability/notation/quantity.ts'],
+  },
+  {
+    name: 'lab-base',
+    roots: [LAB, PAPER_LAB, ...LAB_RUNTIME],
+    isShared: true,
+    within: /(activities|i18n)\/lab[/.]|exercise\/progress/,
+  },
+  { name: 'questions', roots: LAB_RUNTIME, within: /(course|study|i18n)\/quiz[/.]/ },
+  {
+    name: 'program-base',
+    roots: families('core', 'system', 'zfs', 'disks', 'vms'),
+    isShared: true,
+    onlyWith: [],
+  },
+  { name: 'guest-base', roots: families('vms', 'containers', 'storage', 'ha'), isShared: true, onlyWith: [] },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
@@ -173,8 +223,8 @@ export function reachable(
 function chunkGroups() {
   const closures = new Map<string, Set<string>>();
   const page = moduleId(PAGE);
-  const allLayers = LAYERS.map(({ name, roots, onlyWith }) => ({
-    name,
+  const allLayers = LAYERS.map(({ roots, onlyWith, ...layer }) => ({
+    ...layer,
     roots: roots.map(moduleId),
     onlyWith: onlyWith?.map(moduleId),
   }));
@@ -185,7 +235,10 @@ function chunkGroups() {
       closures.set(from, closure);
       return closure.has(target);
     };
-    const layers = allLayers.filter(({ roots }) => roots.some((root) => imports(root, id)));
+    const layers = allLayers.filter(
+      ({ roots, isShared, within }) =>
+        within?.test(id) !== false && roots.filter((root) => imports(root, id)).length >= (isShared ? 2 : 1),
+    );
     if (layers.length === 0 || id === page) return undefined;
     const importers = reachable([id], (one) => graph.getModuleInfo(one)?.importers);
     const entries = [...importers].filter((one) => graph.getModuleInfo(one)?.isEntry);

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { type CatalogEntry, labSlug, readCatalog } from '../../../labs/catalog.ts';
 import { splitLanguage } from '../../availability/notation/language.ts';
-import { LAB_RUNTIME, moduleId, reachable, WORKBENCH_RUNTIME } from './chunks.ts';
+import { CLICK_RUNTIME, LAB_RUNTIME, moduleId, reachable, WORKBENCH_RUNTIME } from './chunks.ts';
 import { exerciseModuleId } from './exercises.ts';
 
 const WORKBENCH_PAGE = /<[^<>]* data-workbench[^<>]* data-layout="page"/;
@@ -18,6 +18,11 @@ const STYLE_SHEET = /<link rel="stylesheet" href="[^"]*\/(_astro\/[^"]+\.([\w-]{
 /** Over HTTP/1.1 a browser has six connections. The two largest files take longest, so they get theirs first. */
 const LARGE_FILES = 2;
 
+/** Lets Chromium compile a whole script in the background, instead of each function on the main thread when it is called. */
+const COMPILE_HINT = '//# allFunctionsCalledOnLoad\n';
+/** Most functions in a script with these components run during the first render. Few of the simulator's do. */
+const STARTUP_COMPONENT = /\/widgets\/(workbench|activities\/lab|ui\/frame)\/.*\.tsx$/;
+
 /** The client's output. File names are relative to the site's root. */
 interface ClientFiles {
   readonly scripts: Map<string, { readonly imports: readonly string[]; readonly bytes: number }>;
@@ -26,34 +31,58 @@ interface ClientFiles {
   readonly scriptOf: Map<string, string>;
 }
 
-/** The modules that the page at `path` imports lazily, but always needs. */
-function lazyModules(path: string, catalog: readonly CatalogEntry[]): readonly string[] {
+/**
+ * Runs in the page, after the template with the preloads of Click mode. The first hour begins in that mode. The
+ * preference is that of `workbench/input-mode.ts`.
+ */
+const clickModeScript = (isDefault: boolean): string =>
+  `if((localStorage.getItem('quorate-input-mode')??'${isDefault ? 'click' : 'type'}')==='click')` +
+  'document.head.append(document.currentScript.previousElementSibling.content)';
+
+interface LazyModules {
+  readonly always: readonly string[];
+  readonly forClicks: readonly string[];
+  readonly isClickDefault: boolean;
+}
+
+/** The modules that the page at `path` imports lazily, but needs for its first answer. */
+function lazyModules(path: string, catalog: readonly CatalogEntry[]): LazyModules {
   const { lang, rest } = splitLanguage(path.replaceAll('\\', '/'));
   const lab = catalog.find(({ id, kind }) => kind === 'lab' && rest === `${labSlug(id)}/index.html`);
   const ofLab = lab ? [...LAB_RUNTIME.map(moduleId), exerciseModuleId(lab.folder, lang)] : [];
-  return [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab];
+  const file = lab?.source?.file;
+  return {
+    always: [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab],
+    forClicks: lab ? CLICK_RUNTIME.map(moduleId) : [],
+    isClickDefault: file?.kind === 'lab' && file.guided === true,
+  };
 }
 
 function withPreloads(
   html: string,
   base: string,
-  modules: readonly string[],
+  { always, forClicks, isClickDefault }: LazyModules,
   { scripts, scriptOf }: ClientFiles,
 ): string {
-  const runtime = modules.map((id) => {
+  const fileOf = (id: string): string => {
     const script = scriptOf.get(id);
     if (!script) throw new Error(`No script contains ${id}, which a page should preload.`);
     return script;
-  });
+  };
+  const linkTo = (file: string): string => `<link rel="modulepreload" href="${base}${file}">`;
   const islands = (html.match(EAGER_ISLAND) ?? []).flatMap((tag) => tag.match(ISLAND_SCRIPT) ?? []);
   const bytesOf = (file: string) => scripts.get(file)?.bytes ?? 0;
   const withImports = (roots: readonly string[]) =>
     [...reachable(roots, (file) => scripts.get(file)?.imports)].sort((a, b) => bytesOf(b) - bytesOf(a));
-  const late = withImports(runtime);
+  const late = withImports(always.map(fileOf));
   const files = [...late.slice(0, LARGE_FILES), ...withImports(islands), ...late];
-  const links = [...new Set([...files, ...withImports(html.match(PAGE_SCRIPT) ?? [])])].map(
-    (file) => `<link rel="modulepreload" href="${base}${file}">`,
-  );
+  const preloaded = new Set([...files, ...withImports(html.match(PAGE_SCRIPT) ?? [])]);
+  const links = [...preloaded].map(linkTo);
+  const more = withImports(forClicks.map(fileOf)).filter((file) => !preloaded.has(file));
+  if (more.length > 0)
+    links.push(
+      `<template>${more.map(linkTo).join('')}</template><script>${clickModeScript(isClickDefault)}</script>`,
+    );
   // Otherwise the browser lays out and paints the half-parsed workbench several times.
   const id = / id="([^"]+)"/.exec(WORKBENCH_PAGE.exec(html)?.[0] ?? '')?.[1];
   if (id) links.push(`<link rel="expect" href="#${id}" blocking="render">`);
@@ -75,6 +104,7 @@ function withoutRepeatedStyles(html: string, { styleSheets }: ClientFiles): stri
 
 export function preloadWorkbench(): AstroIntegration {
   const client: ClientFiles = { scripts: new Map(), styleSheets: new Set(), scriptOf: new Map() };
+  const hinted = new Set<string>();
   let base = '/';
 
   return {
@@ -93,6 +123,7 @@ export function preloadWorkbench(): AstroIntegration {
                     if (file.fileName.endsWith('.css')) client.styleSheets.add(file.fileName);
                     if (file.type !== 'chunk') continue;
                     client.scripts.set(file.fileName, { imports: file.imports, bytes: file.code.length });
+                    if (file.moduleIds.some((id) => STARTUP_COMPONENT.test(id))) hinted.add(file.fileName);
                     for (const id of file.moduleIds)
                       if (!client.scriptOf.has(id)) client.scriptOf.set(id, file.fileName);
                     // A script that only re-exports the module is the one that its import asks for.
@@ -107,6 +138,8 @@ export function preloadWorkbench(): AstroIntegration {
       'astro:build:done': async ({ dir }) => {
         const root = fileURLToPath(dir);
         const pages = (await readdir(root, { recursive: true })).filter((name) => name.endsWith('.html'));
+        for (const file of hinted)
+          await writeFile(join(root, file), COMPILE_HINT + (await readFile(join(root, file), 'utf8')));
         const catalog = readCatalog();
         for (const page of pages) {
           const html = withoutRepeatedStyles(await readFile(join(root, page), 'utf8'), client);

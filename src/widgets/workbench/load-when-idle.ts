@@ -1,38 +1,47 @@
-/** Downloads what a lab does not need for its first command, while the learner reads the task. */
+/** Downloads what a lab does not need for its first answer, while the learner reads. */
 
-import type { Exercise } from '../../course/exercise/exercise.ts';
+import type { Step } from '../../course/exercise/exercise.ts';
 import { commandsOf } from '../../course/script/script.ts';
 import { catalog } from '../../shell/programs/catalog.ts';
 import { registry, wordsIn } from '../../shell/programs/registry.ts';
 import { savesData } from '../ui/browser/saves-data.ts';
+import type { ClusterScene } from './scene/page-scenes.ts';
 import { FULL_TERMINAL_MEDIA } from './terminal/useScreenChoice.ts';
 
-/** Leaves the network to a command that was just entered. Safari has no idle callback, so it is the only pause there. */
-const PAUSE_MS = 300;
+/** Safari has no idle callback, so this is the only pause there. */
+const PAUSE_MS = 500;
 
-async function idle(): Promise<void> {
+/** Resolves after a pause in which no input was entered or waited for its own download. */
+async function idle(scene: ClusterScene): Promise<void> {
+  const { position } = scene.mark();
   await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   if ('requestIdleCallback' in window) await new Promise((resolve) => requestIdleCallback(resolve));
+  if (scene.pending.peek() || scene.mark().position !== position) await idle(scene);
 }
 
-/** One part at a time, so that no task is long. The programs of the solution come first. */
-export async function loadWhenIdle({ steps }: Exercise): Promise<void> {
+function firstInput(scene: ClusterScene): Promise<void> {
+  return new Promise((resolve) => scene.canUndo.subscribe((hasInput) => hasInput && resolve()));
+}
+
+const wordsOf = (steps: readonly Step[]): readonly string[] =>
+  steps.flatMap(({ solution }) => commandsOf(solution)).flatMap(({ text }) => wordsIn(text));
+
+/** One part at a time, so that no task is long. Until the first input, only the programs of the first step load. */
+export async function loadWhenIdle(steps: readonly Step[], scene: ClusterScene): Promise<void> {
   if (savesData()) return;
-  const commands = steps.flatMap(({ solution }) => commandsOf(solution));
+  const families = Object.values(catalog).map(({ names }) => wordsIn(names));
+  const familiesOfLab = wordsOf(steps).flatMap((word) => families.filter((names) => names.includes(word)));
   const parts = [
-    () => registry.load(commands.flatMap(({ text }) => wordsIn(text))),
+    () => registry.load(wordsOf(steps.slice(0, 1))),
+    () => firstInput(scene),
+    ...[...new Set([...familiesOfLab, ...families])].map((names) => () => registry.load(names)),
     () => matchMedia(FULL_TERMINAL_MEDIA).matches && import('./terminal/xterm-screen.ts'),
-    ...Object.values(catalog).map(
-      ({ names }) =>
-        () =>
-          registry.load(wordsIn(names)),
-    ),
     () => import('./terminal/PlainEditor.tsx'),
     () => import('./browser-view/index.ts'),
   ];
   try {
     for (const load of parts) {
-      await idle();
+      await idle(scene);
       await load();
     }
   } catch {

@@ -1,10 +1,11 @@
 /** Brings a lab and the page's cluster together. */
 
 import { useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { inputMode } from '../../workbench/input-mode.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import { followRelease } from '../../workbench/scene/release.ts';
@@ -24,7 +25,10 @@ interface LabPlace extends LinkedPlace {
 
 /** The guide's code and the exercise. The scene waits for them, so that both are there for the first input. */
 export async function loadLab(id: string, lang: Lang) {
-  const parts = await download(() => import('./guide-parts.ts'));
+  const [parts] = await Promise.all([
+    download(() => import('./guide-parts.ts')),
+    inputMode.peek() === 'click' && download(() => import('./click/ClickMode.tsx')),
+  ]);
   return { ...parts, lab: await parts.loadExercise(id, lang) };
 }
 
@@ -36,6 +40,8 @@ export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
   const guide = useSignal<Guide | undefined>(undefined);
   const pane = useRef<LoadedLab['LabGuide']>();
   useEffect(() => void moveLessonWork(name, lessonPath, location.pathname), [name]);
+  // The scene would ask for it only after the next paint.
+  useLayoutEffect(() => void load(), []);
   const session = useExercise({
     ...place,
     store: store ?? 'own',
@@ -72,7 +78,7 @@ export function useGuide(load: () => Promise<LoadedLab>, place: LabPlace) {
     void all.then(([parts]) => {
       lead(parts, parts.lab);
       release();
-      void parts.loadWhenIdle(parts.lab);
+      void parts.loadWhenIdle(parts.lab.steps, scene);
     });
     return () => {
       isGone = true;

@@ -1,10 +1,10 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { download } from './download.ts';
 
 /** Downloads a module once it is needed. Undefined until it has arrived. */
 export function useModule<Module>(load: () => Promise<Module>, isNeeded: boolean): Module | undefined {
   const [module, setModule] = useState<Module>();
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (isNeeded && !module) void download(load).then(setModule);
   }, [isNeeded]);
   return module;

@@ -38,7 +38,7 @@ function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
     if (typeof entry === 'string') return wordsIn(entry);
     return 'line' in entry ? wordsIn(entry.line) : registry.names;
   });
-  return workload ? ['zpool', 'qm', ...own] : own;
+  return workload ? ['zpool', 'qm', 'pct', 'pvesm', 'pvesr', ...own] : own;
 }
 
 export function buildCluster(start: Start, lang: Lang = FALLBACK_LANGUAGE): Task<Simulation<ShellWorld>> {

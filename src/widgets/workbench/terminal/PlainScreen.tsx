@@ -75,7 +75,9 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
     };
   }, [onResize]);
   useLayoutEffect(() => {
-    if (log.current) scrollLog(log.current, linesBack);
+    // Scrolling at once would lay out the page while other panes are still being rendered.
+    const frame = requestAnimationFrame(() => log.current && scrollLog(log.current, linesBack));
+    return () => cancelAnimationFrame(frame);
   }, [view.lines, linesBack]);
   return (
     <div

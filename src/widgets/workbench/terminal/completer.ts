@@ -28,3 +28,9 @@ export function tryComplete(
 export function prefetchWhileTyping(text: string): void {
   if (text.endsWith(' ')) completion?.prefetchPrograms(text);
 }
+
+/** The same for a line that was entered before the shell had loaded. */
+export async function prefetchLine(text: string): Promise<void> {
+  await loadCompletion();
+  completion?.prefetchPrograms(text);
+}

@@ -12,7 +12,7 @@ import type { Input } from '../../../simulator/kernel/types.ts';
 import { keepAcrossReload } from '../../ui/frame/across-reload.ts';
 import { announced } from '../../ui/frame/announced.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { loadCompletion, prefetchWhileTyping, tryComplete } from './completer.ts';
+import { loadCompletion, prefetchLine, prefetchWhileTyping, tryComplete } from './completer.ts';
 import type { ShownLine } from './edit-line.ts';
 import { pendingLine } from './pending-line.ts';
 
@@ -294,6 +294,7 @@ export class Desk {
   #apply(session: string, input: Input): void {
     const state = this.#scene.world?.shell.sessions[session];
     if (!state || this.#isHeld) {
+      if (input.kind === 'shell.line') void prefetchLine(input.text);
       this.#early.push(() => this.#apply(session, input));
       return;
     }

@@ -106,7 +106,7 @@ describe('what a failure does to Ceph', () => {
 
 function build(cluster: Cluster): ShellWorld {
   const start = twinStart(cluster);
-  startSchema.parse(start);
+  startSchema().parse(start);
   const task = buildStart(start, { define: shellDefinition });
   for (let step = task.next(); ; step = task.next()) if (step.done) return step.value.world;
 }

@@ -1,0 +1,6 @@
+/** Programs for high availability and replication. */
+import type { Program } from '../../types.ts';
+import { haManager } from '../ha-manager/ha-manager.ts';
+import { pvesr } from '../pvesr/pvesr.ts';
+
+export const programs: readonly Program[] = [haManager, pvesr];
