@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { ErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { ClusterPicture } from './picture/ClusterPicture.tsx';
+import { MIN_INTERVAL_MS } from './picture/usePicture.ts';
 import { PICTURES, type PictureView, type WorkbenchProps } from './props.ts';
 import { Switcher } from './Switcher.tsx';
 import { workbenchTexts } from './texts.ts';
@@ -28,11 +29,14 @@ export function ClusterPane(props: Props) {
   const [isCollapsed, setCollapsed] = useState(false);
   useEffect(() => void (props.revealKey !== undefined && setCollapsed(false)), [props.revealKey]);
   const [isDescribed, setDescribed] = useState(false);
-  // The first picture takes no clicks: the run that opens may be a saved one, in another state.
+  // The first picture takes no clicks until its first update: the run that opens may be a saved one, in another state.
   const [isPreview, setPreview] = useState(props.firstPicture !== undefined && scene.runs.peek() === 0);
   const [firstPicture] = useState(isPreview ? props.firstPicture : undefined);
   const hasRun = scene.runs.value > 0;
-  useEffect(() => void (hasRun && setPreview(false)), [hasRun]);
+  useEffect(() => {
+    const timer = hasRun ? setTimeout(() => setPreview(false), MIN_INTERVAL_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [hasRun]);
   const canDescribe = view === 'cluster' && !picture && !conceal;
   const Description = useModule(() => import('./picture/Description.tsx'), isDescribed)?.Description;
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;

@@ -1,5 +1,5 @@
 /** The landing page's cluster. Its clock runs in time-lapse after each fault or repair, and stops at the result. */
-import { batch, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
@@ -18,6 +18,7 @@ export class FailoverRun implements PictureScene {
   readonly generation = signal(0);
   /** Virtual time since the last fault or repair. */
   readonly nowMs = signal(0);
+  readonly redraws = computed(() => [this.version.value, this.generation.value, this.nowMs.value]);
   readonly phase = signal<'ready' | 'running' | 'paused' | 'done'>('ready');
   #simulation: Simulation<World> | undefined;
   #start: (() => Simulation<World>) | undefined;

@@ -15,7 +15,8 @@ type Area<Key extends string> = Readonly<Record<typeof FALLBACK_LANGUAGE, Table<
   Partial<Translated<Partial<Table<NoInfer<Key>>>>>;
 
 /** Fills `{name}` places; a place without a value stays as it is, so that the slip is visible. */
-export function fillPlaces(text: string, values: TextValues = {}): string {
+export function fillPlaces(text: string, values?: TextValues): string {
+  if (!values) return text;
   return text.replace(/\{(\w+)\}/g, (place, name: string) => String(values[name] ?? place));
 }
 

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Sign } from '../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useTelling } from '../scene/useTelling.ts';
@@ -12,12 +13,13 @@ import { useForecast } from './useForecast.ts';
 export function Description({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   const [away, setAway] = useState<readonly string[]>([]);
-  const forecast = useForecast(scene, away);
+  const isShown = useIsShown(ref);
+  const forecast = useForecast(scene, isShown ? away : []);
   const description = useTelling(
     scene,
     () => import('./model/description.ts'),
     ({ describeCluster }, world) => describeCluster(world, lang, forecast),
-    { about: [lang, scene.runs.value, forecast], followsTime: true },
+    { about: [lang, scene.runs.value, forecast], followsTime: true, isShown },
   );
   useEffect(() => setAway(description?.away ?? []), [description?.away.join()]);
   useEffect(() => void scene.wake(), [scene]);

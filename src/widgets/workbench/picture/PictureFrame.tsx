@@ -45,7 +45,7 @@ export function PictureFrame<View>({ lang, kind, canFault, picture, children }: 
     },
   };
   return (
-    <div class="drawing pic not-content" data-picture={kind}>
+    <div class="drawing pic not-content" data-picture={kind} ref={picture.ref}>
       {view !== undefined && children(view, controls)}
       {view === undefined && error === undefined && <p class="pic-empty">{text('loading')}</p>}
       {error !== undefined && (

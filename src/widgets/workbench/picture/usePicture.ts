@@ -1,10 +1,12 @@
 /** Connects a picture to its scene: loads the model, keeps the view current, and applies faults. */
 import type { ReadonlySignal } from '@preact/signals';
+import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { FaultAction } from './view.ts';
 
 type Model = typeof import('./model/index.ts');
@@ -12,21 +14,22 @@ type Model = typeof import('./model/index.ts');
 /** The part of a scene that a picture uses. */
 export interface PictureScene {
   readonly world: World | undefined;
-  readonly version: ReadonlySignal<number>;
-  readonly generation: ReadonlySignal<number>;
-  readonly nowMs: ReadonlySignal<number>;
+  /** Changes whenever the picture may have to. */
+  readonly redraws: ReadonlySignal<unknown>;
   wake(): Promise<void>;
   apply(...inputs: readonly Input[]): void;
 }
 
 export interface Picture<View> {
+  /** For the picture's box. While that is hidden, the view is not updated. */
+  readonly ref: RefObject<HTMLDivElement>;
   readonly view: View | undefined;
   readonly error: string | undefined;
   actions(key: string): Promise<readonly FaultAction[]>;
   apply(action: FaultAction): void;
 }
 
-const MIN_INTERVAL_MS = 150;
+export const MIN_INTERVAL_MS = 150;
 const MAX_INTERVAL_MS = 1000;
 /** On a slow device, updates take about a tenth of the time; the rest is left for input. */
 const INTERVAL_PER_COST = 10;
@@ -48,10 +51,13 @@ export function usePicture<View>(
 ): Picture<View> {
   const [view, setView] = useState<View>();
   const [error, setError] = useState<string>();
+  const ref = useRef<HTMLDivElement>(null);
+  const isShown = useIsShown(ref);
   const refresh = useRef<() => void>();
   const report = (cause: unknown) => setError(cause instanceof Error ? cause.message : String(cause));
 
   useEffect(() => {
+    if (!isShown) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isActive = true;
     let nextAtMs = 0;
@@ -74,22 +80,24 @@ export function usePicture<View>(
       report(cause);
     };
     const schedule = () => {
-      const delayMs = hasInitialView && shown === '' ? MIN_INTERVAL_MS : nextAtMs - performance.now();
+      const delayMs =
+        hasInitialView && view === undefined && shown === '' ? MIN_INTERVAL_MS : nextAtMs - performance.now();
       timer ??= setTimeout(() => update().catch(fail), delayMs);
     };
     refresh.current = () => {
       clearTimeout(timer);
       timer = setTimeout(() => update().catch(fail));
     };
-    const stops = [scene.version, scene.generation, scene.nowMs].map((signal) => signal.subscribe(schedule));
+    const stop = scene.redraws.subscribe(schedule);
     return () => {
       isActive = false;
       clearTimeout(timer);
-      for (const stop of stops) stop();
+      stop();
     };
-  }, [scene, lang, ...dependencies]);
+  }, [scene, lang, isShown, ...dependencies]);
 
   return {
+    ref,
     view,
     error,
     async actions(key) {

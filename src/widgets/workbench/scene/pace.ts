@@ -42,6 +42,19 @@ export interface Happenings<W extends KernelWorld> {
   readonly outputCount: (world: Readonly<W>) => number;
 }
 
+/** Returns a function that tells whether something has happened since. */
+export function watchNews<W extends KernelWorld>(
+  simulation: Simulation<W>,
+  { isNoteworthy, outputCount }: Happenings<W>,
+): () => boolean {
+  const seen = simulation.world.events.length;
+  const shown = outputCount(simulation.world);
+  return () => {
+    const { world } = simulation;
+    return outputCount(world) > shown || world.events.slice(seen).some((event) => isNoteworthy(event, world));
+  };
+}
+
 export type Search = 'found' | 'searching';
 
 /**
@@ -50,18 +63,15 @@ export type Search = 'found' | 'searching';
  */
 export function searchHappening<W extends KernelWorld>(
   simulation: Simulation<W>,
-  { isNoteworthy, outputCount }: Happenings<W>,
+  happenings: Happenings<W>,
   limitMs: number,
   hasTime: HasTime,
 ): Search {
   let leftMs = limitMs;
   for (let timers = 0; timers < TIMERS_PER_TICK_MAX && leftMs > 0 && hasTime(); timers++) {
-    const seen = simulation.world.events.length;
-    const shown = outputCount(simulation.world);
+    const hasNews = watchNews(simulation, happenings);
     leftMs -= simulation.advanceToNextTimer(leftMs);
-    const { world } = simulation;
-    if (outputCount(world) > shown || world.events.slice(seen).some((event) => isNoteworthy(event, world)))
-      return 'found';
+    if (hasNews()) return 'found';
   }
   return 'searching';
 }

@@ -5,8 +5,9 @@ import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
 import { ChangeQueue } from './change-queue.ts';
 import { messageOf, type Notice } from './notice.ts';
-import { type Pace, passTime, searchHappening, virtualMs } from './pace.ts';
+import { type Pace, passTime, searchHappening, virtualMs, watchNews } from './pace.ts';
 import type { HasTime } from './page-clock.ts';
+import { RedrawRate } from './redraw-rate.ts';
 import type { LoadedRun } from './run-loader.ts';
 import type { SceneRuntime } from './runtime.ts';
 import { meterWork, NO_WORK, type ShellWork } from './shell-work.ts';
@@ -29,6 +30,8 @@ export class Playback<W extends KernelWorld> {
   readonly status: Signal<SceneStatus> = signal('asleep');
   /** Rises when the World may look different. */
   readonly version = signal(0);
+  /** Rises when views should follow the World and the clock: with each change, but rarely while only time passes. */
+  readonly redraws = signal(0);
   /** Rises when the past changed (rewind, undo, reset): what was drawn before must be drawn anew. */
   readonly generation = signal(0);
   /** Rises with each fresh run: start, reset, another saved run. */
@@ -46,6 +49,7 @@ export class Playback<W extends KernelWorld> {
   readonly pace: Signal<Pace> = signal('paused');
   readonly notice: Signal<Notice | undefined> = signal(undefined);
 
+  readonly #redrawRate = new RedrawRate();
   readonly #takeBackListeners = new Set<(kind: TakeBack) => void>();
   readonly #queue = new ChangeQueue((error) => this.#crash(error));
   /** Inputs that wait for the download of a program; undefined while there is none. Time stands still meanwhile. */
@@ -116,6 +120,7 @@ export class Playback<W extends KernelWorld> {
     if (this.notice.peek()?.code === 'idle') this.notice.value = undefined;
     this.#searchedMs = 0;
     this.#owedMs = 0;
+    if (pace !== this.pace.peek()) this.#redraw();
     this.pace.value = pace;
   }
 
@@ -179,7 +184,7 @@ export class Playback<W extends KernelWorld> {
   tick(realMs: number, hasTime: HasTime = () => true): boolean {
     if (this.pending.peek()) return false;
     const pace = this.pace.peek();
-    this.change((simulation, runtime) => {
+    const pass = (simulation: Simulation<W>, runtime: SceneRuntime<W>): void => {
       if (pace === 'event') this.#search(simulation, runtime, hasTime);
       else {
         const dueMs = Math.min(
@@ -188,7 +193,8 @@ export class Playback<W extends KernelWorld> {
         );
         this.#owedMs = passTime(simulation, dueMs, hasTime);
       }
-    });
+    };
+    this.change(pass, [], realMs);
     return this.#owedMs > 0 || this.pace.peek() === 'event';
   }
 
@@ -226,13 +232,15 @@ export class Playback<W extends KernelWorld> {
       this.version.value++;
       this.setPace(run.notice?.code === 'partial' ? 'paused' : pace);
       this.#publish(run);
+      this.#redraw();
     });
   }
 
-  /** Every change to the current run goes through here. */
+  /** Every change to the current run goes through here. `tickMs` is the real time of a clock tick. */
   protected change(
     act: (simulation: Simulation<W>, runtime: SceneRuntime<W>) => void,
     inputs: readonly Input[] = [],
+    tickMs?: number,
   ): void {
     const run = this.current;
     if (!run || this.status.peek() !== 'ready') return;
@@ -240,12 +248,19 @@ export class Playback<W extends KernelWorld> {
       if (this.status.peek() === 'failed') return;
       const generation = this.generation.peek();
       const addWork = meterWork(run.runtime.totalWork);
+      const hasNews = watchNews(run.simulation, run.runtime);
       act(run.simulation, run.runtime);
       // Going back replays work that is counted already.
       if (generation === this.generation.peek()) this.#shellWork = addWork(this.#shellWork);
       this.#publish(run);
+      this.#redraw(tickMs === undefined || hasNews() ? undefined : tickMs);
     };
     this.#queue.add({ run: () => batch(apply), inputs });
+  }
+
+  #redraw(quietMs?: number): void {
+    if (quietMs === undefined) this.#redrawRate.restart();
+    if (this.#redrawRate.isDue(quietMs ?? 0)) this.redraws.value = this.redraws.peek() + 1;
   }
 
   #crash(error: unknown): void {

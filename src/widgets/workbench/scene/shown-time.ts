@@ -13,23 +13,17 @@ const STEP_MS: Readonly<Record<Pace, number>> = {
   event: 15_000,
 };
 
-/** The moment that is shown, and the end of the run, in milliseconds of virtual time: rounded down and up. */
-export function useShownTime(scene: ClusterScene): {
-  readonly nowMs: ReadonlySignal<number>;
-  readonly endMs: ReadonlySignal<number>;
-} {
-  const steps = (ms: number) => (ms - scene.startMs.value) / STEP_MS[scene.pace.value];
+/** The moment that is shown, in milliseconds of virtual time, rounded down. */
+export function useShownTime(scene: ClusterScene): { readonly nowMs: ReadonlySignal<number> } {
   const lastMs = useRef(0);
   return {
     nowMs: useComputed(() => {
-      const nowMs = scene.nowMs.value;
-      const roundMs = scene.startMs.value + Math.floor(steps(nowMs)) * STEP_MS[scene.pace.value];
+      void scene.redraws.value;
+      const nowMs = scene.nowMs.peek();
+      const roundMs = nowMs - ((nowMs - scene.startMs.value) % STEP_MS[scene.pace.value]);
       // Larger steps are no reason for a clock to go back.
       lastMs.current = lastMs.current <= nowMs ? Math.max(lastMs.current, roundMs) : roundMs;
       return lastMs.current;
     }),
-    endMs: useComputed(
-      () => scene.startMs.value + Math.ceil(steps(scene.endMs.value)) * STEP_MS[scene.pace.value],
-    ),
   };
 }

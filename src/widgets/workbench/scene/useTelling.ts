@@ -15,6 +15,8 @@ interface Subject {
   readonly about: readonly unknown[];
   /** Does it change while time passes and nothing happens? */
   readonly followsTime?: boolean;
+  /** A hidden widget keeps what it was told last. */
+  readonly isShown?: boolean;
 }
 
 /** `load` brings what is needed to `tell`; it comes to the page with the simulator. Undefined until then. */
@@ -22,12 +24,13 @@ export function useTelling<Late, Told>(
   scene: ClusterScene,
   load: () => Promise<Late>,
   tell: (late: Late, world: ShellWorld) => Told,
-  { about, followsTime = false }: Subject,
+  { about, followsTime = false, isShown = true }: Subject,
 ): Told | undefined {
   const [told, setTold] = useState<Told | undefined>(undefined);
   /** To ask for it each time costs as much as to tell. */
   const late = useRef<Late>();
   useEffect(() => {
+    if (!isShown) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isGone = false;
     let pauseMs: number = PAUSE_MS.least;
@@ -49,17 +52,17 @@ export function useTelling<Late, Told>(
       pauseMs = Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, REST * costMs));
     };
     if (scene.status.peek() === 'ready') void tellNow();
-    const tellSoon = () => {
-      if (scene.status.peek() === 'ready') timer ??= setTimeout(() => void tellNow(), pauseMs);
-    };
-    const stops = [scene.version, ...(followsTime ? [scene.nowMs] : [])].map((sign) =>
-      sign.subscribe(tellSoon),
-    );
+    let version: number | undefined;
+    const stop = scene.redraws.subscribe(() => {
+      if (scene.status.peek() !== 'ready' || (!followsTime && version === scene.version.peek())) return;
+      version = scene.version.peek();
+      timer ??= setTimeout(() => void tellNow(), pauseMs);
+    });
     return () => {
       isGone = true;
-      for (const stop of stops) stop();
+      stop();
       clearTimeout(timer);
     };
-  }, [scene, ...about]);
+  }, [scene, isShown, ...about]);
   return told;
 }

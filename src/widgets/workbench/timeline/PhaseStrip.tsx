@@ -16,6 +16,7 @@ interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly phases: readonly Phase[] | undefined;
+  readonly isShown: boolean;
 }
 
 /** The width of the list in the font size of its items. */
@@ -34,11 +35,12 @@ function useWidthEm() {
   return { list, widthEm };
 }
 
-export function PhaseStrip({ lang, scene, phases }: Props) {
+export function PhaseStrip({ lang, scene, phases, isShown }: Props) {
   const text = timelineTexts(lang);
   const startMs = scene.startMs.value;
   // Re-render at the clock's display rate, but compute with exact times.
-  const shownMs = useShownTime(scene).nowMs.value;
+  const shownTime = useShownTime(scene).nowMs;
+  const shownMs = isShown ? shownTime.value : shownTime.peek();
   const generation = scene.generation.value;
   const [nowMs, endMs] = [scene.nowMs.peek(), scene.endMs.peek()];
   const { list, widthEm } = useWidthEm();

@@ -1,5 +1,8 @@
 /** The event list. After a fault it also shows the downtime and alternative outcomes. */
+
+import { useRef } from 'preact/hooks';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';
 import { Lanes } from './Lanes.tsx';
@@ -21,17 +24,20 @@ interface Props {
 export function StoryDetails({ lang, scene, story }: Props) {
   const text = timelineTexts(lang);
   const { nowMs } = useShownTime(scene);
-  const comparison = useTwin(scene, lang, story.startMs);
+  const root = useRef<HTMLDivElement>(null);
+  const isShown = useIsShown(root);
+  const shownMs = isShown ? nowMs.value : nowMs.peek();
+  const comparison = useTwin(scene, lang, story.startMs, isShown);
   const hasFault = story.steps.length > 0;
   return (
-    <div class="timeline">
+    <div class="timeline" ref={root}>
       {hasFault && <Outages lang={lang} text={text} story={story} />}
       <Steps
         steps={story.events}
         startMs={story.originMs}
         rewind={{ label: (time) => text('rewind', { time }), to: (atMs) => scene.rewindTo(atMs) }}
       />
-      {hasFault && <Lanes text={text} story={story} stretch={stretchOf(story)} shownMs={nowMs.value} />}
+      {hasFault && <Lanes text={text} story={story} stretch={stretchOf(story)} shownMs={shownMs} />}
       {hasFault && <WhatIf lang={lang} text={text} story={story} comparison={comparison} />}
     </div>
   );

@@ -1,5 +1,8 @@
 /** The workbench's timeline: the latest event, the phases of the run, and on request the event list. */
+
+import { useRef } from 'preact/hooks';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { PhaseStrip } from './PhaseStrip.tsx';
@@ -20,14 +23,16 @@ interface Props {
 
 export function TimelinePane({ lang, scene, conceal, showsPhase = Boolean, hasDetails, onToggle }: Props) {
   const text = timelineTexts(lang);
-  const latest = useStory(scene, lang);
+  const root = useRef<HTMLDivElement>(null);
+  const isShown = useIsShown(root);
+  const latest = useStory(scene, lang, isShown);
   const story = conceal ? undefined : latest;
   const Details = useModule(() => import('./StoryDetails.tsx'), hasDetails)?.StoryDetails;
   const isInPast = scene.isInPast.value;
   const lastEvent = story?.headline ?? text(latest ? 'concealed' : 'nothing');
   const sentence = isInPast ? text('inPast') : lastEvent;
   return (
-    <div data-pane="timeline">
+    <div data-pane="timeline" ref={root}>
       <div class="tl-head">
         <strong>{text('title')}</strong>
         <p>{sentence}</p>
@@ -42,7 +47,7 @@ export function TimelinePane({ lang, scene, conceal, showsPhase = Boolean, hasDe
           </button>
         ) : null}
       </div>
-      <PhaseStrip lang={lang} scene={scene} phases={story?.phases.filter(showsPhase)} />
+      <PhaseStrip {...{ lang, scene, isShown }} phases={story?.phases.filter(showsPhase)} />
       {hasDetails || Details ? (
         // Stays mounted once opened, so that a run kept for comparison is not lost.
         <div class="tl-details" hidden={!hasDetails}>

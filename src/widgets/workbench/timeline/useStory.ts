@@ -6,7 +6,7 @@ import { useTelling } from '../scene/useTelling.ts';
 import type { StoryView } from './story-view.ts';
 
 /** While the scene shows a moment of its past, the story stays that of the whole run. */
-export function useStory(scene: ClusterScene, lang: Lang): StoryView | undefined {
+export function useStory(scene: ClusterScene, lang: Lang, isShown: boolean): StoryView | undefined {
   const whole = useRef<{ readonly lang: Lang; readonly story: StoryView | undefined }>();
   return useTelling(
     scene,
@@ -16,6 +16,6 @@ export function useStory(scene: ClusterScene, lang: Lang): StoryView | undefined
       if (!isKept) whole.current = { lang, story: storyView(world, lang, scene.startMs.peek()) };
       return whole.current?.story;
     },
-    { about: [lang, scene.runs.value] },
+    { about: [lang, scene.runs.value], isShown },
   );
 }

@@ -26,21 +26,21 @@ export interface Comparison {
   readonly close: () => void;
 }
 
-export function useTwin(scene: ClusterScene, lang: Lang, faultMs: number): Comparison {
+export function useTwin(scene: ClusterScene, lang: Lang, faultMs: number, isShown: boolean): Comparison {
   const [twin, setTwin] = useState<Twin | undefined>(undefined);
   const changes =
     useTelling(
       scene,
       () => import('./twin.ts'),
       ({ changesFor }, world) => (scene.run ? changesFor(world, scene.run, faultMs) : []),
-      { about: [faultMs] },
+      { about: [faultMs], isShown },
     ) ?? [];
   const other = useTelling(
     scene,
     () => import('./story-view.ts'),
     ({ storyView }) =>
       twin && { twin, story: storyView(twin.worldAt(scene.endMs.peek()), lang, scene.startMs.peek()) },
-    { about: [lang, twin], followsTime: twin !== undefined },
+    { about: [lang, twin], followsTime: twin !== undefined, isShown },
   );
   const keep = async (change?: Change) => {
     const { run } = scene;

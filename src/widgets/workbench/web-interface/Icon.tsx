@@ -1,7 +1,33 @@
-import type { LucideIcon } from 'lucide-preact';
+/** A page has about a hundred icons. This draws them with fewer components, elements and attributes than Lucide does. */
+import type { IconNode, LucideIcon } from 'lucide-preact';
+import { h, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { remembering } from '../../../simulator/kernel/remembering.ts';
+import type { Mark } from './marks.ts';
 
-/** A decorative icon that is not rendered again with its row. */
-export function Icon({ shape: Shape }: { readonly shape: LucideIcon | undefined }) {
-  return useMemo(() => (Shape ? <Shape class="pve-icon" aria-hidden="true" /> : null), [Shape]);
+/** The icon's elements, with all paths joined into one. A Lucide component only passes its data on. */
+export const elementsOf = remembering((shape: LucideIcon): IconNode => {
+  const { node } = (shape({}) as VNode<{ icon: { node: IconNode } }>).props.icon;
+  // A path may begin with a relative move, which counts from the origin.
+  const d = node.map(([tag, attributes]) => (tag === 'path' ? `M0 0${attributes.d}` : '')).join('');
+  return [['path', { d }], ...node.filter(([tag]) => tag !== 'path')];
+});
+
+interface Props {
+  readonly shape: LucideIcon | undefined;
+  /** The state that it stands for. */
+  readonly mark?: Mark;
+}
+
+/** Decorative, and not rendered again with its row. */
+export function Icon({ shape, mark }: Props) {
+  return useMemo(
+    () =>
+      shape ? (
+        <svg class={mark ? 'pve-mark' : 'pve-icon'} data-mark={mark} viewBox="0 0 24 24" aria-hidden="true">
+          {elementsOf(shape).map(([tag, attributes]) => h(tag, attributes))}
+        </svg>
+      ) : null,
+    [shape, mark],
+  );
 }

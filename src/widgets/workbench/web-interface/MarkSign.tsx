@@ -1,7 +1,7 @@
 /** A state as a shape with its colour. */
 import { Check, CircleQuestionMark, Lock, Play, Square, TriangleAlert, Wrench, X } from 'lucide-preact';
-import { useMemo } from 'preact/hooks';
 import { useControls } from './controls.ts';
+import { Icon } from './Icon.tsx';
 import type { Mark } from './marks.ts';
 
 const ICONS: Readonly<Record<Mark, typeof Check>> = {
@@ -25,11 +25,9 @@ interface Props {
 
 export function MarkSign({ mark, isNamed = false }: Props) {
   const { text } = useControls();
-  const Shape = ICONS[mark];
-  const icon = useMemo(() => <Shape class="pve-mark" data-mark={mark} aria-hidden="true" />, [mark]);
   return (
     <>
-      {icon}
+      <Icon shape={ICONS[mark]} mark={mark} />
       {isNamed ? <span class="sr-only">{` ${text(`mark.${mark}`)} `}</span> : null}
     </>
   );

@@ -31,9 +31,10 @@ export function MarkerView({ scene }: { readonly scene: ClusterScene }) {
     if (!pointer || !scope || control === undefined) return undefined;
     let target: HTMLElement | undefined;
     let frame = 0;
-    // The control may appear, move or be replaced at any time.
     const follow = () => {
-      frame = requestAnimationFrame(follow);
+      cancelAnimationFrame(frame);
+      // A frame moves with its control, but the pointer has to follow it.
+      if (style === 'pointer') frame = requestAnimationFrame(follow);
       const found = findControl(scope, control);
       if (found !== target) {
         target?.removeAttribute('data-marked');
@@ -44,7 +45,11 @@ export function MarkerView({ scene }: { readonly scene: ClusterScene }) {
       if (target && style === 'pointer') movePointer(pointer, target);
     };
     follow();
+    // The control may appear or be replaced at any time.
+    const observer = new MutationObserver(follow);
+    observer.observe(scope, { subtree: true, childList: true, attributeFilter: ['inert', 'data-control'] });
     return () => {
+      observer.disconnect();
       cancelAnimationFrame(frame);
       target?.removeAttribute('data-marked');
     };

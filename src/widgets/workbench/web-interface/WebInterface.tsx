@@ -7,6 +7,7 @@ import { makeGesture } from '../../../course/clicks/make-gesture.ts';
 import { isAnswering } from '../../../course/clicks/press.ts';
 import { latestRequest, requestError } from '../../../shell/requests.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { deskOf } from '../terminal/desk.ts';
@@ -38,7 +39,7 @@ export default function WebInterface({ lang, scene, host, shell, onTab }: Props)
   const text = useMemo(() => clusterViewTexts(lang), [lang]);
   const root = useRef<HTMLDivElement>(null);
   const { state, marker, isScripted } = browserOf(scene);
-  const changes = useWorldChanges(scene);
+  const changes = useWorldChanges(scene, useIsShown(root));
   const { world } = scene;
   const stored = tabOf(state.value, host);
   const picture = useMemo(

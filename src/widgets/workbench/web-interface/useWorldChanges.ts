@@ -10,12 +10,14 @@ const WAIT_MS = { request: 30, event: 250, time: 1000 } as const;
 const REST = { factor: 20, mostMs: 2000 } as const;
 
 /** Renders again shortly after the World has changed, and at once when its past has. Returns a counter for memos. */
-export function useWorldChanges(scene: ClusterScene): number {
+export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
   const [count, setCount] = useState(0);
   useEffect(() => {
+    if (!isShown) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let dueMs = Number.POSITIVE_INFINITY;
     let restMs = 0;
+    let version = scene.version.peek();
     const renderWithin = (leastMs: number) => () => {
       const waitMs = Math.max(leastMs, restMs);
       if (performance.now() + waitMs >= dueMs) return;
@@ -37,8 +39,10 @@ export function useWorldChanges(scene: ClusterScene): number {
       return `${latest?.number} ${latest?.exitCode}`;
     });
     const stops = [
-      scene.version.subscribe(renderWithin(WAIT_MS.event)),
-      scene.nowMs.subscribe(renderWithin(WAIT_MS.time)),
+      scene.redraws.subscribe(() => {
+        renderWithin(version === scene.version.peek() ? WAIT_MS.time : WAIT_MS.event)();
+        version = scene.version.peek();
+      }),
       // What a click has done shows right after the click's own paint.
       requests.subscribe(() => {
         restMs = 0;
@@ -49,6 +53,6 @@ export function useWorldChanges(scene: ClusterScene): number {
       for (const stop of stops) stop();
       clearTimeout(timer);
     };
-  }, [scene]);
+  }, [scene, isShown]);
   return count + scene.generation.value + pageDownloads.value;
 }

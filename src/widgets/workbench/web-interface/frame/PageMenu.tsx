@@ -2,7 +2,7 @@
 import { ChevronDown } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/clicks/browser.ts';
-import type { PageId } from '../../../../course/clicks/menus.ts';
+import type { PageId, ResourceKind } from '../../../../course/clicks/menus.ts';
 import { isSelected, useTabStops } from '../../../ui/frame/useTabStops.ts';
 import { notSimulated, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
@@ -14,6 +14,7 @@ import { scrollWithin } from '../reveal.ts';
 const TABS = '[role="tab"]';
 
 interface Props {
+  readonly kind: ResourceKind;
   readonly label: string;
   readonly items: readonly MenuItem[];
   readonly page: PageId | undefined;
@@ -21,10 +22,10 @@ interface Props {
   readonly pageId: string;
 }
 
-export function PageMenu({ label, items, page, pageId }: Props) {
+export function PageMenu({ kind, label, items, page, pageId }: Props) {
   const { text, onGesture, marked } = useControls();
   const ref = useRef<HTMLDivElement>(null);
-  const [chosen, setChosen] = useState<Partial<Record<PageId, boolean>>>({});
+  const [chosen, setChosen] = useState<Partial<Record<`${ResourceKind} ${PageId}`, boolean>>>({});
   useTabStops(ref, TABS, isSelected);
   useEffect(() => {
     const menu = ref.current;
@@ -36,12 +37,14 @@ export function PageMenu({ label, items, page, pageId }: Props) {
     );
     observer.observe(menu);
     return () => observer.disconnect();
-  }, [page]);
-  const childrenOf = (id: PageId) => items.filter(({ parent }) => parent === id);
+  }, [kind, page]);
+  const groups = Map.groupBy(items, ({ parent }) => parent);
+  const childrenOf = (id: PageId) => groups.get(id) ?? [];
   const isNeeded = ({ id }: MenuItem) => id === page || controlOf({ kind: 'page', page: id }) === marked;
   const isOpen = (id: PageId) =>
-    childrenOf(id).some(isNeeded) || (chosen[id] ?? childrenOf(id).some(({ isSimulated }) => isSimulated));
-  const setOpen = (id: PageId, value: boolean) => setChosen({ ...chosen, [id]: value });
+    childrenOf(id).some(isNeeded) ||
+    (chosen[`${kind} ${id}`] ?? childrenOf(id).some(({ isSimulated }) => isSimulated));
+  const setOpen = (id: PageId, value: boolean) => setChosen({ ...chosen, [`${kind} ${id}`]: value });
   return (
     <div
       class="pve-menu"
@@ -57,12 +60,13 @@ export function PageMenu({ label, items, page, pageId }: Props) {
         if (item?.isSimulated) onGesture({ kind: 'page', page: item.id });
       }}
     >
-      {items.map(({ id, parent, isSimulated }) => {
+      {items.map(({ id, parent, isSimulated }, at) => {
         if (parent !== undefined && !isOpen(parent)) return null;
         const isGroup = childrenOf(id).length > 0;
         return (
           <button
-            key={id}
+            // Another kind of resource reuses the buttons.
+            key={at}
             type="button"
             role="tab"
             class={parent === undefined ? 'pve-entry' : 'pve-entry is-child'}

@@ -23,7 +23,7 @@ export function PanelView({ panel, resource, row, shell }: Props) {
         <p>{title}</p>
         <Toolbar label={title} buttons={buttons} hasIcons />
       </div>
-      <PageMenu key={kindOf(resource)} label={title} items={menu} page={page} pageId={id} />
+      <PageMenu kind={kindOf(resource)} label={title} items={menu} page={page} pageId={id} />
       <div class="pve-page" id={id} role="tabpanel" aria-label={page && context.text(`page.${page}`)}>
         {shell === undefined ? (
           <Parts key={`${resource} ${page}`} parts={parts} context={{ ...context, row }} />

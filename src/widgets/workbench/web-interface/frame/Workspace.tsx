@@ -1,8 +1,10 @@
 /** The header, the tree, the selected resource's panel and the log. A narrow interface shows one of them at a time. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { contextOf } from '../../../../course/clicks/action.ts';
 import type { NodeTab } from '../../../../course/clicks/browser.ts';
 import { DATACENTER } from '../../../../course/clicks/menus.ts';
+import { useIsShown } from '../../../ui/frame/useIsShown.ts';
 import { Switcher } from '../../Switcher.tsx';
 import { useControls } from '../controls.ts';
 import { type Picture, panelOf } from '../picture.ts';
@@ -23,12 +25,17 @@ interface Props {
 }
 
 export function Workspace({ picture, tab, shell, isInert }: Props) {
-  const { text } = useControls();
+  const { text, marked } = useControls();
   const { resource, pages, row } = tab;
   const hasShell = shell !== undefined;
   const root = useRef<HTMLDivElement>(null);
   const [pane, setPane] = useState<(typeof PANES)[number]>('tree');
-  const panel = useMemo(() => panelOf(picture, tab, hasShell), [picture, resource, pages, hasShell]);
+  // A hidden pane does not follow the World, unless the marker may have to find a control in it.
+  const followed = (isShown: boolean) => (isShown || marked !== undefined) && picture;
+  const forTree = followed(useIsShown(root, '.pve-side'));
+  const forPanel = followed(useIsShown(root, '.pve-panel'));
+  const forLog = followed(useIsShown(root, '.pve-logs'));
+  const panel = useMemo(() => panelOf(picture, tab, hasShell), [forPanel, resource, pages, hasShell]);
   useEffect(() => {
     const isUntouched = resource === DATACENTER && pages.datacenter === undefined;
     if (!isUntouched && !root.current?.querySelector('.pve-tree:focus-visible')) setPane('panel');
@@ -39,25 +46,27 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
       setPane((before) => PANES.find((one) => one === holder?.dataset.part) ?? before);
     });
   }, []);
+  // This restyles every element, so it follows the window's paint. `useFocusFallback` then returns the focus.
+  useEffect(() => void root.current?.toggleAttribute('inert', isInert), [isInert]);
   // Each part is kept while a dialog is filled in or another part changes.
   const top = useMemo(
-    () => <TopBar version={picture.version} context={panel.context} />,
+    () => <TopBar version={picture.version} context={contextOf(picture, { resource }, picture.resources)} />,
     [picture, resource],
   );
   const tree = useMemo(
     () => (
       <TreePane picture={picture} selected={resource} hasShell={hasShell} onOpen={() => setPane('panel')} />
     ),
-    [picture, resource, hasShell],
+    [forTree, resource, hasShell],
   );
   const shownShell = panel.page === 'shell' ? shell : undefined;
   const content = useMemo(
     () => <PanelView panel={panel} resource={resource} row={row} shell={shownShell} />,
     [panel, row, shownShell],
   );
-  const log = useMemo(() => <LogPanel viewer={picture} />, [picture]);
+  const log = useMemo(() => <LogPanel viewer={picture} />, [forLog]);
   return (
-    <div class="pve-workspace" data-shown={pane} inert={isInert} ref={root}>
+    <div class="pve-workspace" data-shown={pane} ref={root}>
       {top}
       <Switcher
         class="pve-panes"

@@ -90,6 +90,7 @@ export function Grid({ table, selected, onSelect }: Props) {
             <tr
               key={row.id}
               id={`${id}-${from + offset}`}
+              class={row.upid === undefined ? undefined : 'is-task'}
               aria-rowindex={from + offset + headRows + 1}
               aria-selected={row.id === selected}
               data-row
@@ -109,7 +110,7 @@ export function Grid({ table, selected, onSelect }: Props) {
                       <Icon shape={ChevronDown} />
                     </span>
                   ) : null}
-                  <CellView cell={cell} />
+                  {typeof cell === 'string' ? cell : <CellView cell={cell} />}
                 </td>
               ))}
             </tr>

@@ -1,0 +1,21 @@
+/** Decides which clock ticks are drawn: all while something happens, and one per second while only time passes. */
+
+/** Both in real milliseconds. */
+const QUIET_AFTER_MS = 2000;
+const QUIET_INTERVAL_MS = 1000;
+
+export class RedrawRate {
+  #quietMs = 0;
+
+  /** Call it for anything but a tick without news. */
+  restart(): void {
+    this.#quietMs = 0;
+  }
+
+  /** Counts a tick without news, and tells whether to draw it. */
+  isDue(realMs: number): boolean {
+    const startsInterval = (this.#quietMs % QUIET_INTERVAL_MS) + realMs >= QUIET_INTERVAL_MS;
+    this.#quietMs += realMs;
+    return this.#quietMs < QUIET_AFTER_MS || startsInterval;
+  }
+}
