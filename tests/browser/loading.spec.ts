@@ -13,13 +13,14 @@ const BUDGET_KB = {
   withFullTerminal: 525,
   lesson: 35,
   lab: 480,
+  firstHour: 600,
 };
 const WEB_INTERFACE_KB = [
   { name: 'on its own', hasPrograms: true, budget: 77 },
   { name: 'with what it shares with the programs', hasPrograms: false, budget: 101 },
 ];
 /** Pages, style sheets and scripts up to the first command. */
-const REQUESTS = { terminal: 33, lab: 48 };
+const REQUESTS = { terminal: 33, lab: 48, firstHour: 56 };
 
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
@@ -97,9 +98,45 @@ for (const lab of ['lab-02', 'lab-09', 'lab-10']) {
     await network.hold('**/*.js');
     await enter(page, 'pvecm status');
     await expect(log(page)).toContainText('Total votes');
-    await expect(page.locator('.lab-progress')).toBeVisible();
+    await expect(page.locator('.guide h2')).toBeVisible();
   });
 }
+
+test('the first hour preloads all that its first step needs, within its budget @main', async ({
+  page,
+  network,
+}) => {
+  const kilobytes = watchScripts(page);
+  const control = (name: string) => page.locator(`[data-control="${name}"]`);
+  const html = await (await page.goto('/first-hour/', { waitUntil: 'networkidle' }))?.text();
+  await control('page:cluster').click();
+  await control('button:cluster.create').click();
+  await control('field:clustername').fill('demo');
+  expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.firstHour);
+  expect(await requestCount(page)).toBeLessThanOrEqual(REQUESTS.firstHour);
+  const requested = await page.evaluate(() =>
+    performance.getEntriesByType('resource').map(({ name }) => name),
+  );
+  expect(requested.filter((url) => !html?.includes(new URL(url).pathname))).toEqual([]);
+  await network.hold('**/*.js');
+  await control('submit').click();
+  await expect(page.locator('.pve-task')).toContainText('TASK OK');
+});
+
+test('a hidden picture is left alone, and catches up when it is shown', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/en/sandbox/');
+  const panes = page.locator('.wb-pane-tabs');
+  const node = page.locator('[data-node=PMX1]');
+  await panes.getByRole('button', { name: 'Terminal' }).click();
+  await enter(page, 'poweroff');
+  await expect(page.locator('.term-state').first()).toHaveAttribute('data-tone', 'failed', {
+    timeout: 60_000,
+  });
+  await expect(node).toHaveAttribute('data-tone', 'healthy');
+  await panes.getByRole('button', { name: 'Cluster' }).click();
+  await expect(node).toHaveAttribute('data-power', 'off');
+});
 
 test('a lab gives the same run with its prepared World and with a damaged one', async ({ browser }) => {
   const linkOfStart = async (isDamaged: boolean) => {
@@ -107,7 +144,7 @@ test('a lab gives the same run with its prepared World and with a damaged one', 
     await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     if (isDamaged) await page.addInitScript(cutPreparedWorld);
     await page.goto('/en/labs/lab-09/');
-    await expect(page.locator('.lab-progress')).toBeVisible({ timeout: 60_000 });
+    await expect(page.locator('.guide h2')).toBeVisible({ timeout: 60_000 });
     await chooseInMenu(page, 'Copy link');
     await expect(page.getByText('Link copied')).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());
