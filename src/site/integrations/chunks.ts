@@ -185,8 +185,8 @@ const LAYERS: readonly Layer[] = [
   { name: 'incidents', roots: ['src/widgets/activities/drill/load-incident.ts'], onlyWith: [] },
   { name: 'guide-frame', roots: LAB_RUNTIME, within: /(widgets|i18n)\/workbench(\/guide\/|\/texts|\.)/ },
   {
-    name: 'quantities',
-    roots: ['src/widgets/ui/controls/reading-note.ts', 'src/availability/notation/quantity.ts'],
+    name: 'answers',
+    roots: ['src/widgets/ui/controls/reading-note.ts', 'src/course/quiz/grade.ts'],
   },
   {
     name: 'lab-base',
