@@ -83,10 +83,11 @@ function withPreloads(
     links.push(
       `<template>${more.map(linkTo).join('')}</template><script>${clickModeScript(isClickDefault)}</script>`,
     );
-  // Otherwise the browser lays out and paints the half-parsed workbench several times.
-  const id = / id="([^"]+)"/.exec(WORKBENCH_PAGE.exec(html)?.[0] ?? '')?.[1];
-  if (id) links.push(`<link rel="expect" href="#${id}" blocking="render">`);
-  return html.replace('</head>', () => `${links.join('')}</head>`);
+  // Otherwise the browser lays out and paints the half-parsed page several times.
+  links.push('<link rel="expect" href="#page-end" blocking="render">');
+  return html
+    .replace('</head>', () => `${links.join('')}</head>`)
+    .replace('</body>', '<template id="page-end"></template></body>');
 }
 
 /**

@@ -79,14 +79,19 @@ export function usePicture<View>(
       nextAtMs = performance.now() + MAX_INTERVAL_MS;
       report(cause);
     };
+    const updateAfter = (delayMs: number) => {
+      timer = setTimeout(() => update().catch(fail), delayMs);
+    };
     const schedule = () => {
-      const delayMs =
-        hasInitialView && view === undefined && shown === '' ? MIN_INTERVAL_MS : nextAtMs - performance.now();
-      timer ??= setTimeout(() => update().catch(fail), delayMs);
+      if (timer !== undefined || !scene.world) return;
+      const isFirst = hasInitialView && view === undefined && shown === '';
+      // The first delay counts from the end of the long task that opens the run.
+      if (isFirst) timer = setTimeout(() => updateAfter(MIN_INTERVAL_MS));
+      else updateAfter(nextAtMs - performance.now());
     };
     refresh.current = () => {
       clearTimeout(timer);
-      timer = setTimeout(() => update().catch(fail));
+      updateAfter(0);
     };
     const stop = scene.redraws.subscribe(schedule);
     return () => {
