@@ -64,6 +64,10 @@ export interface SessionState extends ShellEnvironment {
   readonly home: string;
   /** Virtual millisecond of the login. */
   readonly openedAtMs: number;
+  /** Opened with a language, as a page does. Such a console reconnects when its host has booted. */
+  isOnPage?: boolean;
+  /** It has reconnected, and nothing has been entered since. */
+  isUnused?: boolean;
   history: string[];
   /**
    * What the terminal waits for: a command line, an answer to a program's question, single keys (a program has the whole

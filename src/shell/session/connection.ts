@@ -3,7 +3,7 @@
 import type { Lang } from '../../availability/notation/language.ts';
 import { takePid } from '../../simulator/os/units.ts';
 import { loginEnvironment } from '../environment.ts';
-import type { SessionState } from '../types.ts';
+import type { SessionState, ShellWorld } from '../types.ts';
 import { loginBanner } from './banner.ts';
 import { consoleNote } from './console-note.ts';
 import { recordLogin, recordLogout } from './logins.ts';
@@ -14,6 +14,7 @@ declare module '../../simulator/kernel/types.ts' {
   interface TimerMap {
     /** A host's sessions end: it has gone, or it is shutting down. */
     'shell.hang-up': { host: string; reason: 'lost' | 'closed' };
+    'shell.reconnect': { host: string };
   }
 }
 
@@ -46,6 +47,7 @@ export function newSession(
     columns: columns ?? before?.columns ?? DEFAULT_COLUMNS,
     rows: rows ?? before?.rows ?? DEFAULT_ROWS,
     readerLang: lang ?? before?.readerLang ?? 'en',
+    ...((lang || before?.isOnPage) && { isOnPage: true }),
   };
 }
 
@@ -53,8 +55,16 @@ export function newSession(
 export function openSession(machine: Machine, opening: Opening): void {
   const { world } = machine.ctx;
   const before = world.shell.sessions[opening.session];
-  if (before && opening.lang) before.readerLang = opening.lang;
-  if (before && before.mode !== 'closed') return;
+  if (before && opening.lang) Object.assign(before, { readerLang: opening.lang, isOnPage: true });
+  if (before && before.mode !== 'closed') {
+    if (before.isUnused)
+      Object.assign(before, {
+        columns: opening.columns ?? before.columns,
+        rows: opening.rows ?? before.rows,
+      });
+    completeLogin(world, before);
+    return;
+  }
   const session = newSession(machine.ctx.nowMs, opening, before);
   world.shell.sessions[session.id] = session;
   const os = world.os[session.host];
@@ -67,10 +77,34 @@ export function openSession(machine: Machine, opening: Opening): void {
     );
     return;
   }
+  greet(machine, session);
+  completeLogin(world, session);
+}
+
+function greet(machine: Machine, session: SessionState): void {
+  session.isUnused = true;
+  machine.terminal.show(machine.ctx.world, session.id, 'stdout', loginBanner(machine.ctx, session.host));
+  showPrompt(machine, session);
+}
+
+/** A reconnected console gets its process only on first use, so that stored runs keep their process IDs. */
+export function completeLogin(world: ShellWorld, session: SessionState | undefined): void {
+  const os = session && world.os[session.host];
+  if (!os || !session.isUnused || session.mode === 'closed') return;
+  delete session.isUnused;
   session.pid = takePid(os);
   recordLogin(world, session.id, session.host);
-  machine.terminal.show(world, session.id, 'stdout', loginBanner(machine.ctx, session.host));
-  showPrompt(machine, session);
+}
+
+/** Brings back the prompt on the console of a host that has booted. */
+export function reconnect(machine: Machine, host: string): void {
+  const { world, nowMs } = machine.ctx;
+  const before = world.shell.sessions[host];
+  if (before?.mode !== 'closed' || world.os[host]?.boot !== 'up') return;
+  const session = newSession(nowMs, { session: host, host }, before);
+  world.shell.sessions[host] = session;
+  machine.terminal.show(world, host, 'stdout', consoleNote(session, 'up'));
+  greet(machine, session);
 }
 
 /** Ends a session: what ran in it is gone, nothing more can be typed. */

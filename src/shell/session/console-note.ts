@@ -1,4 +1,4 @@
-/** What a tab says when its host cannot take a login. A tab is the host's console, not an SSH connection. */
+/** What a tab says about the state of its host. A tab is the host's console, not an SSH connection. */
 import type { SessionState } from '../types.ts';
 
 const NOTES = {
@@ -7,9 +7,10 @@ const NOTES = {
     en: 'is powered off. Power it on to log in.',
   },
   booting: {
-    de: 'startet noch. Lassen Sie die Zeit laufen, und melden Sie sich dann an.',
-    en: 'is still booting. Let time run, then log in.',
+    de: 'startet noch. Lassen Sie die Zeit laufen.',
+    en: 'is still booting. Let time run.',
   },
+  up: { de: 'läuft wieder.', en: 'is up again.' },
   stuck: { de: 'ist eingeschaltet, kann aber nicht booten.', en: 'is powered on but cannot boot.' },
   'shutting-down': { de: 'fährt herunter.', en: 'is shutting down.' },
   lost: { de: 'ist ausgefallen oder wurde zurückgesetzt.', en: 'lost power or was reset.' },

@@ -8,7 +8,7 @@ import { ProgramTable } from '../programs/program-table.ts';
 import type { Program, ShellContext, ShellState, ShellWorld } from '../types.ts';
 import { resumeBackground } from './background.ts';
 import { builtins } from './builtins/index.ts';
-import { loseHost, openSession } from './connection.ts';
+import { completeLogin, loseHost, openSession, reconnect } from './connection.ts';
 import { executeAndOr, executeList, interpret } from './execute.ts';
 import { keySchema, lineSchema, openSchema, requestSchema, resizeSchema, typeSchema } from './inputs.ts';
 import { Jobs } from './jobs.ts';
@@ -90,8 +90,12 @@ export function shellRoom(programs: ProgramTable | readonly Program[]): Room<She
       'shell.wake': (ctx, { strand }) => enter(ctx, (machine) => machine.scheduler.wake(ctx, strand)),
       'shell.events': (ctx) => enter(ctx, (machine) => machine.scheduler.wakeForEvents(ctx)),
       'shell.hang-up': (ctx, { host, reason }) => enter(ctx, (machine) => loseHost(machine, host, reason)),
+      'shell.reconnect': (ctx, { host }) => enter(ctx, (machine) => reconnect(machine, host)),
     },
     listeners: {
+      'os.booted': (ctx, { host = '' }) => {
+        if (ctx.world.shell.sessions[host]?.isOnPage) ctx.schedule(0, 'shell.reconnect', { host });
+      },
       'hardware.power-off': (ctx, { host }) => {
         if (host !== undefined) ctx.schedule(0, 'shell.hang-up', { host, reason: 'lost' });
       },
@@ -112,7 +116,10 @@ export function shellRoom(programs: ProgramTable | readonly Program[]): Room<She
       },
       'shell.line': {
         schema: lineSchema,
-        apply: (ctx, { session, text }) => enter(ctx, (machine) => typeLine(machine, session, text)),
+        apply: (ctx, { session, text }) => {
+          completeLogin(ctx.world, ctx.world.shell.sessions[session]);
+          enter(ctx, (machine) => typeLine(machine, session, text));
+        },
       },
       'shell.key': {
         schema: keySchema,

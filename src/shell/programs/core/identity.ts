@@ -201,6 +201,7 @@ export function uptimeLine(process: Process): string {
     (session) =>
       !process.container &&
       session.mode !== 'closed' &&
+      !session.isUnused &&
       session.host === process.host &&
       !isRequestSession(session.id),
   ).length;

@@ -111,7 +111,13 @@ function manualPmxcfs(process: Process): ProcessView[] {
 /** Login shells on this host, in the order of their terminals. */
 export function loginsOf({ ctx, host }: Process) {
   return Object.values(ctx.world.shell.sessions)
-    .filter((session) => session.mode !== 'closed' && session.host === host && !isRequestSession(session.id))
+    .filter(
+      (session) =>
+        session.mode !== 'closed' &&
+        !session.isUnused &&
+        session.host === host &&
+        !isRequestSession(session.id),
+    )
     .map((session, index) => ({ session, terminal: `pts/${index}` }));
 }
 
