@@ -38,7 +38,7 @@ steps:
     title: Den Failover verfolgen
     task: Öffnen Sie auf PMX2 das Log des Cluster Resource Managers (CRM), also des Dienstes `pve-ha-crm`. Lassen Sie die Zeit laufen, bis VM 100 dort antwortet. Im Terminal folgen Sie dem Log mit `journalctl -fu pve-ha-crm` und beenden es mit Strg-C.
     predict:
-      question: Wie lange wird VM 100 ab dem Neustart von PMX1 ausfallen?
+      question: Wie lange wird VM 100 ab der Trennung von PMX1 ausfallen?
       options:
         seconds: Weniger als eine Minute
         minutes: Eine bis sechs Minuten

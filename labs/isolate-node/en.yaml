@@ -38,7 +38,7 @@ steps:
     title: Follow the failover
     task: On PMX2, open the log of the cluster resource manager (CRM), the service `pve-ha-crm`. Let time run until VM 100 responds there. In the terminal, follow the log with `journalctl -fu pve-ha-crm` and stop with Ctrl-C.
     predict:
-      question: Counted from the reset of PMX1, how long will VM 100 be down?
+      question: Counted from the disconnection of PMX1, how long will VM 100 be down?
       options:
         seconds: Less than a minute
         minutes: One to six minutes

@@ -2,6 +2,7 @@
 import { proxyFailure } from '../../shell/api/proxy.ts';
 import { findRequest, nextRequestNumber, requestError } from '../../shell/requests.ts';
 import type { Request, ShellWorld } from '../../shell/types.ts';
+import { isReachedByClients } from '../../simulator/guests/client-reach.ts';
 import { isMounted } from '../../simulator/pmxcfs/cluster-link.ts';
 import {
   type Action,
@@ -19,7 +20,11 @@ import type { LabelText } from './labels.ts';
 import { kindOf } from './menus.ts';
 
 export function isAnswering(world: ShellWorld, host: string): boolean {
-  return world.os[host]?.units.pveproxy?.active === 'active' && isMounted(world, host);
+  return (
+    world.os[host]?.units.pveproxy?.active === 'active' &&
+    isMounted(world, host) &&
+    isReachedByClients(world, host)
+  );
 }
 
 export interface ShownDialog {

@@ -1,4 +1,8 @@
 /** When clients reached a guest: they stand in the client network, and something between them and its host may be cut. */
+
+import { isSilenced, withPartition, withPath } from '../hardware/path-cuts.ts';
+import { hasCarrier } from '../hardware/reachability.ts';
+import type { HardwareState, HardwareWorld, PathCut } from '../hardware/types.ts';
 import type { SimEvent } from '../kernel/types.ts';
 import type { Answering, GuestsState, Vmid } from './types.ts';
 import '../hardware/events.ts';
@@ -9,18 +13,32 @@ export interface Span {
   readonly untilMs: number;
 }
 
-interface Witnessed {
+interface Witnessed extends HardwareWorld {
   readonly guests: GuestsState;
-  readonly events: readonly SimEvent[];
+}
+
+/** Whether the network lets clients, such as the admin's browser, reach this host now. */
+export function isReachedByClients(world: Witnessed, host: string): boolean {
+  const { hardware, guests } = world;
+  const nic = hardware.hosts[host]?.nics.find(({ network }) => network === guests.clientNetwork);
+  return !nic || (hasCarrier(world, nic) && !isSilenced(hardware, host, nic.network));
+}
+
+/** Undefined for an event that changes no path. */
+function pathCutsAfter(event: SimEvent, hardware: HardwareState): PathCut[] | undefined {
+  if (isOf(event, 'hardware.path')) return withPath(hardware, event.data, event.data.isCut);
+  if (isOf(event, 'hardware.partition')) return withPartition(hardware, event.data.groups);
+  return event.type === 'hardware.heal' ? [] : undefined;
 }
 
 /** A part between the clients and a host, and whether it is cut now; undefined for all other events. */
 function cutOf(
   event: SimEvent,
+  { networks }: HardwareState,
   host: string,
-  network: string | undefined,
+  network: string,
 ): { readonly part: string; readonly isCut: boolean } | undefined {
-  if (isOf(event, 'hardware.switch') && event.data.switch === network)
+  if (isOf(event, 'hardware.switch') && event.data.switch === networks[network]?.switch)
     return { part: 'switch', isCut: event.data.power === 'off' };
   if (event.host !== host) return undefined;
   // A boot brings up a card that was taken down.
@@ -55,12 +73,18 @@ function hardwareEvents(events: readonly SimEvent[]): readonly SimEvent[] {
 }
 
 /** When no client reached this host, from the events alone: at first everything is connected. */
-function cutSpans(events: readonly SimEvent[], host: string, network: string | undefined): readonly Span[] {
+function cutSpans({ events, guests, hardware }: Witnessed, host: string): readonly Span[] {
+  const { clientNetwork = '' } = guests;
+  const past: HardwareState = { ...hardware, pathCuts: [] };
   const spans: Span[] = [];
   const broken = new Set<string>();
   let sinceMs = 0;
   for (const event of hardwareEvents(events)) {
-    const cut = cutOf(event, host, network);
+    const pathCuts = pathCutsAfter(event, past);
+    past.pathCuts = pathCuts ?? past.pathCuts;
+    const cut = pathCuts
+      ? { part: 'paths', isCut: isSilenced(past, host, clientNetwork) }
+      : cutOf(event, hardware, host, clientNetwork);
     if (!cut) continue;
     const wasWhole = broken.size === 0;
     if (cut.isCut) broken.add(cut.part);
@@ -91,12 +115,9 @@ export function gaps(whole: Span, spans: readonly Span[]): Span[] {
 }
 
 /** The spans in which a client got answers, oldest first. */
-export function answeredSpans({ guests, events }: Witnessed, vmid: Vmid): readonly Answering[] {
-  return (guests.answering[vmid] ?? []).flatMap(({ host, sinceMs, untilAtMs }) =>
-    gaps(
-      { sinceMs, untilMs: untilAtMs ?? Number.POSITIVE_INFINITY },
-      cutSpans(events, host, guests.clientNetwork),
-    ).map((span) => ({
+export function answeredSpans(world: Witnessed, vmid: Vmid): readonly Answering[] {
+  return (world.guests.answering[vmid] ?? []).flatMap(({ host, sinceMs, untilAtMs }) =>
+    gaps({ sinceMs, untilMs: untilAtMs ?? Number.POSITIVE_INFINITY }, cutSpans(world, host)).map((span) => ({
       host,
       sinceMs: span.sinceMs,
       ...(span.untilMs === Number.POSITIVE_INFINITY ? {} : { untilAtMs: span.untilMs }),

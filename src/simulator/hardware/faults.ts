@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import { inputName as name } from '../kernel/input-name.ts';
 import type { Context } from '../kernel/types.ts';
 import { findDisk, plugDisk, pullDisk, setDiskErrors, slowDisk } from './disks.ts';
+import { withPartition, withPath } from './path-cuts.ts';
 import './events.ts';
 import { isFed, powerOff, powerOn, resetHost, setFeed, setSwitch } from './power.ts';
 import type { Fault, HardwareWorld, PathCut } from './types.ts';
@@ -153,28 +154,10 @@ function setCable(
 
 function setPath(ctx: Context<HardwareWorld>, cut: PathCut, isCut: boolean): void {
   const { hardware } = ctx.world;
-  const others = hardware.pathCuts.filter(
-    (other) => other.from !== cut.from || other.to !== cut.to || other.network !== cut.network,
-  );
-  if (others.length < hardware.pathCuts.length === isCut) return;
-  hardware.pathCuts = isCut ? [...others, cut] : others;
+  const cuts = withPath(hardware, cut, isCut);
+  if (cuts.length === hardware.pathCuts.length) return;
+  hardware.pathCuts = cuts;
   ctx.emit('hardware.path', { ...cut, isCut });
-}
-
-/** A new partition replaces every cut there was between two of the hosts it names. */
-function partition(ctx: Context<HardwareWorld>, groups: readonly (readonly string[])[]): void {
-  const { hardware } = ctx.world;
-  const named = [...new Set(groups.flat())].sort();
-  const kept = hardware.pathCuts.filter((cut) => !named.includes(cut.from) || !named.includes(cut.to));
-  const added: PathCut[] = [];
-  for (const from of named) {
-    for (const to of named) {
-      if (from === to || groups.some((group) => group.includes(from) && group.includes(to))) continue;
-      for (const network of Object.keys(hardware.networks)) added.push({ from, to, network });
-    }
-  }
-  hardware.pathCuts = [...kept, ...added];
-  ctx.emit('hardware.partition', { groups });
 }
 
 /**
@@ -221,7 +204,8 @@ function carryOut(ctx: Context<HardwareWorld>, fault: Fault): void {
       break;
     }
     case 'partition':
-      partition(ctx, fault.groups);
+      ctx.world.hardware.pathCuts = withPartition(ctx.world.hardware, fault.groups);
+      ctx.emit('hardware.partition', { groups: fault.groups });
       break;
     case 'heal':
       ctx.world.hardware.pathCuts = [];

@@ -27,6 +27,10 @@ export const obstacles: {
     de: ({ node }) => `Der Gast bootet gerade auf ${node}.`,
     en: ({ node }) => `The guest is booting on ${node}.`,
   },
+  'shuts-down': {
+    de: ({ node }) => `Der Gast fährt gerade auf ${node} herunter.`,
+    en: ({ node }) => `The guest is shutting down on ${node}.`,
+  },
   paused: {
     de: ({ node }) => `Der Gast ist auf ${node} angehalten und muss manuell fortgesetzt werden.`,
     en: ({ node }) => `The guest is paused on ${node} and must be resumed manually.`,

@@ -21,7 +21,15 @@ import type { Story } from './stories.ts';
 export type Obstacle =
   /** `unnoticed`: the manager does not know yet that the node is gone. */
   | {
-      readonly kind: 'boots' | 'paused' | 'disk-silent' | 'unreached' | 'order' | 'recovery' | 'unnoticed';
+      readonly kind:
+        | 'boots'
+        | 'shuts-down'
+        | 'paused'
+        | 'disk-silent'
+        | 'unreached'
+        | 'order'
+        | 'recovery'
+        | 'unnoticed';
       readonly node: string;
     }
   /** No node may change anything; `node` is one that is up. */
@@ -111,9 +119,10 @@ function holdUpOf({
   phase,
   isPaused,
   isHanging,
-}: RunningGuest): 'boots' | 'paused' | 'disk-silent' | 'unreached' {
+}: RunningGuest): 'boots' | 'shuts-down' | 'paused' | 'disk-silent' | 'unreached' {
   if (isPaused) return 'paused';
   if (isHanging) return 'disk-silent';
+  if (phase === 'shutting-down') return 'shuts-down';
   return phase === 'up' ? 'unreached' : 'boots';
 }
 
@@ -184,7 +193,12 @@ function outageOf(world: World, vmid: string, gap: Downtime): Outage {
 }
 
 /** Steps that cut clients off from every guest of a host. */
-const CUTS: ReadonlySet<StepKind> = new Set(['cable-out', 'switch-off'] satisfies StepKind[]);
+const CUTS: ReadonlySet<StepKind> = new Set([
+  'cable-out',
+  'switch-off',
+  'path-cut',
+  'partition',
+] satisfies StepKind[]);
 /** What happened alike in one second is one step. */
 const STEP_MS = 1000;
 

@@ -3,6 +3,7 @@ import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import '../ui/drawings/tones.css';
+import { isReachedByClients } from '../../simulator/guests/client-reach.ts';
 import type { Lang } from '../ui/frame/texts.ts';
 import { useModule } from '../ui/frame/useModule.ts';
 import { browserOf, showTab } from './browser.ts';
@@ -32,8 +33,9 @@ function DownMark({ lang, scene, node }: Pick<Props, 'lang' | 'scene'> & { reado
     () =>
       computed(() => {
         void [scene.version.value, scene.generation.value];
-        const state = scene.world && hostState(scene.world, node);
-        return state === 'off' || state === 'boots';
+        if (!scene.world) return false;
+        const state = hostState(scene.world, node);
+        return state === 'off' || state === 'boots' || !isReachedByClients(scene.world, node);
       }),
     [scene, node],
   );

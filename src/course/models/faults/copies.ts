@@ -2,10 +2,13 @@
 
 import type { World } from '../../../simulator/cluster.ts';
 import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
+import { canReachNode } from '../../../simulator/pmxcfs/host-address.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
 import { jobsOf } from '../../../simulator/replication/jobs.ts';
 import { stateOf } from '../../../simulator/replication/state.ts';
+import { networkFailure, trafficOf } from '../../../simulator/replication/traffic.ts';
 import type { JobState, ReplicationJob } from '../../../simulator/replication/types.ts';
 import { replicatedVolumes, snapshotName, staleSnapshots } from '../../../simulator/replication/volumes.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
@@ -38,6 +41,14 @@ function copyState(world: World, from: string, job: ReplicationJob, nowS: number
   if (dueS === undefined) return world.os[from]?.boot === 'up' ? 'blocked' : 'frozen';
   if (stateOf(world, from, job).fail_count > 0) return 'failed';
   return dueS > 0 && nowS > dueS + PATIENCE_S ? 'late' : 'fresh';
+}
+
+/** Whether a run that began now would have quorum and reach its target. */
+export function canReplicate(world: World, { from, to }: DrawnCopy): boolean {
+  if (!isWritable(world, from) || !canReachNode(world, from, to)) return false;
+  return (
+    networkFailure(world, from, trafficOf(world, { host: from, target: to }, 'replication')) === undefined
+  );
 }
 
 /** Every replication job as this node's `/etc/pve` knows it. `guests`: where the guests belong. */

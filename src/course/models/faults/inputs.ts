@@ -1,11 +1,11 @@
 /** What has to be done to a cluster so that a part breaks, or is whole again. Comes to the page with the simulator. */
 import type { World } from '../../../simulator/cluster.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { othersIn } from '../../../simulator/hardware/path-cuts.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { faultRefusal } from '../../../simulator/os/faults.ts';
 import type { Harm, Part } from './parts.ts';
-import { othersIn } from './ports.ts';
 
 /** One-way delay of a slow network: more than the token of a small cluster bears. */
 const SLOW_MS = 2000;
@@ -15,7 +15,7 @@ const CORRUPTED = { fromMib: 20, mib: 400 } as const;
 
 /** Every way from a host into a network, or out of it to the host. */
 function waysOf(world: World, host: string, { kind, name: network, isDone }: Harm): readonly Fault[] {
-  return othersIn(world, host, network).map((other) => ({
+  return othersIn(world.hardware, host, network).map((other) => ({
     kind: isDone ? 'restore-path' : 'cut-path',
     ...(kind === 'sending' ? { from: host, to: other } : { from: other, to: host }),
     network,

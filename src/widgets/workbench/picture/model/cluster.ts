@@ -1,5 +1,6 @@
 /** The cluster picture of a World. */
 
+import { canReplicate } from '../../../../course/models/faults/copies.ts';
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { type HostUnit, isHostUnit } from '../../../../course/models/faults/parts.ts';
 import { rackOf, viewerOf } from '../../../../course/models/faults/rack.ts';
@@ -127,7 +128,7 @@ function replicationArrow(context: Context, nodes: readonly HostUnit[]): Pick<Cl
   const copies = nodes.flatMap((node) => node.copies);
   if (nodes.length !== 2 || copies.length === 0) return {};
   const [toFirst = false, toSecond = false] = nodes.map((node) => node.copies.length > 0);
-  const isWorking = copies.every(({ state, to }) => state === 'fresh' && isPowered(context, to));
+  const isWorking = copies.every((copy) => copy.state === 'fresh' && canReplicate(context.world, copy));
   const label = context.text(isWorking ? 'replication.working' : 'replication.stalled');
   return { replication: { toFirst, toSecond, label, tone: isWorking ? 'healthy' : 'degraded' } };
 }

@@ -1,7 +1,7 @@
 /** The networks with each node's cable. */
 
 import type { DrawnPort, HostUnit, Part } from '../../../../course/models/faults/parts.ts';
-import { hasOwnCuts } from '../../../../course/models/faults/ports.ts';
+import { hasOwnCuts, isSilenced } from '../../../../simulator/hardware/path-cuts.ts';
 import { hasCarrier } from '../../../../simulator/hardware/reachability.ts';
 import type { NetworkItem, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
@@ -14,7 +14,8 @@ function cableState(context: Context, { host = '', name, carries }: DrawnPort): 
   if (nic.isDown) return ['failed', text('cable.down')];
   if (!hasCarrier(world, nic)) return ['unknown', text('cable.noLink')];
   if (carries === 'nothing') return ['failed', text('cable.dropsAll')];
-  const hasCuts = hasOwnCuts(world, host, nic.network);
+  if (isSilenced(world.hardware, host, nic.network)) return ['failed', text('cable.dropsOneWay')];
+  const hasCuts = hasOwnCuts(world.hardware, host, nic.network);
   return hasCuts ? ['degraded', text('cable.dropsSome')] : ['healthy', text('cable.connected')];
 }
 

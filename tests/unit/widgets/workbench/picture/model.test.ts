@@ -79,7 +79,7 @@ describe('a failover in the cluster picture', () => {
       operate(startDualNode())
         .actions('host  PMX1')
         .map(({ label }) => label),
-    ).toEqual(['Cut power', 'UPS off (whole rack)', 'Unplug all networks']);
+    ).toEqual(['Cut power', 'Turn UPS off (whole rack)', 'Unplug all networks']);
   });
 });
 
@@ -94,7 +94,7 @@ describe('nodes and links', () => {
     choose('host  zeuge', 'Cut power');
     wait(60);
     expect(states()).toEqual(['No quorum 1/3', 'No power']);
-    choose('host  PMX2', 'Power on');
+    choose('host  PMX2', 'Turn on');
     expect(states()[1]).toBe('Starting');
     wait(180);
     expect(states()).toEqual(['Quorate 2/3', 'Quorate 2/3']);
@@ -148,7 +148,7 @@ describe('nodes and links', () => {
 
   it.each([
     ['host  PMX1', 'Kill pve-cluster', 0, 'PMX1 cannot read the job in /etc/pve'],
-    ['port PMX1 eno1', 'Drop outgoing packets', 400, 'Replication of VM 100 to PMX2 has failed'],
+    ['port PMX2 eno1', 'Drop outgoing packets', 400, 'Replication of VM 100 to PMX2 has failed'],
   ])('says why replication has stopped: %s, %s', (key, fault, seconds, reason) => {
     const { view, wait, choose } = operate(simulationOf(DUAL_NODE));
     choose(key, fault);
@@ -172,7 +172,7 @@ describe('nodes and links', () => {
   it('says that a QDevice is not set up, but not because all nodes are off', () => {
     for (const scenario of ['pair', 'empty-pair'])
       for (const conceal of [false, true])
-        expect(operate(startSimulation(scenario)).view(conceal).witnesses[0]?.status).toBe('No QDevice yet');
+        expect(operate(startSimulation(scenario)).view(conceal).witnesses[0]?.status).toBe('Not set up');
     const { view, choose } = operate(startSimulation('pair-qdevice'));
     for (const node of ['PMX1', 'PMX2']) choose(`host  ${node}`, 'Cut power');
     expect(view().witnesses[0]?.status).toBe('No vote');
