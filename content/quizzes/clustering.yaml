@@ -302,23 +302,23 @@
     de: Sie wollen in der Weboberfläche alle VMs des Clusters in einer Liste sehen, getrennt von Containern und Storages. Welche Ansicht des Baums wählen Sie?
     en: In the web interface, you want to see all the cluster’s VMs in one list, separate from containers and storages. Which tree view do you select?
   options:
-    - de: Folder View
+    - de: Ordner-Ansicht
       en: Folder View
       right: true
       why:
         de: Diese Ansicht gruppiert nach der Art des Objekts, über alle Nodes hinweg.
         en: This view groups objects by their type, across all nodes.
-    - de: Server View (Standard)
+    - de: Server-Ansicht (Standard)
       en: Server View (the default)
       why:
         de: Diese Ansicht gruppiert nach Node und zeigt, wo etwas läuft.
         en: This view groups by node and shows where something runs.
-    - de: Pool View
+    - de: Pool-Ansicht
       en: Pool View
       why:
         de: Diese Ansicht gruppiert nach den Ressourcen-Pools, die Sie für Berechtigungen anlegen.
         en: This view groups by the resource pools that you create for permissions.
-    - de: Tag View
+    - de: Tag-Ansicht
       en: Tag View
       why:
         de: Diese Ansicht gruppiert nach Ihren Tags und mischt dabei VMs und Container.

@@ -1,6 +1,6 @@
 title: Replikation einrichten und kaputtmachen
 intro: Sie replizieren VM 100 nach PMX2, lassen den Ziel-Pool volllaufen und reparieren den Job.
-onHardware: "Die Befehle sind dieselben. Für die Replikation lohnt sich ein eigenes Netz: Datacenter → Options → Migration Settings gilt auch für sie."
+onHardware: "Die Befehle sind dieselben. Für die Replikation lohnt sich ein eigenes Netz: Die Migrationseinstellungen unter Rechenzentrum → Optionen gelten auch für sie."
 steps:
   job:
     title: Replikationsjob anlegen

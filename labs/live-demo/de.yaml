@@ -4,7 +4,7 @@ steps:
     title: Voraussetzungen prüfen
     task: "Zwei frisch installierte Nodes: Stimmen Version, Uhrzeit und Latenz?"
     done: Die Versionen sind gleich, die Uhren synchron, und die Latenz reicht für Corosync.
-    notes: Die beiden Nodes kennen einander noch nicht. Prüfen Sie diese drei Punkte vor jedem Cluster-Aufbau. Corosync braucht eine Latenz unter 5 ms.
+    notes: Die beiden Nodes kennen einander noch nicht. Prüfen Sie Pool, Quorum und Replikation vor jedem Cluster-Aufbau. Corosync braucht eine Latenz unter 5 ms.
   create:
     title: Cluster erstellen
     task: Wir erstellen den Cluster auf PMX1, mit zwei Corosync-Links in getrennten Netzen.
@@ -151,7 +151,7 @@ steps:
     done: Beide Gäste laufen auf PMX1. Die VM wurde live migriert, der Container neu gestartet.
     notes: Wir erteilen nur den Auftrag, und der HA-Manager migriert im Hintergrund. Dank der Replikate sind nur wenige Daten zu übertragen.
   tidy:
-    title: Abschlussprüfung
+    title: Den Cluster kontrollieren
     task: Wir aktivieren Failback wieder und prüfen Pool, Quorum und Replikation.
     done: Der Cluster ist wieder redundant. So lange stand VM 100, und so viel hat sie verloren.
     notes: Prüfen Sie diese drei Punkte nach jedem Ausfall, auch wenn die Anwender längst wieder arbeiten.

@@ -154,4 +154,4 @@ steps:
     title: Run the final checks
     task: We turn failback on again and check the pool, quorum and replication.
     done: The cluster is redundant again. Here is what the power cut cost VM 100.
-    notes: Run these three checks after every outage, even if your users are already back at work.
+    notes: Check the pool, quorum and replication after every outage, even if your users are already back at work.

@@ -1,6 +1,6 @@
 title: Nutzkapazität messen
 intro: Sie messen, wie viel von sechs Disks zu je 1 GiB für VMs bleibt und wie die Blockgröße das beeinflusst.
-onHardware: "Die Befehle sind dieselben. Die Blockgröße neuer VM-Disks steht am Storage: Datacenter → Storage → Block Size. Legen Sie sie fest, bevor die erste VM entsteht."
+onHardware: "Die Befehle sind dieselben. Die Blockgröße neuer VM-Disks steht am Storage: Rechenzentrum → Storage → Blockgröße. Legen Sie sie fest, bevor die erste VM entsteht."
 steps:
   pool:
     title: Ein RAIDZ2 anlegen

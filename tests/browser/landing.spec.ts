@@ -44,8 +44,8 @@ test('the picture works by keyboard at 320 px, and its menu leaves the drawing v
   await expect(cable).toBeFocused();
   await expect(cable).toHaveAttribute('data-tone', 'degraded');
 
-  await page.getByRole('button', { name: 'Strom aus: PMX2' }).press('Enter');
-  await expect(page.getByRole('button', { name: 'Strom an: PMX2' })).toBeFocused();
+  await page.getByRole('button', { name: 'Ausschalten: PMX2' }).press('Enter');
+  await expect(page.getByRole('button', { name: 'Einschalten: PMX2' })).toBeFocused();
   await expectNoSidewaysScroll(page);
 });
 

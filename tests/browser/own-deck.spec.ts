@@ -130,7 +130,7 @@ test('an own deck is built, exported, imported and presented with a clicker on p
   await expect(button(audience, 'PMX2, VM 100: running')).toBeVisible();
   await expect(speaker.locator('.slide-demo-next')).toContainText('qm status 100');
   await button(speaker, 'Cut power: PMX2').click();
-  await expect(button(audience, 'Power on: PMX2')).toBeVisible();
+  await expect(button(audience, 'Turn on: PMX2')).toBeVisible();
   await speaker.keyboard.press('F8');
   await expectStep(speaker, 'step-1', 'done');
   await finishStep(speaker, 'PageDown');

@@ -16,8 +16,8 @@ const HEAVY_BYTES = 150_000;
 
 const TEXT = {
   de: {
-    cut: 'Strom aus',
-    restore: 'Strom an',
+    cut: 'Ausschalten',
+    restore: 'Einschalten',
     off: 'PMX2 ist stromlos.',
     noticed: 'PMX1 hat Quorum: 2 von 3',
     build: 'Diesen Cluster aufbauen',
@@ -30,7 +30,7 @@ const TEXT = {
   },
   en: {
     cut: 'Cut power',
-    restore: 'Power on',
+    restore: 'Turn on',
     off: 'PMX2 has no power.',
     noticed: 'PMX1 has quorum: 2 of 3',
     build: 'Build this cluster',

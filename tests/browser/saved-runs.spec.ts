@@ -38,7 +38,7 @@ test('seven nodes with their own names survive a failed download, a reload and a
   const shared = await context.newPage();
   await shared.goto(`${link}).`);
   for (const each of [page, shared]) {
-    await expect(each.getByRole('button', { name: 'Power on: hv-muc-g' })).toBeVisible();
+    await expect(each.getByRole('button', { name: 'Turn on: hv-muc-g' })).toBeVisible();
     await expect(each.locator('[data-part="guest hv-muc-c 4711"]')).toBeVisible();
     await expect(each.locator('.term-tabs').getByRole('tab')).toHaveCount(7);
     await expect(each.locator('[data-pane="terminal"]')).toContainText('root@hv-muc-a:~# history');
@@ -54,6 +54,6 @@ test('a run of ten days shows its progress and can be cancelled by keyboard', as
   await expect(notice).toContainText('You stopped loading the run at');
   await expect(notice.getByRole('button', { name: 'Load again' })).toBeFocused();
   await page.getByRole('button', { name: 'Cut power: PMX1' }).click();
-  await expect(page.getByRole('button', { name: 'Power on: PMX1' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Turn on: PMX1' })).toBeVisible();
   await expectNoViolations(page);
 });

@@ -79,7 +79,7 @@ async function useSandbox(page: Page): Promise<void> {
   for (const key of KEYS) await press(page, key);
   await clickOn(page, page.locator('[data-part="disk PMX2 sda"]'));
   await press(page, 'Escape');
-  await clickOn(page, page.locator('[aria-label="Cut power: PMX1"], [aria-label="Power on: PMX1"]'));
+  await clickOn(page, page.locator('[aria-label="Cut power: PMX1"], [aria-label="Turn on: PMX1"]'));
 }
 
 /** Repeats a round of so many interactions on a slowed processor. */

@@ -1,0 +1,63 @@
+/** German texts name the controls of the web interface as its German version does. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+
+const read = (path: string): string => readFileSync(path, 'utf8');
+const files = ['content', 'labs'].flatMap((folder) =>
+  readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`),
+);
+
+const labels = files
+  .filter((path) => /proxmox-ve.*\.en\.json$/.test(path))
+  .flatMap((path) => {
+    const german: Record<string, string> = JSON.parse(read(path.replace('.en.', '.de.')));
+    return Object.entries<string>(JSON.parse(read(path))).map(([key, en]) => ({ en, de: german[key] }));
+  });
+
+/** Code, titles of sources, and names that only look like a label. "Node" is also the course's German term. */
+const NO_LABEL =
+  /`[^`]*`|\[[^\]]*\]\(http|- title: .*|Virtual Machine (Manager|100)|Betreff „[^“]*|\*Restore\* und|\bNodes?\b|^Pause$/g;
+
+/** A single word counts as a label in quotes, in emphasis or in a menu path. */
+const patterns = labels
+  .filter(({ en }) => /^[A-Z][\w -]+$/.test(en) && !labels.some(({ de }) => de === en))
+  .map(({ en, de }) => ({
+    en,
+    de,
+    pattern: new RegExp(en.includes(' ') ? `\\b${en}\\b` : `[„*]${en}[“*]|→ ${en}\\b|\\b${en} →|^${en}$`),
+  }));
+
+/** The English label may stand beside the German one. */
+function englishLabels(line: string): string[] {
+  const prose = line.replace(NO_LABEL, '…');
+  return patterns
+    .filter(({ en, de, pattern }) => prose.includes(en) && pattern.test(prose) && !line.includes(de))
+    .map(({ en, de }) => `${en} is ${de}`);
+}
+
+function germanIn(value: unknown, isGerman: boolean): string[] {
+  if (typeof value === 'string') return isGerman ? [value] : [];
+  return Object.entries(value ?? {}).flatMap(([key, part]) => germanIn(part, isGerman || key === 'de'));
+}
+
+function germanLines(path: string): string[] {
+  if (/[/.]en[/.]|\/retired\/|proxmox-ve.*json/.test(path)) return [];
+  if (path.endsWith('.mdx')) return read(path).split('\n');
+  if (path.endsWith('de.json')) return germanIn(JSON.parse(read(path)), true);
+  return path.endsWith('.yaml') ? germanIn(parse(read(path)), /\bde\.yaml$/.test(path)) : [];
+}
+
+it('recognises an English label', () => {
+  expect(englishLabels('Folder View')).toEqual(['Folder View is Ordner-Ansicht']);
+  expect(englishLabels('unter Datacenter → HA')).toContain('Datacenter is Rechenzentrum');
+});
+
+it('finds none in German lessons, questions, exercises and widgets', () => {
+  const found = files.flatMap((path) =>
+    germanLines(path)
+      .flatMap(englishLabels)
+      .map((label) => `${path}: ${label}`),
+  );
+  expect(found).toEqual([]);
+});
