@@ -8,6 +8,7 @@ steps:
     warnings:
       other-interval: Der Job läuft nicht alle fünf Minuten. Bearbeiten Sie ihn und tragen Sie den Zeitplan `*/5` ein, oder führen Sie `pvesr update 100-0 --schedule '*/5'` aus.
       other-guest: Ihr Job repliziert Container 101. Legen Sie einen für VM 100 an. Die ID eines Jobs beginnt mit der seines Gasts und lautet dann 100-0.
+      disabled: Der Job ist deaktiviert und läuft deshalb nie. Bearbeiten Sie ihn und setzen Sie den Haken bei „Aktiviert“, oder setzen Sie den Schritt zurück.
     hints:
       - Der Zeitplan `*/5` bedeutet „alle fünf Minuten“. Der Scheduler startet Jobs zur vollen Minute.
       - "`pvesr create-local-job JOB ZIEL --schedule '*/5'`"

@@ -8,6 +8,7 @@ steps:
     warnings:
       other-interval: The job does not run every five minutes. Edit it and enter the schedule `*/5`, or run `pvesr update 100-0 --schedule '*/5'`.
       other-guest: Your job replicates container 101. Add one for VM 100. The ID of a job begins with that of its guest, so it will be 100-0.
+      disabled: The job is disabled, so it never runs. Edit it and tick “Enabled”, or reset the step.
     hints:
       - The schedule `*/5` means “every five minutes”. The scheduler starts jobs on the minute.
       - "`pvesr create-local-job JOB TARGET --schedule '*/5'`"

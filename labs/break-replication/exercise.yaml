@@ -81,6 +81,7 @@ steps:
         all:
           - replication-job: ct:101
           - not: { replication-job: vm:100 }
+      - { id: disabled, replication-disabled: vm:100 }
     wait: 6m
   - id: break
     predict:

@@ -7,6 +7,7 @@ steps:
     task: Legen Sie auf {first} einen Cluster mit zwei Corosync-Links an und nehmen Sie {second} auf. Im Kurs hat der erste Node die Adresse 192.0.2.11 und die Links 10.10.10.11 und 10.10.20.11. Beim zweiten enden sie auf 12.
     warnings:
       one-link: Der Cluster hat nur einen Corosync-Link. Für einen zweiten geben Sie in `/etc/pve/corosync.conf` jedem Node eine `ring1_addr` und erhöhen `config_version`.
+      mismatch: Die beiden Adressen eines Links liegen in verschiedenen Netzen, deshalb verbindet er sich nicht. Setzen Sie den Schritt zurück und nehmen Sie für jede Link-Nummer auf beiden Nodes dasselbe Netz.
     hints:
       - "Auf {first}: `pvecm create NAME --link0 ADRESSE --link1 ADRESSE`. Auf {second}: `pvecm add ADRESSE --link0 ADRESSE --link1 ADRESSE`. Sind schon beide im Cluster, prüfen Sie, ob sie laufen und einander erreichen."
     done: Der Cluster hat zwei Stimmen und braucht beide.
@@ -32,10 +33,11 @@ steps:
     done: Jeder Node übersteht den Verlust einer dieser Disks.
   storage:
     title: Den Storage eintragen
-    task: Tragen Sie den Pool als ZFS-Storage `{storage}` für beide Nodes ein.
+    task: Tragen Sie den Pool als ZFS-Storage `{storage}` für VM-Disks auf beiden Nodes ein.
     warnings:
       inactive-first: Der Storage braucht den Pool `{pool}` auf {first} und muss für diesen Node aktiviert sein. Führen Sie `pvesm set {storage} --disable 0 --nodes {first},{second}` aus.
       inactive-second: Der Storage braucht den Pool `{pool}` auf {second} und muss für diesen Node aktiviert sein. Führen Sie `pvesm set {storage} --disable 0 --nodes {first},{second}` aus.
+      images: Der Storage erlaubt keine VM-Disks. Bearbeiten Sie ihn und wählen Sie unter „Inhalt“ auch „Disk-Image“, oder führen Sie `pvesm set {storage} --content images,rootdir` aus.
     hints:
       - "Auf einem Node: `pvesm add zfspool {storage} --pool {pool} --content images,rootdir --sparse 1`"
     done: Ein einziger Storage-Eintrag verweist auf den lokalen Pool jedes Nodes.
@@ -44,6 +46,8 @@ steps:
     task: Legen Sie auf {home} den Gast {vmid} mit einer Disk auf `{storage}` an und starten Sie ihn. Eine VM ohne Betriebssystem genügt.
     warnings:
       other-storage: Die Disk liegt auf einem anderen Storage. Verschieben Sie sie mit `qm disk move {vmid} DISK {storage} --delete`, bei einem Container mit `pct move-volume {vmid} rootfs {storage} --delete`.
+      skipped: Die Disk ist von der Replikation ausgenommen und würde bei einem Failover fehlen. Setzen Sie den Schritt zurück und legen Sie den Gast ohne „Keine Replikation“ (`replicate=0`) an.
+      other-node: Der Gast läuft auf {target}, die nächsten Schritte brauchen ihn aber auf {home}. Migrieren Sie ihn dorthin oder setzen Sie den Schritt zurück.
     hints:
       - "Auf {home}: `qm create {vmid} --name web --memory 1024 --scsi0 {storage}:4 --net0 virtio,bridge=vmbr0`, dann `qm start {vmid}`. Gibt es den Gast schon, starten Sie ihn nur."
     done: Bisher liegt die Disk nur auf einem Node.

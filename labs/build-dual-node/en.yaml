@@ -7,6 +7,7 @@ steps:
     task: Create a cluster with two Corosync links on {first}, and join {second} to it. In the course, the first node has the address 192.0.2.11 and the links 10.10.10.11 and 10.10.20.11. Those of the second end in 12.
     warnings:
       one-link: The cluster has only one Corosync link. To add a second one, give every node a `ring1_addr` in `/etc/pve/corosync.conf` and raise `config_version`.
+      mismatch: A link has its two addresses on different networks, so it cannot connect. Reset the step and use the same network for each link number on both nodes.
     hints:
       - "On {first}: `pvecm create NAME --link0 ADDRESS --link1 ADDRESS`. On {second}: `pvecm add ADDRESS --link0 ADDRESS --link1 ADDRESS`. If both are in the cluster already, check that they are up and reach each other."
     done: The cluster has two votes and needs both.
@@ -32,10 +33,11 @@ steps:
     done: Each node survives the loss of one of these disks.
   storage:
     title: Add the storage
-    task: Add the pool as the ZFS storage `{storage}` for both nodes.
+    task: Add the pool as the ZFS storage `{storage}` for VM disks on both nodes.
     warnings:
       inactive-first: The storage needs the pool `{pool}` on {first}, and must be enabled for that node. Run `pvesm set {storage} --disable 0 --nodes {first},{second}`.
       inactive-second: The storage needs the pool `{pool}` on {second}, and must be enabled for that node. Run `pvesm set {storage} --disable 0 --nodes {first},{second}`.
+      images: The storage does not allow VM disks. Edit it and tick “Disk image” under “Content”, or run `pvesm set {storage} --content images,rootdir`.
     hints:
       - "On one node: `pvesm add zfspool {storage} --pool {pool} --content images,rootdir --sparse 1`"
     done: One storage entry refers to the local pool of each node.
@@ -44,6 +46,8 @@ steps:
     task: Create guest {vmid} on {home} with its disk on `{storage}`, and start it. A VM without an operating system will do.
     warnings:
       other-storage: The disk is on another storage. Move it with `qm disk move {vmid} DISK {storage} --delete`, or for a container with `pct move-volume {vmid} rootfs {storage} --delete`.
+      skipped: The disk is excluded from replication, so a failover would not find it. Reset the step and create the guest without “Skip replication” (`replicate=0`).
+      other-node: The guest runs on {target}, but the next steps need it on {home}. Migrate it there, or reset the step.
     hints:
       - "On {home}: `qm create {vmid} --name web --memory 1024 --scsi0 {storage}:4 --net0 virtio,bridge=vmbr0`, then `qm start {vmid}`. If the guest exists already, only start it."
     done: So far, the disk exists on one node only.

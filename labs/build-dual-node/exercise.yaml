@@ -4,6 +4,7 @@
 format: quorate-exercise
 version: 1
 id: build-dual-node
+revision: 2
 kind: lab
 lesson: L8.2
 start:
@@ -22,6 +23,7 @@ steps:
       - { id: connected, links-at-least: { node: '{first}', count: 2 } }
     advice:
       - { id: one-link, goal: links, links-configured: { node: '{first}', count: 1 } }
+      - { id: mismatch, goal: connected, link-mismatched: '{first}' }
 
   - id: qdevice
     solution: |
@@ -61,6 +63,8 @@ steps:
       - { id: pool, storage-within: { node: '{first}', storage: '{storage}', pool: '{pool}' } }
       - { id: active-first, storage-active: { node: '{first}', storage: '{storage}' } }
       - { id: active-second, storage-active: { node: '{second}', storage: '{storage}' } }
+    guards:
+      - { id: images, not: { storage-refuses: { node: '{first}', storage: '{storage}', content: images } } }
     advice:
       - id: inactive-first
         goal: active-first
@@ -76,6 +80,9 @@ steps:
     goals:
       - { id: disk, guest-on-storage: { guest: '{guest}', storage: '{storage}' } }
       - { id: started, guest-process: '{guest}' }
+    guards:
+      - { id: skipped, not: { skips-replication: '{guest}' } }
+      - { id: other-node, not: { guest-process: { guest: '{guest}', node: '{target}' } } }
     advice:
       - { id: other-storage, goal: disk, guest-on-storage: '{guest}' }
 

@@ -121,6 +121,8 @@ steps:
     warnings:
       whole: *Ausfall
       one-node: Der Storage nennt jetzt nur PMX2. Bearbeiten Sie ihn noch einmal und wählen Sie beide Nodes.
+      images: Der Storage erlaubt keine VM-Disks mehr. Bearbeiten Sie ihn und wählen Sie unter „Inhalt“ auch „Disk-Image“, oder setzen Sie den Schritt zurück.
+      disabled: Der Storage ist deaktiviert. Bearbeiten Sie ihn und setzen Sie den Haken bei „Aktivieren“, oder setzen Sie den Schritt zurück.
     done: Der Storage tank nennt jetzt beide Nodes. Über diesen Eintrag, der für den ganzen Cluster gilt, legt jeder die Disks von VMs in seinem Pool ab.
   replicate:
     title: Die VM replizieren
@@ -130,6 +132,7 @@ steps:
       early: Zu früh! Bis der erste Lauf fertig ist, gibt es die Disk nur auf PMX1. Setzen Sie den Schritt zurück.
       whole: *Ausfall
       other-schedule: Der Job hat einen anderen Zeitplan. Bearbeiten Sie ihn und tragen Sie `*/5` ein, oder setzen Sie den Schritt zurück.
+      disabled: Der Job ist deaktiviert und läuft deshalb nie. Bearbeiten Sie ihn und setzen Sie den Haken bei „Aktiviert“, oder setzen Sie den Schritt zurück.
     done: PMX2 hat ein Replikat. Starten würde es noch niemand.
   ha:
     chapter: Den Stecker ziehen
@@ -139,6 +142,7 @@ steps:
     warnings:
       whole: *Ausfall
       replica: VM 100 wird nicht mehr repliziert. Aktivieren Sie ihren Job wieder oder setzen Sie den Schritt zurück.
+      other-state: HA hält eine VM nur im Zustand „started“ am Laufen. Bearbeiten Sie die Ressource und wählen Sie diesen Zustand, oder setzen Sie den Schritt zurück.
     done: Alles ist bereit für den Ernstfall.
   plug:
     title: Bei PMX1 den Stecker ziehen

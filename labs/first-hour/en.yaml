@@ -117,6 +117,8 @@ steps:
     warnings:
       whole: *whole
       one-node: The storage now lists only PMX2. Edit it again and choose both nodes.
+      images: The storage no longer allows VM disks. Edit it again and tick “Disk image” under “Content”, or reset the step.
+      disabled: The storage is disabled. Edit it again and tick “Enable”, or reset the step.
     done: The storage tank now lists both nodes. This entry, shared by the whole cluster, lets each of them put VM disks in its pool.
   replicate:
     title: Replicate the VM
@@ -126,6 +128,7 @@ steps:
       early: Too early! Until the first run has finished, the only copy of the disk is on PMX1. Reset the step.
       whole: *whole
       other-schedule: The job has a different schedule. Edit it and enter `*/5`, or reset the step.
+      disabled: The job is disabled, so it never runs. Edit it and tick “Enabled”, or reset the step.
     done: PMX2 has a replica. Nothing would start it yet.
   ha:
     chapter: Pulling the plug
@@ -135,6 +138,7 @@ steps:
     warnings:
       whole: *whole
       replica: VM 100 is no longer replicated. Enable its job again, or reset the step.
+      other-state: HA keeps a VM running only in the state “started”. Edit the resource and choose that state, or reset the step.
     done: Everything is in place for the real test.
   plug:
     title: Pull the plug on PMX1

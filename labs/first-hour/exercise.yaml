@@ -45,10 +45,7 @@ steps:
         all:
           - expected-votes: { node: PMX2, count: 1 }
           - expected-votes: { node: PMX1, count: 1 }
-      - id: other-link
-        all:
-          - expected-votes: { node: PMX2, count: 2 }
-          - not: { link-address: { node: PMX2, link: 0, address: 10.10.10.12 } }
+      - { id: other-link, link-mismatched: PMX1 }
       - id: more-links
         all:
           - links-configured: { node: PMX1, count: 2 }
@@ -177,9 +174,12 @@ steps:
     goals:
       - { id: first, storage-active: { node: PMX1, storage: tank } }
       - { id: second, storage-active: { node: PMX2, storage: tank } }
-    guards: [*whole]
+    guards:
+      - *whole
+      - { id: images, not: { storage-refuses: { node: PMX1, storage: tank, content: images } } }
     advice:
       - { id: one-node, goal: first, storage-active: { node: PMX2, storage: tank } }
+      - { id: disabled, goal: first, file-contains: { host: PMX1, path: /etc/pve/storage.cfg, text: disable } }
 
   - id: replicate
     lesson: L7.2
@@ -196,6 +196,7 @@ steps:
           - all: [host-up: PMX2, host-up: zeuge, members: { node: PMX1, count: 2 }]
     advice:
       - { id: other-schedule, goal: job, replication-job: { guest: vm:100, to: PMX2 } }
+      - { id: disabled, replication-disabled: vm:100 }
     wait: 6m
     timeout: 10m
 
@@ -213,6 +214,11 @@ steps:
         any:
           - not: { host-up: PMX1 }
           - not: { replication-off: vm:100 }
+    advice:
+      - id: other-state
+        all:
+          - ha-resource: vm:100
+          - not: { ha-resource: { guest: vm:100, state: started } }
     wait: 2m
 
   - id: plug

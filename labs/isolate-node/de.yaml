@@ -8,6 +8,8 @@ steps:
     warnings:
       other-node: Ihre Regel bevorzugt PMX2. Bearbeiten Sie sie und geben Sie PMX1 die höhere Priorität, oder führen Sie `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1` aus.
       other-state: HA soll VM 100 nicht am Laufen halten. Bearbeiten Sie die Ressource und fordern Sie den Status „started“ an, oder führen Sie `ha-manager set vm:100 --state started` aus.
+      failback: Ohne „Failback“ holt HA die VM nicht auf den Node zurück, den Ihre Regel bevorzugt. Bearbeiten Sie die Ressource und setzen Sie den Haken, oder führen Sie `ha-manager set vm:100 --failback 1` aus.
+      disabled: Ihre Regel ist deaktiviert. Bearbeiten Sie sie und setzen Sie den Haken bei „Aktivieren“, oder setzen Sie den Schritt zurück.
     hints:
       - Legen Sie erst die Ressource an, dann die Regel. Sie muss beide Nodes enthalten. Ihr Name spielt keine Rolle; der Dialog erzeugt selbst einen.
       - "`ha-manager add vm:100 --state started`, dann `ha-manager rules add node-affinity NAME --resources vm:100 --nodes PMX1:2,PMX2:1`"

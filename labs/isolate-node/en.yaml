@@ -8,6 +8,8 @@ steps:
     warnings:
       other-node: Your rule prefers PMX2. Edit it and give PMX1 the higher priority, or run `ha-manager rules set node-affinity NAME --nodes PMX1:2,PMX2:1`.
       other-state: HA is not meant to keep VM 100 running. Edit the resource and request the state “started”, or run `ha-manager set vm:100 --state started`.
+      failback: Without “Failback”, HA would not move the VM back to the node that your rule prefers. Edit the resource and tick it, or run `ha-manager set vm:100 --failback 1`.
+      disabled: Your rule is disabled. Edit it and tick “Enable”, or reset the step.
     hints:
       - Add the resource first, then the rule. The rule must include both nodes. Its name does not matter, and the dialog generates one.
       - "`ha-manager add vm:100 --state started`, then `ha-manager rules add node-affinity NAME --resources vm:100 --nodes PMX1:2,PMX2:1`"

@@ -5,7 +5,7 @@ id: LAB-10
 kind: lab
 lesson: L7.4
 needsNewest: true
-revision: 2
+revision: 3
 start:
   cluster: pair-qdevice
   workload:
@@ -38,6 +38,9 @@ steps:
         ha-active: PMX1
       - id: preferred
         ha-prefers: { guest: vm:100, node: PMX1 }
+    guards:
+      - id: failback
+        not: { failback-off: vm:100 }
     advice:
       - id: other-node
         ha-prefers: { guest: vm:100, node: PMX2 }
@@ -45,6 +48,9 @@ steps:
         all:
           - ha-resource: vm:100
           - not: { ha-resource: { guest: vm:100, state: started } }
+      - id: disabled
+        goal: preferred
+        file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: disable }
     wait: 1m
   - id: isolate
     predict:

@@ -8,6 +8,7 @@ steps:
     warnings:
       free: PMX2 hat einen eigenen Cluster und kann keinem anderen mehr beitreten. Setzen Sie den Schritt zurück und legen Sie den Cluster auf PMX1 an.
       other-links: Der Cluster hat nicht diese beiden Links, und anlegen lässt er sich nur einmal. Setzen Sie den Schritt zurück und geben Sie beide Adressen an. Im Dialog erhalten Sie Link 1 mit „Hinzufügen“, der Befehl hat dafür `--link0` und `--link1`.
+      order: Die Adressen haben andere Link-Nummern, als PMX2 verwenden wird. Setzen Sie den Schritt zurück und nehmen Sie 10.10.10.11 als Link 0 und 10.10.20.11 als Link 1.
     hints:
       - Ohne weitere Angaben bekommt ein Cluster nur einen Link. Geben Sie beide schon beim Anlegen an.
       - "`pvecm create NAME --link0 ADRESSE --link1 ADRESSE`"

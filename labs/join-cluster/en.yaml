@@ -8,6 +8,7 @@ steps:
     warnings:
       free: PMX2 has a cluster of its own and can no longer join another. Reset the step and create the cluster on PMX1.
       other-links: The cluster does not have these two links, and it can be created only once. Reset the step and give both addresses. In the dialog, “Add” provides link 1; the command takes `--link0` and `--link1`.
+      order: The addresses have other link numbers than PMX2 will use. Reset the step and use 10.10.10.11 as link 0 and 10.10.20.11 as link 1.
     hints:
       - By default, a cluster gets only one link. Set both when you create it.
       - "`pvecm create NAME --link0 ADDRESS --link1 ADDRESS`"

@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: LAB-01
+revision: 2
 kind: lab
 lesson: L1.1
 start:
@@ -20,6 +21,12 @@ steps:
         any:
           - not: { in-cluster: PMX2 }
           - members: { node: PMX2, count: 2 }
+      - id: order
+        any:
+          - not: { link-addresses: { node: PMX1, first: 10.10.10.11, second: 10.10.20.11 } }
+          - all:
+              - link-address: { node: PMX1, link: 0, address: 10.10.10.11 }
+              - link-address: { node: PMX1, link: 1, address: 10.10.20.11 }
     advice:
       - id: other-links
         goal: links
@@ -42,10 +49,7 @@ steps:
           - expected-votes: { node: PMX1, count: 1 }
       - id: other-links
         goal: links
-        all:
-          - in-cluster: PMX2
-          - expected-votes: { node: PMX2, count: 2 }
-          - not: { link-addresses: { node: PMX2, first: 10.10.10.12, second: 10.10.20.12 } }
+        link-mismatched: PMX1
   - id: share
     solution: |
       PMX1# echo hello > /etc/pve/probe.txt

@@ -31,7 +31,7 @@ steps:
     goals:
       lost: Die Logs zeigen die Folgen des Stromausfalls
     hints:
-      - Melden Sie sich nach dem Neustart mit Enter wieder an PMX1 an, oder nutzen Sie SSH von PMX2 aus.
+      - Nutzen Sie nach dem Neustart das Terminal von PMX1 oder SSH von PMX2 aus.
       - "Auf PMX2: `ssh PMX1 wc -l /tank/a/log /tank/b/log`"
     warnings:
       loop-stopped: "Beim Stromausfall lief die Schleife nicht mehr. Starten Sie sie auf PMX1 erneut und trennen Sie den Strom, während sie läuft: `while true; do echo ok | tee -a /tank/a/log >> /tank/b/log; sleep 1; done`"

@@ -31,7 +31,7 @@ steps:
     goals:
       lost: The logs show the effect of the power cut
     hints:
-      - After the reboot, press Enter to log in to PMX1 again, or use SSH from PMX2.
+      - After the reboot, use the terminal of PMX1, or SSH from PMX2.
       - "On PMX2: `ssh PMX1 wc -l /tank/a/log /tank/b/log`"
     warnings:
       loop-stopped: "The loop was not running when the power failed. Start it again on PMX1 and cut the power while it runs: `while true; do echo ok | tee -a /tank/a/log >> /tank/b/log; sleep 1; done`"

@@ -36,6 +36,7 @@ steps:
     task: Lassen Sie PMX1 aus. Deaktivieren Sie auf PMX2 die Replikationsjobs 100-0 und 101-0 (in der Weboberfläche unter „Replizierung“). Schalten Sie für `vm:100` und `ct:101` die HA-Option `failback` ab, damit sie nicht zurückmigrieren.
     warnings:
       off: Sie haben PMX1 zu früh eingeschaltet; die Replikation kann seine Disks überschreiben. Setzen Sie den Schritt zurück.
+      started: HA soll beide Gäste am Laufen halten. Bearbeiten Sie die Ressource und wählen Sie wieder den Zustand „started“, oder führen Sie `ha-manager set RESSOURCE --state started` aus.
     hints:
       - Bearbeiten Sie jeden Replikationsjob und jede HA-Ressource. Im Terminal verwalten Sie Jobs mit `pvesr` und HA-Optionen mit `ha-manager set`.
       - "Für jeden der beiden Gäste: `pvesr disable JOB` und `ha-manager set RESSOURCE --failback 0`"
@@ -57,7 +58,7 @@ steps:
     done: PMX1 startet die Gäste nicht, denn sie gehören jetzt PMX2. Die alten Disks sind noch vorhanden.
   rescue:
     title: Nicht replizierte Daten retten
-    task: Öffnen Sie das Terminal von PMX1 und melden Sie sich mit Enter wieder an. Erstellen Sie dort einen Snapshot von tank/vm-100-disk-0 und kopieren Sie ihn nach tank/rescue-100.
+    task: Öffnen Sie das Terminal von PMX1. Erstellen Sie dort einen Snapshot von tank/vm-100-disk-0 und kopieren Sie ihn nach tank/rescue-100.
     warnings:
       held: Die Replikation ist wieder aktiv und wird die alten Disks auf PMX1 überschreiben. Setzen Sie den Schritt zurück.
       old-snapshot: Sie haben den Replikations-Snapshot kopiert, den auch PMX2 hat. Entfernen Sie die Kopie mit `zfs destroy -r tank/rescue-100` und senden Sie einen neuen Snapshot.

@@ -36,6 +36,7 @@ steps:
     task: Leave PMX1 off. On PMX2, disable the replication jobs 100-0 and 101-0. Turn off the HA option `failback` for `vm:100` and `ct:101` so that they do not migrate back.
     warnings:
       off: You have powered on PMX1 too early, so replication may overwrite its disks. Reset the step.
+      started: HA must keep both guests running. Edit the resource and request the state “started” again, or run `ha-manager set RESOURCE --state started`.
     hints:
       - Edit each replication job and each HA resource. In the terminal, use `pvesr` for the jobs and `ha-manager set` for HA options.
       - "For each of the two guests: `pvesr disable JOB` and `ha-manager set RESOURCE --failback 0`"
@@ -57,7 +58,7 @@ steps:
     done: PMX1 does not start the guests, because PMX2 owns them now. Their old disks are still there.
   rescue:
     title: Rescue the unreplicated data
-    task: Open the terminal of PMX1 and press Enter to log in again. Take a snapshot of tank/vm-100-disk-0 there and copy it to tank/rescue-100.
+    task: Open the terminal of PMX1. Take a snapshot of tank/vm-100-disk-0 there and copy it to tank/rescue-100.
     warnings:
       held: Replication is enabled again and will overwrite the old disks on PMX1. Reset the step.
       old-snapshot: You have copied the replication snapshot, which PMX2 has too. Remove the copy with `zfs destroy -r tank/rescue-100`, then send a new snapshot.

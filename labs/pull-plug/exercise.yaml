@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: LAB-11
+revision: 2
 kind: lab
 lesson: L8.3
 needsNewest: true
@@ -86,6 +87,12 @@ steps:
     guards:
       - id: off
         powered-off: PMX1
+      - id: started
+        any:
+          - not: { quorate: PMX2 }
+          - all:
+              - ha-resource: { guest: vm:100, state: started }
+              - ha-resource: { guest: ct:101, state: started }
   - id: power-on
     predict:
       options:

@@ -27,6 +27,7 @@ steps:
     task: Führen Sie auf PMX1 `apt update` und `apt full-upgrade` aus. Der Simulator hat keine neueren Pakete. Starten Sie PMX1 dann neu und lassen Sie die Zeit laufen, bis der Node zurück ist.
     warnings:
       both: PMX2 läuft nicht, und damit auch keiner der Gäste. Setzen Sie den Schritt zurück und starten Sie nur PMX1 neu.
+      container: Container 101 ist gestoppt, und HA verwaltet ihn nicht. Starten Sie ihn auf PMX2 (`pct start 101`) oder setzen Sie den Schritt zurück.
     hints:
       - "Auf PMX1: `apt update`, `apt full-upgrade` und `reboot`"
     done: PMX1 ist zurück und weiterhin im Wartungsmodus.

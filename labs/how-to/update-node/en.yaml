@@ -27,6 +27,7 @@ steps:
     task: Run `apt update` and `apt full-upgrade` on PMX1. The simulator has no newer packages. Then reboot PMX1 and let time run until it is back.
     warnings:
       both: PMX2 is down, and all guests with it. Reset the step and reboot only PMX1.
+      container: Container 101 is stopped, and HA does not manage it. Start it on PMX2 (`pct start 101`), or reset the step.
     hints:
       - "On PMX1: `apt update`, `apt full-upgrade` and `reboot`"
     done: PMX1 is back and still in maintenance mode.

@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: update-node
+revision: 2
 kind: lab
 lesson: L1.2
 needsNewest: true
@@ -55,6 +56,11 @@ steps:
         rebooted: PMX1
       - id: complete
         cluster-complete: [PMX1, PMX2]
+    guards:
+      - id: container
+        any:
+          - not: { host-up: PMX2 }
+          - guest-process: ct:101
     advice:
       - id: both
         not: { host-up: PMX2 }

@@ -41,8 +41,11 @@ const MISTAKES = [
   ['pool', typed('PMX1', 'zpool create data mirror /dev/sda /dev/sdb'), 'on PMX2'],
   ['pool', typed('PMX2', 'zpool create -f tank mirror /dev/nvme0n1 /dev/sda'), 'SATA disk'],
   ['storage', typed('PMX1', 'pvesm set tank --nodes PMX2'), 'only PMX2'],
+  ['storage', typed('PMX1', 'pvesm set tank --nodes PMX1,PMX2 --content rootdir'), 'VM disks'],
+  ['storage', typed('PMX1', 'pvesm set tank --disable 1'), 'disabled'],
   ['replicate', cut('PMX1'), 'Too early'],
   ['replicate', typed('PMX1', 'pvesr create-local-job 100-0 PMX2'), 'different schedule'],
+  ['ha', typed('PMX1', 'ha-manager add vm:100 --state stopped'), 'only in the state'],
   ['ha', cut('PMX1'), 'off or cut off'],
   ['plug', cut('PMX2'), 'wrong machine'],
 ] as const;

@@ -8,7 +8,7 @@ import setups from '../../released/setups.json' with { type: 'json' };
 async function startOf(name) {
   const [id, variant] = name.split(' ');
   if (id === 'demo') return { cluster: 'empty-pair', setup: [{ demo: variant }] };
-  const { start, setups: scripts } = await loadExercise(id);
+  const { start, setups: scripts } = await loadExercise(id, 'en', {}, 1);
   return { cluster: start.cluster, release: variant, setup: scripts[1]?.length > 0 ? [{ lab: id }] : [] };
 }
 

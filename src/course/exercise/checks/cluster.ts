@@ -1,4 +1,5 @@
 /** Checks of membership, votes and links. */
+import { findAddress } from '../../../simulator/hardware/reachability.ts';
 import { CERTIFICATES } from '../../../simulator/quorum/qdevice-requirements.ts';
 import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';
 import {
@@ -75,6 +76,17 @@ export const CLUSTER_CHECKS = {
     },
     evidence: ['cat /etc/pve/corosync.conf'],
     part: 'link',
+  }),
+  'link-mismatched': defineCheck({
+    parameters: { node: 'host' },
+    holds: (world, { node }) => {
+      const [first, ...others] = corosyncConfig(world, node)?.nodes ?? [];
+      const networkOf = (address = ''): string | undefined => findAddress(world, address)?.nic.network;
+      return Object.entries(first?.addresses ?? {}).some(([link, address]) =>
+        others.some(({ addresses }) => networkOf(addresses[Number(link)]) !== networkOf(address)),
+      );
+    },
+    evidence: [],
   }),
   'links-configured': defineCheck({
     parameters: { node: 'host', count: 'number' },

@@ -1,4 +1,5 @@
 /** Checks of ZFS pools and of Proxmox VE storages. */
+import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageStatuses } from '../../../simulator/storage/status.ts';
 import type { Layout } from '../../../simulator/zfs/layout.ts';
 import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
@@ -112,6 +113,12 @@ export const POOL_CHECKS = {
         ({ storage: { id, type, properties } }) =>
           id === storage && type === 'zfspool' && properties.pool === pool,
       ),
+    evidence: ['cat /etc/pve/storage.cfg'],
+  }),
+  'storage-refuses': defineCheck({
+    parameters: { node: 'host', storage: 'text', content: 'text' },
+    holds: (world, { node, storage, content }) =>
+      storagesOf(world, node).some((one) => one.id === storage && !one.content.includes(content)),
     evidence: ['cat /etc/pve/storage.cfg'],
   }),
   'storage-active': defineCheck({

@@ -1,4 +1,6 @@
 /** Checks of replication jobs, replicas and the room for them. */
+import { guestText, locateGuest } from '../../../simulator/guests/config.ts';
+import { guestVolumes } from '../../../simulator/guests/volumes.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
@@ -26,6 +28,15 @@ export const REPLICATION_CHECKS = {
       jobsOf(world, guest, to).some(({ state }) => state.fail_count === 0 && state.last_sync > 0),
     evidence: ['pvesr status'],
     part: 'guest',
+  }),
+  'skips-replication': defineCheck({
+    parameters: { guest: 'guest' },
+    holds: (world, { guest }) => {
+      const found = locateGuest(world, guest);
+      const text = found && guestText(world, found.host, found.type, guest, found.node);
+      return text ? guestVolumes(text).some(({ isCdrom, isReplicated }) => !isCdrom && !isReplicated) : false;
+    },
+    evidence: ['qm config', 'pct config'],
   }),
   'replication-job': defineCheck({
     parameters: { guest: 'guest', to: 'host?', every: 'span?' },

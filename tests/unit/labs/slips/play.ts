@@ -1,0 +1,55 @@
+/** Plays moves on a copy of a World. */
+import { NEW_BROWSER } from '../../../../src/course/clicks/browser.ts';
+import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
+import type { Move } from '../../../../src/course/clicks/path.ts';
+import { runClicks } from '../../../../src/course/clicks/run.ts';
+import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
+import type { ScriptLine } from '../../../../src/course/script/script.ts';
+import { definitionOf } from '../../../../src/shell/simulation.ts';
+import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
+import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+
+const POLL_MS = 1000;
+/** A lab's clock runs on for this long after the goals are reached. */
+const SETTLE_MS = 5000;
+
+export function copyOf(world: World): ClickStage {
+  const simulation = new Simulation(definitionOf(world), { keepsCheckpoints: false });
+  return {
+    browser: NEW_BROWSER,
+    text: clusterViewTexts('en'),
+    apply: (input) => simulation.apply(input),
+    get world() {
+      return simulation.world;
+    },
+  };
+}
+
+export const typed = (lines: readonly ScriptLine[]): Move[] => lines.map((line) => ({ kind: 'line', line }));
+
+/** Stops at a move that cannot be made. `watch` is called between inputs. */
+export function play(moves: readonly Move[], stage: ClickStage, timeoutMs: number, watch?: () => void): void {
+  for (const pause of runClicks(moves, stage, { timeoutMs })) {
+    watch?.();
+    if (pause.kind === 'wait') stage.apply({ kind: 'advance', ms: Math.min(pause.maxMs, POLL_MS) });
+  }
+}
+
+/** As in the guide, a step is passed once its goals and guards have held at any moment. */
+export function passes(
+  { goals, guards, solution, timeoutMs }: Step,
+  moves: readonly Move[],
+  stage: ClickStage,
+): boolean {
+  const conditions = [...goals, ...guards];
+  let isPassed = false;
+  const check = (): boolean => {
+    isPassed ||= conditions.every(({ isMet }) => isMet(stage.world));
+    return isPassed;
+  };
+  play(moves, stage, timeoutMs, check);
+  for (let ms = 0; !check() && ms < timeoutMs; ms += POLL_MS) stage.apply({ kind: 'advance', ms: POLL_MS });
+  // A command that is watched until Ctrl-C would still be running in that time.
+  if (isPassed && !('stopWhen' in (solution.at(-1) ?? {}))) stage.apply({ kind: 'advance', ms: SETTLE_MS });
+  return isPassed;
+}

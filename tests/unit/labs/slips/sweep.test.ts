@@ -1,0 +1,65 @@
+/** No slip may pass its own step and then block a later one, because resetting that step would not undo it. */
+import { describe, expect, it } from 'vitest';
+import { loadExercise, loadSetup } from '../../../../labs/index.ts';
+import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
+import type { Exercise, Step, World } from '../../../../src/course/exercise/exercise.ts';
+import { playSetup } from '../../../../src/course/exercise/play.ts';
+import { loadSimulation } from '../../../../src/course/start/simulation.ts';
+import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
+import { clusterLabs } from '../learner.ts';
+import { type Slip, slipsOf } from './generate.ts';
+import { copyOf, passes, typed } from './play.ts';
+
+function canAnswer({ questions }: Step, world: World): boolean {
+  return questions.every(({ ask }) => {
+    const asked = ask(world);
+    if (asked.type === 'numeric') return Number.isFinite(asked.value);
+    return !('options' in asked) || asked.options.some(({ right }) => right);
+  });
+}
+
+/** Whoever slipped in a dialog goes on by clicking. */
+function solves(step: Step, stage: ClickStage, { kind }: Slip): boolean {
+  return passes(step, kind === 'field' ? stepPath(step, stage.world) : typed(step.solution), stage);
+}
+
+function firstBlocked(steps: readonly Step[], stage: ClickStage, slip: Slip): Step | undefined {
+  return steps.find((step) => {
+    playSetup(step, stage);
+    return !solves(step, stage, slip) || !canAnswer(step, stage.world);
+  });
+}
+
+async function findTraps({ start, steps }: Exercise): Promise<string[]> {
+  const right = copyOf((await loadSimulation(start, loadSetup)).world);
+  const traps: string[] = [];
+  for (const [index, step] of steps.slice(0, -1).entries()) {
+    playSetup(step, right);
+    for (const slip of slipsOf(step, right.world)) {
+      const stage = copyOf(right.world);
+      // A learner whose slip does not pass often tries again without a reset.
+      const isPassed =
+        (passes(step, slip.moves, stage) || solves(step, stage, slip)) && canAnswer(step, stage.world);
+      const blocked = isPassed && firstBlocked(steps.slice(index + 1), stage, slip);
+      if (blocked) traps.push(`${step.id}: ${slip.name} blocks ${blocked.id}`);
+    }
+    expect(passes(step, stepPath(step, right.world), copyOf(right.world)), `${step.id}, clicked`).toBe(true);
+    expect(passes(step, typed(step.solution), right), step.id).toBe(true);
+  }
+  return traps;
+}
+
+describe('a single slip', { timeout: 600_000 }, () => {
+  it.each(clusterLabs)('blocks no later step of $id', async (lab) => {
+    expect(await findTraps(lab)).toEqual([]);
+  });
+
+  it('is found in revision 1 of the first hour, which accepted any link 0', async () => {
+    const lab = await loadExercise('first-hour', 'en', {}, 1);
+    expect(await findTraps({ ...lab, steps: lab.steps.slice(0, 2) })).toEqual([
+      'create: PMX1# pvecm create demo blocks join',
+      'create: PMX1 cluster.create link0=10.10.20.11 blocks join',
+      'create: PMX1 cluster.create link0=192.0.2.11 blocks join',
+    ]);
+  });
+});
