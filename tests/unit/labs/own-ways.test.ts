@@ -27,7 +27,7 @@ async function missingAfter(
 
 describe('other ways that count', () => {
   it.each<[string, string, string[]]>([
-    ['LAB-01', 'create', ['PMX1# pvecm create c1 --link0 10.10.20.11 --link1 10.10.10.11']],
+    ['LAB-01', 'create', ['PMX1# pvecm create c1 --link1 10.10.20.11 --link0 10.10.10.11']],
     [
       'LAB-04',
       'change',
