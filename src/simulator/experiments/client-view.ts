@@ -31,7 +31,11 @@ export function missingRecords({ lost }: ClientView): number {
 }
 
 /** The guest as its client saw it in this span of virtual time. */
-export function clientView(world: Pick<World, 'events' | 'guests'>, vmid: string, during: Span): ClientView {
+export function clientView(
+  world: Pick<World, 'events' | 'guests' | 'hardware'>,
+  vmid: string,
+  during: Span,
+): ClientView {
   const answered = answeredSpans(world, vmid).flatMap(({ sinceMs, untilAtMs }) =>
     overlap(during, { sinceMs, untilMs: untilAtMs ?? during.untilMs }),
   );

@@ -14,7 +14,7 @@ function seen(answering: Answering[], lostData: LostData[] = [], events: SimEven
     answering: { 100: answering },
     lostData: { 100: lostData },
   };
-  return clientView({ guests, events }, '100', during);
+  return clientView({ guests, events, hardware: { networks: { lan: { switch: 'lan' } } } }, '100', during);
 }
 
 function cable(

@@ -11,7 +11,10 @@ const cable = (atMs, state) => ({
 it('follows events that are appended, and those that replace a rolled-back end', () => {
   const events = [];
   const guests = { clientNetwork: 'lan', answering: { 100: [{ host: 'a', sinceMs: 0 }] } };
-  const ends = () => answeredSpans({ guests, events }, '100').map(({ untilAtMs }) => untilAtMs);
+  const ends = () =>
+    answeredSpans({ guests, events, hardware: { networks: { lan: { switch: 'lan' } } } }, '100').map(
+      ({ untilAtMs }) => untilAtMs,
+    );
   expect(ends()).toEqual([undefined]);
   events.push(cable(10, 'unplugged'));
   expect(ends()).toEqual([10]);
