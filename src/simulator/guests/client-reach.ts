@@ -13,12 +13,12 @@ export interface Span {
   readonly untilMs: number;
 }
 
-interface Witnessed extends HardwareWorld {
+interface Witnessed extends Pick<HardwareWorld, 'hardware' | 'events'> {
   readonly guests: GuestsState;
 }
 
 /** Whether the network lets clients, such as the admin's browser, reach this host now. */
-export function isReachedByClients(world: Witnessed, host: string): boolean {
+export function isReachedByClients(world: Witnessed & HardwareWorld, host: string): boolean {
   const { hardware, guests } = world;
   const nic = hardware.hosts[host]?.nics.find(({ network }) => network === guests.clientNetwork);
   return !nic || (hasCarrier(world, nic) && !isSilenced(hardware, host, nic.network));
