@@ -63,7 +63,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expect(page.locator('.room-jobs')).toContainText('saß nicht richtig');
   await press(page, page.getByRole('button', { name: `${b}, Kabel eno3` }));
   await press(page, page.getByRole('button', { name: 'Kabel neu stecken' }));
-  await expect(page.locator('.drill-goals [data-met=true]')).toHaveCount(2, PATIENT);
+  await expect(page.locator('.guide-goals [data-met=true]')).toHaveCount(2, PATIENT);
   await page.close({ runBeforeUnload: true });
 
   const next = await context.newPage();
@@ -78,7 +78,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await press(next, next.locator('.term-entry input'), `qm start ${vm}`);
   await next.keyboard.press('Escape');
   await press(next, next.getByRole('button', { name: 'Wait 60 s' }));
-  await expect(next.locator('.drill-goals [data-met=true]')).toHaveCount(3, PATIENT);
+  await expect(next.locator('.guide-goals [data-met=true]')).toHaveCount(3, PATIENT);
   await press(next, next.getByRole('button', { name: 'Close ticket' }));
   await expect(next.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
   await expectAccessible(next);
@@ -143,7 +143,7 @@ test('a solution that was shown counts as help after a reset and a reload', asyn
   await page.getByRole('tab', { name: a }).click();
   await page.locator('.term-entry input').fill(`zfs list -o space; zfs destroy ${pool}/import`);
   await page.keyboard.press('Enter');
-  await expect(page.locator('.drill-goals [data-met=false]')).toHaveCount(0, PATIENT);
+  await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0, PATIENT);
   await button('Close ticket').click();
   await answer('A quota was limiting the whole pool.');
   await page.reload();

@@ -83,7 +83,7 @@ test('the second incident ends in a certificate of one page @main', async ({ pag
   await page.getByRole('tab', { name: fix.host }).press('Enter', PATIENT);
   await enter(page, fix.text);
   await press(page, 'Wait 60 s');
-  await expect(page.locator('.drill-goals [data-met=false]')).toHaveCount(0, PATIENT);
+  await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0, PATIENT);
   await submit(page, cause);
   await expect(page.getByText('You have passed this incident')).toBeVisible();
   await expectAccessible(page);

@@ -43,7 +43,7 @@ for (const [lang, mode] of [
         await page.locator('.lab-predict input').first().check();
         await page.keyboard.press('Enter');
       }
-      await expect(page.locator('.lab-goals > li')).toHaveCount(step.goals.length);
+      await expect(page.locator('.guide-goals > li')).toHaveCount(step.goals.length);
       await expectFits(page, `${step.id} task`);
       await helpUntil(page, /für mich erledigen|do it for me/);
       for (const _ of step.questions) {

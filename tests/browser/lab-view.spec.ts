@@ -87,7 +87,7 @@ test.describe('on a phone', () => {
     await lab.getByRole('button', { name: 'Skip', exact: true }).tap();
     await lab.getByRole('button', { name: 'Enlarge guide' }).tap();
     await moveTo(/^101/, 'PMX2');
-    await expect(lab.locator('.lab-goals')).toContainText('Reached: CT 101', PATIENT);
+    await expect(lab.locator('.guide-goals')).toContainText('Reached: CT 101', PATIENT);
     await expectNoViolations(page, { within: '#l1-2', state: 'the lab on a phone' });
   });
 });

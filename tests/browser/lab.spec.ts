@@ -12,7 +12,7 @@ const TASK = ['.guide-task', '.guide-actions'];
 const WORKBENCH = [
   ...TASK,
   '.term-entry',
-  ':is(.lab-goals, .guide .question) >> nth=0',
+  ':is(.guide-goals, .guide .question) >> nth=0',
   '[data-picture]',
   '[data-pane=timeline]',
 ];
@@ -59,7 +59,7 @@ test('an attempt survives a reload, a link to the lesson and a change of languag
   for (const step of joinCluster.steps.slice(0, 1)) await hands.solve(step);
   const { hash } = new URL(await hands.link());
   await page.reload();
-  await expect(page.locator('.lab-goals')).toContainText('Offen: PMX2 sieht', PATIENT);
+  await expect(page.locator('.guide-goals')).toContainText('Offen: PMX2 sieht', PATIENT);
 
   await page.goto(`/clustering/what-a-cluster-is/${hash}`, { waitUntil: 'commit' });
   await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 2 von 3', PATIENT);

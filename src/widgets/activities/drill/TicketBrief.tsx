@@ -1,10 +1,10 @@
 /** What an open ticket says: the report, the goals and how to get in. */
 import { useComputed } from '@preact/signals';
-import { Square, SquareCheck } from 'lucide-preact';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { drillTexts } from './texts.ts';
 
@@ -33,17 +33,12 @@ export function TicketBrief({ lang, incident: { step }, met }: Props) {
       <p class="guide-task">
         <Words text={step.task} />
       </p>
-      <ul class="drill-goals" aria-label={text('goals')} aria-live="polite">
-        {step.goals.map((goal, index) => (
-          <li key={goal.id} data-met={met[index]} aria-atomic="true">
-            {met[index] ? <SquareCheck /> : <Square />}
-            <span>
-              <span class="sr-only">{text(met[index] ? 'met' : 'unmet')} </span>
-              <Words text={goal.text} />
-            </span>
-          </li>
-        ))}
-      </ul>
+      <div aria-live="polite">
+        <Goals
+          lang={lang}
+          goals={step.goals.map((goal, index) => ({ text: goal.text, isMet: met[index] === true }))}
+        />
+      </div>
       <details class="drill-notes">
         <summary>{text('notes')}</summary>
         <p>

@@ -2,10 +2,10 @@
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { Words } from '../../ui/text/Words.tsx';
+import { Goals } from '../../workbench/guide/Goals.tsx';
 import { Actions } from './Actions.tsx';
 import { Answered } from './Answered.tsx';
 import { endScreen } from './end-screens.tsx';
-import { Goals } from './Goals.tsx';
 import type { GuideProps, LessonLink, Screen, StepLessons } from './guide-props.ts';
 import { OpenStep } from './OpenStep.tsx';
 import { PredictButtons, PredictionResult } from './Prediction.tsx';

@@ -3,13 +3,14 @@ import type { VNode } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import { Words } from '../../ui/text/Words.tsx';
-import { Goals, Warnings } from './Goals.tsx';
+import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { GuideProps } from './guide-props.ts';
 import { Hints } from './Hints.tsx';
 import { Predict } from './Prediction.tsx';
 import { Questions } from './Questions.tsx';
 import { labTexts } from './texts.ts';
 import type { ClickHelp } from './useClickMode.ts';
+import { Warnings } from './Warnings.tsx';
 
 interface Props extends GuideProps {
   readonly step: Step;

@@ -49,7 +49,7 @@ function Result({
     <>
       {before}
       <div class="guide-result">
-        <p class="lab-done">
+        <p class="guide-done">
           <Check />
           {text('done')}
         </p>

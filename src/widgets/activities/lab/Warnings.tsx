@@ -1,0 +1,28 @@
+/** Advice after a near miss. */
+import type { Warning } from '../../../course/exercise/attempt.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
+import { labTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly warnings: readonly Warning[];
+  /** About a failed request. */
+  readonly failure: string | undefined;
+}
+
+export function Warnings({ lang, warnings, failure }: Props) {
+  const texts = warnings.map((warning) =>
+    'text' in warning ? warning.text : labTexts(lang)('wrongHost', { ...warning }),
+  );
+  return (
+    <>
+      {[...new Set(texts.concat(failure ?? []))].map((text) => (
+        <p key={text} class="guide-warning" ref={reveal}>
+          <Words text={text} />
+        </p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,28 @@
+/** The checklist of a step or ticket. */
+import { Square, SquareCheck } from 'lucide-preact';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import { workbenchTexts } from '../texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly goals: readonly { readonly text: string; readonly isMet: boolean }[];
+}
+
+export function Goals({ lang, goals }: Props) {
+  const text = workbenchTexts(lang);
+  if (goals.length === 0) return null;
+  return (
+    <ul class="guide-goals" aria-label={text('goals')}>
+      {goals.map(({ text: label, isMet }) => (
+        <li key={label} data-met={isMet} aria-atomic="true">
+          {isMet ? <SquareCheck /> : <Square />}
+          <span>
+            <span class="sr-only">{text(isMet ? 'goal.met' : 'goal.open')} </span>
+            <Words text={label} />
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
