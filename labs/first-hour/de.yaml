@@ -12,6 +12,7 @@ steps:
     task: Erstellen Sie auf PMX1 einen Cluster namens demo. Link 0 ist die Adresse, über die PMX1 mit dem anderen Node sprechen wird; nehmen Sie 10.10.10.11.
     warnings:
       free: Das war PMX2, der nun keinem anderen Cluster mehr beitreten kann. Setzen Sie den Schritt zurück und erstellen Sie den Cluster auf PMX1.
+      one-link: Die nächsten Schritte verwenden nur Link 0. Setzen Sie den Schritt zurück und erstellen Sie den Cluster ohne zweiten Link.
       powered: Eine Maschine ist aus. Schalten Sie sie im Bild ein oder setzen Sie den Schritt zurück.
       other-link: Link 0 liegt in einem anderen Netz, in dem PMX2 nicht nach PMX1 suchen wird. Setzen Sie den Schritt zurück und nehmen Sie 10.10.10.11.
     done: PMX1 ist jetzt ein Cluster aus einem Node.
@@ -22,7 +23,6 @@ steps:
       powered: Eine Maschine ist aus. Schalten Sie sie im Bild ein oder setzen Sie den Schritt zurück.
       own-cluster: PMX2 hat jetzt einen eigenen Cluster. Setzen Sie den Schritt zurück und treten Sie bei, statt einen Cluster zu erstellen.
       other-link: Der Beitritt hängt, weil Link 0 von PMX2 in einem anderen Netz liegt als der von PMX1. Setzen Sie den Schritt zurück und nehmen Sie 10.10.10.12.
-      more-links: Sie haben PMX1 mehr als einen Link gegeben. PMX2 braucht jeden davon auch, mit derselben Adresse bis auf .12 am Ende.
     done: Jeder Node kann jetzt beide verwalten.
   lose:
     chapter: Das Quorum verlieren

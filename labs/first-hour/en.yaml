@@ -12,6 +12,7 @@ steps:
     task: Create a cluster named demo on PMX1. Link 0 is the address on which PMX1 will talk to the other node; use 10.10.10.11.
     warnings:
       free: That was PMX2, which now cannot join another cluster. Reset the step and create the cluster on PMX1.
+      one-link: The next steps use only link 0. Reset the step and create the cluster without a second link.
       powered: A machine is off. Switch it on in the picture, or reset the step.
       other-link: Link 0 is on another network, where PMX2 will not look for PMX1. Reset the step and use 10.10.10.11.
     done: PMX1 is now a cluster of one node.
@@ -22,7 +23,6 @@ steps:
       powered: A machine is off. Switch it on in the picture, or reset the step.
       own-cluster: PMX2 has a cluster of its own now. Reset the step, and join instead of creating a cluster.
       other-link: The join cannot finish, because link 0 of PMX2 is on another network than that of PMX1. Reset the step and use 10.10.10.12.
-      more-links: You gave PMX1 more than one link. PMX2 needs each of them too, with the same address except for .12 at the end.
     done: Either node can now manage both.
   lose:
     chapter: Losing quorum

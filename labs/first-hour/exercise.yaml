@@ -26,6 +26,8 @@ steps:
         any:
           - not: { in-cluster: PMX2 }
           - members: { node: PMX2, count: 2 }
+      - id: one-link
+        not: { links-configured: { node: PMX1, count: 2 } }
       - &powered
         id: powered
         all: [host-up: PMX1, host-up: PMX2, host-up: zeuge]
@@ -46,10 +48,6 @@ steps:
           - expected-votes: { node: PMX2, count: 1 }
           - expected-votes: { node: PMX1, count: 1 }
       - { id: other-link, link-mismatched: PMX1 }
-      - id: more-links
-        all:
-          - links-configured: { node: PMX1, count: 2 }
-          - expected-votes: { node: PMX1, count: 1 }
 
   - id: lose
     lesson: L1.3

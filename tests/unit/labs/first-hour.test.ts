@@ -31,6 +31,7 @@ const MISTAKES = [
   ['create', typed('PMX1', 'pvecm create demo'), 'use 10.10.10.11'],
   ['create', typed('PMX1', 'pvecm create demo --link0 10.10.20.11'), 'use 10.10.10.11'],
   ['create', typed('PMX1', 'pvecm create demo --link1 10.10.10.11'), 'use 10.10.10.11'],
+  ['create', typed('PMX1', 'pvecm create demo --link0 10.10.10.11 --link1 10.10.20.11'), 'only link 0'],
   ['join', join(''), 'use 10.10.10.12'],
   ['join', join('--link0 10.10.20.12'), 'use 10.10.10.12'],
   ['join', typed('PMX2', 'pvecm create other'), 'cluster of its own'],
