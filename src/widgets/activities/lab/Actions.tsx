@@ -58,7 +58,11 @@ export function Actions(props: Props) {
   return (
     <>
       <Help {...props} />
-      {needsReset ? <Button onClick={() => guide.resetStep()}>{text('reset')}</Button> : null}
+      {needsReset ? (
+        <Button isPrimary={primary === 'reset'} onClick={() => guide.resetStep()}>
+          {text('reset')}
+        </Button>
+      ) : null}
       {shortcut ? (
         <Button isPrimary={primary === 'open'} onClick={shortcut.take}>
           {shortcut.label}

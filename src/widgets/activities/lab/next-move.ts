@@ -36,7 +36,7 @@ export interface StepMoves {
   readonly faults: Step['buttons'];
   readonly offersWait: boolean;
   /** Undefined while the next move is made outside the guide, or time is passing. */
-  readonly primary: Step['buttons'][number] | 'wait' | 'open' | 'answer' | undefined;
+  readonly primary: Step['buttons'][number] | 'wait' | 'open' | 'answer' | 'reset' | undefined;
 }
 
 /** The first action of the solution that the learner has not matched. Commands are only counted, because any may serve. */
@@ -71,11 +71,13 @@ export function stepMoves(
     !isReached &&
     (isWaitNext ||
       inputs.length > 0 ||
-      step.clock === 'manual' ||
+      (step.clock === 'manual' && kind !== 'fault') ||
       action !== step.solution[0] ||
       warnings.length > 0);
   const primary = (): StepMoves['primary'] => {
-    if (warnings.length > 0 || clicks?.activity.value === 'doing') return undefined;
+    if (clicks?.activity.value === 'doing') return undefined;
+    // The advice of other labs often names a repair, which teaches more.
+    if (warnings.length > 0) return guide.lab.guided ? 'reset' : undefined;
     if (!isReached && kind === 'fault')
       return faults.find(({ fault }) => !caused.includes(faultWords(fault)));
     if (kind === 'command') return tracked?.elsewhere.value ? 'open' : undefined;

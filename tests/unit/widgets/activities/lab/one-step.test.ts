@@ -89,6 +89,12 @@ describe('the view', () => {
   });
 });
 
+it('makes Reset the next move after a mistake in the first hour', async () => {
+  const { guide, clicks, type } = await open('first-hour');
+  type('PMX1', 'pvecm create demo');
+  expect(stepMoves(guide, guide.step, clicks, true).primary).toBe('reset');
+});
+
 describe('Help', () => {
   it('goes from the hints to showing where, and then to doing it', async () => {
     const { guide, clicks } = await open('LAB-01');
