@@ -1,5 +1,5 @@
 title: "Die erste Stunde: aufbauen, ausfallen lassen, reparieren"
-intro: Sie haben zwei simulierte Server mit Proxmox VE, PMX1 und PMX2, und eine virtuelle Maschine, VM 100. Sie soll einen Stromausfall überstehen. Hier geht nichts kaputt, und Ihr Stand wird gespeichert.
+intro: Sie haben zwei simulierte Proxmox-Server (PMX1 und PMX2) und eine virtuelle Maschine (VM 100). Sie soll einen Stromausfall überstehen. Hier geht nichts kaputt, und Ihr Stand wird gespeichert.
 onHardware: Dialoge und Befehle sind dieselben. Geben Sie dem Cluster einen zweiten Link in einem anderen Netz, und machen Sie weiter Backups, denn ein Replikat übernimmt auch Ihre Fehler.
 checks:
   measured: der Ausfall von VM 100 nach dem Stromausfall ist gemessen
@@ -28,7 +28,7 @@ steps:
     chapter: Das Quorum verlieren
     title: PMX2 vom Strom trennen
     idea: Ein Node kann nicht erkennen, ob ein stummer Nachbar ausgefallen oder nur abgeschnitten ist. Deshalb hat jeder Node eine **Stimme** und darf nur etwas ändern, solange er mehr als die Hälfte aller Stimmen sieht. Diese Mehrheit heißt **Quorum**.
-    task: Trennen Sie PMX2 vom Strom und beobachten Sie PMX1 im Bild. Die Linien zwischen den Nodes sind ihre Netze.
+    task: Trennen Sie PMX2 vom Strom und beobachten Sie PMX1 im Bild. Die Linien zwischen den Nodes sind ihre Netze; den Rechner zeuge brauchen Sie erst später.
     predict:
       question: Was passiert, wenn PMX2 ausfällt?
       options:
@@ -106,7 +106,7 @@ steps:
     chapter: Replikation
     title: Einen Pool auf PMX2 erstellen
     idea: Das Dateisystem **ZFS** fasst Disks zu einem **Pool** zusammen; in einem **Mirror** enthält jede Disk alle Daten. Die Disk von VM 100 liegt im Pool tank auf PMX1. Für eine Kopie braucht PMX2 einen gleichnamigen Pool.
-    task: Erstellen Sie auf PMX2 den Pool tank als Mirror aus den beiden NVMe-Disks. Der Storage folgt im nächsten Schritt. Im Terminal legt `ashift=12` fest, dass ZFS Blöcke von mindestens 4 KiB schreibt.
+    task: Erstellen Sie auf PMX2 den Pool tank als Mirror aus den beiden NVMe-Disks. „ZFS“ steht weit unten im Menü des Nodes. Im Terminal legt `ashift=12` fest, dass ZFS Blöcke von mindestens 4 KiB schreibt.
     warnings:
       whole: *Ausfall
       other-name: Der Pool auf PMX2 muss tank heißen. Setzen Sie den Schritt zurück und erstellen Sie ihn neu.
@@ -157,7 +157,7 @@ steps:
     warnings:
       other-plug: *Maschine
       measured: VM 100 wurde verschoben, also gibt es keinen Ausfall zu messen. Setzen Sie den Schritt zurück und nehmen Sie die Schaltfläche unten.
-    done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Was das gekostet hat, sehen Sie am Ende.
+    done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Das Bild zeigt Ausfallzeit und Datenverlust.
   power-on:
     title: PMX1 zurückholen
     idea: Der Neustart auf einem anderen Node heißt **Failover**. Die VM bleibt auf PMX2, und ihr Replikationsjob kehrt die Richtung um. Sein nächster Lauf überschreibt die alte Disk auf PMX1.
@@ -169,7 +169,7 @@ steps:
     chapter: Ein Störfall
     title: Den Fehler finden
     idea: Ein Kollege hat gerade auf PMX1 „aufgeräumt“. Die VM läuft noch, aber ihre Replikation ist fehlgeschlagen. Das Replikat veraltet, und bei einem Failover ginge alles seit dem letzten erfolgreichen Lauf verloren.
-    task: Lesen Sie auf PMX2 das Log des Replikationsjobs und finden Sie die Ursache.
+    task: Lesen Sie auf PMX2 das Log des Replikationsjobs und finden Sie die Ursache. „Replizierung“ steht weit unten im Menü des Nodes.
     questions:
       cause:
         question: Warum schlägt die Replikation fehl?

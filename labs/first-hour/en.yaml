@@ -1,5 +1,5 @@
 title: "The first hour: build it, break it, repair it"
-intro: You have two simulated Proxmox VE servers, PMX1 and PMX2, and one virtual machine, VM 100. Make that VM survive a power cut. Nothing can be damaged here, and your place is saved.
+intro: You have two simulated Proxmox VE servers (PMX1 and PMX2) and one virtual machine (VM 100). Make that VM survive a power cut. Nothing can be damaged here, and your place is saved.
 onHardware: The dialogs and commands are the same. Give the cluster a second link on another network, and keep making backups, because a replica also copies your mistakes.
 checks:
   measured: the outage of VM 100 after the power cut has been measured
@@ -28,7 +28,7 @@ steps:
     chapter: Losing quorum
     title: Cut the power to PMX2
     idea: A node cannot tell whether a silent neighbour has failed or is only cut off. So each node has one **vote**, and may change things only while it sees more than half of all votes. This majority is called **quorum**.
-    task: Cut the power to PMX2 and watch PMX1 in the picture. The lines between the nodes are their networks.
+    task: Cut the power to PMX2 and watch PMX1 in the picture. The lines between the nodes are their networks; you will need the machine zeuge later.
     predict:
       question: What happens when PMX2 fails?
       options: { keeps: PMX1 keeps quorum, loses: PMX1 loses quorum }
@@ -102,7 +102,7 @@ steps:
     chapter: Replication
     title: Create a pool on PMX2
     idea: The file system **ZFS** combines disks into a **pool**; in a **mirror**, each disk holds all the data. The disk of VM 100 is in the pool tank on PMX1. To hold a copy, PMX2 needs a pool with the same name.
-    task: On PMX2, create the pool tank as a mirror of the two NVMe disks. The storage follows in the next step. In the terminal, `ashift=12` tells ZFS to write in blocks of at least 4 KiB.
+    task: On PMX2, create the pool tank as a mirror of the two NVMe disks. “ZFS” is far down in the node’s menu. In the terminal, `ashift=12` tells ZFS to write in blocks of at least 4 KiB.
     warnings:
       whole: *whole
       other-name: The pool on PMX2 must be called tank. Reset the step and create it again.
@@ -153,7 +153,7 @@ steps:
     warnings:
       other-plug: *spared
       measured: VM 100 was moved, so there is no outage to measure. Reset the step and use the button below.
-    done: HA has restarted the VM on PMX2 without your help. You will see what it cost at the end.
+    done: HA has restarted the VM on PMX2 without your help. The picture shows the downtime and the data loss.
   power-on:
     title: Bring PMX1 back
     idea: The restart on another node is called a **failover**. The VM stays on PMX2, and its replication job reverses direction. Its next run overwrites the old disk on PMX1.
@@ -165,7 +165,7 @@ steps:
     chapter: An incident
     title: Find out what is wrong
     idea: A colleague has just “tidied up” PMX1. The VM still runs, but its replication has failed. The replica is getting older, and a failover would lose everything since its last update.
-    task: Read the log of the replication job on PMX2, and find the cause.
+    task: Read the log of the replication job on PMX2, and find the cause. “Replication” is far down in the node’s menu.
     questions:
       cause:
         question: Why does replication fail?

@@ -66,7 +66,7 @@ describe('Show me where', () => {
     const learner = await openUnplugged();
     learner.click({ host: 'PMX2', resource: 'node/PMX2', page: 'syslog' });
     expect(learner.follow()).toEqual(['Select “Let time run”.']);
-    expect(learner.sentence()).toContain('Only the questions are left');
+    expect(learner.sentence()).toContain('enter your answer');
   });
 });
 

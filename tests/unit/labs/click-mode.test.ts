@@ -187,7 +187,7 @@ describe('Do it for me', () => {
     learner.guide.predict('reads');
     learner.doIt();
     expect(learner.view()).toMatchObject({ stepIndex: 0, settled: [] });
-    expect(learner.sentence()).toContain('Answer them yourself');
+    expect(learner.sentence()).toContain('enter your answer');
   });
 
   it('keeps a lab from counting as unaided, even if it completes only the last step', async () => {

@@ -75,6 +75,8 @@ export class Guide {
         untracked(() => this.#update());
       }),
       this.clock.watch(),
+      // A task viewer or error would be about something that no longer happened.
+      this.#scene.onTakeBack(() => this.subject.closeWindows()),
     ];
     return () => {
       for (const stop of stops) stop();
@@ -214,6 +216,7 @@ export class Guide {
 
   resetStep(): void {
     if (this.#scene.mark().position > this.#stepStart) this.countHelp('resets');
+    this.subject.closeWindows();
     this.#run.resetStep();
     this.#scene.setPace('paused');
   }

@@ -41,12 +41,16 @@ export class Subject {
     showTab(this.#scene, undefined);
   }
 
-  /** A step that only asks may be about what the previous one left on the screen. */
-  open(step: Step): void {
-    if (step.goals.length + step.solution.length === 0) return;
+  closeWindows(): void {
     const { state } = browserOf(this.#scene);
     const tabs = Object.entries(state.peek().tabs).map(([host, tab]) => [host, withoutWindows(tab)]);
     state.value = { ...state.peek(), tabs: Object.fromEntries(tabs) };
+  }
+
+  /** A step that only asks may be about what the previous one left on the screen. */
+  open(step: Step): void {
+    if (step.goals.length + step.solution.length === 0) return;
+    this.closeWindows();
     if (paneOf(step) === 'cluster') this.show('cluster');
     else this.prepare('terminal');
   }

@@ -111,6 +111,14 @@ describe('Help', () => {
     expect(offers).toEqual(['hint', 'where', 'do', 'stop', 'do']);
   });
 
+  it('does not ask to close the window of a task that was undone', async () => {
+    const { clicks, follow, scene, sentence } = await open('LAB-01');
+    follow();
+    scene.undo();
+    clicks.showWhere();
+    expect(sentence()).toBe('Select “Create Cluster”.');
+  });
+
   it('redoes a step that went wrong', async () => {
     const { guide, type } = await open('LAB-01', 'type');
     expect(nextHelp(guide, undefined, 0)).toBe('do');
