@@ -83,7 +83,7 @@ const EXERCISES = [
 ];
 /** Those of the workbench and the labs. Imports do not tell, because they all go through the package's index. */
 const ICONS =
-  `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down circle circle-check clock ellipsis hard-drive hourglass
+  `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down circle clock ellipsis hard-drive hourglass
   network pause play power rotate-ccw skip-forward square square-check trash triangle-exclamation-point undo-2 unplug x`
     .split(/\s+/)
     .map((name) => `node_modules/lucide-preact/dist/esm/icons/${name}.mjs`);
@@ -114,6 +114,8 @@ const SMALL_MODELS = ['kernel/random', 'os/content', 'os/paths', 'zfs/survival']
 const SMALL_RULES = [
   'ha/leftover-locks',
   'hardware/ipv4',
+  'hardware/path-cuts',
+  'hardware/reachability',
   'migration/memory',
   'quorum/qnetd-algorithms',
   'quorum/vote-settings',
