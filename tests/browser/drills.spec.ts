@@ -54,7 +54,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
 
   await expect(page.locator('.drill-ticket:has(.guide-help)')).toContainText(`VM ${vm}`, PATIENT);
   expect(page.url()).toMatch(new RegExp(`/drills/ticket/#drill\\?drill=case:${number}$`));
-  await press(page, page.getByRole('button', { name: 'Hilfe: Hinweis zeigen' }));
+  await press(page, page.getByRole('button', { name: 'Hilfe: Hinweis 1 von 3' }));
   await press(page, page.locator('.wb-pane-tabs button').first());
   await expect(page.locator('[data-picture], .term-state')).toHaveCount(0);
   await press(page, page.getByRole('button', { name: `${a}, Kabel eno2` }));
@@ -169,7 +169,7 @@ test('a choice of Click in the demo reaches the help of a drill, which fits the 
   await page.locator('.demo').scrollIntoViewIfNeeded();
   await page.locator('.demo[data-phase=ready]').getByRole('button', { name: 'Click' }).click(PATIENT);
   await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'replication-2', 3)}`);
-  await use('Help: show a hint');
+  await use('Help: hint 1 of 3');
   await expectInView('.drill-hint', /Replication\s→ Guest \d+, Job 0\s→ Log/);
   await use('Help: show the clues');
   await expectInView('.drill-hint', /Shell.*zpool history/);

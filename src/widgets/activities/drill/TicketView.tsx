@@ -33,7 +33,10 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
   const isReady = work.isReady.value;
   const outdated = work.outdated.value;
   const help = OFFERS[work.hintsMax - shown] ?? 'hint';
-  const offer = { label: text(`offer.${help}`), give: help === 'giveUp' ? () => setGivingUp(true) : onHint };
+  const offer = {
+    label: text(`offer.${help}`, { number: shown + 1, hints: work.hintsMax }),
+    give: help === 'giveUp' ? () => setGivingUp(true) : onHint,
+  };
   const actions = (
     <>
       {isAsking ? <Button onClick={({ detail }) => detail <= 1 && onClose()}>{text('giveUp')}</Button> : null}

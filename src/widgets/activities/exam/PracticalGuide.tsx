@@ -74,8 +74,11 @@ export function PracticalGuide(props: Props) {
   const asked = REPORTS.filter((report) => !earlier?.isRight[report]);
   const status = failoverStatus(props, failovers);
   const hasFailover = asked.length === 0 || gradedFailover(failovers, practical.revealedUntilS) !== undefined;
+  const filled = REPORTS.filter((report) => practical.reports[report].trim() !== '').length;
   const [shown, setShown] = useState(() =>
-    met.length >= TASKS_TO_PASS && asked.length > 0 ? steps.length : nextOpenTask(steps, met),
+    (met.length >= TASKS_TO_PASS || (filled > 0 && !earlier)) && asked.length > 0
+      ? steps.length
+      : nextOpenTask(steps, met),
   );
   const submit = () => {
     if (scene.isInPast.peek()) scene.returnToPresent();
@@ -91,7 +94,6 @@ export function PracticalGuide(props: Props) {
   };
   const finish = () => asOwner(scene, submit);
   const counts = { met: met.length, total: steps.length, needed: TASKS_TO_PASS };
-  const filled = REPORTS.filter((report) => practical.reports[report].trim() !== '').length;
   const task = steps[shown];
   const isMet = task !== undefined && met.includes(task.id);
   const lastTitle = text(asked.length > 0 ? 'measureAndSubmit' : 'submission');

@@ -6,6 +6,7 @@ import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
+import { EarlierPlacement } from './EarlierPlacement.tsx';
 import { ModuleRow } from './ModuleRow.tsx';
 import type { TitledCourse } from './outline.ts';
 import './progress.css';
@@ -37,6 +38,7 @@ function Progress({ lang, course }: Props) {
             <ModuleRow key={module.slug} {...{ lang, course, module, number, record, evidence }} />
           ))}
         </ol>
+        <EarlierPlacement {...{ lang, course, record }} />
         <p class="progress-note">{progressTexts(lang)('levelRule')}</p>
       </section>
     </div>
