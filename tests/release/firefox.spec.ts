@@ -26,7 +26,7 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
   await page.goto(nginx);
   expect(await page.evaluate(() => navigator.userAgent)).toContain('Firefox/');
   expect(await page.$('#old-browser[hidden]')).not.toBeNull();
-  await click('astro-island:not([ssr]) .button-primary');
+  await click('astro-island:not([ssr]) .failover-run');
   await see('[data-node=PMX1][data-power=off]');
   await textOf('[data-counter=lost]').toMatch(/[1-9]/);
 
