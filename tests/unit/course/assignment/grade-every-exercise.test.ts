@@ -13,6 +13,7 @@ async function expectAgreement(learner, takeStep: () => void) {
   const handedIn = [{ work: work(), shown: learner.view().stepIndex }];
   for (const [index] of lab.steps.entries()) {
     if (learner.view().stepIndex > index) continue;
+    learner.goOn();
     if (learner.guide.isPredicting) learner.guide.predict('');
     takeStep();
     answer();
