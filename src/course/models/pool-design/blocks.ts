@@ -1,0 +1,106 @@
+/** A few sample blocks that stand for a pool's data, and where their sectors lie on the disks. */
+import type { Layout } from '../../../simulator/zfs/layout.ts';
+import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+
+type Vdev = Pick<PlanVdev, 'layout' | 'disks'>;
+
+export interface Block {
+  readonly name: string;
+  /** Fixed when the block is written. Widening a RAIDZ does not change it. */
+  readonly dataSectors: number;
+  /** Shows how data would be written from now on. */
+  readonly isNew?: boolean;
+}
+
+export interface Sector {
+  /** `A2` is the second data sector of block A, and `P A` its parity. The copies in a mirror share their label. */
+  readonly label: string;
+  readonly block: Block;
+  readonly isParity: boolean;
+}
+
+export interface FilledDisk extends PlanDisk {
+  /** From the bottom up. */
+  readonly sectors: readonly Sector[];
+  /** A vdev uses only as much of a disk as its smallest disk has. */
+  readonly usableBytes: number;
+}
+
+/** How many sectors the largest disk of a drawing holds. */
+export interface Scale {
+  readonly largestBytes: number;
+  readonly rows: number;
+}
+
+const PARITY_LETTERS = 'PQR';
+const BLOCK_LETTERS = 'ABCDEFGHJKLMNSTUVWXYZ';
+
+export function blockName(index: number): string {
+  const { length } = BLOCK_LETTERS;
+  const prefix = index < length ? '' : blockName(Math.floor(index / length) - 1);
+  return prefix + BLOCK_LETTERS.charAt(index % length);
+}
+
+export function scaleOf(disks: readonly PlanDisk[], rows: number): Scale {
+  return { largestBytes: Math.max(1, ...disks.map(({ sizeBytes }) => sizeBytes)), rows };
+}
+
+export function rowsOf(bytes: number, { largestBytes, rows }: Scale): number {
+  return Math.max(1, Math.round((rows * bytes) / largestBytes));
+}
+
+const parityOf = (layout: Layout): number => ('parity' in layout ? layout.parity : 0);
+
+/** The data sectors of a block that is written to this vdev now. */
+export function dataSectorsOf({ layout, disks }: Vdev): number {
+  if (layout.type === 'draid') return layout.data;
+  return layout.type === 'raidz' ? Math.max(1, disks.length - layout.parity) : 1;
+}
+
+/** The blocks of each vdev when all are filled to the same share. */
+export function sampleBlocks(vdevs: readonly Vdev[], share: number, scale: Scale): Block[][] {
+  let count = 0;
+  return vdevs.map((vdev) => {
+    const length = share > 0 ? Math.max(1, Math.round(share * rowsOf(smallestOf(vdev), scale))) : 0;
+    return Array.from({ length }, () => ({ name: blockName(count++), dataSectors: dataSectorsOf(vdev) }));
+  });
+}
+
+/** Real blocks vary in size, which spreads parity over all disks. Rotating each block has the same effect. */
+function stripeOf(block: Block, parity: number, rotation: number): Sector[] {
+  const { name, dataSectors } = block;
+  const data = Array.from({ length: dataSectors }, (_, at) => `${name}${at + 1}`);
+  const sectors = [
+    ...[...PARITY_LETTERS.slice(0, parity)].map((letter) => ({
+      label: `${letter} ${name}`,
+      block,
+      isParity: true,
+    })),
+    ...data.map((label) => ({ label, block, isParity: false })),
+  ];
+  const start = rotation % sectors.length;
+  return [...sectors.slice(start), ...sectors.slice(0, start)];
+}
+
+/** A mirror has every block on every disk. RAIDZ deals the sectors out row by row, so they reflow when it widens. */
+export function fillDisks(vdev: Vdev, blocks: readonly Block[]): FilledDisk[] {
+  const parity = parityOf(vdev.layout);
+  const sectors = blocks.flatMap((block, at) =>
+    parity > 0 ? stripeOf(block, parity, at) : [{ label: block.name, block, isParity: false }],
+  );
+  return vdev.disks.map((disk, column) => ({
+    ...disk,
+    usableBytes: vdev.layout.type === 'disk' ? disk.sizeBytes : smallestOf(vdev),
+    sectors: parity > 0 ? sectors.filter((_, at) => at % vdev.disks.length === column) : sectors,
+  }));
+}
+
+/** The names of the blocks that have too few sectors left to be reconstructed. */
+export function lostBlocks(disks: readonly FilledDisk[], failed: readonly string[]): string[] {
+  const blocks = new Set(disks.flatMap(({ sectors }) => sectors.map(({ block }) => block)));
+  const readable = disks.flatMap(({ name, sectors }) => (failed.includes(name) ? [] : sectors));
+  return [...blocks]
+    .filter((block) => readable.filter((sector) => sector.block === block).length < block.dataSectors)
+    .map(({ name }) => name);
+}

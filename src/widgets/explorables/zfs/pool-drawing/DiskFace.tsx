@@ -1,0 +1,47 @@
+/** One disk, as tall as it is large, with its sectors and the space that its vdev cannot use. */
+import type { JSX } from 'preact';
+import { rowsOf, type Scale } from '../../../../course/models/pool-design/blocks.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { DrawnDisk } from './parts.ts';
+import { diskSizeText, drawingTexts, unusedText } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly disk: DrawnDisk;
+  readonly scale: Scale;
+  readonly lostBlocks: readonly string[];
+  /** What picking this disk would do. */
+  readonly action: string | undefined;
+}
+
+export function DiskFace({ lang, disk, scale, lostBlocks, action }: Props): JSX.Element {
+  const { name, sizeBytes, usableBytes = sizeBytes, sectors = [], state } = disk;
+  const rows = rowsOf(sizeBytes, scale);
+  const usableRows = rowsOf(usableBytes, scale);
+  const tag = action ?? (state && drawingTexts(lang)(state));
+  return (
+    <>
+      <span
+        class="pool-platter"
+        style={{ '--rows': String(rows), '--usable-rows': String(usableRows) }}
+        aria-hidden="true"
+      >
+        {usableRows < rows && (
+          <span class="pool-unused">{rows - usableRows > 1 && <span>{unusedText(lang, disk)}</span>}</span>
+        )}
+        <span class="pool-sectors">
+          {sectors.map(({ label, block, isParity }) => (
+            <span
+              key={label}
+              class={`pool-sector${isParity ? ' pool-parity' : ''}${block.isNew ? ' pool-new' : ''}`}
+              data-label={label}
+              data-lost={lostBlocks.includes(block.name) || undefined}
+            />
+          ))}
+        </span>
+      </span>
+      <b>{name}</b> <span class="pool-size">{diskSizeText(lang, sizeBytes)}</span>{' '}
+      {tag && <span class="pool-tag">{tag}</span>}
+    </>
+  );
+}

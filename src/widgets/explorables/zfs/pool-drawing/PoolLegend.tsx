@@ -1,0 +1,22 @@
+/** Explains the kinds of sector that a drawing contains. */
+import type { JSX } from 'preact';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { Legend } from '../../../ui/readouts/Legend.tsx';
+import type { DrawnGroup } from './parts.ts';
+import { drawingTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly groups: readonly DrawnGroup[];
+}
+
+export function PoolLegend({ lang, groups }: Props): JSX.Element {
+  const text = drawingTexts(lang);
+  const sectors = groups.flatMap(({ disks }) => disks.flatMap((disk) => disk.sectors ?? []));
+  const entries = [{ swatch: 'pool-sector', label: text('data') }];
+  if (sectors.some(({ isParity }) => isParity))
+    entries.push({ swatch: 'pool-sector pool-parity', label: text('parity') });
+  if (sectors.some(({ block }) => block.isNew))
+    entries.push({ swatch: 'pool-sector pool-new', label: text('new') });
+  return <Legend class="pool-legend" entries={entries} />;
+}

@@ -1,0 +1,78 @@
+/** Drags a disk or a vdev. Pointer events serve mouse, pen and finger alike, which HTML drag and drop does not. */
+import { type Part, partOf } from './parts.ts';
+
+export interface DragHandlers {
+  readonly onStart: (dragged: Part) => void;
+  /** The target is undefined outside all groups. */
+  readonly onDrop: (dragged: Part, target: Part | undefined) => void;
+}
+
+/** A shorter movement is a click. In pixels. */
+const THRESHOLD = 8;
+
+function createGhost(handle: HTMLElement): HTMLElement {
+  const ghost = document.createElement('div');
+  ghost.className = 'pool-ghost';
+  ghost.inert = true;
+  ghost.append(handle.cloneNode(true));
+  return ghost;
+}
+
+/** Releasing the mouse over the dragged button would also click it. */
+function ignoreClick(): void {
+  window.addEventListener('click', (event) => event.stopPropagation(), {
+    capture: true,
+    signal: AbortSignal.timeout(0),
+  });
+}
+
+/** `handlers` is read at each event, because the widget renders again during a drag. */
+export function beginDrag(
+  down: PointerEvent,
+  root: HTMLElement,
+  handlers: () => DragHandlers | undefined,
+): void {
+  const handle = down.target instanceof Element ? down.target.closest('button') : null;
+  const dragged = partOf(handle);
+  if (!down.isPrimary || down.button !== 0 || !handle || !dragged || dragged.kind === 'bay') return;
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  let ghost: HTMLElement | undefined;
+  let over: Element | undefined;
+
+  const hover = (element: Element | null | undefined): void => {
+    over?.removeAttribute('data-over');
+    over = element && root.contains(element) ? element : undefined;
+    over?.setAttribute('data-over', '');
+  };
+  const end = (): void => {
+    listeners.abort();
+    ghost?.remove();
+    hover(undefined);
+  };
+  const move = ({ clientX, clientY, pointerId }: PointerEvent): void => {
+    if (pointerId !== down.pointerId) return;
+    if (!ghost) {
+      if (Math.hypot(clientX - down.clientX, clientY - down.clientY) < THRESHOLD) return;
+      ghost = root.appendChild(createGhost(handle));
+      handlers()?.onStart(dragged);
+    }
+    // A slide scales the drawing.
+    const { left, top, width } = root.getBoundingClientRect();
+    const scale = width / root.offsetWidth;
+    ghost.style.translate = `${(clientX - left) / scale}px ${(clientY - top) / scale}px`;
+    hover(document.elementFromPoint(clientX, clientY)?.closest('[data-part]'));
+  };
+  const drop = ({ pointerId }: PointerEvent): void => {
+    if (pointerId !== down.pointerId) return;
+    const target = partOf(over);
+    end();
+    if (!ghost) return;
+    ignoreClick();
+    handlers()?.onDrop(dragged, target);
+  };
+  window.addEventListener('pointermove', move, { signal });
+  window.addEventListener('pointerup', drop, { signal });
+  window.addEventListener('pointercancel', end, { signal });
+  window.addEventListener('keydown', ({ key }) => key === 'Escape' && end(), { signal });
+}

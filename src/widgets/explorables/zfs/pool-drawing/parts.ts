@@ -1,0 +1,47 @@
+/** What the pool drawing shows, and the parts of it that the reader can pick. */
+import type { FilledDisk } from '../../../../course/models/pool-design/blocks.ts';
+import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
+import type { Tone } from '../../../ui/drawings/Sign.tsx';
+
+export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' | 'usableBytes'>> {
+  readonly state?: 'arriving' | 'leaving' | 'failed' | undefined;
+}
+
+/** A vdev, the place for a new one, or the disks outside the pool. */
+export interface DrawnGroup {
+  readonly name: string;
+  readonly kind: 'vdev' | 'new' | 'free';
+  readonly title: string;
+  readonly note?: string | undefined;
+  /** Why this vdev cannot be created. */
+  readonly problem?: string | undefined;
+  readonly tone?: Tone | undefined;
+  readonly disks: readonly DrawnDisk[];
+  /** An empty bay that takes the selected disk. `description` completes its name for screen readers. */
+  readonly bay?: { readonly label: string; readonly description: string } | undefined;
+}
+
+const PART_KINDS = ['disk', 'group', 'bay'] as const;
+
+/** A bay has the name of its group. */
+export interface Part {
+  readonly kind: (typeof PART_KINDS)[number];
+  readonly name: string;
+}
+
+export const isSamePart = (a: Part, b: Part): boolean => a.kind === b.kind && a.name === b.name;
+
+export const partAttributes = ({ kind, name }: Part): Record<string, string> => ({
+  'data-part': kind,
+  'data-name': name,
+});
+
+export function partOf(element: Element | null | undefined): Part | undefined {
+  const data = element?.closest<HTMLElement>('[data-part]')?.dataset;
+  const kind = PART_KINDS.find((known) => known === data?.part);
+  return kind && { kind, name: data?.name ?? '' };
+}
+
+export function elementOf(root: Element, { kind, name }: Part): HTMLElement | null {
+  return root.querySelector(`[data-part="${kind}"][data-name="${CSS.escape(name)}"]`);
+}

@@ -1,0 +1,17 @@
+import de from '../../../../../content/i18n/pool-drawing.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/pool-drawing.en.json' with { type: 'json' };
+import { type Lang, type Texts, textsFor } from '../../../ui/frame/texts.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
+import type { DrawnDisk } from './parts.ts';
+
+export function drawingTexts(lang: Lang): Texts<keyof typeof de> {
+  return textsFor(lang, { de, en });
+}
+
+/** A disk of 4.001 TB is sold as 4 TB. */
+export const diskSizeText = (lang: Lang, bytes: number): string => decimalText(bytes, lang, 3);
+
+export function unusedText(lang: Lang, { sizeBytes, usableBytes = sizeBytes }: DrawnDisk): string {
+  const unused = sizeBytes - usableBytes;
+  return unused > 0 ? drawingTexts(lang)('unused', { size: diskSizeText(lang, unused) }) : '';
+}
