@@ -12,13 +12,14 @@ import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import { nextTurn, stageOf } from '../../workbench/scene/scene-stage.ts';
+import { stageOf } from '../../workbench/scene/scene-stage.ts';
 import { speedOf } from '../../workbench/speed.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { inferPosition } from './infer-position.ts';
 import { ASLEEP, fitsChoice, hasCommands, type Play, shownIndex } from './model.ts';
 import { decodePosition, encodePosition } from './position-link.ts';
 import { DemoScreen, type ScreenOptions } from './screen.ts';
+import { Seeker, type SeekProgress } from './seeker.ts';
 
 /** Reading time during continuous play, for a result and for the next caption. */
 const RESULT_PAUSE_MS = 4500;
@@ -54,11 +55,10 @@ export class Performer {
   readonly screen: DemoScreen;
   readonly #scene: ClusterScene;
   readonly #desk: Desk;
+  readonly #seeker: Seeker;
   #player: DemoPlayer;
   #phase = ASLEEP.phase;
   #dueMs = 0;
-  /** The jump in progress. */
-  #seek: { readonly target: number } | undefined;
   /** The run as last seen. Any other change is the user's. */
   #seen: StageMark;
   #hasStartedClock = false;
@@ -73,6 +73,7 @@ export class Performer {
     this.screen = new DemoScreen(scene, desk, options);
     this.#scene = scene;
     this.#desk = desk;
+    this.#seeker = new Seeker(scene);
     this.#player = this.#createPlayer();
     this.#seen = scene.mark();
     desk.onHands = () => {
@@ -112,7 +113,7 @@ export class Performer {
 
   /** Another window performs from now on. */
   rest(): void {
-    this.#seek = undefined;
+    this.#seeker.cancel();
     this.#player.pause();
   }
 
@@ -140,7 +141,7 @@ export class Performer {
   async begin(fields?: Fields, form = this.screen.form): Promise<void> {
     this.screen.choose(form);
     if (this.screen.loading) {
-      this.#seek = { target: this.from };
+      this.#seeker.announce(this.from);
       this.#publish();
       await this.screen.loading;
     }
@@ -153,7 +154,7 @@ export class Performer {
       const all = [...this.#player.memory.marks, ...marks.slice(1)];
       this.#player.resume({ state: { kind: 'taken-over' }, index: stepIndex, marks: all, isInStep: false });
       this.#player.forgetLaterMarks();
-      this.#seek = undefined;
+      this.#seeker.cancel();
       this.#show(phase);
       const typed = inputs.findLast((input) => input.kind === 'shell.line');
       if (typed) this.#desk.choose(typed.session);
@@ -171,12 +172,13 @@ export class Performer {
     if (form !== this.screen.form) return;
     const { stepIndex, phase } = this.play.peek();
     if (this.#player.state.kind === 'taken-over') return this.#publish();
-    if (phase === 'ready' && !this.#seek) this.#do(() => this.#show('ready'));
+    if (phase === 'ready' && !this.#seeker.isSeeking) this.#do(() => this.#show('ready'));
     else {
       if (phase === 'done') this.#player.rewindFor(stepIndex - 1);
       await this.jump(stepIndex, phase === 'done');
     }
-    if (state.kind === 'playing' && !this.#seek) this.#do(() => this.#player.play(state.untilStepEnds));
+    if (state.kind === 'playing' && !this.#seeker.isSeeking)
+      this.#do(() => this.#player.play(state.untilStepEnds));
   }
 
   start(): void {
@@ -210,36 +212,19 @@ export class Performer {
     return restarts ? this.jump(index) : this.jump(previous + 1, true);
   }
 
-  /** Goes to the start of a step, one step per task. `keepsResult` leaves the previous step on the screen. */
+  /** Goes to the start of a step. `keepsResult` leaves the previous step on the screen. */
   async jump(index: number, keepsResult = false): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
     const target = keepsResult ? index : this.#chosenFrom(index);
-    const seek = { target };
     const phase = keepsResult || target >= this.steps.length ? 'done' : 'ready';
-    const isOver = () => this.#player.stepIndex >= target || this.#player.state.kind === 'failed';
-    const slice = (act: () => void) =>
+    const update = (work: () => SeekProgress): void =>
       this.#do(() => {
-        act();
-        this.#seek = isOver() ? undefined : seek;
-        if (this.#seek) this.#phase = phase;
-        else this.#show(this.#player.state.kind === 'failed' ? 'running' : phase);
+        const progress = work();
+        if (progress === 'seeking') this.#phase = phase;
+        else if (progress === 'abandoned') this.#phase = 'ready';
+        else this.#show(progress === 'failed' ? 'running' : phase);
       });
-    slice(() => {
-      this.#scene.setPace('paused');
-      this.#player.pause();
-      this.#player.rewindFor(target);
-      if (keepsResult && !this.#player.hasResultOf(target - 1)) this.#player.rewindFor(target - 1);
-    });
-    while (this.#seek === seek) {
-      await nextTurn();
-      if (this.#seek !== seek) return;
-      if (this.#isSceneReady) slice(() => this.#player.completeStep());
-      else
-        this.#do(() => {
-          this.#seek = undefined;
-          this.#phase = 'ready';
-        });
-    }
+    await this.#seeker.seek({ player: this.#player, target, keepsResult, update });
   }
 
   /** What has been typed so far stays: the learner may go on from there. */
@@ -279,7 +264,7 @@ export class Performer {
   }
 
   get #isBusy(): boolean {
-    return this.#seek !== undefined || this.screen.loading !== undefined;
+    return this.#seeker.isSeeking || this.screen.loading !== undefined;
   }
 
   get #isAtSkippedStep(): boolean {
@@ -308,7 +293,8 @@ export class Performer {
   #detectUserChange(): void {
     const scene = this.#scene;
     const now = scene.mark();
-    if (this.#elsewhere || this.#seek || scene.isLed.peek() || isSameMark(now, this.#seen)) return;
+    if (this.#elsewhere || this.#seeker.isSeeking || scene.isLed.peek() || isSameMark(now, this.#seen))
+      return;
     const isEarlier = now.position < this.#seen.position || now.atMs < this.#seen.atMs;
     const isInput = now.position > this.#seen.position && now.atMs === this.#seen.atMs;
     this.#seen = now;
@@ -345,14 +331,14 @@ export class Performer {
   #publish(astray?: Play['astray']): void {
     const { state, index, marks } = this.#player.memory;
     const { world } = this.#scene;
-    const position = { stepIndex: this.#seek?.target ?? index, phase: this.#phase };
+    const position = { stepIndex: this.#seeker.target ?? index, phase: this.#phase };
     const start = marks.findLast((mark, step) => mark && step <= shownIndex(position));
     // Experiments do not change what the script has measured.
     const kept = state.kind === 'taken-over' ? this.play.peek().powerCut : undefined;
     this.#seen = this.#scene.mark();
     this.play.value = {
       ...position,
-      state: this.#seek ? { kind: 'seeking' } : state,
+      state: this.#seeker.isSeeking ? { kind: 'seeking' } : state,
       form: this.screen.form,
       shellReason: this.screen.shellReason,
       outputFrom: start?.output ?? 0,
