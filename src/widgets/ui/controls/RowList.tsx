@@ -25,7 +25,11 @@ interface Props<Row> {
 export function RowList<Row>({ legend, rows, max, onChange, onAdd, words, children }: Props<Row>) {
   const addButton = useRef<HTMLButtonElement>(null);
   const isFull = rows.length >= max;
+  // Stable keys keep unfinished input in its row when an earlier row is removed.
+  const keys = useRef<number[]>([]).current;
+  while (keys.length < rows.length) keys.push((keys.at(-1) ?? 0) + 1);
   const remove = (at: number) => {
+    keys.splice(at, 1);
     onChange(rows.filter((_, index) => index !== at));
     addButton.current?.focus();
   };
@@ -36,7 +40,7 @@ export function RowList<Row>({ legend, rows, max, onChange, onAdd, words, childr
       <legend class="field-label">{legend}</legend>
       <ol class="field-rows">
         {rows.map((row, at) => (
-          <li key={at}>
+          <li key={keys[at]}>
             {children(row, (changes) => edit(at, changes), at + 1)}
             <Button aria-label={words.removeRow(at + 1)} onClick={() => remove(at)}>
               {words.remove}

@@ -1,0 +1,85 @@
+/** A pool as rows of a form: one for each vdev, and one for each run of equal free disks. */
+import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+import { freePlaces } from './design.ts';
+import { kindOf, layoutOfKind, type VdevKind } from './edit.ts';
+import type { PoolSetup } from './setup.ts';
+
+export interface DiskRow {
+  readonly count: number;
+  /** In bytes. The last size applies to all remaining disks. */
+  readonly sizes: readonly number[];
+}
+
+/** A stripe row stands for one vdev per disk. */
+export interface VdevRow extends DiskRow {
+  readonly kind: VdevKind;
+}
+
+export interface PoolRows {
+  readonly vdevs: readonly VdevRow[];
+  readonly free: readonly DiskRow[];
+  /** Each disk's place in the rack, which gives it its name, in the order of the rows. */
+  readonly places?: readonly number[] | undefined;
+}
+
+type Disks = Pick<PoolSetup, 'rack' | 'vdevs'>;
+
+/** In percent. */
+export const MAX_USED = 95;
+
+export const KINDS_WITHOUT_DRAID = ['stripe', 'mirror', 'raidz1', 'raidz2', 'raidz3'] as const;
+
+export const diskCount = (rows: readonly DiskRow[]): number =>
+  rows.reduce((sum, { count }) => sum + count, 0);
+
+export function sizesOf({ count, sizes }: DiskRow): number[] {
+  return Array.from({ length: count }, (_, at) => sizes[at] ?? sizes.at(-1) ?? 0);
+}
+
+export function diskRow(sizes: readonly number[]): DiskRow {
+  const lastRun = sizes.findLastIndex((size) => size !== sizes.at(-1)) + 1;
+  return { count: sizes.length, sizes: sizes.slice(0, lastRun + 1) };
+}
+
+/** One row for each run of equal sizes. */
+export function equalRuns(sizes: readonly number[]): DiskRow[] {
+  const starts = sizes.flatMap((size, at) => (size === sizes[at - 1] ? [] : [at]));
+  return starts.map((start, at) => diskRow(sizes.slice(start, starts[at + 1])));
+}
+
+/** The number of disks that the vdev needs, if it has fewer. */
+export function requiredDisks({ kind, count }: Pick<VdevRow, 'kind' | 'count'>): number | undefined {
+  const refusal = sizeRefusal(layoutOfKind(kind, count), count);
+  return refusal?.rule === 'spec.too-few-devices' ? refusal.least : undefined;
+}
+
+/** The rack places of each row. Disks beyond `places` get the first unused ones. */
+export function placeRows(rows: readonly DiskRow[], places: readonly number[] = []): number[][] {
+  const unused = [...new Set([...places, ...Array(diskCount(rows)).keys()])];
+  return rows.map(({ count }) => unused.splice(0, count));
+}
+
+export function toRows({ rack, vdevs }: Disks): PoolRows {
+  const sizesAt = (places: readonly number[]): number[] => places.map((place) => rack[place] ?? 0);
+  const free = freePlaces({ rack, vdevs });
+  const places = [...vdevs.flatMap(({ disks }) => disks), ...free];
+  return {
+    vdevs: vdevs.map((vdev) => ({ kind: kindOf(vdev), ...diskRow(sizesAt(vdev.disks)) })),
+    free: equalRuns(sizesAt(free)),
+    places: places.every((place, at) => place === at) ? undefined : places,
+  };
+}
+
+export function fromRows({ vdevs, free, places }: PoolRows): Disks {
+  const rows = [...vdevs, ...free];
+  const placed = placeRows(rows, places);
+  const order = placed.flat();
+  const sizes = rows.flatMap(sizesOf);
+  return {
+    rack: Array.from({ length: Math.max(-1, ...order) + 1 }, (_, place) => sizes[order.indexOf(place)] ?? 0),
+    vdevs: vdevs.map(({ kind, count }, at) => ({
+      layout: layoutOfKind(kind, count),
+      disks: placed[at] ?? [],
+    })),
+  };
+}

@@ -1,0 +1,55 @@
+/** Disk sizes as people type them: `4`, `960 GB`, `3.64 TiB`, or `2 × 4 TB + 8 TB` for a mixed vdev. */
+import { accepted, type Checked, refused } from '../../../../availability/issue.ts';
+import { chooseReading, quantityReadings } from '../../../../availability/notation/quantity.ts';
+import { convert } from '../../../../availability/notation/units.ts';
+import { catalogue, diskRange } from '../../../../course/models/pool-design/design.ts';
+import { type DiskRow, equalRuns, sizesOf } from '../../../../course/models/pool-design/rows.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
+
+const CATALOGUE_SIZES: readonly number[] = Object.values(catalogue);
+/** A comma between two digits belongs to the number. */
+const SEPARATOR = /[+;]|,\s|(?<=\p{L}),/u;
+const COUNT = /^\s*([1-9]\d?)\s*[x×*]/i;
+
+export function sizeText(lang: Lang, bytes: number): string {
+  return decimalText(bytes, lang, CATALOGUE_SIZES.includes(bytes) ? 3 : 4);
+}
+
+/** `2 × 4 TB + 1 × 8 TB` */
+export function disksText(lang: Lang, row: DiskRow): string {
+  return equalRuns(sizesOf(row))
+    .map(({ count, sizes: [bytes = 0] }) => `${count} × ${sizeText(lang, bytes)}`)
+    .join(' + ');
+}
+
+/** Leaves out the number of disks if all have one size. */
+export function sizesText(lang: Lang, row: DiskRow): string {
+  return new Set(sizesOf(row)).size > 1 ? disksText(lang, row) : sizeText(lang, row.sizes[0] ?? 0);
+}
+
+/** Without a unit, `8` means terabytes and `480` gigabytes. */
+function readSize(text: string, lang: Lang): Checked<number> {
+  const inTerabytes = quantityReadings(text, lang, 'TB');
+  const isLarge = inTerabytes.ok && (inTerabytes.value[0]?.value ?? 0) >= 100;
+  const readings = isLarge ? quantityReadings(text, lang, 'GB') : inTerabytes;
+  const read = chooseReading(readings, diskRange, (reading) => convert(reading, 'B'));
+  return read.ok ? accepted(Math.round(convert(read.value, 'B'))) : read;
+}
+
+/** A typed `4 TB` means the known disk that is labelled so. ZFS would refuse a slightly smaller one in its place. */
+function exactSize(bytes: number, known: readonly number[]): number {
+  const isLabelOf = (size: number): boolean =>
+    [3, 4].some((digits) => Number(size.toPrecision(digits)) === bytes);
+  return known.includes(bytes) ? bytes : ([...known, ...CATALOGUE_SIZES].find(isLabelOf) ?? bytes);
+}
+
+export function readSizes(text: string, lang: Lang, known: readonly number[]): Checked<readonly number[]> {
+  const sizes: number[] = [];
+  for (const term of text.split(SEPARATOR).filter((part) => part.trim() !== '')) {
+    const size = readSize(term.replace(COUNT, ''), lang);
+    if (!size.ok) return size;
+    sizes.push(...Array<number>(Number(COUNT.exec(term)?.[1] ?? 1)).fill(exactSize(size.value, known)));
+  }
+  return sizes.length > 0 ? accepted(sizes) : refused({ code: 'empty' });
+}

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { catalogue, diskRange } from '../../../../../../src/course/models/pool-design/design.ts';
+import { diskRow } from '../../../../../../src/course/models/pool-design/rows.ts';
+import {
+  readSizes,
+  sizesText,
+} from '../../../../../../src/widgets/explorables/zfs/pool-setup/size-notation.ts';
+
+const { hdd4, hdd8, ssd960 } = catalogue;
+
+it.each([
+  ['4', [hdd4]],
+  ['4t', [hdd4]],
+  ['4000 GB', [hdd4]],
+  ['960', [ssd960]],
+  ['1,92 TB', [1.92e12]],
+  ['1.92TB', [1.92e12]],
+  ['122 TB', [122e12]],
+  ['32 GiB', [2 ** 35]],
+  ['2 x 4 TB + 8 TB', [hdd4, hdd4, hdd8]],
+  ['4, 8', [hdd4, hdd8]],
+  ['4TB,8TB', [hdd4, hdd8]],
+])('reads %s in both languages', (text, value) => {
+  for (const lang of ['de', 'en'] as const) expect(readSizes(text, lang, [])).toEqual({ ok: true, value });
+});
+
+it.each(['', '+', '0', '-4', 'big', '4 h', '1 MB', '2 PB', '0 x 4 TB', '4 + x'])('refuses "%s"', (text) => {
+  expect(readSizes(text, 'en', []).ok).toBe(false);
+});
+
+it.each(['de', 'en'] as const)('reads the rounded sizes that it shows as the exact ones in %s', (lang) => {
+  const sizes = [1_920_383_410_176, 4e12, 4e12, 2 ** 41, diskRange.minimum, diskRange.maximum];
+  expect(readSizes(sizesText(lang, diskRow(sizes)), lang, sizes)).toEqual({ ok: true, value: sizes });
+});
