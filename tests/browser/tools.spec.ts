@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { awakeWidget, openWidget, tabTo } from './support/widgets.ts';
+import { openWidget } from './support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -41,37 +41,4 @@ test('on a phone, the capacity stays in view while the block size changes', asyn
   await expect(headline).toContainText(/7\.21\d.TiB/);
   await expect(headline).toBeInViewport({ ratio: 1 });
   await expect(builder).toContainText('zfs list shows 14.41');
-});
-
-test('expansion game: force a mistake, undo it, solve the level and compare versions @main', async ({
-  page,
-}) => {
-  const game = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
-  const button = (name: string) => game.getByRole('button', { name });
-  const feedback = game.locator('.game-feedback');
-  await game.getByLabel('Level').selectOption('widen');
-  await button('sdd').click();
-  await button('Run').click();
-  await expect(game).toContainText('pool uses raidz and new vdev is disk');
-  await game.getByLabel('Force (-f)').check();
-  await button('Run').click();
-  await expect(feedback).toContainText('sdd fails: the whole pool is lost');
-  await expect(button('sdd')).toContainText('failed');
-  await expect(feedback).toContainText('out of reach');
-  await button('Undo move').click();
-
-  await tabTo(page, game.getByRole('radio', { name: 'add' }), 'Shift+Tab');
-  await page.keyboard.press('ArrowRight');
-  for (const name of ['raidz1-0', 'sdd', 'Run']) await button(name).press('Enter');
-  await expect(feedback).toContainText('Solved in the fewest moves');
-  await expect(button('Run')).toBeFocused();
-
-  await game.getByRole('radio', { name: '2.1' }).check();
-  await expect(page).toHaveURL(/zfs:2\.1/);
-  await page.reload();
-  await awakeWidget(page, 'expansion-game');
-  await expect(game).toContainText('can only attach to mirrors and top-level disks');
-  await game.getByRole('radio', { name: '2.4' }).check();
-  for (const name of ['Next level', 'Hint', 'Show move', 'Run']) await button(name).click();
-  await expect(game.locator('.draw-output')).toHaveText('# zpool remove tank sdc');
 });

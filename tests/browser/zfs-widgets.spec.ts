@@ -50,7 +50,7 @@ const WIDGETS: readonly WidgetCase[] = [
   {
     id: 'expansion-game',
     slug: 'zfs-limits/growing/',
-    first: /0 · Par: 1/,
+    first: /0 · (Nötig|Needed): 1/,
     damaged: ['level:none', 'moves:detach.tank.sdz'],
     states: [
       { name: 'refused', link: 'level:reuse,moves:add.tank.sdf', says: /mismatched replication level/ },
@@ -59,6 +59,7 @@ const WIDGETS: readonly WidgetCase[] = [
         link: 'level:widen,moves:add.-f.tank.sdd',
         says: /nicht mehr erreichbar|out of reach/,
       },
+      { name: 'free play', link: 'level:free,moves:attach.tank.raidz1-0.sdg', says: /\(2:1\)/ },
       { name: 'lost', link: 'moves:add.tank.sdb', says: /Pool ist verloren|pool is lost/ },
       { name: 'solved', link: 'moves:attach.tank.sda.sdb', says: /Gelöst|Solved/ },
     ],
@@ -188,7 +189,7 @@ for (const { id, slug, first, damaged, states } of WIDGETS) {
   });
 }
 
-// The game's link holds moves instead of form values; tools.spec.ts covers it.
+// The game's link holds moves instead of form values; pool-expansion.spec.ts covers it.
 for (const { id, slug } of WIDGETS.filter((widget) => widget.id !== 'expansion-game')) {
   test(`${id}: what is chosen goes into the link, and the link brings it back`, async ({ page, context }) => {
     const widget = await openWidget(page, `/${slug}`, id);

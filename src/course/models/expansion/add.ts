@@ -1,14 +1,13 @@
 /** `zpool add` in the game, with the checks in the order of the real command. */
+
 import { additionText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
 import { betweenText, overridableText, specText } from '../../../shell/programs/zpool/spec-text.ts';
-import { removalObstacle } from '../../../simulator/zfs/planner/moves.ts';
-import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { replicationRefusals } from '../../../simulator/zfs/replication-level.ts';
 import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
-import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { ASHIFT, POOL } from './levels.ts';
 import { type AddMove, LAYOUTS } from './move.ts';
+import { emptyVdev, type Pool } from './pool.ts';
 import { type MoveResult, refused } from './result.ts';
 
 function mismatches(vdevs: readonly PlanVdev[]) {
@@ -28,14 +27,15 @@ function checkRedundancy(current: readonly PlanVdev[], added: readonly PlanVdev[
   return reason ? refused('redundancy', `${overridableText([])}\n${reason}`) : undefined;
 }
 
-export function applyAdd(pool: PlanState, move: AddMove, version: OpenZfsVersion): MoveResult | undefined {
+export function applyAdd(pool: Pool, move: AddMove): MoveResult | undefined {
   const chosen = move.disks.flatMap((name) => pool.free.filter((disk) => disk.name === name));
   if (new Set(chosen).size !== move.disks.length) return undefined;
   const layout = LAYOUTS[move.type];
   const tooFew = sizeRefusal(layout, chosen.length);
   if (tooFew) return refused('too-few', specText(tooFew));
   const groups = layout.type === 'disk' ? chosen.map((disk) => [disk]) : [chosen];
-  const added = groups.map((disks, index) => ({ id: pool.nextId + index, layout, ashift: ASHIFT, disks }));
+  const ashift = pool.vdevs[0]?.ashift ?? ASHIFT;
+  const added = groups.map((disks, index) => emptyVdev({ id: pool.nextId + index, layout, ashift, disks }));
   const warning = move.isForced ? undefined : checkRedundancy(pool.vdevs, added);
   if (warning) return warning;
   if (pool.hasRemoved && 'parity' in layout) {
@@ -47,6 +47,6 @@ export function applyAdd(pool: PlanState, move: AddMove, version: OpenZfsVersion
   return {
     ok: true,
     pool: { ...pool, vdevs, free, nextId: pool.nextId + added.length },
-    effect: removalObstacle(vdevs, version) ? 'add-permanent' : 'add',
+    effect: layout.type === 'disk' ? 'add-single' : 'add',
   };
 }

@@ -1,21 +1,24 @@
 /** Applies a move to the planner's model of a pool. A unit test compares results and messages with the shell's zpool. */
+
 import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
 import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { removalObstacle } from '../../../simulator/zfs/planner/moves.ts';
-import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
 import { vdevName } from '../../../simulator/zfs/planner/words.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { applyAdd } from './add.ts';
-import { hasSpaceToRemove } from './capacity.ts';
+import { hasSpaceToRemove, isLargeEnough, vdevBytes } from './capacity.ts';
+import { spreadBlocks } from './contents.ts';
 import type { Move } from './move.ts';
+import type { Pool, PoolVdev } from './pool.ts';
 import { type Effect, type MoveResult, type Rule, refused } from './result.ts';
 
-type Conditions = Pick<PlanTask, 'version' | 'usedBytes'>;
+export type Conditions = Pick<PlanTask, 'version' | 'usedBytes'>;
 
 interface Target extends Conditions {
-  readonly pool: PlanState;
-  readonly vdev: PlanVdev;
+  readonly pool: Pool;
+  readonly vdev: PoolVdev;
   /** Undefined if the command names a mirror or RAIDZ as a whole. */
   readonly member: PlanDisk | undefined;
   readonly refuse: (rule: Rule, reason: PoolRefusal['rule']) => MoveResult;
@@ -23,19 +26,20 @@ interface Target extends Conditions {
 
 function withDisks({ pool, vdev }: Target, disks: readonly PlanDisk[], effect: Effect): MoveResult {
   const type = disks.length === 1 ? 'disk' : 'mirror';
-  const changed: PlanVdev = { ...vdev, disks, layout: 'parity' in vdev.layout ? vdev.layout : { type } };
+  const changed: PoolVdev = { ...vdev, disks, layout: 'parity' in vdev.layout ? vdev.layout : { type } };
   const vdevs = pool.vdevs.map((other) => (other === vdev ? changed : other));
   const free = [...pool.free, ...vdev.disks].filter((disk) => !disks.includes(disk));
-  const hasGrown = smallestOf(changed) > smallestOf(vdev);
+  const hasGrown = effect !== 'expand' && vdevBytes(changed) > vdevBytes(vdev);
   return { ok: true, pool: { ...pool, vdevs, free }, effect: hasGrown ? 'grow' : effect };
 }
 
 function insert(target: Target, disk: PlanDisk, effect: 'attach' | 'expand' | 'replace'): MoveResult {
   const { vdev, member, refuse } = target;
-  if (disk.sizeBytes < smallestOf(vdev)) return refuse('too-small', 'device.too-small');
+  if (!isLargeEnough(vdev, disk)) return refuse('too-small', 'device.too-small');
   const disks =
     effect === 'replace' ? vdev.disks.map((old) => (old === member ? disk : old)) : [...vdev.disks, disk];
-  return withDisks(target, disks, effect);
+  const isLarger = effect === 'replace' && disk.sizeBytes > smallestOf({ disks });
+  return withDisks(target, disks, isLarger ? 'replace-larger' : effect);
 }
 
 function attach(target: Target, disk: PlanDisk): MoveResult {
@@ -67,9 +71,15 @@ function remove({ pool, vdev, member, version, usedBytes, refuse }: Target): Mov
   const hasRaidz = removalObstacle(pool.vdevs, version)?.rule === 'remove.raidz-present';
   // OpenZFS checks space first, but freeing space would not help a pool with RAIDZ.
   if (!hasSpaceToRemove(pool.vdevs, vdev, usedBytes))
-    return refuse(hasRaidz ? 'raidz-present' : 'no-space', 'remove.no-space');
+    return refuse(
+      pool.vdevs.length === 1 ? 'last-vdev' : hasRaidz ? 'raidz-present' : 'no-space',
+      'remove.no-space',
+    );
   if (hasRaidz) return refuse('raidz-present', 'remove.raidz-present');
-  const vdevs = pool.vdevs.filter((other) => other !== vdev);
+  const vdevs = spreadBlocks(
+    pool.vdevs.filter((other) => other !== vdev),
+    vdev.blocks,
+  );
   const free = [...pool.free, ...vdev.disks];
   return { ok: true, pool: { ...pool, vdevs, free, hasRemoved: true }, effect: 'remove' };
 }
@@ -81,8 +91,8 @@ function errorPrefix(move: Extract<Move, { target: string }>): string {
 }
 
 /** Undefined if the move names a target that is not in the pool or a disk that is not free. */
-export function applyMove(pool: PlanState, move: Move, conditions: Conditions): MoveResult | undefined {
-  if (move.verb === 'add') return applyAdd(pool, move, conditions.version);
+export function applyMove(pool: Pool, move: Move, conditions: Conditions): MoveResult | undefined {
+  if (move.verb === 'add') return applyAdd(pool, move);
   const isNamed = ({ name }: PlanDisk) => name === move.target;
   const vdev = pool.vdevs.find((one) => vdevName(one) === move.target || one.disks.some(isNamed));
   if (!vdev) return undefined;

@@ -1,29 +1,51 @@
-/** Capacity of a pool in the game. With autoexpand=on, each vdev is sized by its smallest disk. */
-import { deflatedBytes } from '../../../simulator/zfs/allocation.ts';
-import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
-import type { TopLevelVdev } from '../../../simulator/zfs/layout.ts';
-import { metaslabsOf } from '../../../simulator/zfs/metaslabs.ts';
-import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { poolSpace } from '../../../simulator/zfs/pool-space.ts';
+/** The capacity of a pool. With autoexpand=on, each vdev is sized by its smallest disk. */
+import { deflatedBytes, deflateRatio } from '../../../simulator/zfs/allocation.ts';
+import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/device.ts';
+import {
+  type Metaslabs,
+  metaslabBytes,
+  metaslabSpace,
+  topLevelBytes,
+} from '../../../simulator/zfs/metaslabs.ts';
+import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
+import { spaceOfVdevs } from '../../../simulator/zfs/pool-space.ts';
+import { geometryOf, type PoolVdev } from './pool.ts';
 
-function geometryOf(vdev: PlanVdev): TopLevelVdev {
-  const { layout, disks, ashift } = vdev;
-  return {
-    layout,
-    disks: disks.length,
-    sectorBytes: 2 ** ashift,
-    memberBytes: wholeDiskBytes(smallestOf(vdev)),
-  };
+/** A vdev grows by more metaslabs of its original size. */
+function metaslabsOf(vdev: PoolVdev): Metaslabs {
+  const bytes = metaslabBytes(topLevelBytes(vdev.created));
+  return metaslabSpace(vdev.created, Math.floor(topLevelBytes(geometryOf(vdev)) / bytes), bytes);
 }
 
-/** For an expanded RAIDZ, this is the capacity after the old blocks have been rewritten. */
-export function usableBytes(vdevs: readonly PlanVdev[]): number {
-  return poolSpace(vdevs.map(geometryOf)).usableBytes;
+export const vdevBytes = (vdev: PoolVdev): number =>
+  deflatedBytes(vdev.created, metaslabsOf(vdev).totalBytes);
+
+function bytesWith(vdevs: readonly PoolVdev[], shapeOf: (vdev: PoolVdev) => PoolVdev['created']): number {
+  return spaceOfVdevs(
+    vdevs.map((vdev) => ({ created: shapeOf(vdev), metaslabs: metaslabsOf(vdev), holds: 'data' })),
+  ).usableBytes;
+}
+
+/** USED plus AVAIL in `zfs list`, which counts a RAIDZ at its original width. */
+export const listedBytes = (vdevs: readonly PoolVdev[]): number => bytesWith(vdevs, ({ created }) => created);
+
+/** How much data fits once all of it has been written again. */
+export const rewrittenBytes = (vdevs: readonly PoolVdev[]): number => bytesWith(vdevs, geometryOf);
+
+/** How much data fits now, in blocks of 128 KiB. Old blocks in a widened RAIDZ keep their larger share of parity. */
+export function usableBytes(vdevs: readonly PoolVdev[]): number {
+  const extraParity = (vdev: PoolVdev): number =>
+    vdev.initialBytes * (deflateRatio(geometryOf(vdev)) / deflateRatio(vdev.created) - 1);
+  return vdevs.reduce((bytes, vdev) => bytes - extraParity(vdev), rewrittenBytes(vdevs));
+}
+
+/** A new member must hold its share of the metaslabs, so it may be very slightly smaller than the others. */
+export function isLargeEnough(vdev: PoolVdev, { sizeBytes }: PlanDisk): boolean {
+  const shares = vdev.layout.type === 'raidz' ? vdev.disks.length : 1;
+  return leafBytes(wholeDiskBytes(sizeBytes)) * shares >= metaslabsOf(vdev).totalBytes;
 }
 
 /** OpenZFS removes a vdev only if the pool has as much space available as the whole vdev provides. */
-export function hasSpaceToRemove(vdevs: readonly PlanVdev[], vdev: PlanVdev, usedBytes: number): boolean {
-  const geometry = geometryOf(vdev);
-  return usableBytes(vdevs) - usedBytes >= deflatedBytes(geometry, metaslabsOf(geometry).totalBytes);
+export function hasSpaceToRemove(vdevs: readonly PoolVdev[], vdev: PoolVdev, usedBytes: number): boolean {
+  return listedBytes(vdevs) - usedBytes >= vdevBytes(vdev);
 }

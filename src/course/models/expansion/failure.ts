@@ -1,18 +1,20 @@
-/** Tests a pool with the failure that hurts it most. */
+/** What failed disks do to a pool. */
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { toleratedFailures } from '../../../simulator/zfs/survival.ts';
+import { type Survival, survivalOf, toleratedFailures } from '../../../simulator/zfs/survival.ts';
 
-export interface Failure {
-  readonly vdev: PlanVdev;
-  readonly disks: readonly string[];
-  readonly isLost: boolean;
+const toleranceOf = ({ layout, disks }: PlanVdev): number => toleratedFailures(layout, disks.length);
+
+export function poolSurvival(vdevs: readonly PlanVdev[]): Survival {
+  return survivalOf(vdevs.map((vdev) => ({ disks: vdev.disks.length, tolerated: toleranceOf(vdev) })));
 }
 
-const toleranceOf = ({ layout, disks }: PlanVdev) => toleratedFailures(layout, disks.length);
+/** One lost vdev loses the pool. */
+export function isLost(vdev: PlanVdev, failed: readonly string[]): boolean {
+  return vdev.disks.filter(({ name }) => failed.includes(name)).length > toleranceOf(vdev);
+}
 
-/** Fails up to `count` disks of the weakest vdev. Among equals, it takes the newest vdev and its newest disks. */
-export function failWorstDisks(vdevs: readonly PlanVdev[], count: number): Failure {
+/** Up to `count` disks of the weakest vdev. Among equals, it takes the newest vdev and its newest disks. */
+export function worstDisks(vdevs: readonly PlanVdev[], count: number): string[] {
   const vdev = vdevs.reduce((weakest, next) => (toleranceOf(next) <= toleranceOf(weakest) ? next : weakest));
-  const disks = vdev.disks.slice(-count).map(({ name }) => name);
-  return { vdev, disks, isLost: disks.length > toleranceOf(vdev) };
+  return vdev.disks.slice(-count).map(({ name }) => name);
 }

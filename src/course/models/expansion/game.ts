@@ -1,64 +1,68 @@
-/** A game is a level, an OpenZFS version and a list of moves. Everything else is computed from these. */
-import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
-import { vdevName } from '../../../simulator/zfs/planner/words.ts';
-import { applyMove } from './apply.ts';
+/** A game is a level or a pool for free play, an OpenZFS version and a list of moves. The rest is computed. */
+import type { PoolSetup } from '../pool-design/setup.ts';
+import { applyMove, type Conditions } from './apply.ts';
 import { usableBytes } from './capacity.ts';
-import { type Failure, failWorstDisks } from './failure.ts';
+import { poolSurvival } from './failure.ts';
+import type { Goal } from './goal.ts';
 import { initialPool, LEVELS, type LevelId } from './levels.ts';
 import type { Move } from './move.ts';
+import { startOf } from './own-pool.ts';
+import type { Pool } from './pool.ts';
 import type { MoveResult } from './result.ts';
 import { solve } from './solver.ts';
 
-/** One version without RAIDZ expansion, and the current one. */
+/** The version of the talk, which cannot widen a RAIDZ, and the current one. */
 export const GAME_VERSIONS = ['2.1', '2.4'] as const;
 
 export interface Game {
-  readonly level: LevelId;
+  readonly level: LevelId | 'free';
+  /** Where free play starts. */
+  readonly setup: PoolSetup;
   readonly version: (typeof GAME_VERSIONS)[number];
   readonly moves: readonly Move[];
 }
 
+export interface Attempt {
+  readonly before: Pool;
+  readonly move: Move;
+  readonly result: MoveResult;
+}
+
 interface Replay {
-  readonly pool: PlanState;
+  readonly pool: Pool;
+  readonly conditions: Conditions;
   readonly accepted: readonly Move[];
-  readonly last: { readonly move: Move; readonly result: MoveResult } | undefined;
+  readonly last: Attempt | undefined;
   /** False if a move names a disk or vdev that is not available. */
   readonly isValid: boolean;
 }
 
 export interface Position extends Replay {
   /** `unsolvable`: the level has no solution in this version. `dead-end`: it had one before the player's moves. */
-  readonly status: 'playing' | 'solved' | 'dead-end' | 'unsolvable';
-  readonly par: number | undefined;
-  readonly hint: Move | undefined;
-  /** What the worst failure that the goal names would do to this pool. */
-  readonly failure: Failure;
-  /** The disks fail unasked: the level is solved, or a detour has just grown the pool. */
-  readonly isTested: boolean;
-  /** What zpool would answer to removing the weakest vdev. */
-  readonly removal: MoveResult | undefined;
+  readonly status: 'free' | 'playing' | 'solved' | 'dead-end' | 'unsolvable';
+  readonly goal?: Goal;
+  readonly par?: number | undefined;
+  readonly hint?: Move | undefined;
+  /** A detour has just grown a pool that lacks redundancy. A failure test shows what that costs. */
+  readonly isMistake?: boolean;
 }
 
 /** Stops at the first refusal, so the same moves can be compared between versions. */
-export function replayGame({ level, version, moves }: Game): Replay {
-  const { usedBytes } = LEVELS[level];
+export function replayGame({ level, setup, version, moves }: Game): Replay {
+  const start = level === 'free' ? startOf(setup) : { ...LEVELS[level], pool: initialPool(LEVELS[level]) };
+  const conditions = { version, usedBytes: start.usedBytes };
   const accepted: Move[] = [];
-  let pool = initialPool(LEVELS[level]);
-  let last: Replay['last'];
+  let { pool } = start;
+  let last: Attempt | undefined;
   for (const move of moves) {
-    const result = applyMove(pool, move, { version, usedBytes });
-    if (!result) return { pool, accepted, last, isValid: false };
-    last = { move, result };
+    const result = applyMove(pool, move, conditions);
+    if (!result) return { pool, conditions, accepted, last, isValid: false };
+    last = { before: pool, move, result };
     if (!result.ok) break;
     pool = result.pool;
     accepted.push(move);
   }
-  return { pool, accepted, last, isValid: true };
-}
-
-function hasJustGrown(game: Game, { pool, accepted }: Replay): boolean {
-  const before = replayGame({ ...game, moves: accepted.slice(0, -1) }).pool;
-  return usableBytes(pool.vdevs) > usableBytes(before.vdevs);
+  return { pool, conditions, accepted, last, isValid: true };
 }
 
 function statusOf(par: number | undefined, moves: readonly Move[] | undefined): Position['status'] {
@@ -68,25 +72,21 @@ function statusOf(par: number | undefined, moves: readonly Move[] | undefined): 
 }
 
 export function positionOf(game: Game): Position {
-  const { version } = game;
-  const level = LEVELS[game.level];
   const replay = replayGame(game);
-  const { pool, accepted } = replay;
-  const best = solve(level, version, initialPool(level));
-  const moves = best && accepted.length > 0 ? solve(level, version, pool) : best;
-  const status = statusOf(best?.length, moves);
-  const failure = failWorstDisks(pool.vdevs, level.goal.failures);
+  if (game.level === 'free') return { ...replay, status: 'free' };
+  const level = LEVELS[game.level];
+  const { pool, accepted, last } = replay;
+  const best = solve(level, game.version, initialPool(level));
+  const moves = best && accepted.length > 0 ? solve(level, game.version, pool) : best;
   // A shortest solution may have to give up redundancy on the way, which is no mistake.
   const isOnPar = moves !== undefined && accepted.length + moves.length === best?.length;
-  const remove: Move = { verb: 'remove', target: vdevName(failure.vdev) };
+  const hasGrown = last !== undefined && usableBytes(pool.vdevs) > usableBytes(last.before.vdevs);
   return {
     ...replay,
-    status,
+    status: statusOf(best?.length, moves),
+    goal: level.goal,
     par: best?.length,
     hint: moves?.[0],
-    failure,
-    isTested:
-      replay.last?.result.ok === true && (status === 'solved' || (!isOnPar && hasJustGrown(game, replay))),
-    removal: applyMove(pool, remove, { version, usedBytes: level.usedBytes }),
+    isMistake: !isOnPar && hasGrown && poolSurvival(pool.vdevs).guaranteed < level.goal.failures,
   };
 }

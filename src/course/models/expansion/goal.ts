@@ -1,7 +1,8 @@
 /** What a level asks for. Any layout that meets every requirement solves it. */
-import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
+
 import { usableBytes } from './capacity.ts';
-import { failWorstDisks } from './failure.ts';
+import { poolSurvival } from './failure.ts';
+import type { Pool } from './pool.ts';
 
 export interface Goal {
   /** The least usable capacity. */
@@ -20,12 +21,12 @@ export interface Requirement {
   readonly isMet: boolean;
 }
 
-export function requirementsOf(goal: Goal, { vdevs }: PlanState): Requirement[] {
+export function requirementsOf(goal: Goal, { vdevs }: Pool): Requirement[] {
   const checks: Readonly<Record<keyof Goal, (value: number) => boolean>> = {
     usableBytes: (bytes) => usableBytes(vdevs) >= bytes,
     vdevs: (count) => vdevs.length >= count,
     freedBytes: (bytes) => vdevs.every(({ disks }) => disks.every(({ sizeBytes }) => sizeBytes !== bytes)),
-    failures: (count) => !failWorstDisks(vdevs, count).isLost,
+    failures: (count) => poolSurvival(vdevs).guaranteed >= count,
   };
   return (['usableBytes', 'vdevs', 'freedBytes', 'failures'] as const).flatMap((kind) => {
     const value = goal[kind];
@@ -33,6 +34,6 @@ export function requirementsOf(goal: Goal, { vdevs }: PlanState): Requirement[] 
   });
 }
 
-export function meetsGoal(goal: Goal, pool: PlanState): boolean {
+export function meetsGoal(goal: Goal, pool: Pool): boolean {
   return requirementsOf(goal, pool).every(({ isMet }) => isMet);
 }

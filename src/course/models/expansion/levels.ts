@@ -1,9 +1,11 @@
 /** The levels of the vdev expansion game. Links store level ids and disk names, so released levels must not change. */
+
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { Layout } from '../../../simulator/zfs/layout.ts';
-import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
 import type { WantedVdev } from '../../../simulator/zfs/planner/task.ts';
+import { createPool } from './contents.ts';
 import type { Goal } from './goal.ts';
+import type { Pool } from './pool.ts';
 
 export const POOL = 'tank';
 export const ASHIFT = 12;
@@ -63,7 +65,7 @@ export const LEVELS: Readonly<Record<LevelId, Level>> = {
     goal: { ...atLeast(7), freedBytes: TB4 },
     usedBytes: 3 * TB,
   },
-  widen: { start: [raidzOfThree], spares: [TB4], goal: atLeast(11), usedBytes: 6 * TB },
+  widen: { start: [raidzOfThree], spares: [TB4], goal: atLeast(10), usedBytes: 6 * TB },
   stray: {
     start: [smallPair, single(TB4)],
     spares: [],
@@ -73,7 +75,7 @@ export const LEVELS: Readonly<Record<LevelId, Level>> = {
   'second-raidz': {
     start: [raidzOfThree],
     spares: [TB4, TB4, TB4],
-    goal: { ...atLeast(15), vdevs: 2 },
+    goal: { ...atLeast(14), vdevs: 2 },
     usedBytes: 6 * TB,
   },
   contain: {
@@ -109,13 +111,13 @@ export const LEVELS: Readonly<Record<LevelId, Level>> = {
   reuse: {
     start: [raidzOfThree, smallPair],
     spares: [TB8, TB8],
-    goal: atLeast(23),
+    goal: atLeast(22),
     usedBytes: 9 * TB,
   },
 };
 
 /** Disks are named sda, sdb, … in order, with the spares last. */
-export function initialPool({ start, spares }: Level): PlanState {
+export function initialPool({ start, spares, usedBytes }: Level): Pool {
   let count = 0;
   const toDisk = (sizeBytes: number) => ({ name: diskName(count++), sizeBytes });
   const vdevs = start.map(({ layout, sizes }, id) => ({
@@ -124,5 +126,5 @@ export function initialPool({ start, spares }: Level): PlanState {
     ashift: ASHIFT,
     disks: sizes.map(toDisk),
   }));
-  return { vdevs, free: spares.map(toDisk), nextId: vdevs.length };
+  return createPool(vdevs, spares.map(toDisk), usedBytes);
 }

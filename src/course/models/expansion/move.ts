@@ -2,10 +2,7 @@
 import type { Layout } from '../../../simulator/zfs/layout.ts';
 import { POOL } from './levels.ts';
 
-export const VERBS = ['add', 'attach', 'replace', 'detach', 'remove'] as const;
-export type Verb = (typeof VERBS)[number];
-
-export const VDEV_TYPES = ['stripe', 'mirror', 'raidz1', 'raidz2'] as const;
+export const VDEV_TYPES = ['stripe', 'mirror', 'raidz1', 'raidz2', 'raidz3'] as const;
 export type VdevType = (typeof VDEV_TYPES)[number];
 
 export const LAYOUTS: Readonly<Record<VdevType, Layout>> = {
@@ -13,6 +10,7 @@ export const LAYOUTS: Readonly<Record<VdevType, Layout>> = {
   mirror: { type: 'mirror' },
   raidz1: { type: 'raidz', parity: 1 },
   raidz2: { type: 'raidz', parity: 2 },
+  raidz3: { type: 'raidz', parity: 3 },
 };
 
 export interface AddMove {

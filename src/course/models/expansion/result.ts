@@ -1,7 +1,16 @@
 /** What a move leads to. Each effect and each rule has an explanation in the widget's texts. */
-import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
+import type { Pool } from './pool.ts';
 
-export type Effect = 'add' | 'add-permanent' | 'attach' | 'expand' | 'replace' | 'grow' | 'detach' | 'remove';
+export type Effect =
+  | 'add'
+  | 'add-single'
+  | 'attach'
+  | 'expand'
+  | 'replace'
+  | 'replace-larger'
+  | 'grow'
+  | 'detach'
+  | 'remove';
 
 export type Rule =
   | 'too-few'
@@ -14,11 +23,12 @@ export type Rule =
   | 'too-small'
   | 'not-mirrored'
   | 'not-top-level'
+  | 'last-vdev'
   | 'no-space'
   | 'raidz-present';
 
 export type MoveResult =
-  | { readonly ok: true; readonly pool: PlanState; readonly effect: Effect }
+  | { readonly ok: true; readonly pool: Pool; readonly effect: Effect }
   | { readonly ok: false; readonly rule: Rule; readonly message: string };
 
 export function refused(rule: Rule, message: string): MoveResult {

@@ -1,5 +1,6 @@
 /** Finds the fewest moves from a pool to any layout that meets the level's goal. */
-import { onePerSize, type PlanState, stateKey } from '../../../simulator/zfs/planner/state.ts';
+
+import { onePerSize, stateKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { vdevName } from '../../../simulator/zfs/planner/words.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
@@ -7,6 +8,7 @@ import { applyMove } from './apply.ts';
 import { meetsGoal } from './goal.ts';
 import type { Level } from './levels.ts';
 import type { Move } from './move.ts';
+import type { Pool } from './pool.ts';
 
 /** The non-empty selections of disks, widest first. Disks of one size are interchangeable. */
 function selectionsOf(free: readonly PlanDisk[]): string[][] {
@@ -22,14 +24,14 @@ function selectionsOf(free: readonly PlanDisk[]): string[][] {
 }
 
 /** Safe moves come first, so that a hint prefers them among equally short solutions. */
-function candidatesOf({ vdevs, free }: PlanState): Move[] {
+function candidatesOf({ vdevs, free }: Pool): Move[] {
   const members = vdevs.flatMap(({ disks }) => onePerSize(disks).map(({ name }) => name));
   const names = vdevs.map(vdevName);
   const inserting = (verb: 'attach' | 'replace', targets: readonly string[]) =>
     targets.flatMap((target) => onePerSize(free).map(({ name }): Move => ({ verb, target, disk: name })));
   const adding = (isForced: boolean) =>
     selectionsOf(free).flatMap((disks) =>
-      (['mirror', 'raidz1', 'raidz2', 'stripe'] as const).map(
+      (['mirror', 'raidz1', 'raidz2', 'raidz3', 'stripe'] as const).map(
         (type): Move => ({ verb: 'add', type, disks, isForced }),
       ),
     );
@@ -44,7 +46,7 @@ function candidatesOf({ vdevs, free }: PlanState): Move[] {
 }
 
 /** A breadth-first search. Undefined if no moves reach the goal. */
-export function solve(level: Level, version: OpenZfsVersion, start: PlanState): readonly Move[] | undefined {
+export function solve(level: Level, version: OpenZfsVersion, start: Pool): readonly Move[] | undefined {
   if (meetsGoal(level.goal, start)) return [];
   const conditions = { version, usedBytes: level.usedBytes };
   const reached = new Map([[stateKey(start), { pool: start, moves: [] as readonly Move[] }]]);

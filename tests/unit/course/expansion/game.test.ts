@@ -11,6 +11,8 @@ import {
 import { formatMove } from '../../../../src/course/models/expansion/move.ts';
 import { stateKey } from '../../../../src/simulator/zfs/planner/state.ts';
 import { feedbackOf } from '../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
+import { groupsOf } from '../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
+import { initialInput, sceneOf } from '../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
 import { gameCodec } from '../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { possibleMoves } from './moves.ts';
 
@@ -21,6 +23,8 @@ function open(level: string, moves = '', zfs = '2.4'): Game {
   if (!game) throw new Error(`Invalid game: ${moves}`);
   return game;
 }
+
+const sceneAfter = (game: Game) => sceneOf(positionOf(game), initialInput(positionOf(game)));
 
 /** Every position that the player can reach, by its shortest sequence of moves. */
 function explore(start: Game) {
@@ -66,15 +70,37 @@ describe('the expansion game', () => {
     }
   });
 
-  it.each(LEVEL_IDS)('tests %s with a failure only after the last move of its solution', (level) => {
+  it.each(LEVEL_IDS)('shows a healthy pool during and after the solution of %s', (level) => {
     let game = open(level);
     for (let { hint } = positionOf(game); hint; { hint } = positionOf(game)) {
-      expect(positionOf(game).isTested).toBe(false);
       game = { ...game, moves: [...game.moves, hint] };
+      const groups = groupsOf('en', sceneAfter(game));
+      expect(groups.filter(({ tone, disks }) => tone || disks.some(({ state }) => state))).toEqual([]);
     }
-    const position = positionOf(game);
-    expect(position).toMatchObject({ isTested: true, failure: { isLost: false } });
-    expect(feedbackOf('en', position, 0).body).toContain('the pool keeps running');
+    expect(feedbackOf('en', sceneAfter(game))).toMatchObject({ tone: 'healthy' });
+  });
+
+  it('keeps the released number of moves for each level', () => {
+    expect(LEVEL_IDS.map((level) => positionOf(open(level)).par)).toEqual([
+      1, 1, 2, 1, 2, 1, 1, 3, 3, 3, 3, 4,
+    ]);
+  });
+
+  it('keeps an own pool in the link, and reads a link without a level as the first level', () => {
+    const tool = gameCodec('game', 'free');
+    const fields = {
+      level: 'free',
+      zfs: '2.1',
+      moves: 'detach.tank.sdc',
+      disks: '3*hdd8',
+      ashift: '13',
+      used: '5',
+      vdevs: 'mirror.1-2',
+    };
+    expect(tool.encode(tool.decode(fields))).toEqual(fields);
+    expect(tool.decode({ moves: 'add.tank.sdb' }).level).toBe('protect');
+    for (const bad of [{ vdevs: '' }, { vdevs: 'mirror.2' }, { disks: '25*hdd4' }, { used: '96' }])
+      expect(tool.decode({ ...fields, moves: '', ...bad })).toBeNull();
   });
 
   const MISTAKES: Readonly<Record<LevelId, readonly [moves: string, disk: string, wayBack: string]>> = {
@@ -96,8 +122,11 @@ describe('the expansion game', () => {
     const [moves, disk, wayBack] = MISTAKES[level];
     const position = positionOf(open(level, moves));
     expect(position.status).not.toBe('solved');
-    const feedback = feedbackOf('en', position, 0);
-    expect(feedback).toMatchObject({ tone: 'failed', title: `${disk} fails: the whole pool is lost.` });
+    const feedback = feedbackOf('en', sceneAfter(open(level, moves)));
+    expect(feedback).toMatchObject({
+      tone: 'failed',
+      title: `Test: ${disk} fails, and the whole pool is lost.`,
+    });
     expect(feedback.body).toContain('no redundancy');
     expect(feedback.body).toContain(wayBack);
   });

@@ -1,13 +1,19 @@
-/** The game must behave like the simulated zpool command. */
+/** Random gestures in the widget must do what their commands do in the simulated shell. */
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyMove } from '../../../../src/course/models/expansion/apply.ts';
-import { failWorstDisks } from '../../../../src/course/models/expansion/failure.ts';
-import { GAME_VERSIONS, type Game } from '../../../../src/course/models/expansion/game.ts';
-import { initialPool, LEVEL_IDS, LEVELS } from '../../../../src/course/models/expansion/levels.ts';
-import { formatMove, type Move } from '../../../../src/course/models/expansion/move.ts';
-import { solve } from '../../../../src/course/models/expansion/solver.ts';
+import {
+  listedBytes,
+  rewrittenBytes,
+  usableBytes,
+} from '../../../../src/course/models/expansion/capacity.ts';
+import { isLost } from '../../../../src/course/models/expansion/failure.ts';
+import { GAME_VERSIONS, type Game, replayGame } from '../../../../src/course/models/expansion/game.ts';
+import { LEVEL_IDS } from '../../../../src/course/models/expansion/levels.ts';
+import { formatMove } from '../../../../src/course/models/expansion/move.ts';
+import { EXAMPLES } from '../../../../src/course/models/expansion/own-pool.ts';
+import { allDisks, isWidened, type Pool } from '../../../../src/course/models/expansion/pool.ts';
 import { benchName } from '../../../../src/simulator/scenarios/bench-name.ts';
-import type { PlanState } from '../../../../src/simulator/zfs/planner/state.ts';
 import { vdevName as plannedName } from '../../../../src/simulator/zfs/planner/words.ts';
 import { poolByName } from '../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../src/simulator/zfs/vdev-names.ts';
@@ -15,27 +21,28 @@ import { leavesOf, liveTopLevels } from '../../../../src/simulator/zfs/vdev-tree
 import { poolLines } from '../../../../src/widgets/workbench/terminal/pool-lines.ts';
 import { Console } from '../../shell/programs/system/console.ts';
 import { possibleMoves } from './moves.ts';
+import { games, gestures, playGestures } from './random-play.ts';
 
 const HOST = 'PMX1';
-const ROUNDS = 4;
 
-function shellWith({ vdevs, free }: PlanState, version: Game['version'], usedBytes: number): Console {
-  const disks = [...vdevs.flatMap((vdev) => vdev.disks), ...free].map(({ sizeBytes }) => sizeBytes);
-  const shell = new Console(benchName('pair', { version, disks }));
+function shellWith(game: Game): Console {
+  const { pool, conditions } = replayGame(game);
+  const disks = allDisks(pool).map(({ sizeBytes }) => sizeBytes);
+  const shell = new Console(benchName('pair', { version: game.version, disks }));
   const create = poolLines(
     'tank',
-    vdevs.map((vdev) => ({ ...vdev, purpose: 'data' })),
+    pool.vdevs.map((vdev) => ({ ...vdev, purpose: 'data' })),
   );
   const setup = [
     ...create,
     'zpool set autoexpand=on tank',
-    `zfs create -o reservation=${usedBytes} tank/data`,
+    `zfs create -o reservation=${conditions.usedBytes} tank/data`,
   ];
   expect(shell.run(HOST, setup).text).toBe('');
   return shell;
 }
 
-function expectSameLayout(shell: Console, { vdevs }: PlanState): void {
+function expectSamePool(shell: Console, { vdevs }: Pool): void {
   const pool = poolByName(shell.world, HOST, 'tank');
   const actual =
     pool &&
@@ -44,61 +51,62 @@ function expectSameLayout(shell: Console, { vdevs }: PlanState): void {
       leavesOf(vdev).map((leaf) => pathName(leaf)),
     ]);
   expect(vdevs.map((vdev) => [plannedName(vdev), vdev.disks.map(({ name }) => name)])).toEqual(actual);
+  const [used, available] = shell.run(HOST, 'zfs list -Hp -o used,avail tank').text.split('\t').map(Number);
+  expect(listedBytes(vdevs)).toBe(used + available);
+  if (!vdevs.some(isWidened)) expect(usableBytes(vdevs)).toBe(used + available);
+  expect(usableBytes(vdevs)).toBeLessThanOrEqual(rewrittenBytes(vdevs));
 }
 
-it.each(LEVEL_IDS)('fails the disks of %s with the same outcome as the simulator', (id) => {
-  const level = LEVELS[id];
-  const conditions = { version: '2.4', usedBytes: level.usedBytes } as const;
-  const start = initialPool(level);
-  const stripe: Move = {
-    verb: 'add',
-    type: 'stripe',
-    isForced: true,
-    disks: start.free.map(({ name }) => name),
-  };
-  for (const moves of [solve(level, '2.4', start) ?? [], start.free.length > 0 ? [stripe] : []]) {
-    const shell = shellWith(start, '2.4', level.usedBytes);
-    let pool = start;
-    for (const move of moves) {
+it('agrees with zpool on layouts, refusals, capacities and failures', () => {
+  const seen = new Set<string>();
+  fc.assert(
+    fc.property(
+      games,
+      gestures,
+      fc.array(fc.nat(), { minLength: 1, maxLength: 3 }),
+      (game, played, victims) => {
+        const shell = shellWith(game);
+        let { pool } = replayGame(game);
+        for (const { move, result } of playGestures(game, played)) {
+          const command = formatMove(move);
+          seen.add(result.ok ? result.effect : result.rule);
+          expect(shell.run(HOST, command).text.trim(), command).toBe(result.ok ? '' : result.message);
+          if (!result.ok) continue;
+          shell.run(HOST, 'zpool wait tank');
+          shell.pass(10_000);
+          pool = result.pool;
+          expectSamePool(shell, pool);
+        }
+        const members = pool.vdevs.flatMap(({ disks }) => disks);
+        const failed = [...new Set(victims.map((at) => members[at % members.length].name))];
+        for (const disk of failed) shell.fault({ kind: 'pull-disk', host: HOST, disk });
+        shell.pass(30_000);
+        const state = pool.vdevs.some((vdev) => isLost(vdev, failed)) ? 'SUSPENDED' : 'DEGRADED';
+        expect(shell.run(HOST, 'zpool status tank').text).toContain(`state: ${state}`);
+      },
+    ),
+    { seed: 63, numRuns: 300 },
+  );
+  const effects = 'add add-single attach expand replace replace-larger grow detach remove';
+  const rules =
+    'too-few mixed-sizes redundancy raidz-after-removal no-expansion too-small not-mirrored last-vdev no-space raidz-present';
+  expect(seen).toEqual(new Set(`${effects} ${rules}`.split(' ')));
+}, 120_000);
+
+// A link can also hold commands that no gesture makes, such as attaching to a mirror by its name.
+it.each(LEVEL_IDS.flatMap((level) => GAME_VERSIONS.map((version) => ({ level, version }))))(
+  'refuses the same commands as zpool in $level on $version',
+  (start) => {
+    const game = { ...start, setup: EXAMPLES.raidz, moves: [] };
+    const { pool, conditions } = replayGame(game);
+    const shell = shellWith(game);
+    const refusals = new Map<string, string>();
+    for (const move of possibleMoves(pool)) {
       const result = applyMove(pool, move, conditions);
-      if (result?.ok) pool = result.pool;
-      shell.run(HOST, [formatMove(move), 'zpool wait tank']);
-      shell.pass(10_000);
+      if (!result.ok) refusals.set(result.message, formatMove(move));
     }
-    const { disks, isLost } = failWorstDisks(pool.vdevs, level.goal.failures);
-    for (const disk of disks) shell.fault({ kind: 'pull-disk', host: HOST, disk });
-    shell.pass(30_000);
-    expect(shell.run(HOST, 'zpool status tank').text).toMatch(
-      isLost ? /state: SUSPENDED/ : /state: DEGRADED/,
-    );
-  }
-});
-
-const games = LEVEL_IDS.flatMap((level) => GAME_VERSIONS.map((version) => ({ level, version })));
-
-it.each(games.map((game, seed) => ({ ...game, seed })))(
-  '$level on $version matches zpool',
-  ({ level, version, seed }) => {
-    const { usedBytes } = LEVELS[level];
-    let pool = initialPool(LEVELS[level]);
-    const shell = shellWith(pool, version, usedBytes);
-    for (let round = 0; round < ROUNDS; round++) {
-      const refusals = new Map<string, string>();
-      const accepted: { command: string; pool: PlanState }[] = [];
-      for (const move of possibleMoves(pool)) {
-        const result = applyMove(pool, move, { version, usedBytes });
-        if (!result) throw new Error(`Invalid move: ${formatMove(move)}`);
-        if (result.ok) accepted.push({ command: formatMove(move), pool: result.pool });
-        else refusals.set(result.message, formatMove(move));
-      }
-      for (const [message, command] of refusals)
-        expect(shell.run(HOST, command).text.trim(), command).toBe(message);
-      const next = accepted[(seed + round * 7) % accepted.length];
-      if (!next) break;
-      expect(shell.run(HOST, [next.command, 'zpool wait tank']).text, next.command).toBe('');
-      shell.pass(10_000);
-      pool = next.pool;
-      expectSameLayout(shell, pool);
-    }
+    expect(refusals.size).toBeGreaterThan(0);
+    for (const [message, command] of refusals)
+      expect(shell.run(HOST, command).text.trim(), command).toBe(message);
   },
 );

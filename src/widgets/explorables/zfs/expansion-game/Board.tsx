@@ -1,94 +1,87 @@
-/** The pool, the spare disks and the goal. Disks and vdevs are buttons that fill in the command. */
-import { Check, HardDrive, X } from 'lucide-preact';
-import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
-import type { Failure } from '../../../../course/models/expansion/failure.ts';
-import { type Level, POOL } from '../../../../course/models/expansion/levels.ts';
-import type { PlanState } from '../../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
-import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
-import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
-import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
-import { Status } from '../../../ui/drawings/Sign.tsx';
+/** The pool's drawing. Picking a disk starts a move, or during a failure test breaks or repairs the disk. */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { contentsOf, poolScale } from '../../../../course/models/expansion/contents.ts';
+import { POOL } from '../../../../course/models/expansion/levels.ts';
+import { formatMove } from '../../../../course/models/expansion/move.ts';
+import { lostBlocks, rowsOf } from '../../../../course/models/pool-design/blocks.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { decimalText } from '../../../ui/text/byte-text.ts';
-import { type Draft, toggleSpare } from './draft.ts';
-import { GoalList } from './GoalList.tsx';
+import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
+import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
+import { drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';
+import { animateSectors } from './motion.ts';
+import type { Input, Scene } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly level: Level;
-  readonly pool: PlanState;
-  /** Given while the failure test is shown. */
-  readonly failure: Failure | undefined;
-  readonly draft: Draft;
-  readonly onDraft: (draft: Draft) => void;
+  readonly scene: Scene;
+  readonly groups: readonly DrawnGroup[];
+  readonly onInput: (input: Input) => void;
 }
 
-export function Board({ lang, level, pool, failure, draft, onDraft }: Props) {
-  const text = gameTexts(lang);
-  const size = (bytes: number) => decimalText(bytes, lang, 3);
-  const usable = usableBytes(pool.vdevs);
-  const selectTarget = (name: string) =>
-    onDraft({ ...draft, target: draft.target === name ? undefined : name });
-  const selectSpare = (name: string) => onDraft(toggleSpare(draft, name));
-  const single = { heading: text('single') };
-  const damage = failure?.isLost ? 'failed' : 'degraded';
-  const named = (name: string) => ({
-    heading: <b>{name}</b>,
-    selection: { isSelected: draft.target === name, select: () => selectTarget(name) },
-  });
-  const renderDisk = ({ name, sizeBytes }: PlanDisk, select: (name: string) => void) => {
-    const isSelected = draft.target === name || draft.disks.includes(name);
-    const hasFailed = failure?.disks.includes(name);
-    const Icon = isSelected ? Check : hasFailed ? X : HardDrive;
-    return (
-      <Disk
-        key={name}
-        tone={hasFailed ? 'failed' : undefined}
-        style={heightOf(sizeBytes)}
-        selection={{ isSelected, select: () => select(name) }}
-      >
-        <Icon aria-hidden="true" />
-        <b>{name}</b> {hasFailed ? text('diskFailed') : size(sizeBytes)}
-      </Disk>
-    );
+export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
+  const { position, draft, failed, attempt, isPreview } = scene;
+  const { pool } = position;
+  const root = useRef<HTMLDivElement>(null);
+  const [isDragged, setDragged] = useState(false);
+
+  // Data moves in a preview and when a move runs, but not after Undo.
+  const count = position.accepted.length;
+  const lastCount = useRef(count);
+  useLayoutEffect(() => {
+    const isNew = isPreview || count > lastCount.current;
+    lastCount.current = count;
+    const animations = isNew && attempt && root.current ? animateSectors(root.current, attempt.before) : [];
+    return () => {
+      for (const animation of animations) animation.cancel();
+    };
+  }, [count, isPreview && draft.move && formatMove(draft.move)]);
+
+  const onPick = (part: Part): void => {
+    const { kind, name } = part;
+    setDragged(false);
+    if (!failed || kind !== 'disk' || !vdevAt(pool, part)) onInput({ draft: pick(pool, draft, part) });
+    else
+      onInput({
+        draft,
+        failed: failed.includes(name) ? failed.filter((one) => one !== name) : [...failed, name],
+      });
   };
+  // A disk that is dropped among the free ones leaves the pool, and replaces none of them.
+  const actionAt = (part: Part): string | undefined =>
+    isDragged && part.kind === 'disk' && !vdevAt(pool, part) ? undefined : moveTo(pool, draft, part)?.verb;
+  const scale = poolScale(pool);
+  const members = groups.flatMap(({ kind, disks }) => (kind === 'free' ? [] : disks));
+  const tallest = Math.max(...members.map(({ sizeBytes }) => rowsOf(sizeBytes, scale)));
   return (
-    <div class="drawing widget-stack draw-panel game-board">
-      <GoalList lang={lang} level={level} pool={pool} isTested={failure !== undefined} />
-      <fieldset class="choice game-pool">
-        <legend class="field-label">{text('pool', { name: POOL })}</legend>
-        <Vdevs>
-          {pool.vdevs.map((vdev) => (
-            <Vdev
-              key={vdev.id}
-              tone={vdev === failure?.vdev ? damage : undefined}
-              {...(vdev.layout.type === 'disk' ? single : named(vdevName(vdev)))}
-            >
-              <Disks>{vdev.disks.map((disk) => renderDisk(disk, selectTarget))}</Disks>
-            </Vdev>
-          ))}
-        </Vdevs>
-        <p class="game-facts">
-          <LevelMeter share={level.usedBytes / usable} />
-          <span>{text('used', { used: size(level.usedBytes), usable: size(usable) })}</span>{' '}
-          {failure && <Status tone={damage}>{text(`pool.${damage}`)}</Status>}
-        </p>
-      </fieldset>
-      <fieldset class="choice game-spares">
-        <legend class="field-label">{text('spares')}</legend>
-        {pool.free.length === 0 ? (
-          text('noSpares')
-        ) : (
-          <Disks>{pool.free.map((disk) => renderDisk(disk, selectSpare))}</Disks>
-        )}
-      </fieldset>
+    <div
+      class="game-board"
+      ref={root}
+      style={{
+        '--disks': String(members.length),
+        '--tallest': String(tallest),
+        '--vdevs': String(pool.vdevs.length),
+      }}
+      onKeyDownCapture={({ key }) => key === 'Escape' && onInput({ draft: EMPTY_DRAFT })}
+    >
+      <PoolDrawing
+        lang={lang}
+        label={gameTexts(lang)('pool', { name: POOL })}
+        groups={groups}
+        scale={scale}
+        lostBlocks={failed ? lostBlocks(contentsOf(pool).flat(), failed) : []}
+        selected={draft.selected}
+        actionAt={actionAt}
+        onPick={onPick}
+        drag={{
+          onStart: (part) => {
+            setDragged(true);
+            onInput({ draft: grab(pool, draft, part) });
+          },
+          onDrop: (part, target) => onInput({ draft: drop(pool, grab(pool, draft, part), part, target) }),
+        }}
+      />
     </div>
   );
-}
-
-/** Larger disks are drawn taller. */
-function heightOf(bytes: number) {
-  return { '--terabytes': String(Math.round(bytes / 1e12)) };
 }

@@ -1,76 +1,80 @@
-/** The vdev expansion game: change a pool with zpool commands until it meets a goal and survives a failure. */
-import { useMemo, useState } from 'preact/hooks';
-import {
-  GAME_VERSIONS,
-  type Game,
-  positionOf,
-  replayGame,
-} from '../../../../course/models/expansion/game.ts';
+/** Expand a pool by moving disks, in free play or in twelve levels. */
+import type { JSX } from 'preact';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { type Game, positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
-import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../course/models/expansion/levels.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
+import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
+import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
+import { Fold } from '../../../ui/frame/Fold.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { WidgetFrame } from '../../../ui/frame/WidgetFrame.tsx';
+import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
+import { AddOptions } from './AddOptions.tsx';
 import { Board } from './Board.tsx';
-import { CommandForm } from './CommandForm.tsx';
-import { CommandLog } from './CommandLog.tsx';
-import { type Draft, EMPTY_DRAFT, toDraft, toMove } from './draft.ts';
+import { CommandBar } from './CommandBar.tsx';
+import { factsOf } from './facts.ts';
 import { feedbackOf, requirementText } from './feedback.ts';
-import '../../../ui/controls/fields.css';
-import './game.css';
+import { GameBar } from './GameBar.tsx';
+import { GoalList } from './GoalList.tsx';
+import { groupsOf } from './groups.ts';
+import { PoolText } from './PoolText.tsx';
+import { type Input, initialInput, sceneOf } from './scene.ts';
 import { gameCodec } from './settings.ts';
 import { gameTexts } from './texts.ts';
+import '../../../ui/controls/fields.css';
+import './game.css';
 
 interface Props {
   readonly lang: Lang;
-  readonly level?: LevelId;
+  readonly level?: Game['level'];
   readonly id?: string;
 }
 
-function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-game' }: Props) {
+/** Free play opens with this preview. */
+const OPENING: Input = { draft: { selected: [], move: { verb: 'attach', target: 'raidz1-0', disk: 'sdd' } } };
+
+function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-game' }: Props): JSX.Element {
   const text = gameTexts(lang);
   const linked = useLinkedSettings(gameCodec(id, firstLevel));
-  const { settings: game, change } = linked;
-  const played = useMemo(() => positionOf(game), [game]);
-  const [testedGame, setTestedGame] = useState<Game>();
-  const position = testedGame === game ? { ...played, isTested: true } : played;
-  const { accepted, hint, last, status } = position;
+  const { settings: game, change, update } = linked;
+  const position = useMemo(() => positionOf(game), [game]);
+  const { accepted, goal } = position;
+  const runButton = useRef<HTMLButtonElement>(null);
 
-  // Selection and hints belong to one position. They lapse when undo or a link changes it.
-  const [input, setInput] = useState({ game, draft: EMPTY_DRAFT, hints: 0 });
-  const { draft, hints } = input.game === game ? input : { draft: EMPTY_DRAFT, hints: 0 };
-  const setDraft = (next: Draft) => setInput({ game, draft: next, hints });
-  const run = () => {
-    const next = { ...game, moves: [...accepted, toMove(draft)] };
-    const isAccepted = replayGame(next).last?.result.ok;
-    setInput({
-      game: next,
-      draft: isAccepted ? { ...EMPTY_DRAFT, verb: draft.verb, type: draft.type } : draft,
-      hints: 0,
-    });
+  // Input belongs to one position. It lapses when a move, Undo or a link changes the game.
+  const [entered, setEntered] = useState(firstLevel === 'free' ? { game, input: OPENING } : undefined);
+  const scene = sceneOf(position, entered?.game === game ? entered.input : initialInput(position));
+  const { draft } = scene;
+  const setInput = (input: Input): void => setEntered({ game, input });
+  const place = (input: Input): void => {
+    setInput(input);
+    const { move, selected } = input.draft;
+    // A new vdev may need more disks. Any other move is complete.
+    if (move && move !== draft.move && move.verb !== 'add' && selected.length === 0)
+      runButton.current?.focus();
+  };
+  const setVersion = (version: Game['version']): void => {
+    const next = { ...game, version };
+    if (replayGame(next).accepted.length === accepted.length) setEntered({ game: next, input: { draft } });
     change(next);
   };
-  const showHint = () =>
-    setInput({ game, draft: hint && hints > 0 ? toDraft(hint) : draft, hints: hints + 1 });
-  const test = () => {
-    setTestedGame(game);
-    setInput({ game, draft, hints: 0 });
-  };
-  const undo = () => change({ ...game, moves: last?.result.ok ? accepted.slice(0, -1) : accepted });
-  const openLevel = (next: LevelId) => change({ ...game, level: next, moves: [] });
 
-  const nextLevel = LEVEL_IDS[LEVEL_IDS.indexOf(game.level) + 1];
-  const feedback = feedbackOf(lang, position, hints);
-  const score = text('score', { moves: accepted.length, par: position.par ?? '–' });
-  const task = text(`task.${game.level}`);
-  const level = LEVELS[game.level];
-  const goals = requirementsOf(level.goal, position.pool).map((one) => requirementText(lang, one));
-  const briefing =
-    last || hints > 0 || position.isTested ? '' : `${task} ${text('goal')}: ${goals.join('. ')}.`;
+  const nextLevel = game.level === 'free' ? undefined : LEVEL_IDS[LEVEL_IDS.indexOf(game.level) + 1];
+  const groups = groupsOf(lang, scene);
+  const facts = factsOf(lang, scene);
+  const feedback = feedbackOf(lang, scene);
+  const task = text(game.level === 'free' ? `task.free.${game.version}` : `task.${game.level}`);
+  const requirements = goal ? requirementsOf(goal, position.pool) : [];
+  const briefing = [task, ...requirements.map((one) => `${requirementText(lang, one)}.`)];
+  const hasResult = scene.attempt?.result.ok && draft.selected.length === 0 && !scene.failed;
+  const happened = [
+    ...(entered?.game === game || position.last ? [] : briefing),
+    feedback.title,
+    feedback.body,
+    ...(hasResult ? facts.map(({ label, value }) => `${label}: ${value}.`) : []),
+  ];
   return (
     <WidgetFrame
       lang={lang}
@@ -79,66 +83,66 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
       isCompact
       isDamaged={linked.isDamaged}
       link={linked.link}
-      onReset={() => openLevel(game.level)}
-      happened={`${briefing} ${feedback.title} ${feedback.body} ${score}`}
-      actions={
-        <>
-          <Button aria-disabled={!last} onClick={undo}>
-            {text('undo')}
-          </Button>
-          <Button onClick={test}>{text('test')}</Button>
-          {status === 'solved' && nextLevel ? (
-            <Button isPrimary onClick={() => openLevel(nextLevel)}>
-              {text('next')}
-            </Button>
-          ) : (
-            <Button aria-disabled={!hint} onClick={showHint}>
-              {text(hint && hints > 0 ? 'showMove' : 'hint')}
-            </Button>
-          )}
-        </>
+      onReset={() => update({ moves: [] })}
+      happened={happened.join(' ')}
+      details={
+        <div class="game-folds">
+          <Fold title={text('asText')}>
+            <PoolText lang={lang} groups={groups} moves={accepted} />
+          </Fold>
+        </div>
       }
       stage={
-        <div class="widget-stack game">
-          <div class="game-bar">
-            <Select
-              id={`${id}-level`}
-              label={text('level')}
-              value={game.level}
-              options={LEVEL_IDS.map((value, index) => ({
-                value,
-                label: `${index + 1}/${LEVEL_IDS.length} · ${text(`level.${value}`)}`,
-              }))}
-              onChange={openLevel}
-            />
-            <Choice
-              {...linked.field('version')}
-              legend="OpenZFS"
-              options={GAME_VERSIONS.map((value) => ({
-                value,
-                label: text(`version.${value}`, { version: value }),
-              }))}
-            />
-            <p class="game-score">{score}</p>
-          </div>
-          <p class="game-task">{task}</p>
-          <Board
+        <div class="game">
+          <GameBar
             lang={lang}
-            level={level}
-            pool={position.pool}
-            failure={position.isTested ? position.failure : undefined}
-            draft={draft}
-            onDraft={setDraft}
+            id={id}
+            game={game}
+            position={position}
+            onOpen={(start) => update({ ...start, moves: [] })}
+            onVersion={setVersion}
           />
-          <div class="widget-stack game-console">
-            <CommandForm lang={lang} id={id} draft={draft} onDraft={setDraft} onRun={run} />
-            <div>
-              <p class="draw-panel game-feedback" data-tone={feedback.tone}>
-                <strong>{feedback.title}</strong> {feedback.body}
-              </p>
-              <CommandLog accepted={accepted} last={last} />
-            </div>
+          <div class="game-task">
+            <p>{task}</p>
+            {goal && <GoalList lang={lang} requirements={requirements} />}
           </div>
+          <Board lang={lang} scene={scene} groups={groups} onInput={place} />
+          <div class="game-side">
+            <dl class="game-facts">
+              {facts.map(({ label, value, note, tone }) => (
+                <div key={label}>
+                  <dt>{label}</dt>
+                  <dd>
+                    {tone && <Sign tone={tone} />} <b>{value}</b> <small>{note}</small>
+                  </dd>
+                </div>
+              ))}
+            </dl>
+            <PoolLegend lang={lang} groups={groups} />
+          </div>
+          <div class="game-message">
+            <p class="draw-panel game-feedback" data-tone={feedback.tone}>
+              {feedback.tone && <Sign />} <strong>{feedback.title}</strong> {feedback.body}
+            </p>
+            {draft.move?.verb === 'add' && (
+              <AddOptions
+                lang={lang}
+                move={draft.move}
+                onChange={(move) => setInput({ draft: { selected: [], move } })}
+              />
+            )}
+          </div>
+          <CommandBar
+            lang={lang}
+            id={id}
+            scene={scene}
+            runButton={runButton}
+            isLastLevel={!nextLevel}
+            onInput={setInput}
+            onRun={() => draft.move && update({ moves: [...accepted, draft.move] })}
+            onUndo={() => update({ moves: accepted.slice(0, -1) })}
+            onNext={() => update({ level: nextLevel ?? 'free', moves: [] })}
+          />
           <noscript>
             <p>{text('noScript')}</p>
           </noscript>

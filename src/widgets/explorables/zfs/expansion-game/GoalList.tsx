@@ -1,7 +1,6 @@
-/** The level's requirements in words. Whether the pool survives shows only once the disks have failed. */
-import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
-import type { Level } from '../../../../course/models/expansion/levels.ts';
-import type { PlanState } from '../../../../simulator/zfs/planner/state.ts';
+/** A level's requirements in words. */
+import type { JSX } from 'preact';
+import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { requirementText } from './feedback.ts';
@@ -9,30 +8,19 @@ import { gameTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly level: Level;
-  readonly pool: PlanState;
-  readonly isTested: boolean;
+  readonly requirements: readonly Requirement[];
 }
 
-export function GoalList({ lang, level, pool, isTested }: Props) {
+export function GoalList({ lang, requirements }: Props): JSX.Element {
   const text = gameTexts(lang);
   return (
-    <div class="game-goal">
-      <p class="field-label">{text('goal')}</p>
-      <ul>
-        {requirementsOf(level.goal, pool).map((requirement) => {
-          const { kind, isMet } = requirement;
-          const tested = isMet ? 'healthy' : 'failed';
-          const measured = isMet ? 'healthy' : 'unknown';
-          const tone = kind !== 'failures' ? measured : isTested ? tested : 'unknown';
-          return (
-            <li key={kind}>
-              <Sign tone={tone} /> {requirementText(lang, requirement)}
-              <span class="sr-only"> ({text(`goal.${tone}`)})</span>
-            </li>
-          );
-        })}
-      </ul>
-    </div>
+    <ul class="game-goal" aria-label={text('goal')}>
+      {requirements.map((requirement) => (
+        <li key={requirement.kind}>
+          <Sign tone={requirement.isMet ? 'healthy' : 'unknown'} /> {requirementText(lang, requirement)}
+          <span class="sr-only"> ({text(requirement.isMet ? 'goal.met' : 'goal.open')})</span>
+        </li>
+      ))}
+    </ul>
   );
 }

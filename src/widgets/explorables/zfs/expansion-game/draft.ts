@@ -1,48 +1,115 @@
-/** The command that the player is putting together. */
-import type { Move, VdevType, Verb } from '../../../../course/models/expansion/move.ts';
+/** Turns selecting and dragging in the drawing into the next zpool command. */
+import {
+  type AddMove,
+  type Move,
+  VDEV_TYPES,
+  type VdevType,
+} from '../../../../course/models/expansion/move.ts';
+import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import { layoutWord, vdevName } from '../../../../simulator/zfs/planner/words.ts';
+import { isSamePart, type Part } from '../pool-drawing/parts.ts';
 
 export interface Draft {
-  readonly verb: Verb;
-  readonly type: VdevType;
-  readonly isForced: boolean;
-  readonly target: string | undefined;
-  readonly disks: readonly string[];
+  /** Any number of free disks, or one disk or vdev of the pool. */
+  readonly selected: readonly Part[];
+  /** The move that Run would make. */
+  readonly move?: Move | undefined;
+  /** Why the last place that was picked gave no move. */
+  readonly notice?: 'select-first' | 'in-use';
 }
 
-export const EMPTY_DRAFT: Draft = {
-  verb: 'add',
-  type: 'stripe',
-  isForced: false,
-  target: undefined,
-  disks: [],
-};
+export const EMPTY_DRAFT: Draft = { selected: [] };
 
-const PLACEHOLDER = '…';
+export const NEW_VDEV: Part = { kind: 'bay', name: 'new' };
+export const OUTSIDE: Part = { kind: 'bay', name: 'free' };
 
-/** Operands that are not selected yet appear as placeholders. */
-export function toMove({ verb, type, isForced, target = PLACEHOLDER, disks }: Draft): Move {
-  if (verb === 'add') return { verb, type, isForced, disks: disks.length > 0 ? disks : [PLACEHOLDER] };
-  if (verb === 'detach' || verb === 'remove') return { verb, target };
-  return { verb, target, disk: disks[0] ?? PLACEHOLDER };
+/** Unlike the name in `zpool status`, this stays the same when a single disk becomes a mirror. */
+export const groupName = ({ id }: PoolVdev): string => `vdev-${id}`;
+
+export function vdevAt({ vdevs }: Pool, { name }: Part): PoolVdev | undefined {
+  return vdevs.find((vdev) => groupName(vdev) === name || vdev.disks.some((disk) => disk.name === name));
 }
 
-export function toDraft(move: Move): Draft {
-  if (move.verb === 'add') return { ...EMPTY_DRAFT, ...move };
-  return { ...EMPTY_DRAFT, verb: move.verb, target: move.target, disks: 'disk' in move ? [move.disk] : [] };
+const isFree = ({ free }: Pool, part: Part): boolean => free.some(({ name }) => name === part.name);
+
+const additionOf = ({ move }: Draft): AddMove | undefined => (move?.verb === 'add' ? move : undefined);
+
+/** A new vdev is like the pool's RAIDZ if it has enough disks for that. */
+function suggestType({ vdevs }: Pool, count: number): VdevType {
+  const raidz = vdevs.find(({ layout }) => layout.type === 'raidz' && count >= layout.parity + 2);
+  return (
+    VDEV_TYPES.find((type) => raidz && type === layoutWord(raidz.layout)) ?? (count > 1 ? 'mirror' : 'stripe')
+  );
 }
 
-export function isComplete({ verb, target, disks }: Draft): boolean {
-  const hasDisks = verb === 'detach' || verb === 'remove' || disks.length > 0;
-  return hasDisks && (verb === 'add' || target !== undefined);
+function withDisks(pool: Pool, addition: AddMove | undefined, disks: readonly string[]): AddMove | undefined {
+  if (disks.length === 0) return undefined;
+  const isChosen = addition && addition.type !== suggestType(pool, addition.disks.length);
+  return {
+    verb: 'add',
+    type: isChosen ? addition.type : suggestType(pool, disks.length),
+    disks,
+    isForced: false,
+  };
 }
 
-/** Keeps the part of the selection that the new command can use. */
-export function withVerb(draft: Draft, verb: Verb): Draft {
-  if (verb === 'add') return { ...draft, verb, target: undefined };
-  return { ...draft, verb, disks: verb === 'attach' || verb === 'replace' ? draft.disks.slice(-1) : [] };
+function moveIn(pool: Pool, draft: Draft, disk: string, place: Part): Move | undefined {
+  const addition = additionOf(draft);
+  if (place.name === NEW_VDEV.name || addition?.disks.includes(place.name))
+    return withDisks(pool, addition, [...(addition?.disks ?? []), ...draft.selected.map(({ name }) => name)]);
+  const vdev = vdevAt(pool, place);
+  if (!vdev) return undefined;
+  if (place.kind === 'disk') return { verb: 'replace', target: place.name, disk };
+  // zpool attaches to a RAIDZ by its name, and to a mirror by one of its disks.
+  const target = vdev.layout.type === 'mirror' ? (vdev.disks[0]?.name ?? '') : vdevName(vdev);
+  return { verb: 'attach', target, disk };
 }
 
-export function toggleSpare(draft: Draft, name: string): Draft {
-  if (draft.disks.includes(name)) return { ...draft, disks: draft.disks.filter((disk) => disk !== name) };
-  return { ...draft, disks: draft.verb === 'add' ? [...draft.disks, name] : [name] };
+/** What picking this place would do. Of several selected disks, attach and replace take the last. */
+export function moveTo(pool: Pool, draft: Draft, place: Part): Move | undefined {
+  const held = draft.selected.at(-1);
+  if (!held) return undefined;
+  const vdev = vdevAt(pool, held);
+  if (!vdev) return moveIn(pool, draft, held.name, place);
+  if (held.kind === 'disk' && isFree(pool, place))
+    return { verb: 'replace', target: held.name, disk: place.name };
+  if (place.name !== OUTSIDE.name) return undefined;
+  const isMember = held.kind === 'disk' && vdev.layout.type !== 'disk';
+  return isMember ? { verb: 'detach', target: held.name } : { verb: 'remove', target: vdevName(vdev) };
+}
+
+/** Selecting discards the planned move, except that a new vdev goes on collecting free disks. */
+function select(pool: Pool, draft: Draft, part: Part): Draft {
+  if (!isFree(pool, part)) return { selected: [part] };
+  const addition = additionOf(draft);
+  return {
+    selected: [...draft.selected.filter((other) => isFree(pool, other)), part],
+    move: withDisks(pool, addition, addition?.disks.filter((name) => name !== part.name) ?? []),
+  };
+}
+
+/** A click, a tap or Enter on a part of the drawing. */
+export function pick(pool: Pool, draft: Draft, part: Part): Draft {
+  const others = draft.selected.filter((other) => !isSamePart(other, part));
+  if (others.length < draft.selected.length) return { selected: others, move: draft.move };
+  const move = moveTo(pool, draft, part);
+  if (move) return { selected: [], move };
+  if (part.kind !== 'bay') return select(pool, draft, part);
+  const [held] = others;
+  if (held && isFree(pool, held)) return { selected: [], move: draft.move };
+  return { ...draft, notice: held ? 'in-use' : 'select-first' };
+}
+
+/** Dragging a selected disk takes the whole selection along. */
+export function grab(pool: Pool, draft: Draft, part: Part): Draft {
+  const isSelected = draft.selected.some((other) => isSamePart(other, part));
+  const selected = isSelected ? draft.selected.filter((other) => !isSamePart(other, part)) : [];
+  return select(pool, { ...draft, selected }, part);
+}
+
+export function drop(pool: Pool, draft: Draft, dragged: Part, target: Part = OUTSIDE): Draft {
+  const source = vdevAt(pool, dragged);
+  const move = moveTo(pool, draft, source && isFree(pool, target) ? OUTSIDE : target);
+  if (move || !source || source === vdevAt(pool, target)) return { selected: [], move: move ?? draft.move };
+  return { ...draft, notice: 'in-use' };
 }

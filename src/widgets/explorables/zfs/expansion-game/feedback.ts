@@ -1,11 +1,16 @@
-/** Explains the last move, the failure test and the state of the game. */
-import type { Position } from '../../../../course/models/expansion/game.ts';
+/** The one message below the drawing: what to do next, what a move does, or what a failure costs. */
+import { applyMove } from '../../../../course/models/expansion/apply.ts';
+import { isLost } from '../../../../course/models/expansion/failure.ts';
+import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
-import { formatMove } from '../../../../course/models/expansion/move.ts';
+import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
+import type { PoolVdev } from '../../../../course/models/expansion/pool.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
+import { vdevAt } from './draft.ts';
+import type { Scene } from './scene.ts';
 import { gameTexts } from './texts.ts';
 
 interface Feedback {
@@ -21,53 +26,100 @@ export function requirementText(lang: Lang, { kind, value }: Requirement): strin
   return text(`goal.${kind}`, { size: decimalText(value, lang, 2) });
 }
 
-function failedText(lang: Lang, { failure }: Position): string {
-  const [first = '', second] = failure.disks;
-  return second ? gameTexts(lang)('failed.two', { first, second }) : gameTexts(lang)('failed.one', { first });
-}
-
 /** Why the pool is lost, and what would have saved it. */
-function lossText(lang: Lang, { failure: { vdev }, removal, pool, status }: Position): string {
+function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): string {
   const text = gameTexts(lang);
-  const name = vdevName(vdev);
-  const deadEnd = status === 'dead-end' ? ` ${text('deadEnd')}` : '';
-  if (vdev.layout.type !== 'disk') return text('lost.vdev', { name }) + deadEnd;
-  if (pool.vdevs.length === 1) return text('lost.only') + deadEnd;
-  const isPermanent = removal?.ok === false && removal.rule === 'raidz-present';
+  if (vdev.layout.type !== 'disk') return text('lost.vdev', { name: vdevName(vdev) });
+  if (pool.vdevs.length === 1) return text('lost.only');
+  const remove: Move = { verb: 'remove', target: vdevName(vdev) };
+  const removal = applyMove(pool, remove, conditions);
   const wayBack = removal?.ok
-    ? text('back.remove', { command: formatMove({ verb: 'remove', target: name }) })
-    : text(isPermanent ? 'back.permanent' : 'back.attach');
-  return `${text('lost.stripe')} ${wayBack}${deadEnd}`;
+    ? text('back.remove', { command: formatMove(remove) })
+    : text(removal?.rule === 'raidz-present' ? 'back.permanent' : 'back.attach');
+  return `${text('lost.stripe')} ${wayBack}`;
 }
 
-/** `hints` counts how often the player has asked in this position: first the command's name, then all of it. */
-export function feedbackOf(lang: Lang, position: Position, hints: number): Feedback {
-  const { status, last, hint, accepted, par = 0, failure, isTested } = position;
+function testFeedback(lang: Lang, position: Position, disks: readonly string[]): Feedback {
   const text = gameTexts(lang);
-  if (hint && hints > 0) {
-    const body = text(hints === 1 ? 'hint.verb' : 'hint.command', {
-      verb: hint.verb,
-      command: formatMove(hint),
-    });
-    return { title: `${text('hint')}:`, body };
-  }
-  const failed = failedText(lang, position);
-  if (isTested && failure.isLost)
-    return { tone: 'failed', title: text('lost', { failed }), body: lossText(lang, position) };
-  const result = last?.result;
-  const survived = text('survived', { failed });
-  if (result && !result.ok && !isTested)
-    return { tone: 'degraded', title: text('refused'), body: text(`rule.${result.rule}`) };
-  const effect = result?.ok ? text(`effect.${result.effect}`) : '';
-  const body = isTested ? `${survived} ${effect}` : effect;
+  if (disks.length === 0) return { title: '', body: text('testHelp') };
+  const failed = text(disks.length > 1 ? 'failed.many' : 'failed.one', {
+    names: new Intl.ListFormat(lang).format(disks),
+  });
+  const lost = position.pool.vdevs.find((vdev) => isLost(vdev, disks));
+  if (!lost) return { tone: 'degraded', title: text('survived', { failed }), body: text('testHelp') };
+  const deadEnd = position.status === 'dead-end' ? ` ${text('deadEnd')}` : '';
+  return { tone: 'failed', title: text('lost', { failed }), body: lossText(lang, position, lost) + deadEnd };
+}
+
+function selectionFeedback(
+  lang: Lang,
+  { draft: { selected, notice }, position }: Scene,
+): Feedback | undefined {
+  const text = gameTexts(lang);
+  const held = selected.at(-1);
+  if (notice) return { title: '', body: text(`notice.${notice}`) };
+  if (!held) return undefined;
+  const vdev = vdevAt(position.pool, held);
+  const title = text('selected', { names: selected.map(({ name }) => name).join(', ') });
+  if (!vdev)
+    return {
+      title,
+      body: text(selected.length > 1 ? 'selected.several' : 'selected.free', { name: held.name }),
+    };
+  if (held.kind === 'disk') return { title, body: text('selected.member') };
+  return { title: text('selected', { names: vdevName(vdev) }), body: text('selected.vdev') };
+}
+
+function statusFeedback(lang: Lang, { status, accepted, par = 0 }: Position, effect: string): Feedback {
+  const text = gameTexts(lang);
   switch (status) {
-    case 'playing':
-      return isTested ? { title: text('notYet'), body } : { title: '', body: body || text('intro') };
     case 'solved':
-      return { tone: 'healthy', title: text(accepted.length > par ? 'solvedOverPar' : 'solved'), body };
+      return {
+        tone: 'healthy',
+        title: text(accepted.length > par ? 'solvedOverPar' : 'solved'),
+        body: effect,
+      };
     case 'dead-end':
-      return { tone: 'failed', title: text('deadEnd'), body: `${body} ${text('deadEndHelp')}` };
+      return { tone: 'failed', title: text('deadEnd'), body: `${effect} ${text('deadEndHelp')}` };
     case 'unsolvable':
-      return { tone: 'degraded', title: text('unsolvable'), body: body || text('unsolvableHelp') };
+      return { tone: 'degraded', title: text('unsolvable'), body: effect || text('unsolvableHelp') };
+    default:
+      return effect ? { title: text('done'), body: effect } : { title: '', body: text('intro') };
   }
+}
+
+function effectText(lang: Lang, { before, result }: Attempt): string {
+  const vdev = result.ok ? result.pool.vdevs.find((one) => !before.vdevs.includes(one)) : undefined;
+  if (!result.ok || !vdev) return '';
+  const parity = 'parity' in vdev.layout ? vdev.layout.parity : 0;
+  const ratio = (disks: number): string => `${disks - parity}:${parity}`;
+  const disks = vdev.disks.length;
+  return gameTexts(lang)(`effect.${result.effect}`, {
+    disks,
+    old: ratio(vdev.created.disks),
+    new: ratio(disks),
+  });
+}
+
+function moveFeedback(lang: Lang, { position, draft: { move }, attempt, isPreview }: Scene): Feedback {
+  const text = gameTexts(lang);
+  const result = attempt?.result;
+  if (result && !result.ok) {
+    const needsMore = move?.verb === 'add' && move.disks.length === 1 && position.pool.free.length > 1;
+    const advice = needsMore ? ` ${text('moreDisks')}` : '';
+    return { tone: 'degraded', title: text('refused'), body: text(`rule.${result.rule}`) + advice };
+  }
+  const effect = attempt ? effectText(lang, attempt) : '';
+  if (isPreview) return { title: text('previewTitle'), body: effect };
+  if (move) return { title: '', body: text(move.verb === 'add' ? 'planned.add' : 'planned') };
+  return statusFeedback(lang, position, effect);
+}
+
+export function feedbackOf(lang: Lang, scene: Scene): Feedback {
+  const { position, failed, hasHint } = scene;
+  const text = gameTexts(lang);
+  if (failed) return testFeedback(lang, position, failed);
+  if (hasHint && position.hint)
+    return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
+  return selectionFeedback(lang, scene) ?? moveFeedback(lang, scene);
 }

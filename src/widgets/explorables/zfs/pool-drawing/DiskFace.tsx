@@ -27,7 +27,7 @@ export function DiskFace({ lang, disk, scale, lostBlocks, action }: Props): JSX.
         aria-hidden="true"
       >
         {usableRows < rows && (
-          <span class="pool-unused">{rows - usableRows > 1 && <span>{unusedText(lang, disk)}</span>}</span>
+          <span class="pool-unused">{rows - usableRows > 3 && <span>{unusedText(lang, disk)}</span>}</span>
         )}
         <span class="pool-sectors">
           {sectors.map(({ label, block, isParity }) => (

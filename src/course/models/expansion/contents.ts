@@ -1,0 +1,54 @@
+/** Where a pool's sample blocks are at the start, and where they go. */
+import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import {
+  type Block,
+  blockName,
+  dataSectorsOf,
+  type FilledDisk,
+  fillDisks,
+  type Scale,
+  sampleBlocks,
+  scaleOf,
+} from '../pool-design/blocks.ts';
+import { vdevBytes } from './capacity.ts';
+import { allDisks, emptyVdev, isWidened, type Pool, type PoolVdev } from './pool.ts';
+
+const ROWS = 8;
+
+export const poolScale = (pool: Pick<PlanState, 'vdevs' | 'free'>): Scale => scaleOf(allDisks(pool), ROWS);
+
+/** All vdevs start equally full. */
+export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[], usedBytes: number): Pool {
+  const empty = vdevs.map(emptyVdev);
+  const share = usedBytes / empty.reduce((sum, vdev) => sum + vdevBytes(vdev), 0);
+  const blocks = sampleBlocks(vdevs, share, poolScale({ vdevs, free }));
+  return {
+    vdevs: empty.map((vdev, at) => ({
+      ...vdev,
+      initialBytes: share * vdevBytes(vdev),
+      blocks: blocks[at] ?? [],
+    })),
+    free,
+    nextId: vdevs.length,
+  };
+}
+
+/** Each block of a removed vdev goes to the emptiest of the others. */
+export function spreadBlocks(vdevs: readonly PoolVdev[], blocks: readonly Block[]): PoolVdev[] {
+  const filled = vdevs.map((vdev) => ({ ...vdev, blocks: [...vdev.blocks] }));
+  const fillOf = (vdev: PoolVdev): number => (vdev.blocks.length + 1) / smallestOf(vdev);
+  for (const block of blocks)
+    filled.reduce((emptiest, next) => (fillOf(next) < fillOf(emptiest) ? next : emptiest)).blocks.push(block);
+  return filled;
+}
+
+/** The disks of each vdev. An empty vdev and a widened RAIDZ also show one block that is yet to be written. */
+export function contentsOf({ vdevs }: Pool): FilledDisk[][] {
+  let count = vdevs.reduce((sum, { blocks }) => sum + blocks.length, 0);
+  return vdevs.map((vdev) => {
+    if (vdev.blocks.length > 0 && !isWidened(vdev)) return fillDisks(vdev, vdev.blocks);
+    const next: Block = { name: blockName(count++), dataSectors: dataSectorsOf(vdev), isNew: true };
+    return fillDisks(vdev, [...vdev.blocks, next]);
+  });
+}

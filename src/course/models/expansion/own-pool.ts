@@ -1,0 +1,71 @@
+/** The pools of free play: two examples, or the reader's own. */
+import { diskName } from '../../../simulator/hardware/disk-name.ts';
+import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
+import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+import { catalogue, freePlaces, rackLimit } from '../pool-design/design.ts';
+import type { PoolSetup } from '../pool-design/setup.ts';
+import { usableBytes } from './capacity.ts';
+import { createPool } from './contents.ts';
+import { ASHIFT } from './levels.ts';
+import { allDisks, emptyVdev, type Pool } from './pool.ts';
+
+export const MAX_DISKS = 24;
+export const MAX_USED = 95;
+
+const { hdd4, hdd8 } = catalogue;
+
+export const EXAMPLE_IDS = ['raidz', 'mirror'] as const;
+export type ExampleId = (typeof EXAMPLE_IDS)[number];
+
+export const EXAMPLES: Readonly<Record<ExampleId, PoolSetup>> = {
+  raidz: {
+    rack: [hdd4, hdd4, hdd4, hdd4, hdd4, hdd4, hdd8, hdd8, hdd8],
+    vdevs: [{ layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] }],
+    ashift: ASHIFT,
+    used: 75,
+  },
+  mirror: {
+    rack: [hdd4, hdd4, hdd4, hdd4, hdd8, hdd8],
+    vdevs: [{ layout: { type: 'mirror' }, disks: [0, 1] }],
+    ashift: ASHIFT,
+    used: 75,
+  },
+};
+
+/** Why free play cannot start from this pool. */
+export function setupProblem({
+  rack,
+  vdevs,
+}: PoolSetup): 'empty' | 'too-large' | 'draid' | 'impossible' | undefined {
+  if (vdevs.length === 0) return 'empty';
+  if (rack.filter((bytes) => bytes > 0).length > MAX_DISKS) return 'too-large';
+  if (vdevs.some(({ layout }) => layout.type === 'draid')) return 'draid';
+  return vdevs.some(({ layout, disks }) => sizeRefusal(layout, disks.length)) ? 'impossible' : undefined;
+}
+
+export function startOf(setup: PoolSetup): { readonly pool: Pool; readonly usedBytes: number } {
+  const toDisk = (place: number): PlanDisk => ({ name: diskName(place), sizeBytes: setup.rack[place] ?? 0 });
+  const vdevs = setup.vdevs
+    .flatMap((vdev) =>
+      vdev.layout.type === 'disk' ? vdev.disks.map((disk) => ({ ...vdev, disks: [disk] })) : [vdev],
+    )
+    .map(({ layout, disks }, id) => ({ id, layout, ashift: setup.ashift, disks: disks.map(toDisk) }));
+  const usedBytes = Math.round((usableBytes(vdevs.map(emptyVdev)) * setup.used) / 100);
+  return { pool: createPool(vdevs, freePlaces(setup).map(toDisk), usedBytes), usedBytes };
+}
+
+/** The pool after its moves, for another tool. Disks keep their names. */
+export function setupOf(pool: Pool, usedBytes: number): PoolSetup {
+  const names = Array.from({ length: rackLimit }, (_, place) => diskName(place));
+  const disks = allDisks(pool);
+  const rack = names.map((name) => disks.find((disk) => disk.name === name)?.sizeBytes ?? 0);
+  return {
+    rack: rack.slice(0, rack.findLastIndex((bytes) => bytes > 0) + 1),
+    vdevs: pool.vdevs.map((vdev) => ({
+      layout: vdev.layout,
+      disks: vdev.disks.map(({ name }) => names.indexOf(name)),
+    })),
+    ashift: pool.vdevs[0]?.ashift ?? ASHIFT,
+    used: Math.min(MAX_USED, Math.round((100 * usedBytes) / usableBytes(pool.vdevs))),
+  };
+}

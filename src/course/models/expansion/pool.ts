@@ -1,0 +1,44 @@
+/** The planner's model of a pool, with what each vdev keeps from its past: its first shape and its data. */
+import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
+import type { TopLevelVdev } from '../../../simulator/zfs/layout.ts';
+import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import type { Block } from '../pool-design/blocks.ts';
+
+export interface PoolVdev extends PlanVdev {
+  /** Fixes the size of its metaslabs and the parity share that `zfs list` assumes. */
+  readonly created: TopLevelVdev;
+  /** The data that it held before the first move. */
+  readonly initialBytes: number;
+  readonly blocks: readonly Block[];
+}
+
+export interface Pool extends PlanState {
+  readonly vdevs: readonly PoolVdev[];
+}
+
+export function geometryOf(vdev: PlanVdev): TopLevelVdev {
+  const { layout, disks, ashift } = vdev;
+  return {
+    layout,
+    disks: disks.length,
+    sectorBytes: 2 ** ashift,
+    memberBytes: wholeDiskBytes(smallestOf(vdev)),
+  };
+}
+
+export function emptyVdev(vdev: PlanVdev): PoolVdev {
+  return { ...vdev, created: geometryOf(vdev), initialBytes: 0, blocks: [] };
+}
+
+export function isWidened({ layout, disks, created }: PoolVdev): boolean {
+  return layout.type === 'raidz' && disks.length > created.disks;
+}
+
+export function allDisks({ vdevs, free }: Pick<PlanState, 'vdevs' | 'free'>): PlanDisk[] {
+  return [...vdevs.flatMap(({ disks }) => disks), ...free];
+}
+
+/** sdz comes before sdaa. */
+export const byName = (a: PlanDisk, b: PlanDisk): number =>
+  a.name.length - b.name.length || (a.name < b.name ? -1 : 1);

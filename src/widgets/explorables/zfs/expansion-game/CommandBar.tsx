@@ -1,0 +1,85 @@
+/** The command with zpool's answer, and the buttons. They use aria-disabled so that they keep the focus. */
+import type { JSX, Ref } from 'preact';
+import { formatMove } from '../../../../course/models/expansion/move.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { EMPTY_DRAFT } from './draft.ts';
+import { type Input, type Scene, testInput } from './scene.ts';
+import { gameTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: string;
+  readonly scene: Scene;
+  readonly runButton: Ref<HTMLButtonElement>;
+  readonly isLastLevel: boolean;
+  readonly onInput: (input: Input) => void;
+  readonly onRun: () => void;
+  readonly onUndo: () => void;
+  readonly onNext: () => void;
+}
+
+function HintButton({ lang, scene: { position, hasHint }, onInput }: Props): JSX.Element {
+  const { hint } = position;
+  const input: Input = hasHint
+    ? { draft: { selected: [], move: hint } }
+    : { draft: EMPTY_DRAFT, hasHint: true };
+  return (
+    <Button aria-disabled={!hint} onClick={() => hint && onInput(input)}>
+      {gameTexts(lang)(hasHint ? 'showMove' : 'hint')}
+    </Button>
+  );
+}
+
+function RunButton({ lang, id, scene, runButton, isLastLevel, onRun, onNext }: Props): JSX.Element {
+  const text = gameTexts(lang);
+  if (scene.position.status === 'solved' && !scene.draft.move)
+    return (
+      // A double click on Run must not skip the result.
+      <Button isPrimary buttonRef={runButton} onClick={({ detail }) => detail < 2 && onNext()}>
+        {text(isLastLevel ? 'toFreePlay' : 'next')}
+      </Button>
+    );
+  return (
+    <Button
+      isPrimary={scene.canRun}
+      buttonRef={runButton}
+      aria-disabled={!scene.canRun}
+      aria-describedby={`${id}-command`}
+      onClick={() => scene.canRun && onRun()}
+    >
+      {text('run')}
+    </Button>
+  );
+}
+
+export function CommandBar(props: Props): JSX.Element {
+  const { lang, id, scene, onInput, onUndo } = props;
+  const { position, draft, attempt, failed } = scene;
+  const text = gameTexts(lang);
+  const move = draft.move ?? attempt?.move;
+  const isPending = draft.move !== undefined || draft.selected.length > 0;
+  const clear = (): void => onInput({ draft: EMPTY_DRAFT });
+  return (
+    <div class="game-run" onKeyDownCapture={({ key }) => key === 'Escape' && clear()}>
+      <p class="game-command" id={`${id}-command`} lang="en">
+        <code>{move ? formatMove(move) : 'zpool …'}</code>{' '}
+        {attempt && !attempt.result.ok && <samp>{attempt.result.message}</samp>}
+      </p>
+      <div class="button-row">
+        <RunButton {...props} />
+        <Button
+          isPrimary={!isPending && (position.status === 'dead-end' || position.isMistake)}
+          aria-disabled={!isPending && position.accepted.length === 0}
+          onClick={isPending ? clear : onUndo}
+        >
+          {text(isPending ? 'cancel' : 'undo')}
+        </Button>
+        <Button onClick={failed ? clear : () => onInput(testInput(position))}>
+          {text(failed ? 'endTest' : 'test')}
+        </Button>
+        {position.goal && <HintButton {...props} />}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+/** The figures beside the drawing: capacity, tolerated failures, and whether the move can be reversed. */
+import { listedBytes, rewrittenBytes, usableBytes } from '../../../../course/models/expansion/capacity.ts';
+import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
+import type { Pool } from '../../../../course/models/expansion/pool.ts';
+import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
+import type { Tone } from '../../../ui/drawings/Sign.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import { diskSizeText } from '../pool-drawing/texts.ts';
+import type { Scene } from './scene.ts';
+import { gameTexts } from './texts.ts';
+
+interface Fact {
+  readonly label: string;
+  readonly value: string;
+  readonly note: string;
+  readonly tone?: Tone;
+}
+
+function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: Scene): Fact {
+  const text = gameTexts(lang);
+  const size = (bytes: number): string => diskSizeText(lang, bytes);
+  const [now, listed, rewritten] = [
+    size(usableBytes(vdevs)),
+    size(listedBytes(vdevs)),
+    size(rewrittenBytes(vdevs)),
+  ];
+  return {
+    label: text('capacity'),
+    value: attempt?.result.ok ? `${size(usableBytes(attempt.before.vdevs))} → ${now}` : now,
+    note:
+      listed === rewritten
+        ? text('used', { used: size(position.conditions.usedBytes) })
+        : text('widened', { listed, rewritten }),
+  };
+}
+
+function survivalFact(lang: Lang, { pool, attempt }: Scene): Fact {
+  const text = gameTexts(lang);
+  const words = ({ vdevs }: Pool): string => {
+    const { guaranteed: count, best } = poolSurvival(vdevs);
+    if (count === 0) return text(best > 0 ? 'mayFail.some' : 'mayFail.none');
+    return text(count === 1 ? 'mayFail.one' : 'mayFail.many', { count });
+  };
+  const { guaranteed, best } = poolSurvival(pool.vdevs);
+  const [before, value] = [words(attempt?.before ?? pool), words(pool)];
+  const bestCase = best > guaranteed ? text('mayFail.best', { count: best }) : '';
+  return {
+    label: text('mayFail'),
+    value,
+    note: before === value ? bestCase : text('before', { value: before }),
+    tone: guaranteed > 0 ? 'healthy' : 'degraded',
+  };
+}
+
+const OBSTACLES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
+
+function reversalFact(lang: Lang, { pool, attempt, position }: Scene): Fact[] {
+  if (!attempt?.result.ok) return [];
+  const text = gameTexts(lang);
+  const label = text('reversible');
+  const reversal = reversalOf(attempt.before, attempt.move, pool, position.conditions);
+  if (!reversal.ok) {
+    const obstacle = OBSTACLES.find((rule) => rule === reversal.rule);
+    return [{ label, value: text('no'), note: obstacle ? text(`no.${obstacle}`) : '', tone: 'degraded' }];
+  }
+  const verb = reversal.moves[0]?.verb ?? '';
+  const note = verb === 'add' || verb === 'remove' ? text('yes.remapped') : '';
+  return [{ label, value: text('yes', { verb }), note, tone: 'healthy' }];
+}
+
+export function factsOf(lang: Lang, scene: Scene): Fact[] {
+  return [capacityFact(lang, scene), survivalFact(lang, scene), ...reversalFact(lang, scene)];
+}

@@ -1,0 +1,76 @@
+/** Arranges the disks for the drawing. A planned move has its disks in place, but only a preview moves their data. */
+import { contentsOf } from '../../../../course/models/expansion/contents.ts';
+import { isLost } from '../../../../course/models/expansion/failure.ts';
+import type { Move } from '../../../../course/models/expansion/move.ts';
+import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
+import { groupName, NEW_VDEV, OUTSIDE } from './draft.ts';
+import type { Scene } from './scene.ts';
+import { gameTexts } from './texts.ts';
+
+function arrivingOf(move: Move | undefined): readonly string[] {
+  if (move?.verb === 'add') return move.disks;
+  return move && 'disk' in move ? [move.disk] : [];
+}
+
+function leavingOf(move: Move | undefined, vdevs: readonly PoolVdev[]): readonly string[] {
+  if (!move || move.verb === 'add' || move.verb === 'attach') return [];
+  return vdevs.find((vdev) => vdevName(vdev) === move.target)?.disks.map(({ name }) => name) ?? [move.target];
+}
+
+function isTarget(move: Move | undefined, vdev: PoolVdev): boolean {
+  if (!move || move.verb === 'add') return false;
+  return vdevName(vdev) === move.target || vdev.disks.some(({ name }) => name === move.target);
+}
+
+function healthOf(vdev: PoolVdev, failed: readonly string[]): Pick<DrawnGroup, 'tone' | 'note'> {
+  if (isLost(vdev, failed)) return { tone: 'failed', note: 'UNAVAIL' };
+  return vdev.disks.some(({ name }) => failed.includes(name)) ? { tone: 'degraded', note: 'DEGRADED' } : {};
+}
+
+export function groupsOf(
+  lang: Lang,
+  { position, pool, draft: { move }, failed = [], isPreview }: Scene,
+): DrawnGroup[] {
+  const text = gameTexts(lang);
+  const states = { arriving: arrivingOf(move), leaving: leavingOf(move, position.pool.vdevs), failed };
+  const withState = (disk: DrawnDisk): DrawnDisk => ({
+    ...disk,
+    state: (['arriving', 'leaving', 'failed'] as const).find((state) => states[state].includes(disk.name)),
+  });
+  const placed = pool.free.filter(({ name }) => states.arriving.includes(name));
+  const contents = contentsOf(pool);
+  // The preview of an add stays in the place for a new vdev, where further disks can join it.
+  const existing = pool.vdevs.filter(({ id }) => id < position.pool.nextId);
+  const added = move?.verb === 'add' ? [...contents.slice(existing.length).flat(), ...placed] : [];
+  const groups: DrawnGroup[] = [
+    ...existing.map(
+      (vdev, at): DrawnGroup => ({
+        name: groupName(vdev),
+        kind: 'vdev',
+        title: vdev.layout.type === 'disk' ? text('single') : vdevName(vdev),
+        note: isPreview && !position.pool.vdevs.includes(vdev) ? text('preview') : undefined,
+        ...healthOf(vdev, failed),
+        disks: [...(contents[at] ?? []), ...(isTarget(move, vdev) ? placed : [])],
+        bay: { label: 'attach', description: text('bay.attach', { name: vdevName(vdev) }) },
+      }),
+    ),
+    {
+      name: NEW_VDEV.name,
+      kind: 'new',
+      title: text('newVdev'),
+      disks: added,
+      bay: { label: 'add', description: text('bay.add') },
+    },
+    {
+      name: OUTSIDE.name,
+      kind: 'free',
+      title: text('spares'),
+      disks: pool.free.filter((disk) => !placed.includes(disk)).sort(byName),
+      bay: { label: 'detach / remove', description: text('bay.out') },
+    },
+  ];
+  return groups.map((group) => ({ ...group, disks: group.disks.map(withState) }));
+}

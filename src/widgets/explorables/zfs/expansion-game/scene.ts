@@ -1,0 +1,57 @@
+/** What the widget shows for a position and the player's input. Free play previews a move, and a level does not. */
+import { applyMove } from '../../../../course/models/expansion/apply.ts';
+import { worstDisks } from '../../../../course/models/expansion/failure.ts';
+import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
+import { formatMove } from '../../../../course/models/expansion/move.ts';
+import type { Pool } from '../../../../course/models/expansion/pool.ts';
+import { type Draft, EMPTY_DRAFT } from './draft.ts';
+
+export interface Input {
+  readonly draft: Draft;
+  /** The failed disks, during a failure test. */
+  readonly failed?: readonly string[];
+  /** The player has asked for the name of the next command. */
+  readonly hasHint?: boolean;
+}
+
+export interface Scene extends Input {
+  readonly position: Position;
+  /** The move whose result is on show. */
+  readonly attempt: Attempt | undefined;
+  /** The pool after that move. */
+  readonly pool: Pool;
+  readonly isPreview: boolean;
+  readonly canRun: boolean;
+}
+
+/** Starts a failure test with the disks that hurt most. */
+export function testInput({ pool, goal }: Position): Input {
+  return { draft: EMPTY_DRAFT, failed: worstDisks(pool.vdevs, goal?.failures ?? 1) };
+}
+
+/** A refused move stays planned, so that the player can correct it. */
+export function initialInput(position: Position): Input {
+  const { last, isMistake } = position;
+  if (isMistake) return testInput(position);
+  return { draft: last && !last.result.ok ? { selected: [], move: last.move } : EMPTY_DRAFT };
+}
+
+function attemptOf({ pool, conditions, status, last }: Position, { move }: Draft): Attempt | undefined {
+  if (!move) return last?.result.ok ? last : undefined;
+  if (status !== 'free') return last && formatMove(last.move) === formatMove(move) ? last : undefined;
+  const result = applyMove(pool, move, conditions);
+  return result && { before: pool, move, result };
+}
+
+export function sceneOf(position: Position, input: Input): Scene {
+  const attempt = attemptOf(position, input.draft);
+  const isPlanned = input.draft.move !== undefined;
+  return {
+    ...input,
+    position,
+    attempt,
+    pool: attempt?.result.ok ? attempt.result.pool : position.pool,
+    isPreview: isPlanned && attempt?.result.ok === true,
+    canRun: isPlanned && attempt?.result.ok !== false,
+  };
+}
