@@ -10,7 +10,16 @@ import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 interface Props<Settings>
   extends Pick<
     WidgetFrameProps,
-    'lang' | 'controls' | 'happened' | 'terminal' | 'isCompact' | 'presets' | 'headline' | 'details' | 'more'
+    | 'lang'
+    | 'controls'
+    | 'happened'
+    | 'terminal'
+    | 'isCompact'
+    | 'presets'
+    | 'headline'
+    | 'details'
+    | 'more'
+    | 'notice'
   > {
   readonly linked: LinkedSettings<Settings>;
   /** The widget's texts. `noScript` is said below the stage where no script runs. */

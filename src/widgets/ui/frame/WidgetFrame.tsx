@@ -49,6 +49,8 @@ export interface WidgetFrameProps {
   readonly terminal?: TerminalLink | undefined;
   /** The link's settings could not be read. */
   readonly isDamaged?: boolean;
+  /** Any other message about the link. */
+  readonly notice?: string | undefined;
 }
 
 export function WidgetFrame(props: WidgetFrameProps) {
@@ -70,9 +72,9 @@ export function WidgetFrame(props: WidgetFrameProps) {
         {props.question ? <div class="widget-question">{props.question}</div> : null}
         {props.guess}
       </header>
-      {props.isDamaged ? (
+      {props.isDamaged || props.notice ? (
         <p class="widget-notice" role="status">
-          {text('damagedLink')}
+          {props.notice ?? text('damagedLink')}
         </p>
       ) : null}
       <ErrorBoundary lang={props.lang}>

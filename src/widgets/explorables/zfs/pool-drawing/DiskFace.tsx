@@ -40,7 +40,7 @@ export function DiskFace({ lang, disk, scale, lostBlocks, action }: Props): JSX.
           ))}
         </span>
       </span>
-      <b>{name}</b> <span class="pool-size">{diskSizeText(lang, sizeBytes)}</span>{' '}
+      {!disk.isUnnamed && <b>{name}</b>} <span class="pool-size">{diskSizeText(lang, sizeBytes)}</span>{' '}
       {tag && <span class="pool-tag">{tag}</span>}
     </>
   );

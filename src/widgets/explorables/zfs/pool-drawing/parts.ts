@@ -4,6 +4,8 @@ import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 
 export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' | 'usableBytes'>> {
+  /** Stands for any disk of its size. */
+  readonly isUnnamed?: boolean;
   readonly state?: 'arriving' | 'leaving' | 'failed' | undefined;
 }
 
