@@ -1,6 +1,7 @@
 title: Live-Demo
 steps:
   look-around:
+    chapter: Cluster
     title: Voraussetzungen prüfen
     task: "Zwei frisch installierte Nodes: Stimmen Version, Uhrzeit und Latenz?"
     done: Die Versionen sind gleich, die Uhren synchron, und die Latenz reicht für Corosync.
@@ -21,6 +22,7 @@ steps:
     done: PMX2 ist Mitglied des Clusters. Beide Corosync-Links sind verbunden.
     notes: Der Beitritt ersetzt /etc/pve auf PMX2, deshalb darf der Node noch keine Gäste haben. Er bekommt auch ein neues Zertifikat. Melden Sie sich danach in der Weboberfläche neu an.
   two-of-two:
+    chapter: Quorum
     title: Quorum mit zwei Nodes
     task: Der Cluster hat jetzt zwei Stimmen. Darf eine davon ausfallen?
     done: Nötig sind beide Stimmen. Fällt ein Node aus, verliert auch der andere das Quorum.
@@ -41,6 +43,7 @@ steps:
     done: Es gibt drei Stimmen, und zwei genügen. Einer der drei Rechner darf jetzt ausfallen.
     notes: Der Befehl verteilt die Zertifikate und startet den Dienst auf beiden Nodes. Fällt ab jetzt ein Node aus, behält der andere das Quorum.
   pools:
+    chapter: Storage
     title: ZFS-Pools erstellen
     task: Jeder Node bekommt einen Mirror aus zwei NVMe-Disks.
     done: Beide Nodes haben einen Pool „tank“. Die Replikation setzt gleiche Namen voraus.
@@ -61,6 +64,7 @@ steps:
     done: vmdata ist auch auf PMX2 aktiv, verwendet dort aber den eigenen Pool des Nodes.
     notes: Der gleiche Name bedeutet nicht, dass die Daten gleich sind. Was PMX1 schreibt, ist ohne Replikation auf PMX2 nicht vorhanden.
   vm:
+    chapter: Gäste
     title: VM erstellen
     task: Wir erstellen VM 100 auf PMX1 und starten sie.
     done: VM 100 läuft. Ihre Disk ist das Zvol tank/vm-100-disk-0.
@@ -76,6 +80,7 @@ steps:
     done: Jede Sekunde kommt eine Zeile hinzu. Eine Lücke hieße Ausfall oder Datenverlust.
     notes: Die Zahlen sind Unix-Zeitstempel, also Sekunden seit 1970. Jede Zeile wird mit sync sofort auf die Disk geschrieben.
   replicate:
+    chapter: Replikation
     title: Replikation einrichten
     task: Zwei Jobs sollen die Disks der Gäste alle fünf Minuten nach PMX2 replizieren.
     done: Beide Gäste haben ein Replikat auf PMX2. Ab jetzt werden nur Änderungen übertragen.
@@ -86,6 +91,7 @@ steps:
     done: Beide Nodes haben denselben Snapshot. Was danach geschrieben wurde, liegt nur auf PMX1.
     notes: Die Zahl im Namen ist die Startzeit des Laufs. Der nächste Lauf überträgt die Änderungen seit diesem Snapshot.
   migrate-live:
+    chapter: Migration
     title: VM live migrieren
     task: Wir migrieren VM 100 im laufenden Betrieb nach PMX2. Wie lange steht sie dabei still?
     done: VM 100 läuft auf PMX2. Sie war nur für Millisekunden angehalten.
@@ -101,6 +107,7 @@ steps:
     done: Beide Gäste laufen wieder auf PMX1. Der Container musste für jede Migration neu starten.
     notes: Die Prozesse eines Containers laufen im Kernel des Nodes und lassen sich nicht live migrieren. In seiner Heartbeat-Datei fehlen deshalb einige Sekunden.
   arm:
+    chapter: Failover
     title: HA aktivieren
     task: Wir aktivieren Hochverfügbarkeit (HA) für beide Gäste. Eine Regel soll PMX1 bevorzugen.
     done: Beide Gäste sind HA-Ressourcen. Fällt ihr Node aus, startet der Cluster sie auf dem anderen.
@@ -126,6 +133,7 @@ steps:
     done: Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2.
     notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Der Datenverlust reicht bis zur letzten Replikation zurück, und die lief bei der Migration. Den Befehl explain gibt es nur im Simulator.
   hold:
+    chapter: Failback
     title: Replikation und Failback anhalten
     task: Die fehlenden Daten liegen noch auf PMX1. Wir schützen sie, bevor wir den Node einschalten.
     done: Jobs und automatische Rückkehr (Failback) sind aus. Nichts überschreibt die Disks auf PMX1.
@@ -154,4 +162,4 @@ steps:
     title: Den Cluster kontrollieren
     task: Wir aktivieren Failback wieder und prüfen Pool, Quorum und Replikation.
     done: Der Cluster ist wieder redundant. So lange stand VM 100, und so viel hat sie verloren.
-    notes: Prüfen Sie diese drei Punkte nach jedem Ausfall, auch wenn die Anwender längst wieder arbeiten.
+    notes: Prüfen Sie Pool, Quorum und Replikation nach jedem Ausfall, auch wenn die Anwender längst wieder arbeiten.

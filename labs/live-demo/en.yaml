@@ -1,6 +1,7 @@
 title: Live demo
 steps:
   look-around:
+    chapter: Cluster
     title: Check the prerequisites
     task: Two freshly installed nodes. Do versions and clocks match, and is latency low?
     done: The versions match, the clocks are in sync, and latency is low enough for Corosync.
@@ -21,6 +22,7 @@ steps:
     done: PMX2 has joined the cluster. Both Corosync links are connected.
     notes: Joining replaces /etc/pve on PMX2, so the node must not have any guests yet. It also gets a new certificate, so log in to the web interface again.
   two-of-two:
+    chapter: Quorum
     title: Quorum with two nodes
     task: The cluster now has two votes. Can it afford to lose one?
     done: Both votes are needed. If one node fails, the other loses quorum.
@@ -41,6 +43,7 @@ steps:
     done: There are three votes, and two are enough. Any one of the three machines may now fail.
     notes: The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
   pools:
+    chapter: Storage
     title: Create the ZFS pools
     task: Each node gets a mirror of two NVMe disks.
     done: Both nodes have a pool called “tank”. Replication requires the names to match.
@@ -61,6 +64,7 @@ steps:
     done: vmdata is active on PMX2 too, but it uses that node’s own pool.
     notes: The same name does not mean the same data. Without replication, nothing that PMX1 writes reaches PMX2.
   vm:
+    chapter: Guests
     title: Create a VM
     task: We create VM 100 on PMX1 and start it.
     done: VM 100 is running. Its disk is the zvol tank/vm-100-disk-0.
@@ -76,6 +80,7 @@ steps:
     done: There is one line per second. A gap would mean downtime or lost data.
     notes: The numbers are Unix timestamps, or seconds since 1970. Each line is flushed to disk with sync.
   replicate:
+    chapter: Replication
     title: Set up replication
     task: We add two jobs to replicate the guests’ disks to PMX2 every five minutes.
     done: Both guests have a replica on PMX2. From now on, only changes are transferred.
@@ -86,6 +91,7 @@ steps:
     done: Both nodes have the same snapshot. Anything written since then exists only on PMX1.
     notes: The number in the name is the time the run started. The next run transfers the changes since this snapshot.
   migrate-live:
+    chapter: Migration
     title: Live-migrate the VM
     task: We migrate VM 100 to PMX2 while it is running. How long will it pause?
     done: VM 100 is running on PMX2. It paused for only milliseconds.
@@ -101,6 +107,7 @@ steps:
     done: Both guests are back on PMX1. The container had to restart for each migration.
     notes: A container’s processes run on the node’s kernel and cannot be migrated live. Its heartbeat file is therefore missing a few seconds.
   arm:
+    chapter: Failover
     title: Enable HA
     task: We enable high availability (HA) for both guests and add a rule that prefers PMX1.
     done: Both guests are HA resources. If their node fails, the cluster restarts them on the other.
@@ -126,6 +133,7 @@ steps:
     done: Everything the VM wrote after the last replication is missing on PMX2.
     notes: The downtime is the wait for fencing plus the boot. The data loss reaches back to the last replication, which ran during the migration. The explain command exists only in the simulator.
   hold:
+    chapter: Failback
     title: Pause replication and failback
     task: The missing data is still on PMX1. We protect it before we power the node on.
     done: The jobs and the automatic return (failback) are off. Nothing overwrites the disks on PMX1.

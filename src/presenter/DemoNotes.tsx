@@ -1,12 +1,13 @@
 /** The speaker's part of the demo: its controls, the notes for the step on the screen, and what comes next. */
 import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
-import { StepSelect } from '../widgets/activities/demo/DemoControls.tsx';
+import { usePlayback } from '../widgets/activities/demo/controls.ts';
 import { rememberTalkForm } from '../widgets/activities/demo/demo-form.ts';
 import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
+import { shownSteps } from '../widgets/activities/demo/outline.ts';
+import { PlayerBar } from '../widgets/activities/demo/PlayerBar.tsx';
 import type { Performer } from '../widgets/activities/demo/performer.ts';
 import { FormSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
-import { demoTexts } from '../widgets/activities/demo/texts.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
@@ -21,6 +22,7 @@ interface Props {
 export function DemoNotes({ lang, performer, notes }: Props) {
   const text = presenterTexts(lang);
   const play = performer.play.value;
+  const playback = usePlayback(performer);
   const index = shownIndex(play);
   const { steps } = performer;
   const step = steps[index];
@@ -32,7 +34,7 @@ export function DemoNotes({ lang, performer, notes }: Props) {
     notes.scrollTop = 0;
     fitNotes(notes);
   }, [index, hasBegun]);
-  // After a jump with the mouse, the arrow keys go back to the talk instead of staying in the list.
+  // After a jump with the mouse, the arrow keys go back to the talk instead of staying on the seek bar.
   const isClicked = useRef(false);
   const releaseFocus = () => {
     if (isClicked.current && notes instanceof HTMLElement) notes.focus();
@@ -45,18 +47,14 @@ export function DemoNotes({ lang, performer, notes }: Props) {
         onPointerDown={() => {
           isClicked.current = true;
         }}
-        onChange={releaseFocus}
       >
-        <StepSelect lang={lang} play={play} performer={performer} />
-        <FormSwitch lang={lang} play={play} performer={performer} remember={rememberTalkForm} />
-        <button
-          type="button"
-          class="button"
-          aria-keyshortcuts="F8"
-          onClick={() => void performer.returnToStep()}
+        <PlayerBar
+          {...{ lang, play, performer, playback }}
+          steps={shownSteps(steps, performer.chosen)}
+          onUse={releaseFocus}
         >
-          {demoTexts(lang)('returnToStep')} (F8)
-        </button>
+          <FormSwitch lang={lang} play={play} performer={performer} remember={rememberTalkForm} />
+        </PlayerBar>
       </div>
       {step && hasBegun ? (
         <section class="slide-demo-notes not-content">

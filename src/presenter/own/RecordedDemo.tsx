@@ -11,15 +11,15 @@ export function RecordedDemo({ lang, slide }: { readonly lang: Lang; readonly sl
   const recorded = useMemo(() => playableSteps(steps), [steps]);
   // After an edit the name changes, so a window does not restore its position in the old steps.
   const name = useMemo(() => `${id}-${fingerprintOf({ start, steps })}`, [slide]);
-  const outline = { title: steps[0]?.title ?? '', caption: steps[0]?.caption ?? '', count: steps.length };
   return (
     <Demo
-      {...{ lang, recorded, hosts, outline }}
+      {...{ lang, recorded, hosts }}
+      outline={recorded}
       scene={name}
       scenario={start}
       from={0}
       plan={planOfRecording(steps)}
-      onSlide
+      layout="slide"
     />
   );
 }

@@ -91,6 +91,7 @@ export const SECTIONS: readonly Section[] = [
           { slug: 'tools/pool-planner', label: 'pools.plan' },
         ],
       },
+      { slug: 'demo', label: 'demo' },
       { slug: 'my-cluster', label: 'myCluster' },
     ],
   },

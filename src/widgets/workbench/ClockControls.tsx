@@ -1,7 +1,6 @@
 /** The simulation clock with play, speed, next event and undo. */
 import { useComputed } from '@preact/signals';
 import { Clock, Hourglass, Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
-import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { Button } from '../ui/controls/Button.tsx';
 import { Menu } from '../ui/controls/Menu.tsx';
@@ -17,14 +16,14 @@ const SPEEDS = ['1', '10', '60'] as const;
 interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
-  /** Replaces the play button. */
-  readonly transport?: ComponentChildren;
+  /** Leaves out the play button. */
+  readonly isScripted?: boolean | undefined;
   readonly hasUndo?: boolean;
   /** Puts play, speed and next event into a menu behind the clock. */
   readonly isFolded?: boolean | undefined;
 }
 
-export function ClockControls({ lang, scene, transport, hasUndo = true, isFolded }: Props) {
+export function ClockControls({ lang, scene, isScripted, hasUndo = true, isFolded }: Props) {
   const text = workbenchTexts(lang);
   const { nowMs } = useShownTime(scene);
   const clock = useComputed(() => `+${clockText(Math.max(0, nowMs.value - scene.startMs.value))}`);
@@ -47,7 +46,7 @@ export function ClockControls({ lang, scene, transport, hasUndo = true, isFolded
       {clock}
     </span>
   );
-  const play = transport ?? (
+  const play = isScripted ? null : (
     <Button class="wb-play" onClick={() => scene.setPace(isPaused ? speed : 'paused')}>
       {isPaused ? <Play /> : <Pause />}
       <span>{text(isPaused ? 'play' : 'pause')}</span>

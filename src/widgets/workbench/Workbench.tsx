@@ -1,5 +1,5 @@
 /** The one place where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
@@ -27,6 +27,7 @@ import { workbenchTexts } from './texts.ts';
 import { TimelinePane } from './timeline/TimelinePane.tsx';
 import { useChoice } from './useChoice.ts';
 import { useFrontTab } from './useFrontTab.ts';
+import { useFullSize } from './useFullSize.ts';
 import { useNodes } from './web-interface/useNodes.ts';
 import './workbench.css';
 
@@ -57,13 +58,14 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const front = useFrontTab(props, nodes);
   const node = front ?? (nodes.includes(host) ? host : nodes[0]);
   const browser = useModule(() => import('./browser-view/index.ts'), front !== undefined);
-  const [isFullSize, setFullSize] = useState(false);
+  const [isFullSize = props.isFullSize ?? false, setFullSize] = useFullSize(name);
   const [view, setView] = useChoice<PictureView>(props.view === 'pool' ? 'pool' : 'cluster');
   const [pane, setPane] = useChoice(props.pane ?? 'terminal', props.paneKey);
   const [isExpanded, setExpanded] = useChoice(false, props.paneKey);
   const hasDetails = (isExpanded || pane === 'timeline') && !conceal;
-  const ownsClock = props.ownsClock ?? props.transport !== undefined;
-  useEffect(() => (ownsClock ? undefined : runClockForCommands(scene)), [scene, ownsClock]);
+  const ownsClock = props.ownsClock ?? props.isScripted;
+  // Must stop before a script that takes the clock back enters its first command.
+  useLayoutEffect(() => (ownsClock ? undefined : runClockForCommands(scene)), [scene, ownsClock]);
   const isGraded = GRADED_WORK.test(ownerships.get(scene)?.work.key ?? '');
   // A speaker may talk for long beside a running cluster.
   const isSlide = layout === 'slide';
@@ -140,27 +142,30 @@ function ActiveWorkbench(props: WorkbenchProps) {
       data-layout={layout}
       data-guided={isGuided ? '' : undefined}
       data-full-size={isFullSize ? '' : undefined}
+      data-player={props.player ? '' : undefined}
       data-pagefind-ignore
     >
       <Toolbar {...props}>
         {props.offersInputMode ? <InputModeChoice {...{ lang, scene, node }} /> : null}
+        {props.choices}
         <Anew scene={scene}>
           <ClockControls
             {...{ lang, scene }}
-            transport={props.transport}
-            hasUndo={!props.isFinal}
-            isFolded={isGuided}
+            isScripted={props.isScripted}
+            hasUndo={!props.isFinal && !props.isScripted}
+            isFolded={isGuided || Boolean(props.player)}
           />
         </Anew>
         <ActionsMenu {...props} {...{ desk, host, screen }} />
       </Toolbar>
       <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
+      {props.player}
       <div class="wb-body" data-browser={front === undefined ? undefined : ''}>
         {guide ? <GuidePane lang={lang} guide={guide} /> : null}
         <div class="wb-panes" data-front={pane} data-details={hasDetails}>
           <BrowserTabs {...{ lang, scene, nodes, front }} hasTerminal hideStates={Boolean(conceal)}>
-            {browser && (front !== undefined || isFullSize) ? (
+            {browser && !props.player && (front !== undefined || isFullSize) ? (
               <browser.SizeButtons {...{ lang, layout, root, isFullSize }} onFullSize={setFullSize} />
             ) : null}
           </BrowserTabs>

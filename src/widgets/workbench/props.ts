@@ -69,6 +69,12 @@ export interface WorkbenchProps {
   readonly menu?: ComponentChildren | ((close: () => void) => ComponentChildren);
   /** The guide runs the clock for typed commands itself. */
   readonly ownsClock?: boolean;
-  /** Replaces the clock's play button. */
-  readonly transport?: ComponentChildren;
+  /** A script runs the clock, so the clock has no play button. */
+  readonly isScripted?: boolean;
+  /** The demo's caption and controls, below the panes. */
+  readonly player?: ComponentChildren;
+  /** Switches in the toolbar. */
+  readonly choices?: ComponentChildren;
+  /** Covers the page. For a player, which has its own button for that. */
+  readonly isFullSize?: boolean | undefined;
 }

@@ -1,22 +1,35 @@
-/** The live demo: a script that runs in the workbench and can be taken over at any moment. */
-import { useCallback } from 'preact/hooks';
-import type { DemoPlan } from '../../../course/demo/plan.ts';
+/** The live demo: a script that plays in the workbench like a film and can be taken over at any moment. */
+import { FileText, Maximize2, Minimize2 } from 'lucide-preact';
+import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
+import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
+import { Button, LinkButton } from '../../ui/controls/Button.tsx';
+import { linkWith } from '../../ui/frame/address.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
+import { chooseInputMode } from '../../workbench/input-mode.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { linkedFields } from '../../workbench/scene/linked-run.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { workbenchTexts } from '../../workbench/texts.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
+import { useFullSize } from '../../workbench/useFullSize.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import { PlayButton } from './DemoControls.tsx';
-import { DemoGuide, type Outline } from './DemoGuide.tsx';
-import { ASLEEP, hasCommands, layoutOf, shownIndex, showsResult } from './model.ts';
+import { Caption } from './Caption.tsx';
+import { type PlayerProps, usePlayback } from './controls.ts';
+import { ASLEEP, hasCommands, isLoading, isOffScript, layoutOf, shownIndex, showsResult } from './model.ts';
+import { openingFields, openingOf, planOfVersion, type Version, versionOf } from './opening.ts';
+import { type OutlineStep, shownSteps, stepAt } from './outline.ts';
+import { Player } from './Player.tsx';
 import { planOnPage } from './page-plan.ts';
+import { FormSwitch } from './StepInput.tsx';
 import { isForAudience, withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
+import { useLinkedFields, usePositionInAddress } from './useDemoAddress.ts';
 import { usePerformer } from './usePerformer.ts';
+import { usePlayerKeys } from './usePlayerKeys.ts';
+import { VersionSwitch } from './VersionSwitch.tsx';
 
 interface DemoProps {
   readonly lang: Lang;
@@ -24,49 +37,101 @@ interface DemoProps {
   readonly scenario: string | Start;
   /** Defaults to the course's live demo. */
   readonly recorded?: readonly Step[];
-  /** Defaults to that of the deck on a slide, and to all steps elsewhere. */
+  /** Defaults to that of the deck on a slide, and to that of the version elsewhere. */
   readonly plan?: DemoPlan;
   readonly hosts: readonly string[];
-  readonly outline: Outline;
+  readonly outline: readonly OutlineStep[];
   /** Index of the first step, normally and in the short talk. */
   readonly from: number;
   readonly shortFrom?: number | undefined;
-  readonly onSlide: boolean;
+  readonly layout: 'page' | 'embedded' | 'slide';
 }
 
 function Demo(props: DemoProps) {
-  const { lang, scene: name, scenario, hosts, outline, from, onSlide } = props;
+  const { lang, scene: name, scenario, hosts, outline, from, layout } = props;
+  const text = demoTexts(lang);
+  const onSlide = layout === 'slide';
+  const isPage = layout === 'page';
   const scene = openScene(name, { scenario, lang, pace: 'paused' });
-  // A talk saves its own state.
-  const place = { scene, name, session: hosts[0] ?? '' };
-  const plan = props.plan ?? (onSlide ? planOnPage() : {});
-  const performer = usePerformer(place, props, plan);
+  const place = { scene, name, session: hosts[0] ?? '', isRunOptional: true };
+  const linked = useLinkedFields(name, !onSlide);
+  const [version, setVersion] = useState<Version>(isPage ? 'short' : 'whole');
+  const plan = props.plan ?? (onSlide ? planOnPage() : planOfVersion(version));
+  const performer = usePerformer(place, { ...props, onSlide, linked }, plan);
+  const playback = usePlayback(performer);
+  const steps = shownSteps(outline, performer?.chosen ?? chosenIndexes(outline, plan?.steps));
+  const opening = openingOf(outline, linked) ?? { stepIndex: stepAt(steps, from)?.index ?? from };
+  const play = performer?.play.value ?? { ...ASLEEP, ...opening };
+
+  useLayoutEffect(() => {
+    if (!linked) return;
+    const next = isPage ? versionOf(outline, linked) : version;
+    setVersion(next);
+    performer?.chooseSteps(planOfVersion(next).steps);
+    if (linked.run === undefined) void performer?.open(linked);
+  }, [linked]);
+  const chooseVersion = (next: Version): void => {
+    if (next === version) return;
+    setVersion(next);
+    playback.switchSteps(planOfVersion(next).steps);
+  };
+
+  // On the demo's own page, the address holds the position. A run is saved and linked only with the viewer's changes.
+  const position = isPage && !isOffScript(play) ? openingFields(outline, play, version) : undefined;
+  usePositionInAddress(name, isLoading(play) ? undefined : position, isOffScript(play));
   const { link } = useExercise({
     ...place,
+    // A talk saves its own state.
     store: onSlide ? undefined : 'page',
-    fields: () => performer?.linkFields ?? linkedFields(place) ?? {},
+    fields: () =>
+      position
+        ? undefined
+        : { ...(performer?.linkFields ?? linkedFields(place)), ...(isPage && { version }) },
   });
-  const play = performer?.play.value ?? { ...ASLEEP, stepIndex: from };
+
+  // In a lesson, the player fills the window from its first use, until the reader says otherwise.
+  const [isFullSize, setFullSize] = useFullSize(name);
+  const onUse = layout === 'embedded' && isFullSize === undefined ? () => setFullSize(true) : undefined;
+  const player: PlayerProps = { lang, play, performer, steps, playback, onUse };
+  usePlayerKeys(player, isPage || isFullSize === true);
+  const sizeLabel = workbenchTexts(lang)(isFullSize ? 'exitFullSize' : 'fullSize');
+  const lastControl = isPage ? (
+    <LinkButton isQuiet href="#transcript" aria-label={text('transcript')} onClick={() => playback.pause()}>
+      <FileText />
+      <span class="demo-long">{text('transcript')}</span>
+    </LinkButton>
+  ) : (
+    <Button isQuiet aria-label={sizeLabel} title={sizeLabel} onClick={() => setFullSize(!isFullSize)}>
+      {isFullSize ? <Minimize2 /> : <Maximize2 />}
+    </Button>
+  );
+  const choices = (
+    <>
+      {isPage ? <VersionSwitch lang={lang} value={version} onChange={chooseVersion} /> : null}
+      <FormSwitch {...player} remember={chooseInputMode} onSwitch={onUse} />
+    </>
+  );
+
   const step = performer?.steps[shownIndex(play)];
-  const shared = { lang, play, performer };
-  const isManual = play.state.kind === 'taken-over' || play.state.kind === 'finished';
-  const layout = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
+  const panes = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
   const stepMs = performer?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
   const firstStepMs = performer?.shown.memory.marks[performer.from]?.atMs ?? 0;
-  const slidePicture = useCallback((view: ClusterView) => withoutPastDowntime(view, stepMs), [stepMs]);
-  // The first step of a choice is not known before the script has loaded.
-  const opening = plan?.steps ? { title: '', caption: '', count: plan.steps.length } : outline;
+  const adaptPicture = useCallback((view: ClusterView) => withoutPastDowntime(view, stepMs), [stepMs]);
+  const isWatched = step && !hasCommands(step) && play.phase !== 'done';
   return (
     <Workbench
-      {...{ lang, name, scene, hosts, link }}
-      title={demoTexts(lang)('title')}
-      layout={onSlide ? 'slide' : 'embedded'}
-      guide={<DemoGuide {...shared} outline={opening} layout={layout} onSlide={onSlide} />}
-      transport={isManual ? undefined : <PlayButton {...shared} />}
+      {...{ lang, name, scene, hosts, layout, adaptPicture, isFullSize }}
+      title={text('title')}
+      link={position ? () => linkWith(name, position) : link}
+      isGuided={isPage}
+      guide={onSlide ? <Caption {...player} layout={panes} /> : undefined}
+      player={onSlide ? undefined : <Player {...player}>{lastControl}</Player>}
+      choices={onSlide ? undefined : choices}
+      isScripted={play.state.kind !== 'taken-over' && play.state.kind !== 'finished'}
+      onClose={isFullSize ? () => setFullSize(false) : undefined}
       view={step?.view}
-      adaptPicture={onSlide ? slidePicture : undefined}
       showsPhase={onSlide ? (phase) => isForAudience(phase, firstStepMs) : undefined}
-      pane={layout === 'picture' || (step && !hasCommands(step)) ? 'cluster' : 'terminal'}
+      pane={panes === 'picture' || isWatched || play.phase === 'ready' ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
       outputFrom={play.outputFrom}
     />

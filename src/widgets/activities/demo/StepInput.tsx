@@ -2,7 +2,7 @@
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { InputModeSwitch } from '../../workbench/InputModeSwitch.tsx';
 import type { InputMode } from '../../workbench/input-mode.ts';
-import type { ControlProps } from './DemoControls.tsx';
+import type { ControlProps } from './controls.ts';
 import { StepCommands } from './StepCommands.tsx';
 
 interface Props extends ControlProps {
@@ -19,9 +19,10 @@ export function StepInput({ lang, play, performer, step, detail }: Props) {
 
 interface SwitchProps extends ControlProps {
   readonly remember: (form: InputMode) => void;
+  readonly onSwitch?: (() => void) | undefined;
 }
 
-export function FormSwitch({ lang, play, performer, remember }: SwitchProps) {
+export function FormSwitch({ lang, play, performer, remember, onSwitch }: SwitchProps) {
   if (performer && !performer.canClick) return null;
   return (
     <InputModeSwitch
@@ -30,6 +31,7 @@ export function FormSwitch({ lang, play, performer, remember }: SwitchProps) {
       onChange={(form) => {
         remember(form);
         void performer?.chooseForm(form);
+        onSwitch?.();
       }}
     />
   );

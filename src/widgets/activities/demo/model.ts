@@ -2,7 +2,7 @@
 import { inLanguage } from '../../../availability/notation/language.ts';
 import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
-import type { HandBack, PlayerState } from '../../../course/demo/player.ts';
+import type { HandBack, PlayerMemory, PlayerState } from '../../../course/demo/player.ts';
 import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
@@ -28,6 +28,12 @@ export interface Play {
   /** Set when handing back did not work. */
   readonly astray?: Extract<HandBack, { kind: 'astray' }>;
   readonly powerCut?: PowerCut;
+}
+
+/** What another window needs to show the same play, and to take it up. Older stored talks lack some fields. */
+export interface ShownPlay {
+  readonly play: Pick<Play, 'state' | 'stepIndex'> & Partial<Play>;
+  readonly memory: PlayerMemory;
 }
 
 export const ASLEEP: Play = {
@@ -111,8 +117,7 @@ function failureText(text: Texts<DemoText>, lang: Lang, failure: Failure): strin
 export function noticeOf(text: Texts<DemoText>, lang: Lang, { state, astray }: Play): string | undefined {
   if (astray) return text('astray', { reasons: reasonsText(text, lang, astray.reasons) });
   if (state.kind === 'failed') return failureText(text, lang, state.failure);
-  if (state.kind === 'taken-over') return text('takenOver');
-  return state.kind === 'seeking' ? text('seeking') : undefined;
+  return state.kind === 'taken-over' ? text('takenOver') : undefined;
 }
 
 /** Milliseconds of the page's time until the next character: as uneven as a hand, the same each time. */

@@ -4,7 +4,7 @@
  */
 import { batch, effect, type Signal, signal } from '@preact/signals';
 import { chosenIndexes, stepsToPlay } from '../../../course/demo/plan.ts';
-import { DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
+import { type DemoPlayer, LOOK_MS, type PlayerMemory } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { StageMark } from '../../../course/script/stage.ts';
@@ -12,26 +12,18 @@ import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import { stageOf } from '../../workbench/scene/scene-stage.ts';
 import { speedOf } from '../../workbench/speed.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
-import { inferPosition } from './infer-position.ts';
-import { ASLEEP, fitsChoice, hasCommands, type Play, shownIndex } from './model.ts';
-import { decodePosition, encodePosition } from './position-link.ts';
+import { ASLEEP, fitsChoice, hasCommands, type Play, type ShownPlay, shownIndex } from './model.ts';
+import { openingOf } from './opening.ts';
+import { encodePosition } from './position-link.ts';
+import { readingMs } from './reading-time.ts';
+import { adoptRun, createPlayer, isSameMark } from './scene-player.ts';
 import { DemoScreen, type ScreenOptions } from './screen.ts';
 import { Seeker, type SeekProgress } from './seeker.ts';
 
-/** Reading time during continuous play, for a result and for the next caption. */
-const RESULT_PAUSE_MS = 4500;
-const CAPTION_PAUSE_MS = 2000;
 /** A page that was busy catches up by no more than this. */
 const BACKLOG_MAX_MS = 250;
-
-/** What another window needs to show the same play, and to take it up. Older stored talks lack some fields. */
-export interface ShownPlay {
-  readonly play: Pick<Play, 'state' | 'stepIndex'> & Partial<Play>;
-  readonly memory: PlayerMemory;
-}
 
 interface Options extends ScreenOptions {
   readonly from?: number;
@@ -41,18 +33,16 @@ interface Options extends ScreenOptions {
   readonly canClick?: boolean;
 }
 
-const isSameMark = (one: StageMark, other: StageMark | undefined) =>
-  one.position === other?.position && one.atMs === other.atMs;
-
 export class Performer {
   readonly play: Signal<Play> = signal(ASLEEP);
-  readonly steps: readonly Step[];
+  steps: readonly Step[] = [];
   /** Indexes of the steps that are shown. The others are played at once. */
-  readonly chosen: readonly number[];
+  chosen: readonly number[] = [];
   /** The page's first step; what comes before it is played at once. */
-  readonly from: number;
+  from = 0;
   readonly canClick: boolean;
   readonly screen: DemoScreen;
+  readonly #script: { readonly steps: readonly Step[]; readonly from: number };
   readonly #scene: ClusterScene;
   readonly #desk: Desk;
   readonly #seeker: Seeker;
@@ -66,15 +56,14 @@ export class Performer {
   #elsewhere: PlayerMemory | undefined;
 
   constructor(steps: readonly Step[], scene: ClusterScene, desk: Desk, options: Options) {
-    this.chosen = chosenIndexes(steps, options.chosen);
-    this.steps = stepsToPlay(steps, this.chosen);
-    this.from = this.#chosenFrom(options.from ?? 0);
+    this.#script = { steps, from: options.from ?? 0 };
+    this.#choose(options.chosen);
     this.canClick = options.canClick ?? true;
     this.screen = new DemoScreen(scene, desk, options);
     this.#scene = scene;
     this.#desk = desk;
     this.#seeker = new Seeker(scene);
-    this.#player = this.#createPlayer();
+    this.#player = createPlayer(this.steps, this.#scene);
     this.#seen = scene.mark();
     desk.onHands = () => {
       if (this.#phase === 'running' || this.#player.state.kind === 'playing') this.takeOver();
@@ -137,29 +126,39 @@ export class Performer {
     else if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
   }
 
-  /** Adopts the scene's current run: a fresh one, or one that came with these link fields. */
-  async begin(fields?: Fields, form = this.screen.form): Promise<void> {
+  /** Adopts the scene's current run: one that came with these link fields, or a fresh one at the step that `opening` names. */
+  async begin(fields?: Fields, form = this.screen.form, opening?: Fields): Promise<void> {
     this.screen.choose(form);
     if (this.screen.loading) {
-      this.#seeker.announce(this.from);
+      this.#seeker.announce(openingOf(this.steps, opening)?.stepIndex ?? this.from);
       this.#publish();
       await this.screen.loading;
     }
-    this.#player = this.#createPlayer();
-    if (!fields) return this.jump(this.from);
-    const inputs = this.#scene.run?.entries.map(({ input }) => input) ?? [];
-    const { stepIndex, phase, isTakenOver, marks } =
-      decodePosition(this.steps, fields) ?? inferPosition(this.steps, inputs, this.#scene.world, this.from);
+    this.#player = createPlayer(this.steps, this.#scene);
+    if (!fields) return this.open(opening);
+    const { phase, isTakenOver, session } = adoptRun(this.#player, this.#scene, fields, this.from);
     this.#do(() => {
-      const all = [...this.#player.memory.marks, ...marks.slice(1)];
-      this.#player.resume({ state: { kind: 'taken-over' }, index: stepIndex, marks: all, isInStep: false });
-      this.#player.forgetLaterMarks();
       this.#seeker.cancel();
       this.#show(phase);
-      const typed = inputs.findLast((input) => input.kind === 'shell.line');
-      if (typed) this.#desk.choose(typed.session);
+      if (session) this.#desk.choose(session);
     });
     if (!isTakenOver) await this.returnToStep();
+  }
+
+  /** Goes to the step that a link without a run names, or else to the first one. */
+  open(fields?: Fields): Promise<void> {
+    const opening = openingOf(this.steps, fields);
+    if (fields?.form === 'click' || fields?.form === 'type') this.screen.choose(fields.form);
+    return this.jump(opening?.stepIndex ?? this.from, opening?.phase === 'done');
+  }
+
+  /** Changes which steps are shown. A jump or a new run must follow. */
+  chooseSteps(ids: Options['chosen']): void {
+    const { memory } = this.#player;
+    this.#seeker.cancel();
+    this.#choose(ids);
+    this.#player = createPlayer(this.steps, this.#scene);
+    this.#player.resume({ ...memory, state: { kind: 'taken-over' }, isInStep: false });
   }
 
   /** Shows the step on the screen again in that form. The user's own changes stay until they hand back. */
@@ -181,8 +180,11 @@ export class Performer {
       this.#do(() => this.#player.play(state.untilStepEnds));
   }
 
-  start(): void {
-    if (!this.#isBusy) this.#do(() => this.#player.play());
+  /** Plays on from step to step. It pauses after steps that are skipped. */
+  start(delayMs = 0): void {
+    if (this.#isBusy || !this.#isSceneReady || this.#scene.isLed.peek()) return;
+    this.#do(() => this.#player.play());
+    this.#dueMs = delayMs;
   }
 
   pause(): void {
@@ -271,6 +273,12 @@ export class Performer {
     return !this.chosen.includes(this.#player.stepIndex);
   }
 
+  #choose(ids: Options['chosen']): void {
+    this.chosen = chosenIndexes(this.#script.steps, ids);
+    this.steps = stepsToPlay(this.#script.steps, this.chosen);
+    this.from = this.#chosenFrom(this.#script.from);
+  }
+
   #chosenFrom(index: number): number {
     return this.chosen.find((one) => one >= index) ?? this.steps.length;
   }
@@ -278,15 +286,6 @@ export class Performer {
   /** A scene that is loading or has crashed ignores inputs. */
   get #isSceneReady(): boolean {
     return this.#scene.status.peek() === 'ready';
-  }
-
-  /** The script starts after the initial logins, whatever the run contains by now. */
-  #createPlayer(): DemoPlayer {
-    const player = new DemoPlayer(this.steps, stageOf(this.#scene));
-    const { entries = [], startMs = 0 } = this.#scene.run ?? {};
-    const position = entries.findIndex(({ input, atMs }) => input.kind !== 'shell.open' || atMs > startMs);
-    if (position >= 0) player.resume({ ...player.memory, marks: [{ position, atMs: startMs }] });
-    return player;
   }
 
   /** A command, fault, undo or rewind stops the script. The first input also starts the clock, to show its effect. */
@@ -349,15 +348,16 @@ export class Performer {
 
   #step(): void {
     if (this.#phase !== 'running') {
-      if (this.#phase === 'done') this.#dueMs = CAPTION_PAUSE_MS;
-      this.#show('running');
+      if (this.#isAtSkippedStep) return void this.jump(this.#player.stepIndex);
+      this.#show(this.#phase === 'done' ? 'ready' : 'running');
+      this.#dueMs = readingMs(this.#player.step, this.#phase);
       this.#publish();
       return;
     }
     const instruction = this.#player.next();
     switch (instruction.kind) {
       case 'step-done':
-        this.#dueMs = RESULT_PAUSE_MS;
+        this.#dueMs = readingMs(this.steps[this.#player.stepIndex - 1], 'done');
         // After the last step there is nothing to wait for.
         if (!this.#player.step) this.#player.next();
         this.#show('done');

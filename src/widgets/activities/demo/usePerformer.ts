@@ -23,6 +23,8 @@ interface Options {
   readonly from: number;
   readonly shortFrom?: number | undefined;
   readonly onSlide: boolean;
+  /** The link that the page was opened with. */
+  readonly linked?: Fields | undefined;
   /** Defaults to the course's live demo. */
   readonly recorded?: readonly Step[] | undefined;
 }
@@ -85,9 +87,14 @@ export function usePerformer(
     // In a talk, the leading window decides where the demo is.
     if (options.onSlide) return undefined;
     const first = scene.runs.peek();
-    return scene.runs.subscribe(
-      (run) => void player.begin(fieldsOfRun(place, run === first), formOfRun(place, run === first)),
-    );
+    return scene.runs.subscribe((run) => {
+      const isFirst = run === first;
+      void player.begin(
+        fieldsOfRun(place, isFirst),
+        formOfRun(place, isFirst),
+        isFirst ? options.linked : undefined,
+      );
+    });
   }, [modules, hasRun, plan === undefined]);
 
   const current = performer.value;

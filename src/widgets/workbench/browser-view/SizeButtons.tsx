@@ -1,7 +1,7 @@
 /** Makes room: for a workbench in a lesson, and for a guide that stands above the web interface. */
 import { Maximize2, Minimize2, PanelTopOpen } from 'lucide-preact';
 import type { RefObject } from 'preact';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { WorkbenchProps } from '../props.ts';
 import { workbenchTexts } from '../texts.ts';
 
@@ -11,20 +11,7 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
   readonly onFullSize: (isFullSize: boolean) => void;
 }
 
-function FullSizeButton({ lang, layout, root, isFullSize, onFullSize }: Props) {
-  useEffect(() => {
-    const element = root.current;
-    if (!isFullSize || !element) return undefined;
-    // The page behind must not get the focus while it is covered.
-    const onFocus = ({ target }: FocusEvent) => {
-      if (target instanceof Node && !element.contains(target)) onFullSize(false);
-    };
-    document.addEventListener('focusin', onFocus);
-    return () => {
-      document.removeEventListener('focusin', onFocus);
-      if (layout === 'embedded') element.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-    };
-  }, [isFullSize]);
+function FullSizeButton({ lang, isFullSize, onFullSize }: Props) {
   const label = workbenchTexts(lang)(isFullSize ? 'exitFullSize' : 'fullSize');
   return (
     <button type="button" class="wb-size" title={label} onClick={() => onFullSize(!isFullSize)}>

@@ -17,10 +17,19 @@ export interface LinkedPlace {
   readonly session?: string;
   /** May a saved run begin with any other scenario? */
   readonly isFree?: boolean | undefined;
+  /** The widget itself reads a part that has no run. */
+  readonly isRunOptional?: boolean;
+}
+
+function isForScene({ isRunOptional }: LinkedPlace, part: PartReading): part is PresentPart {
+  if (part.kind !== 'fields') return part.kind !== 'absent';
+  return !isRunOptional || part.fields[RUN_FIELD] !== undefined;
 }
 
 /** Does what the address says. What cannot be read becomes a text that is no run, so that the scene says so. */
-export function follow({ scene, session = '', isFree }: LinkedPlace, part: PresentPart): Promise<unknown> {
+export function follow(place: LinkedPlace, part: PresentPart): Promise<unknown> {
+  if (!isForScene(place, part)) return Promise.resolve();
+  const { scene, session = '', isFree } = place;
   const fields = part.kind === 'fields' ? part.fields : {};
   if (fields[benchFields.bench] === undefined) return scene.open(fields[RUN_FIELD] ?? '', isFree);
   const read = decodeBenchStart(fields);
@@ -45,7 +54,7 @@ export function newParts(first: PartReading, act: (part: PresentPart) => void): 
 /** Wakes the scene with what was kept or the address says; whichever widget of the page comes first does so. */
 export function wakeLinked(place: LinkedPlace): Promise<void> {
   const first = firstPart(place.name);
-  return place.scene.wake(first.kind === 'absent' ? undefined : () => follow(place, first));
+  return place.scene.wake(isForScene(place, first) ? () => follow(place, first) : undefined);
 }
 
 /** What came with the present run, by a link or from before a reload; undefined when it began here. */

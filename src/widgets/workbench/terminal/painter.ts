@@ -60,7 +60,8 @@ export class Painter {
     const fresh = chunksToDraw(output, session, this.#seen)
       .map((chunk) => colourChunk(chunk, highlight))
       .join('');
-    this.#seen = output.length;
+    // A window that follows another may learn where the output starts before it has that output.
+    this.#seen = output.length < (outputFrom ?? 0) ? undefined : output.length;
     if (fresh !== '') {
       text += this.#show(columns, this.#bare()) + fresh;
       this.#screen = write(this.#screen, fresh);

@@ -36,7 +36,9 @@ export class SessionReader {
   view(world: Readonly<ShellWorld> | undefined, generation: number): SessionView {
     const session = world?.shell.sessions[this.#host];
     if (!world || !session) return firstView(this.#host);
-    if (generation !== this.#generation || world.output.length < this.#seen) {
+    // A window that follows another may learn where the output starts before it has that output.
+    const wasBehind = this.#seen < this.#outputFrom;
+    if (wasBehind || generation !== this.#generation || world.output.length < this.#seen) {
       this.#screen = EMPTY_SCREEN;
       this.#seen = firstChunk(world.output, this.#host, this.#outputFrom);
       this.#generation = generation;

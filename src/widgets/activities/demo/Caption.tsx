@@ -1,0 +1,55 @@
+/** What the step is going to do and, once it has run, its result. */
+import type { RenderableProps } from 'preact';
+import type { DemoLayout } from '../../../course/demo/plan.ts';
+import { Words } from '../../ui/text/Words.tsx';
+import type { PlayerProps } from './controls.ts';
+import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
+import { OutageResult } from './OutageResult.tsx';
+import { stepAt } from './outline.ts';
+import { demoTexts } from './texts.ts';
+
+interface Props extends PlayerProps {
+  /** How a slide is divided; undefined elsewhere. */
+  readonly layout?: DemoLayout | undefined;
+}
+
+export function Caption({ lang, play, performer, steps, layout, children }: RenderableProps<Props>) {
+  const text = demoTexts(lang);
+  const shown = stepAt(steps, shownIndex(play));
+  const step = performer?.steps[shownIndex(play)];
+  const { id, title, task } = step ?? shown ?? {};
+  const result = showsResult(play) ? step?.done : undefined;
+  const notice = noticeOf(text, lang, play);
+  const powerCut = step?.showsOutage && showsResult(play) ? play.powerCut : undefined;
+  const shellNote = play.shellReason && performer?.screen.clicks.value?.shellNote(play.shellReason, lang);
+  const chapter = play.state.kind === 'finished' ? text('finished') : shown?.chapter;
+  const progress = shown && text('progress', { step: shown.number, steps: steps.length });
+  return (
+    <div
+      class="demo"
+      data-step={id}
+      data-panes={layout}
+      data-form={play.form}
+      data-phase={isLoading(play) ? 'loading' : play.phase}
+    >
+      <div class="demo-text" aria-live="polite">
+        <p class="demo-head">
+          <span class="demo-progress">{layout ? progress : chapter}</span>{' '}
+          <span class="demo-title">{title}</span>
+        </p>
+        {notice ? (
+          <p class="demo-notice">
+            <Words text={notice} />
+          </p>
+        ) : (
+          <p class={result ? 'demo-result' : 'demo-caption'}>{result || task}</p>
+        )}
+        {shellNote ? (
+          <p class="demo-shell-note">{layout ? shellNote : text('inTerminal', { reason: shellNote })}</p>
+        ) : null}
+      </div>
+      {powerCut ? <OutageResult lang={lang} powerCut={powerCut} /> : null}
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+/** Caption and controls below the cluster. They render from the outline until the script has loaded. */
+import { ChevronUp } from 'lucide-preact';
+import type { RenderableProps } from 'preact';
+import { Button, LinkButton } from '../../ui/controls/Button.tsx';
+import { Menu } from '../../ui/controls/Menu.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import { Caption } from './Caption.tsx';
+import { isPlaying, type PlayerProps } from './controls.ts';
+import { isLoading, shownIndex } from './model.ts';
+import { PlayerBar } from './PlayerBar.tsx';
+import { StepInput } from './StepInput.tsx';
+import { demoTexts } from './texts.ts';
+
+/** Empty while the demo plays, when there is time to read only the caption. */
+function Aside(props: PlayerProps) {
+  const { lang, play, performer } = props;
+  const text = demoTexts(lang);
+  const step = performer?.steps[shownIndex(play)];
+  if (!step) return <p>{text('loading')}</p>;
+  if (isPlaying(props) || isLoading(play)) return null;
+  if (play.state.kind === 'finished')
+    return <LinkButton href={pagePath(lang, 'labs/build-dual-node')}>{text('buildIt')}</LinkButton>;
+  const isTakenOver = play.state.kind === 'taken-over';
+  if (play.phase === 'done' && !isTakenOver) return <p>{step.notes}</p>;
+  const label = (
+    <>
+      {text(`input.${play.form}`)}
+      <ChevronUp />
+    </>
+  );
+  return (
+    <>
+      <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>
+      {isTakenOver ? (
+        <Button
+          onClick={({ currentTarget }) => {
+            currentTarget.closest('.demo-player')?.querySelector<HTMLElement>('.demo-play')?.focus();
+            performer?.handBack();
+          }}
+        >
+          {text('resume')}
+        </Button>
+      ) : null}
+      <Menu class="demo-input" label={label}>
+        {() => <StepInput {...props} step={step} detail="all" />}
+      </Menu>
+    </>
+  );
+}
+
+/** The children are further controls at the end of the bar. */
+export function Player({ children, ...props }: RenderableProps<PlayerProps>) {
+  return (
+    <div class="demo-player" data-state={props.play.state.kind}>
+      <Caption {...props}>
+        <div class="demo-aside">
+          <Aside {...props} />
+        </div>
+      </Caption>
+      <PlayerBar {...props} isPrimary>
+        {children}
+      </PlayerBar>
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+/** The player's controls: on its page, in a lesson and in the speaker's window. */
+import { ListVideo, Pause, Play, RotateCcw, SkipBack, SkipForward, Undo2 } from 'lucide-preact';
+import { Fragment, type RenderableProps } from 'preact';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Menu } from '../../ui/controls/Menu.tsx';
+import { isPlaying, type PlayerProps } from './controls.ts';
+import { isOffScript, shownIndex } from './model.ts';
+import { chaptersOf, stepAt } from './outline.ts';
+import { SeekBar } from './SeekBar.tsx';
+import { demoTexts } from './texts.ts';
+
+const ICONS = { play: Play, pause: Pause, replay: RotateCcw, returnToStep: Undo2 } as const;
+
+function mainAction(props: PlayerProps): keyof typeof ICONS {
+  if (isOffScript(props.play)) return 'returnToStep';
+  if (props.play.state.kind === 'finished') return 'replay';
+  return isPlaying(props) ? 'pause' : 'play';
+}
+
+/** The menu is shown after its entries have been rendered. */
+function focusWhenShown(button: HTMLButtonElement | null): void {
+  queueMicrotask(() => button?.focus());
+}
+
+function StepMenu({ lang, play, steps, playback, onUse }: PlayerProps) {
+  const current = stepAt(steps, shownIndex(play));
+  const progress = `${current?.number ?? 1} / ${steps.length}`;
+  const label = (
+    <>
+      <ListVideo />
+      <span>{progress}</span>
+    </>
+  );
+  return (
+    <Menu class="demo-jump" name={`${demoTexts(lang)('jump')} (${progress})`} label={label}>
+      {(close) =>
+        chaptersOf(steps).map((chapter) => (
+          <Fragment key={chapter.steps[0].id}>
+            {chapter.title ? <p>{chapter.title}</p> : null}
+            {chapter.steps.map((step) => (
+              <Button
+                key={step.id}
+                aria-current={step === current ? 'step' : undefined}
+                buttonRef={step === current ? focusWhenShown : null}
+                onClick={() => {
+                  close();
+                  playback.seek(step.index);
+                  onUse?.();
+                }}
+              >
+                {`${step.number}. ${step.title}`}
+              </Button>
+            ))}
+          </Fragment>
+        ))
+      }
+    </Menu>
+  );
+}
+
+interface Props extends PlayerProps {
+  /** In a talk, the deck's own Next button is the next move. */
+  readonly isPrimary?: boolean;
+}
+
+/** All buttons stay in place and focusable in every state, so that the keyboard focus is never lost. */
+export function PlayerBar({ children, isPrimary, ...props }: RenderableProps<Props>) {
+  const { lang, play, steps, playback, onUse } = props;
+  const text = demoTexts(lang);
+  const action = mainAction(props);
+  const Icon = ICONS[action];
+  const stepButton = (move: 'back' | 'next', label: string, isAtLimit: boolean) => (
+    <Button
+      isQuiet
+      class={`demo-${move}`}
+      aria-label={label}
+      title={label}
+      aria-disabled={isAtLimit || isOffScript(play)}
+      onClick={() => {
+        if (isAtLimit || isOffScript(play)) return;
+        playback.request((performer) => performer[move]());
+        onUse?.();
+      }}
+    >
+      {move === 'back' ? <SkipBack /> : <SkipForward />}
+    </Button>
+  );
+  return (
+    <div class="demo-bar">
+      <div class="demo-controls">
+        <Button
+          isPrimary={isPrimary}
+          class="demo-play"
+          data-action={action}
+          onClick={() => {
+            playback.toggle();
+            onUse?.();
+          }}
+        >
+          <Icon />
+          {text(action)}
+        </Button>
+        {stepButton('back', text('back'), play.phase === 'ready' && play.stepIndex === steps[0]?.index)}
+        {stepButton('next', text(`next.${play.phase}`), play.state.kind === 'finished')}
+        <SeekBar {...props} />
+        <StepMenu {...props} />
+        {children}
+      </div>
+    </div>
+  );
+}

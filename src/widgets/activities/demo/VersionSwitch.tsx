@@ -1,0 +1,29 @@
+import type { Lang } from '../../ui/frame/texts.ts';
+import { VERSIONS, type Version } from './opening.ts';
+import { demoTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly value: Version;
+  readonly onChange: (version: Version) => void;
+}
+
+/** Looks like the switch between clicking and typing, which stands beside it. */
+export function VersionSwitch({ lang, value, onChange }: Props) {
+  const text = demoTexts(lang);
+  return (
+    <fieldset class="input-mode" aria-label={text('version')}>
+      {VERSIONS.map((version) => (
+        <button
+          key={version}
+          type="button"
+          aria-pressed={version === value}
+          title={text(`version.${version}.title`)}
+          onClick={() => onChange(version)}
+        >
+          {text(`version.${version}`)}
+        </button>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,31 @@
+/** What the views of the player share. */
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { Lang } from '../../ui/frame/texts.ts';
+import type { Play } from './model.ts';
+import type { ShownStep } from './outline.ts';
+import type { Performer } from './performer.ts';
+import { Playback } from './playback.ts';
+
+export interface ControlProps {
+  readonly lang: Lang;
+  readonly play: Play;
+  /** Undefined while the script loads. */
+  readonly performer: Performer | undefined;
+}
+
+export interface PlayerProps extends ControlProps {
+  readonly steps: readonly ShownStep[];
+  readonly playback: Playback;
+  /** The viewer has played, stepped or sought. */
+  readonly onUse?: (() => void) | undefined;
+}
+
+export function usePlayback(performer: Performer | undefined): Playback {
+  const [playback] = useState(() => new Playback());
+  useLayoutEffect(() => performer && playback.attach(performer), [performer]);
+  return playback;
+}
+
+export function isPlaying({ play, playback }: PlayerProps): boolean {
+  return playback.isContinuous.value || play.state.kind === 'playing';
+}

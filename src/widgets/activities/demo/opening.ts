@@ -1,0 +1,37 @@
+/** A link to a point of the script needs no run: `step:plug,phase:done,form:click,version:short`. */
+import { chosenIndexes, type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { type Play, shownIndex } from './model.ts';
+import type { OutlineStep } from './outline.ts';
+
+export const VERSIONS = ['short', 'whole'] as const;
+export type Version = (typeof VERSIONS)[number];
+
+export type Opening = Pick<Play, 'stepIndex' | 'phase'>;
+
+export function planOfVersion(version: Version): DemoPlan {
+  return version === 'short' ? { steps: planOfDeck('webinar').steps } : {};
+}
+
+/** Undefined if the fields name no step of this script. */
+export function openingOf(steps: readonly OutlineStep[], fields: Fields | undefined): Opening | undefined {
+  const index = steps.findIndex(({ id }) => id === fields?.step);
+  if (index < 0) return undefined;
+  return fields?.phase === 'done'
+    ? { stepIndex: index + 1, phase: 'done' }
+    : { stepIndex: index, phase: 'ready' };
+}
+
+/** The short version, unless the link asks for the whole one or for a step that only it has. */
+export function versionOf(steps: readonly OutlineStep[], fields: Fields | undefined): Version {
+  const opening = openingOf(steps, fields);
+  const isShort =
+    !opening || chosenIndexes(steps, planOfVersion('short').steps).includes(shownIndex(opening));
+  return isShort && fields?.version !== 'whole' ? 'short' : 'whole';
+}
+
+/** A running step opens at its start. */
+export function openingFields(steps: readonly OutlineStep[], play: Play, version: Version): Fields {
+  const step = steps[shownIndex(play)]?.id ?? '';
+  return { step, ...(play.phase === 'done' && { phase: 'done' }), form: play.form, version };
+}

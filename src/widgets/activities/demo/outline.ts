@@ -1,0 +1,64 @@
+/** The script as plain data: what caption and seek bar show before the simulator has loaded. */
+import type { Step } from '../../../course/exercise/exercise.ts';
+
+export type OutlineStep = Pick<Step, 'id' | 'title' | 'task' | 'chapter'>;
+
+export interface ShownStep extends OutlineStep {
+  /** In the whole script. */
+  readonly index: number;
+  /** Among the shown steps, from 1. */
+  readonly number: number;
+}
+
+export interface Chapter {
+  readonly title: string | undefined;
+  readonly steps: readonly [ShownStep, ...ShownStep[]];
+}
+
+export function outlineOf(steps: readonly OutlineStep[]): readonly OutlineStep[] {
+  return steps.map(({ id, title, task, chapter }) => ({ id, title, task, ...(chapter && { chapter }) }));
+}
+
+/** The chosen steps, each with its chapter, even if the step that names the chapter is skipped. */
+export function shownSteps(outline: readonly OutlineStep[], chosen: readonly number[]): readonly ShownStep[] {
+  let chapter: string | undefined;
+  return outline.flatMap((step, index) => {
+    chapter = step.chapter ?? chapter;
+    return chosen.includes(index) ? { ...step, chapter, index, number: chosen.indexOf(index) + 1 } : [];
+  });
+}
+
+export function chaptersOf(steps: readonly ShownStep[]): readonly Chapter[] {
+  const chapters: { title: string | undefined; steps: [ShownStep, ...ShownStep[]] }[] = [];
+  for (const step of steps) {
+    const last = chapters.at(-1);
+    if (last && last.title === step.chapter) last.steps.push(step);
+    else chapters.push({ title: step.chapter, steps: [step] });
+  }
+  return chapters;
+}
+
+/** The shown step at or after `index`, or else the last. */
+export function stepAt(steps: readonly ShownStep[], index: number): ShownStep | undefined {
+  return steps.find((step) => step.index >= index) ?? steps.at(-1);
+}
+
+/** Where a key on the seek bar leads from the step `index`. The index after the last step is the ending. */
+export function indexAfterKey(key: string, steps: readonly ShownStep[], index: number): number | undefined {
+  const indexes = steps.map((step) => step.index);
+  const starts = chaptersOf(steps).map((chapter) => chapter.steps[0].index);
+  const end = (indexes.at(-1) ?? 0) + 1;
+  const after = (stops: readonly number[]): number => stops.find((stop) => stop > index) ?? end;
+  const before = (stops: readonly number[]): number =>
+    stops.findLast((stop) => stop < index) ?? stops[0] ?? 0;
+  return {
+    ArrowRight: after(indexes),
+    ArrowUp: after(indexes),
+    ArrowLeft: before(indexes),
+    ArrowDown: before(indexes),
+    PageUp: after(starts),
+    PageDown: before(starts),
+    Home: indexes[0],
+    End: end,
+  }[key];
+}

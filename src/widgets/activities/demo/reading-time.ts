@@ -1,0 +1,17 @@
+/** How long continuous play holds a caption. */
+import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Phase } from './model.ts';
+
+/** 15 characters a second, as for subtitles. */
+const CHARACTER_MS = 1000 / 15;
+/** To find and read the marked line, or the measured figures. */
+const LOOK_MS = { line: 2000, outage: 8000 } as const;
+
+export function readingMs(
+  step: Pick<Step, 'task' | 'done' | 'showsOutage'> | undefined,
+  phase: Phase,
+): number {
+  if (!step || phase === 'running') return 0;
+  if (phase === 'ready') return step.task.length * CHARACTER_MS;
+  return step.done.length * CHARACTER_MS + (step.showsOutage ? LOOK_MS.outage : LOOK_MS.line);
+}

@@ -1,0 +1,38 @@
+/** Puts the demo's player on a scene's run. */
+import { DemoPlayer } from '../../../course/demo/player.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
+import type { StageMark } from '../../../course/script/stage.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { stageOf } from '../../workbench/scene/scene-stage.ts';
+import { inferPosition } from './infer-position.ts';
+import { decodePosition, type Position } from './position-link.ts';
+
+export function isSameMark(one: StageMark, other: StageMark): boolean {
+  return one.position === other.position && one.atMs === other.atMs;
+}
+
+/** The script starts after the initial logins, whatever the run contains by now. */
+export function createPlayer(steps: readonly Step[], scene: ClusterScene): DemoPlayer {
+  const player = new DemoPlayer(steps, stageOf(scene));
+  const { entries = [], startMs = 0 } = scene.run ?? {};
+  const position = entries.findIndex(({ input, atMs }) => input.kind !== 'shell.open' || atMs > startMs);
+  if (position >= 0) player.resume({ ...player.memory, marks: [{ position, atMs: startMs }] });
+  return player;
+}
+
+/** Moves a new player to the position of a linked run, under manual control. `session` was typed in last. */
+export function adoptRun(
+  player: DemoPlayer,
+  scene: ClusterScene,
+  fields: Fields,
+  from: number,
+): Position & { readonly session: string | undefined } {
+  const inputs = scene.run?.entries.map(({ input }) => input) ?? [];
+  const position =
+    decodePosition(player.steps, fields) ?? inferPosition(player.steps, inputs, scene.world, from);
+  const marks = [...player.memory.marks, ...position.marks.slice(1)];
+  player.resume({ state: { kind: 'taken-over' }, index: position.stepIndex, marks, isInStep: false });
+  player.forgetLaterMarks();
+  return { ...position, session: inputs.findLast((input) => input.kind === 'shell.line')?.session };
+}

@@ -1,0 +1,37 @@
+/** Keeps the demo and the page's address in step. */
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { partInAddress, writeAnchor, writePart } from '../../ui/frame/address.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { firstPart, keepPart } from '../../ui/frame/kept-part.ts';
+
+/** The fields that the page was opened with, or those of a link that was followed since. */
+export function useLinkedFields(name: string, isLinkable: boolean): Fields | undefined {
+  const [fields, setFields] = useState<Fields>();
+  useLayoutEffect(() => {
+    if (!isLinkable) return undefined;
+    const first = firstPart(name);
+    if (first.kind === 'fields') setFields(first.fields);
+    const onLink = ({ newURL }: HashChangeEvent): void => {
+      const part = partInAddress(name);
+      // A link to a heading keeps the part in the address, but does not ask for it again.
+      if (part.kind === 'fields' && newURL.includes(`${name}=`)) setFields({ ...part.fields });
+    };
+    addEventListener('hashchange', onLink);
+    return () => removeEventListener('hashchange', onLink);
+  }, []);
+  return fields;
+}
+
+/** Writes the position once it has changed. It is undefined while the demo loads or is off its script. */
+export function usePositionInAddress(name: string, position: Fields | undefined, isManual: boolean): void {
+  const isOpening = useRef(true);
+  useEffect(() => {
+    if (position && !isOpening.current) {
+      // Changes that were discarded must not come back with a reload.
+      keepPart(name, undefined);
+      writeAnchor(name);
+      writePart(name, position);
+    }
+    if (position || isManual) isOpening.current = false;
+  }, [JSON.stringify(position), isManual]);
+}

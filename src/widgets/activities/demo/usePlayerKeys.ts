@@ -1,0 +1,24 @@
+/** The keys of a video player, while the demo fills the window and no other control needs them. */
+import { useEffect } from 'preact/hooks';
+import type { PlayerProps } from './controls.ts';
+import { isOffScript, shownIndex } from './model.ts';
+import { indexAfterKey } from './outline.ts';
+
+export function usePlayerKeys({ play, steps, playback }: PlayerProps, isActive: boolean): void {
+  useEffect(() => {
+    // A stray key must not discard the viewer's changes.
+    if (!isActive || isOffScript(play)) return undefined;
+    const onKey = (event: KeyboardEvent): void => {
+      const { key, target } = event;
+      if (event.altKey || event.ctrlKey || event.metaKey || !(target instanceof Element)) return;
+      if (!target.matches('body, .demo-bar *') || document.querySelector('.demo-transcript:target')) return;
+      if (key === ' ' && !target.matches('a, .button')) playback.toggle();
+      else if (key === 'ArrowLeft' || key === 'ArrowRight')
+        playback.seek(indexAfterKey(key, steps, shownIndex(play)) ?? 0);
+      else return;
+      event.preventDefault();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [isActive, play, steps]);
+}
