@@ -10,7 +10,7 @@ import {
 import { isLost } from '../../../../src/course/models/expansion/failure.ts';
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../src/course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../src/course/models/expansion/levels.ts';
-import { formatMove } from '../../../../src/course/models/expansion/move.ts';
+import { formatMove, parseMove } from '../../../../src/course/models/expansion/move.ts';
 import { EXAMPLES } from '../../../../src/course/models/expansion/own-pool.ts';
 import { allDisks, isWidened, type Pool } from '../../../../src/course/models/expansion/pool.ts';
 import { benchName } from '../../../../src/simulator/scenarios/bench-name.ts';
@@ -85,13 +85,29 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
         expect(shell.run(HOST, 'zpool status tank').text).toContain(`state: ${state}`);
       },
     ),
-    { seed: 63, numRuns: 300 },
+    { seed: 63, numRuns: 100 },
   );
   const effects = 'add add-single attach expand replace replace-larger grow detach remove';
   const rules =
-    'too-few mixed-sizes redundancy raidz-after-removal no-expansion too-small not-mirrored last-vdev no-space raidz-present';
+    'too-few mixed-sizes redundancy no-expansion too-small not-mirrored last-vdev no-space raidz-present';
   expect(seen).toEqual(new Set(`${effects} ${rules}`.split(' ')));
 }, 120_000);
+
+// Random play rarely gets this far.
+it('refuses a RAIDZ after a removal, as zpool does', () => {
+  const game = { level: 'smaller', version: '2.4', setup: EXAMPLES.raidz, moves: [] };
+  const commands = [
+    'zpool add tank mirror sdc sdd',
+    'zpool remove tank mirror-1',
+    'zpool add tank raidz1 sdc sdd sde',
+  ];
+  const { text } = shellWith(game).run(
+    HOST,
+    commands.flatMap((command) => [command, 'zpool wait tank']),
+  );
+  const { last } = replayGame({ ...game, moves: commands.map(parseMove) });
+  expect(last.result).toEqual({ ok: false, rule: 'raidz-after-removal', message: text.trim() });
+});
 
 // A link can also hold commands that no gesture makes, such as attaching to a mirror by its name.
 it.each(LEVEL_IDS.flatMap((level) => GAME_VERSIONS.map((version) => ({ level, version }))))(

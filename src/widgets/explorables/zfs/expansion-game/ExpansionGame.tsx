@@ -4,6 +4,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { type Game, positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
+import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
@@ -11,6 +12,7 @@ import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { WidgetFrame } from '../../../ui/frame/WidgetFrame.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
+import { SetupEditor } from '../pool-setup/SetupEditor.tsx';
 import { AddOptions } from './AddOptions.tsx';
 import { Board } from './Board.tsx';
 import { CommandBar } from './CommandBar.tsx';
@@ -87,6 +89,17 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
       happened={happened.join(' ')}
       details={
         <div class="game-folds">
+          {game.level === 'free' && (
+            <Fold title={text('ownPool')}>
+              <SetupEditor
+                lang={lang}
+                id={id}
+                setup={game.setup}
+                maxDisks={MAX_DISKS}
+                onChange={(setup) => update({ setup, moves: [] })}
+              />
+            </Fold>
+          )}
           <Fold title={text('asText')}>
             <PoolText lang={lang} groups={groups} moves={accepted} />
           </Fold>
