@@ -56,6 +56,7 @@ steps:
     verify: |
       PMX2# pvecm nodes
     show: ['PMX2 (local)']
+    showClicked: ['^PMX2 2 ']
     timeout: 2m
 
   - id: two-of-two
@@ -146,6 +147,7 @@ steps:
     verify: |
       PMX1# grep -A5 vmdata /etc/pve/storage.cfg
     show: ['^ nodes PMX']
+    showClicked: ['^vmdata ZFS']
     timeout: 30s
 
   - id: storage-everywhere
@@ -155,6 +157,7 @@ steps:
       - { id: active-pmx1, storage-active: { node: PMX1, storage: vmdata } }
       - { id: active-pmx2, storage-active: { node: PMX2, storage: vmdata } }
     show: ['^vmdata *active']
+    showClicked: ['^storage vmdata (PMX2)']
     timeout: 30s
 
   - id: vm
@@ -165,6 +168,7 @@ steps:
     goals:
       - { id: vm-runs, guest-runs: { guest: vm:100, node: PMX1 } }
     show: ['successfully created disk']
+    showClicked: ['^Status running']
     timeout: 2m
 
   - id: container
@@ -178,6 +182,7 @@ steps:
     verify: |
       PMX1# pct list
     show: ['^101 running']
+    showClicked: ['^lxc 101']
     timeout: 2m
 
   - id: heartbeat
@@ -201,6 +206,7 @@ steps:
     verify: |
       PMX1# pvesr status | cut -c 1-33,97-
     show: ['^10*-0 *local/PMX2']
+    showClicked: [' 0 PMX2 OK']
     timeout: 400s
 
   - id: snapshots
@@ -228,6 +234,7 @@ steps:
     goals:
       - { id: target, replication-job: { guest: vm:100, to: PMX1 } }
     show: ['^100-0 *local/PMX1']
+    showClicked: [' 100 0 PMX1 OK']
     timeout: 30s
 
   - id: migrate-restart
@@ -253,6 +260,7 @@ steps:
       - { id: vm-started, ha-started: { guest: vm:100, node: PMX1 } }
       - { id: ct-started, ha-started: { guest: ct:101, node: PMX1 } }
     show: ['^service *(PMX1, started)']
+    showClicked: [' started PMX1']
     timeout: 2m
 
   - id: plug
@@ -267,6 +275,7 @@ steps:
       @ advance 10s
       PMX2# pvecm status | grep -E 'votes:|Quorum:|Flags'
     show: ['^Total votes: 2', '^Flags: Quorate']
+    showClicked: ['^quorum OK']
     timeout: 1m
 
   - id: recovery
@@ -287,6 +296,7 @@ steps:
     verify: |
       PMX2# ha-manager status
     show: ['^service *(PMX2, started)']
+    showClicked: [' started PMX2']
     timeout: 3m
 
   - id: measure
@@ -310,6 +320,7 @@ steps:
     verify: |
       PMX2# pvesr status | cut -c 1-33,97-
     show: ['^10*-0 No']
+    showClicked: ['^N* 10* 0 PMX']
     timeout: 1m
 
   - id: power-on
@@ -323,6 +334,7 @@ steps:
       @ advance 10s
       PMX2# pvecm status | grep -E 'votes:|Quorum:|Flags'
     show: ['^Total votes: 3']
+    showClicked: ['^lrm PMX1 (idle']
 
   - id: rescue
     solution: |
@@ -346,6 +358,7 @@ steps:
     verify: |
       PMX2# pvesr status | cut -c 1-33,97-
     show: ['^10*-0 Yes local/PMX1']
+    showClicked: [' 0 PMX1 OK']
     timeout: 10m
 
   - id: home
@@ -361,6 +374,7 @@ steps:
     verify: |
       PMX2# ha-manager status | grep service
     show: ['^service *(PMX1, started)']
+    showClicked: [' started PMX1']
     timeout: 10m
 
   - id: tidy
@@ -375,4 +389,5 @@ steps:
       - { id: pool-pmx1, pool-healthy: { node: PMX1, pool: tank } }
       - { id: votes, total-votes: { node: PMX1, count: 3 } }
     show: ['^all pools are healthy', '^Total votes: 3', '^10*-0 Yes']
+    showClicked: [' 0 PMX2 OK']
     timeout: 1m

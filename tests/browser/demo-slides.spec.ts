@@ -32,8 +32,10 @@ test('an own deck shows and prints the chosen steps of the live demo', async ({ 
   await expect(pane(page, 'cluster')).toBeHidden();
   await finishStep(page, 'PageDown');
   await expectStep(page, 'arm', 'done');
+  await expect(page.locator('.xterm-rows')).toHaveCSS('font-size', '25px');
   await finishStep(page, 'PageDown');
   await expectStep(page, 'plug', 'done');
+  await expect(page.locator('.xterm-rows')).not.toHaveCSS('font-size', '25px');
   await expect(pane(page, 'cluster')).toBeVisible();
 
   await page.goto(`${OWN_DECK}&view=print`);

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../labs/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
-import { expectResultOnScreen, expectStep, finishStep } from './support/demo.ts';
+import { expectResultOnScreen, expectStep, finishStep, jumpToStep } from './support/demo.ts';
 import { test } from './support/network.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -18,9 +18,11 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   await page.addInitScript(() =>
     localStorage.setItem('quorate.wager', 'v1|single-node:8h,0s|dual-node:7min,13s|ceph:1min,0s'),
   );
-  await page.goto('/live-demo/setting-up/#live-demo');
+  await page.goto('/demo/');
+  await expectStep(page, 'two-of-two', 'ready');
+  await button(page, 'Komplett').press('Enter');
   await expectStep(page, 'look-around', 'ready');
-  await page.getByLabel('Zu Schritt springen').focus();
+  await button(page, 'Abspielen').focus();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(button(page, 'Schritt starten')).toBeFocused();
@@ -35,7 +37,9 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   await expect(outage).toContainText(/Ausfallzeit.+Ihre Wette: 7.min.*Datenverlust.+Ihre Wette: 13.s/);
   for (const value of await outage.locator('.demo-measured').allInnerTexts())
     expect(report.replace(/\s/g, '')).toContain(value.replace(/\s/g, ''));
-  await expect(button(page, 'Demo beendet')).toBeFocused();
+  await expect(button(page, 'Nächster Schritt')).toBeFocused();
+  await expect(button(page, 'Erneut abspielen')).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
   await expectNoViolations(page);
   expect(complaints).toEqual([]);
 });
@@ -43,14 +47,22 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
 test('the failover plays by itself, and the run survives own commands and a reload', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await page.goto('/en/live-demo/failure/#live-demo');
+  await page.goto('/en/demo/#live-demo?live-demo=step:arm');
   await expectStep(page, 'arm', 'ready');
   const log = demo(page).locator('.term-log');
   await expect(log).not.toContainText('migrat');
   await expect(page.locator('.demo-result')).toHaveCount(0);
 
-  await page.getByLabel('Jump to step').selectOption({ label: '23. Fencing and recovery' });
+  await page.locator('.seek-step[data-id=plug]').click();
+  await expectStep(page, 'plug', 'ready');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('slider')).toHaveAttribute(
+    'aria-valuetext',
+    'Step 8 of 10, Failover, Fencing and recovery',
+  );
+  await expect(page).toHaveURL(/step:recovery,form:type,version:short$/);
   await expectStep(page, 'recovery', 'ready');
+  await demo(page).getByRole('timer').click();
   await demo(page).getByLabel('Speed').selectOption('60');
   await button(page, 'Run step').click();
   await button(page, 'Pause').click();
@@ -67,9 +79,16 @@ test('the failover plays by itself, and the run survives own commands and a relo
   await expectNoViolations(page);
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
-  await button(page, 'Discard changes').click();
+  await button(page, 'Return to demo').click();
   await expect(log).not.toContainText('my-own-line');
   await expect(demo(page).locator('[data-part="guest PMX2 100"]')).toBeVisible();
+
+  await page.getByRole('link', { name: 'Transcript' }).click();
+  await expect(page.getByRole('region', { name: 'Transcript' })).toContainText(/VM 100\s+W2016-BCST: \d.min/);
+  await expectNoSidewaysScroll(page);
+  await page.getByRole('link', { name: '4. Add PMX2' }).click();
+  await expectStep(page, 'join', 'ready');
+  await expect(button(page, 'Play')).toBeInViewport();
 });
 
 test('a failed download of the script can be retried', async ({ page, network }) => {
@@ -107,8 +126,10 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await page.goto('/en/live-demo/setting-up/#live-demo');
   await expectStep(page, 'look-around', 'ready');
   await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
-  await page.getByLabel('Jump to step').selectOption({ label: '2. Create the cluster' });
+  await jumpToStep(page, '2. Create the cluster');
   await expectStep(page, 'create', 'ready');
+  expect(await demo(page).boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
+  await button(page, 'Click path of this step').click();
   await expect(demo(page).locator('.click-path')).toContainText(/Datacenter.+Cluster.+Create Cluster/);
 
   await button(page, 'Run step').click();
@@ -120,12 +141,12 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await name.fill('mine');
   await expect(page.locator('.demo-notice')).toContainText('manual control');
   await expect(demo(page).locator('.pve-pointer')).toBeHidden();
-  await button(page, 'Discard changes').click();
+  await button(page, 'Return to demo').click();
   await expect(dialog).toHaveCount(0);
 
   await button(page, 'Run step').focus();
   await finishStep(page, 'Enter');
-  await expect(dialog).toContainText('Writing corosync config');
+  await expect(dialog.locator('mark')).toContainText('Writing corosync config');
   await expectNoViolations(page);
   await finishStep(page, 'Enter');
   await expect(page.locator('.demo-shell-note')).toContainText('vote count');
@@ -134,7 +155,7 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await page.goto('/en/live-demo/failure/#live-demo');
   await expectStep(page, 'arm', 'ready');
   await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
-  await page.getByLabel('Jump to step').selectOption({ label: '24. The guests boot on PMX2' });
+  await jumpToStep(page, '24. The guests boot on PMX2');
   await expectStep(page, 'boot', 'ready');
   await button(page, 'Run step').click();
   await expectStep(page, 'boot', 'done');
@@ -142,6 +163,11 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await expectStep(page, 'boot', 'done');
   await expect(demo(page).locator('[data-control="tab:PMX2"]')).toHaveAttribute('aria-pressed', 'true');
   await expect(demo(page).locator('[data-control="row:vm:100"]')).toContainText(/started.*PMX2/);
+  await button(page, 'Full size').click();
+  await expect(demo(page).locator('[data-highlight]').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(demo(page).locator('.pve-command')).not.toContainText('ha-manager');
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Full size')).toBeFocused();
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   expect(complaints).toEqual([]);

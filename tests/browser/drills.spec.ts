@@ -167,7 +167,10 @@ test('a choice of Click in the demo reaches the help of a drill, which fits the 
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/en/live-demo/setting-up/');
   await page.locator('.demo').scrollIntoViewIfNeeded();
-  await page.locator('.demo[data-phase=ready]').getByRole('button', { name: 'Click' }).click(PATIENT);
+  await page
+    .locator('.wb:has(.demo[data-phase=ready])')
+    .getByRole('button', { name: 'Click' })
+    .click(PATIENT);
   await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'replication-2', 3)}`);
   await use('Help: hint 1 of 3');
   await expectInView('.drill-hint', /Replication\s→ Guest \d+, Job 0\s→ Log/);

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { expectStep, finishStep } from './support/demo.ts';
+import { expectStep, finishStep, jumpToStep } from './support/demo.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -114,7 +114,7 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
   const { speaker, audience } = await openTalk(page, 'short');
   await goTo(speaker, 7);
   for (const window of [speaker, audience]) await expectStep(window, 'arm', 'ready');
-  await speaker.getByLabel('Jump to step').selectOption({ label: '2. Cut the power to PMX1' });
+  await jumpToStep(speaker, '2. Cut the power to PMX1');
   await expectStep(audience, 'plug', 'ready');
   await expect(current(speaker).locator('[data-pane="terminal"]')).toBeHidden();
   await finishStep(speaker, 'PageDown');
@@ -137,7 +137,7 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
   await expect(result).toHaveCount(0);
   await speaker.keyboard.press('PageDown');
   await expect(speaker.locator('.demo .demo-notice')).toContainText('The demo cannot resume');
-  await speaker.getByRole('button', { name: 'Discard changes' }).click();
+  await speaker.getByRole('button', { name: 'Return to demo' }).click();
   await expect(survivor).toHaveAttribute('data-tone', 'healthy');
 
   // Without a second window, the talk comes back from the tab's storage.
@@ -159,7 +159,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   const { speaker, audience } = await openTalk(page);
   await goTo(speaker, 12);
   await expectStep(speaker, 'look-around', 'ready');
-  await speaker.getByLabel('Jump to step').selectOption({ label: '4. Add PMX2' });
+  await jumpToStep(speaker, '4. Add PMX2');
   await expectStep(audience, 'join', 'ready');
   await speaker.keyboard.press('PageDown');
   await expect(audience.locator('.pve-pointer')).toBeVisible();

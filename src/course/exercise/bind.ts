@@ -120,6 +120,7 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
       bindQuestion(one, texts.questions?.[one.id] ?? {}, code, lang),
     ),
     show: (file.show ?? []).map(patternOf),
+    showClicked: file.showClicked?.map(patternOf),
     timeoutMs: at([...path, 'timeout'], () => limitedSpan(timeout)),
     waitMs: wait === undefined ? undefined : at([...path, 'wait'], () => limitedSpan(wait)),
   };

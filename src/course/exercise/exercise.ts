@@ -61,6 +61,8 @@ export interface Step {
   readonly questions: readonly Question[];
   /** Terminal lines that the step is about. */
   readonly show: readonly RegExp[];
+  /** The same for the web interface, where a demo's lines differ there. */
+  readonly showClicked?: readonly RegExp[] | undefined;
   /** Virtual time that a command may take, and the goals after it. */
   readonly timeoutMs: number;
   /** How long the clock runs on after a command, if that is not the default. */

@@ -189,7 +189,7 @@ function* misfits(file: ExerciseFile, isBuiltIn: boolean): Generator<Problem> {
       if (asked.question.computed && !isBuiltIn) yield { path: asked.path, message: noCode };
     if (file.kind !== 'demo' && !step.goals?.length && !step.questions?.length)
       yield { path, message: 'A step needs goals or questions.' };
-    for (const field of ['verify', 'view', 'milestone', 'outage'] as const)
+    for (const field of ['verify', 'showClicked', 'view', 'milestone', 'outage'] as const)
       if (file.kind !== 'demo' && step[field] !== undefined)
         yield { path: [...path, field], message: `Only the steps of a demo have '${field}'.` };
     if (step.setup !== undefined && (file.kind !== 'lab' || !file.start))

@@ -76,6 +76,8 @@ const step = fields({
   timeout,
   /** In a demo: a script that shows the outcome once the goals are met. */
   verify: script.optional(),
+  /** In a demo: as `show`, for the rows and log lines of the web interface. Default: `show`. */
+  showClicked: z.array(pattern).max(20).optional(),
   /** In a demo: the picture during this step. */
   view: z.enum(['cluster', 'pool']).optional(),
   /** In a demo: the step changes the cluster, so its goals tell whether it was done by hand. */

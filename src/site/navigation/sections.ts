@@ -35,6 +35,7 @@ export const SECTIONS: readonly Section[] = [
     home: 'getting-started',
     entries: [
       { slug: 'first-hour', label: 'firstHour' },
+      { slug: 'demo', label: 'demo' },
       { slug: 'placement', label: 'placement' },
     ],
     unlisted: ['progress', 'offline', ...[...COURSE, ...FOOTER_PAGES].map(({ slug }) => slug)],
@@ -91,7 +92,6 @@ export const SECTIONS: readonly Section[] = [
           { slug: 'tools/pool-planner', label: 'pools.plan' },
         ],
       },
-      { slug: 'demo', label: 'demo' },
       { slug: 'my-cluster', label: 'myCluster' },
     ],
   },

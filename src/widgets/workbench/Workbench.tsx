@@ -172,7 +172,11 @@ function ActiveWorkbench(props: WorkbenchProps) {
           {front === undefined ? (
             panes
           ) : browser ? (
-            <browser.BrowserPane {...{ lang, scene, front, desk, terminal }} />
+            <browser.BrowserPane
+              {...{ lang, scene, front, desk, terminal }}
+              highlight={props.webHighlight}
+              outputFrom={props.outputFrom}
+            />
           ) : (
             <p class="wb-loading" role="status">
               {text('loadingWeb')}

@@ -55,6 +55,8 @@ export interface WorkbenchProps {
   readonly highlight?: readonly RegExp[];
   /** Whether those lines are also marked. Default: true. Turn it off where a mark would give away an answer. */
   readonly marksHighlight?: boolean;
+  /** The web interface marks matching rows and log lines. */
+  readonly webHighlight?: readonly RegExp[];
   /** The terminal shows `world.output` from this index on. */
   readonly outputFrom?: number;
   /** Returns an address that restores the current run. */

@@ -11,12 +11,18 @@ export async function expectStep(page: Page, id: string, phase: Phase): Promise<
   });
 }
 
+/** `name` is the step's number and title. */
+export async function jumpToStep(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Jump to step' }).click();
+  await page.getByRole('button', { name, exact: true }).click();
+}
+
 /** The first press starts the next step, and the second skips to its result. */
 export async function finishStep(page: Page, key: 'Enter' | 'PageDown'): Promise<void> {
   await Promise.all([page.keyboard.press(key), page.keyboard.press(key)]);
 }
 
-/** Caption, picture, highlighted lines, prompt and timeline of a finished step are all inside the window. */
+/** Caption, picture, highlighted lines, prompt and timeline or seek bar of a finished step are all inside the window. */
 export async function expectResultOnScreen(page: Page, step: Step): Promise<void> {
   await expectStep(page, step.id, 'done');
   const demo = page.locator('#live-demo');
@@ -26,7 +32,7 @@ export async function expectResultOnScreen(page: Page, step: Step): Promise<void
   const parts = [
     ...step.show.map((hasText) => marked.filter({ hasText }).last()),
     rows.filter({ hasText: prompt }),
-    ...['.demo-title', '.demo-result', '[data-picture]', '[data-pane=timeline]'].map((one) =>
+    ...['.demo-title', '.demo-result', '[data-picture]', '[data-pane=timeline]:visible, .seek'].map((one) =>
       demo.locator(one),
     ),
   ];

@@ -7,6 +7,7 @@ import type { Start } from '../../../course/start/start.ts';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { chooseInputMode } from '../../workbench/input-mode.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
@@ -126,6 +127,11 @@ function Demo(props: DemoProps) {
       isGuided={isPage}
       guide={onSlide ? <Caption {...player} layout={panes} /> : undefined}
       player={onSlide ? undefined : <Player {...player}>{lastControl}</Player>}
+      menu={
+        layout === 'embedded' ? (
+          <LinkButton href={`${pagePath(lang, 'demo')}#transcript`}>{text('transcript')}</LinkButton>
+        ) : undefined
+      }
       choices={onSlide ? undefined : choices}
       isScripted={play.state.kind !== 'taken-over' && play.state.kind !== 'finished'}
       onClose={isFullSize ? () => setFullSize(false) : undefined}
@@ -133,6 +139,7 @@ function Demo(props: DemoProps) {
       showsPhase={onSlide ? (phase) => isForAudience(phase, firstStepMs) : undefined}
       pane={panes === 'picture' || isWatched || play.phase === 'ready' ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
+      webHighlight={showsResult(play) ? (step?.showClicked ?? step?.show) : undefined}
       outputFrom={play.outputFrom}
     />
   );

@@ -7,9 +7,9 @@ const TALK_KEY = 'quorate-demo-form';
 
 const toForm = (text: string | null | undefined): InputMode => (text === 'click' ? 'click' : 'type');
 
-/** The form that a link was made in, or if it holds neither a form nor a run the learner's preference. */
+/** The form that a link was made in, or without a link the learner's preference. */
 export function initialForm(linked?: Fields): InputMode {
-  return linked && (linked.form ?? linked.run ?? linked.marks) ? toForm(linked.form) : inputMode.peek();
+  return linked ? toForm(linked.form) : inputMode.peek();
 }
 
 export function talkForm(): InputMode {

@@ -51,10 +51,11 @@ function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
   return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
 }
 
-/** A link in the address decides. Work that this browser has kept follows the learner's preference. */
+/** A link with a run or a form decides. Other links, and work that this browser has kept, follow the learner's preference. */
 function formOfRun(place: LinkedPlace, isFirst: boolean): InputMode | undefined {
   const part = partInAddress(place.name);
-  if (part.kind !== 'fields') return isFirst ? initialForm() : undefined;
+  if (part.kind !== 'fields' || !(part.fields.run ?? part.fields.form))
+    return isFirst ? initialForm() : undefined;
   if (isFirst) return initialForm(linkedFields(place) ?? part.fields);
   return part.fields.run === place.scene.source ? initialForm(part.fields) : undefined;
 }

@@ -8,9 +8,11 @@ import type { Lang } from '../../ui/frame/texts.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { Desk } from '../terminal/desk.ts';
+import type { OutputOptions } from '../terminal/line-style.ts';
+import { HighlightContext } from '../web-interface/highlight.ts';
 import WebInterface from '../web-interface/WebInterface.tsx';
 
-interface Props {
+interface Props extends OutputOptions {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly front: string;
@@ -39,11 +41,13 @@ function focusShell({ target, currentTarget }: MouseEvent & { readonly currentTa
 }
 
 export function BrowserPane(props: Props) {
-  const { lang, scene, front } = props;
+  const { lang, scene, front, highlight, outputFrom } = props;
   return (
     <div data-pane="web" onClickCapture={focusShell}>
       <ErrorBoundary lang={lang}>
-        <WebInterface lang={lang} scene={scene} host={front} shell={<NodeShell {...props} />} />
+        <HighlightContext.Provider value={highlight}>
+          <WebInterface {...{ lang, scene, outputFrom }} host={front} shell={<NodeShell {...props} />} />
+        </HighlightContext.Provider>
       </ErrorBoundary>
     </div>
   );

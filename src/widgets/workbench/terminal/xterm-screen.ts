@@ -142,6 +142,8 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
   });
   const onResize = () => {
     if (element.clientHeight === 0) return;
+    // A slide's large terminal has larger type.
+    terminal.options.fontSize = Number.parseFloat(getComputedStyle(element).fontSize);
     fit.fit();
     options.onResize({ columns: terminal.cols, rows: terminal.rows });
     painter.forget();

@@ -33,9 +33,11 @@ interface Props {
   readonly shell?: ComponentChildren;
   /** For a parent that keeps the tab in front itself. */
   readonly onTab?: (host: string) => void;
+  /** The command bar leaves out a request from before this index of `world.output`. */
+  readonly outputFrom?: number | undefined;
 }
 
-export default function WebInterface({ lang, scene, host, shell, onTab }: Props) {
+export default function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props) {
   const text = useMemo(() => clusterViewTexts(lang), [lang]);
   const root = useRef<HTMLDivElement>(null);
   const { state, marker, isScripted } = browserOf(scene);
@@ -72,7 +74,8 @@ export default function WebInterface({ lang, scene, host, shell, onTab }: Props)
   useEffect(() => watchRequests(scene, text), [scene]);
   useFocusFallback(root, takesFocus);
   const hasWindow = (tab.dialog ?? tab.task ?? tab.error) !== undefined;
-  const request = world && latestRequest(world);
+  const latest = world && latestRequest(world);
+  const request = latest && latest.outputFrom >= outputFrom ? latest : undefined;
   return (
     <div class="pve not-content" ref={root} data-pagefind-ignore>
       <ControlsContext.Provider value={controls}>

@@ -3,6 +3,7 @@ import { ChevronDown } from 'lucide-preact';
 import { useId } from 'preact/hooks';
 import { controlOf } from '../../../../course/clicks/browser.ts';
 import { useControls } from '../controls.ts';
+import { useHighlight } from '../highlight.ts';
 import { Icon } from '../Icon.tsx';
 import { indexAfterKey } from '../list-keys.ts';
 import type { Row, Table } from '../panel.ts';
@@ -33,6 +34,7 @@ export function Grid({ table, selected, onSelect }: Props) {
   const { text, onGesture, marked } = useControls();
   const { title, head, rows, open, minor = [] } = table;
   const id = useId();
+  const isHighlighted = useHighlight();
   const at = rows.findIndex((row) => row.id === selected);
   const markedAt = marked
     ? rows.findIndex((row) => [rowControl(row), taskControl(row)].includes(marked))
@@ -94,6 +96,7 @@ export function Grid({ table, selected, onSelect }: Props) {
               aria-rowindex={from + offset + headRows + 1}
               aria-selected={row.id === selected}
               data-row
+              data-highlight={(row.upid === undefined && isHighlighted(row)) || undefined}
               data-result={resultOf(row)}
               data-control={onSelect ? taskControl(row) : rowControl(row)}
               style={row.level ? { '--level': row.level } : undefined}

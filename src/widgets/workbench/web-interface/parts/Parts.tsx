@@ -1,14 +1,17 @@
 /** The parts of a page or a window. */
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Context } from '../../../../course/clicks/action.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
+import { HighlightContext, useHighlight } from '../highlight.ts';
 import { MarkSign } from '../MarkSign.tsx';
 import type { Log, Message, Part, Table } from '../panel.ts';
+import { scrollWithin } from '../reveal.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';
 import { CellView } from './CellView.tsx';
 import { Grid } from './Grid.tsx';
 import './parts.css';
+import './highlight.css';
 import { TileRow } from './TileRow.tsx';
 
 interface Props {
@@ -18,11 +21,12 @@ interface Props {
 }
 
 function Facts({ table: { title, rows } }: { readonly table: Table }) {
+  const isHighlighted = useHighlight();
   return (
     <table class="pve-facts" aria-label={title}>
       <tbody>
         {rows.map(({ id, cells: [name = '', ...values] }) => (
-          <tr key={id}>
+          <tr key={id} data-highlight={isHighlighted({ id, cells: [name, ...values] }) || undefined}>
             <th scope="row">
               <CellView cell={name} />
             </th>
@@ -64,6 +68,7 @@ function TablePart({ table, context, isInWindow }: Props & { readonly table: Tab
 function LogPart({ log: { title, lines } }: { readonly log: Log }) {
   const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
   const isFollowing = useRef(true);
+  const isHighlighted = useHighlight();
   const content = lines.join('\n');
   useLayoutEffect(() => {
     if (isFollowing.current) ref.current?.scrollTo({ top: ref.current.scrollHeight });
@@ -80,7 +85,17 @@ function LogPart({ log: { title, lines } }: { readonly log: Log }) {
         isFollowing.current = scrollHeight - scrollTop - clientHeight < 4;
       }}
     >
-      {content}
+      {lines.some(isHighlighted)
+        ? lines.map((line, at) =>
+            isHighlighted(line) ? (
+              <mark key={at} data-highlight>
+                {line}
+              </mark>
+            ) : (
+              `${line}\n`
+            ),
+          )
+        : content}
     </div>
   );
 }
@@ -112,6 +127,12 @@ function PartView({ part, ...shared }: Props & { readonly part: Part }) {
 
 export function Parts({ parts, ...shared }: Props & { readonly parts: readonly Part[] }) {
   const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
+  const highlight = useContext(HighlightContext);
+  useEffect(() => {
+    if (!highlight) return;
+    for (const line of ref.current?.querySelectorAll('[data-highlight]') ?? [])
+      scrollWithin(line, line.closest('.pve'));
+  }, [highlight, highlight && parts]);
   const [first] = parts;
   const isFilled =
     parts.length === 1 && (first?.kind === 'table' ? first.hidesTitle : first?.kind !== 'tiles');

@@ -31,6 +31,15 @@ describe('the painter', () => {
     expect(sent).toEqual(['two\n']);
   });
 
+  it('leaves out skipped output that arrives after its end is known', () => {
+    const { sent, paint } = painter();
+    const picture = { session: 'PMX1', generation: 1, columns: 80, line: EMPTY, outputFrom: 2 };
+    const output = [chunk(1, 'skipped\n'), chunk(2, 'skipped\n'), chunk(3, 'shown\n')];
+    for (const length of [0, 1, 3]) paint.paint({ ...picture, output: output.slice(0, length) });
+    expect(sent.join('')).toMatch(/shown\n$/);
+    expect(sent.join('')).not.toContain('skipped');
+  });
+
   it('takes the typed line away before output and shows it again behind it', () => {
     const { sent, paint } = painter();
     const picture = { session: 'PMX1', generation: 1, columns: 80 };

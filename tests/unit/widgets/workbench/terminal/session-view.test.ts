@@ -15,3 +15,14 @@ it('gives the same view until its own session has something new', () => {
   expect(after.lines.at(-1)).toContain('false');
   expect([after.lastExit, reader.view(simulation.world, 0)]).toEqual([1, after]);
 });
+
+it('leaves out skipped output that arrives after its end is known, as in the audience window', () => {
+  const [leader, follower] = [startSimulation('pair'), startSimulation('pair')];
+  const skipped = { kind: 'shell.line', session: 'PMX1', text: 'echo skipped' } as const;
+  for (const one of [leader, follower]) one.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
+  leader.apply(skipped);
+  const reader = new SessionReader('PMX1', leader.world.output.length);
+  reader.view(follower.world, 0);
+  follower.apply(skipped);
+  expect(reader.view(follower.world, 0)).toMatchObject({ lines: [], prompt: 'root@PMX1:~# ' });
+});

@@ -1,0 +1,16 @@
+/** Marks the rows and log lines that a step of the demo is about. */
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { Row } from './panel.ts';
+
+export const HighlightContext = createContext<readonly RegExp[] | undefined>(undefined);
+
+/** What a pattern is matched against: the row's cells, separated by spaces. */
+export function rowText({ cells }: Row): string {
+  return cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' ');
+}
+
+export function useHighlight(): (line: string | Row) => boolean {
+  const patterns = useContext(HighlightContext) ?? [];
+  return (line) => patterns.some((pattern) => pattern.test(typeof line === 'string' ? line : rowText(line)));
+}

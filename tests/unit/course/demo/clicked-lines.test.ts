@@ -1,0 +1,63 @@
+import { expect, it, vi } from 'vitest';
+import { loadExercise } from '../../../../labs/index.ts';
+import { contextOf } from '../../../../src/course/clicks/action.ts';
+import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/clicks/browser.ts';
+import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
+import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
+import { DemoPlayer } from '../../../../src/course/demo/player.ts';
+import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
+import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { latestRequest } from '../../../../src/shell/requests.ts';
+import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
+import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
+import { rowText } from '../../../../src/widgets/workbench/web-interface/highlight.ts';
+import { panelOf, pictureOf, windowOf } from '../../../../src/widgets/workbench/web-interface/picture.ts';
+import { taskView } from '../../../../src/widgets/workbench/web-interface/task-log.ts';
+import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
+
+/** The rows and log lines of the topmost window, or else of the page. */
+function linesInFront({ world, text }: ClickStage, browser: Browser, host: string): readonly string[] {
+  const tab = tabOf(browser, host);
+  const picture = pictureOf({ world, host, text }, undefined);
+  const task = tab.task === undefined ? undefined : taskView(picture, tab.task);
+  const window = tab.dialog && windowOf(tab.dialog.action, contextOf(picture, tab.dialog, picture.resources));
+  const parts = task ? [task.output] : (window ?? panelOf(picture, tab, true)).parts;
+  return parts.flatMap((part) => {
+    if (part.kind === 'table') return part.rows.map(rowText);
+    return part.kind === 'log' ? part.lines : [];
+  });
+}
+
+it.each(['de', 'en'] as const)('every clicked step ends on a few marked lines (%s)', async (lang) => {
+  const { steps } = await loadExercise('live-demo', lang);
+  const simulation = startSimulation('empty-pair');
+  openSessions(simulation, lang);
+  const stage: ClickStage = {
+    browser: NEW_BROWSER,
+    text: clusterViewTexts(lang),
+    apply: (input) => simulation.apply(input),
+    get world() {
+      return simulation.world;
+    },
+  };
+  const player = new DemoPlayer(steps, simulationStage(simulation));
+  player.clickedForm = (step) => clickedInstructions(step, stage);
+  for (const step of steps) {
+    const from = stage.world.output.length;
+    expect(player.completeStep()).toBeUndefined();
+    // The command bar tells a step's requests from earlier ones by their place in the output.
+    expect(latestRequest(stage.world)?.outputFrom ?? 0, step.id).toBeLessThan(stage.world.output.length);
+    const { browser } = viewAfter(step, stage.world);
+    // Some windows are downloaded when they are first opened.
+    if (browser.front) linesInFront(stage, browser, browser.front);
+    await vi.dynamicImportSettled();
+    const lines = browser.front
+      ? linesInFront(stage, browser, browser.front)
+      : screenOf(stage.world.output.slice(from), typedCommands(step).at(-1)?.host ?? '').lines;
+    for (const pattern of step.showClicked ?? step.show) {
+      const { length } = lines.filter((line) => pattern.test(line));
+      expect.soft(length >= 1 && length <= 3, `${step.id}: ${pattern} in ${lines.join(' | ')}`).toBe(true);
+    }
+  }
+});

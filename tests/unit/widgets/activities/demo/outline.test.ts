@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { loadExercise } from '../../../../../labs/index.ts';
+import { chosenIndexes } from '../../../../../src/course/demo/plan.ts';
+import { ASLEEP } from '../../../../../src/widgets/activities/demo/model.ts';
+import {
+  openingFields,
+  openingOf,
+  planOfVersion,
+  versionOf,
+} from '../../../../../src/widgets/activities/demo/opening.ts';
+import {
+  chaptersOf,
+  indexAfterKey,
+  outlineOf,
+  shownSteps,
+} from '../../../../../src/widgets/activities/demo/outline.ts';
+
+const outline = outlineOf((await loadExercise('live-demo', 'en')).steps);
+const short = shownSteps(outline, chosenIndexes(outline, planOfVersion('short').steps));
+const indexOf = (id: string): number => outline.findIndex((step) => step.id === id);
+
+it('names a chapter even if its first step is skipped', () => {
+  const steps = shownSteps(outline, ['qdevice', 'plug', 'boot'].map(indexOf));
+  const chapters = chaptersOf(steps).map(
+    ({ title, steps }) => `${title} ${steps.map(({ number }) => number)}`,
+  );
+  expect(chapters).toEqual(['Quorum 1', 'Failover 2,3']);
+});
+
+it.each([
+  ['ArrowRight', 'qdevice', 'replicate'],
+  ['ArrowLeft', 'replicate', 'qdevice'],
+  ['ArrowLeft', 'two-of-two', 'two-of-two'],
+  ['PageUp', 'migrate-live', 'arm'],
+  ['PageDown', 'boot', 'arm'],
+  ['Home', 'boot', 'two-of-two'],
+  ['End', 'arm', 'hold'],
+])('%s on the seek bar leads from %s to the start of %s', (key, from, to) => {
+  expect(indexAfterKey(key, short, indexOf(from))).toBe(indexOf(to));
+});
+
+it('opens a link where it was made', () => {
+  for (const index of outline.keys())
+    for (const opening of [
+      { stepIndex: index, phase: 'ready' },
+      { stepIndex: index + 1, phase: 'done' },
+    ] as const) {
+      const fields = openingFields(outline, { ...ASLEEP, ...opening }, 'whole');
+      expect([openingOf(outline, fields), versionOf(outline, fields)]).toEqual([opening, 'whole']);
+    }
+});
+
+it('opens the short version unless it lacks the linked step', () => {
+  const versions = ['plug', 'rescue', 'unknown'].map((step) =>
+    versionOf(outline, { step, version: 'short' }),
+  );
+  expect(versions).toEqual(['short', 'whole', 'short']);
+});
