@@ -9,10 +9,39 @@ test('each tool is linked from the sidebar or a tab and fits one screen', async 
     ['Verfügbarkeitsrechner', 'calculator'],
     ['ZFS-Pools', 'expansion-game'],
     ['Kapazität berechnen', 'vdev-builder'],
+    ['Umbau planen', 'from-a-to-b'],
+    ['vdev entfernen', 'remove-check'],
   ] as const) {
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await expect(page.locator(`#${id}`)).toBeInViewport({ ratio: 1 });
   }
+});
+
+test('the pool tools pass the pool on, or say why they cannot', async ({ page }) => {
+  const openTab = async (name: string, id: string): Promise<void> => {
+    await page.getByRole('navigation').getByRole('link', { name }).click();
+    await awakeWidget(page, id);
+  };
+  const planner = await openWidget(page, '/en/tools/pool-planner/', 'from-a-to-b');
+  await planner.getByText('Edit the pool and the target').click();
+  await planner.getByLabel('Size').first().fill('2 x 6 TB + 10 TB');
+  await openTab('Remove a vdev', 'remove-check');
+  await page.getByRole('slider', { name: 'Usage' }).press('End');
+  await page.reload();
+  await awakeWidget(page, 'remove-check');
+  await openTab('Expand a pool', 'expansion-game');
+  await expect(page.getByRole('button', { name: /^sdc 10.TB/ })).toBeVisible();
+  await openTab('Calculate capacity', 'vdev-builder');
+  await openTab('Plan a change', 'from-a-to-b');
+  await expect(planner).toContainText(/95.% used/);
+  await expect(planner).toContainText('zpool add tank mirror sdd sde sdf');
+
+  await openTab('Calculate capacity', 'vdev-builder');
+  await page.getByRole('button', { name: 'dRAID2' }).click();
+  await openTab('Remove a vdev', 'remove-check');
+  await expect(page.getByText('does not support your dRAID layout')).toBeVisible();
+  await openTab('Calculate capacity', 'vdev-builder');
+  await expect(page.getByRole('button', { name: /^draid2:8d:24c:2s/ })).toBeVisible();
 });
 
 test('the widgets of the lessons fit one screen', async ({ page }) => {

@@ -110,7 +110,7 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'remove-check',
     slug: 'zfs-limits/shrinking/',
     first: /mirror-1 (lässt sich entfernen|can be removed)/,
-    damaged: ['rows:data.mirror.9.12', 'used:-3', 'trouble:ghost', 'nonsense', '%E0%A4%A'],
+    damaged: ['rows:data.mirror.49.12', 'used:-3', 'trouble:ghost', 'nonsense', '%E0%A4%A'],
     states: [
       { name: 'allowed', link: '', says: /mirror-1 (lässt sich entfernen|can be removed)/ },
       {
@@ -225,13 +225,13 @@ test('vdev builder: a pool is typed, mended and changed by keyboard alone @main'
 test('vdev builder: disks are moved, and the kind is changed, by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
-  const rack = widget.getByRole('list', { name: 'Free in the rack' });
+  const rack = widget.getByRole('list', { name: 'Free disks' });
   await tabTo(page, rack.getByRole('button').first());
   await page.keyboard.press('Space');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Space');
   await expect(widget).toContainText('Selected: sdg, sdh');
-  await tabTo(page, widget.getByRole('button', { name: 'Move', exact: true }));
+  await tabTo(page, widget.getByRole('button', { name: 'Move to: New vdev' }), 'Shift+Tab');
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('mirror-1');
   await expect(widget).toContainText('raidz and mirror vdevs with different redundancy, 2 vs. 1 (2-way)');
@@ -250,7 +250,7 @@ test('vdev builder: disks are moved, and the kind is changed, by keyboard', asyn
 test('vdev builder: a disk is dragged into a vdev', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
-  const disk = widget.locator('li[draggable]').filter({ hasText: /^sdg/ });
+  const disk = widget.getByRole('button', { name: /^sdg/ });
   await disk.dragTo(widget.getByRole('button', { name: /^raidz2-0/ }));
   await expect(widget).toContainText('RAIDZ2 mit 7 Disks');
 });
@@ -273,7 +273,9 @@ test('vdev builder: numbers out of range are told, and the rack keeps what it ha
   await widget.getByRole('combobox', { name: 'Größe', exact: true }).selectOption('eigene Größe');
   await widget.getByRole('textbox', { name: 'Eigene Größe' }).fill('-2');
   await expect(widget).toContainText('Der kleinste mögliche Wert ist');
-  await expect(widget.getByRole('list', { name: 'Frei im Rack' }).getByRole('button')).toHaveCount(2);
+  await expect(
+    widget.getByRole('list', { name: 'Freie Disks' }).getByRole('button', { name: /^sd/ }),
+  ).toHaveCount(2);
 });
 
 test('fill level: filled, emptied and held by keyboard', async ({ page }) => {
@@ -306,7 +308,7 @@ test('from A to B: a task is set and its plan read by keyboard', async ({ page }
   await tabTo(page, widget.getByRole('button', { name: 'Disk neben RAIDZ1' }), 'Shift+Tab');
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('lässt sich nicht entfernen');
-  await unfold(widget, /^Eigenen Pool/);
+  await unfold(widget, /^Pool und Ziel/);
   await tabTo(page, widget.getByRole('button', { name: 'Ziel: Zeile 1 entfernen' }));
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('Beide Pools brauchen gültige vdevs');
@@ -315,7 +317,8 @@ test('from A to B: a task is set and its plan read by keyboard', async ({ page }
 test('removal checker: vdevs and disks are asked about by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs-limits/shrinking/', 'remove-check');
   await showMore(widget);
-  await tabTo(page, widget.getByRole('button', { name: 'sdb', exact: true }), 'Shift+Tab');
+  await tabTo(page, widget.getByRole('button', { name: /^sda/ }), 'Shift+Tab');
+  await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('sdb cannot be removed. That is a disk in a mirror');
   await expect(widget).toContainText('cannot remove sdb: operation not supported on this type of pool');

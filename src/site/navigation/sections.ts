@@ -90,6 +90,7 @@ export const SECTIONS: readonly Section[] = [
           { slug: 'tools/vdev-expansion', label: 'pools.expand' },
           { slug: 'tools/vdev-builder', label: 'pools.capacity' },
           { slug: 'tools/pool-planner', label: 'pools.plan' },
+          { slug: 'tools/vdev-removal', label: 'pools.remove' },
         ],
       },
       { slug: 'my-cluster', label: 'myCluster' },

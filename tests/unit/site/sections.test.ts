@@ -30,6 +30,7 @@ it.each([
   ['quiz', 'review'],
   ['tools/vdev-builder', 'pools'],
   ['tools/pool-planner', 'pools'],
+  ['tools/vdev-removal', 'pools'],
 ])('shows %s as a tab of %s', (slug, label) => {
   expect(entryOf(slug)?.label).toBe(label);
 });

@@ -11,7 +11,7 @@ export function writeRack(rack: readonly number[]): string {
   return writeRuns(rack, diskWord);
 }
 
-function diskWord(bytes: number): string {
+export function diskWord(bytes: number): string {
   return catalogueDisks.find((disk) => catalogue[disk] === bytes) ?? String(bytes);
 }
 
@@ -20,7 +20,7 @@ export function readRack(text: string): readonly number[] | null {
   return readRuns(text, diskBytes, rackLimit);
 }
 
-function diskBytes(word: string): number | undefined {
+export function diskBytes(word: string): number | undefined {
   const known = catalogueDisks.find((disk) => disk === word);
   if (known) return catalogue[known];
   const bytes = /^\d{1,16}$/.test(word) ? Number(word) : Number.NaN;

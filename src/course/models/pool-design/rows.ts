@@ -1,4 +1,6 @@
 /** A pool as rows of a form: one for each vdev, and one for each run of equal free disks. */
+import { diskName } from '../../../simulator/hardware/disk-name.ts';
+import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
 import { freePlaces } from './design.ts';
 import { kindOf, layoutOfKind, type VdevKind } from './edit.ts';
@@ -57,6 +59,10 @@ export function requiredDisks({ kind, count }: Pick<VdevRow, 'kind' | 'count'>):
 export function placeRows(rows: readonly DiskRow[], places: readonly number[] = []): number[][] {
   const unused = [...new Set([...places, ...Array(diskCount(rows)).keys()])];
   return rows.map(({ count }) => unused.splice(0, count));
+}
+
+export function disksAt({ rack }: Disks, places: readonly number[]): PlanDisk[] {
+  return places.map((place) => ({ name: diskName(place), sizeBytes: rack[place] ?? 0 }));
 }
 
 export function toRows({ rack, vdevs }: Disks): PoolRows {

@@ -2,19 +2,11 @@
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { type CatalogueDisk, catalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
+import { type DiskRow, fromRows, MAX_USED, type PoolRows, type VdevRow } from '../pool-design/rows.ts';
+import type { PoolSetup } from '../pool-design/setup.ts';
 
-/** So many equal disks. */
-export interface DiskRow {
-  readonly count: number;
-  readonly disk: CatalogueDisk;
-}
-
-/** One vdev of equal disks; as a stripe, that many single ones. */
-export interface VdevRow extends DiskRow {
-  readonly kind: VdevKind;
-}
-
-export interface Journey {
+export interface Journey extends Pick<PoolRows, 'places'> {
+  readonly ashift: number;
   readonly version: OpenZfsVersion;
   readonly start: readonly VdevRow[];
   readonly free: readonly DiskRow[];
@@ -23,59 +15,60 @@ export interface Journey {
   readonly used: number;
 }
 
-/** What the search answers at once. */
-export const limits = { rows: 4, disksPerRow: 8, disks: 16, used: 95 } as const;
+export const limits = { disks: 24, used: MAX_USED } as const;
 
 export const puzzleNames = ['grow', 'expand', 'undo-mirror', 'undo-raidz', 'swap', 'parity'] as const;
 export type PuzzleName = (typeof puzzleNames)[number];
 
-const row = (kind: VdevKind, count: number, disk: CatalogueDisk = 'hdd4'): VdevRow => ({ kind, count, disk });
+const row = (kind: VdevKind, count: number, disk: CatalogueDisk = 'hdd4'): VdevRow => ({
+  kind,
+  count,
+  sizes: [catalogue[disk]],
+});
+const usual = { version: '2.4', ashift: 12 } as const;
 const pair = row('mirror', 2);
 
 /** The curriculum's tasks. */
 export const puzzles: Readonly<Record<PuzzleName, Journey>> = {
   grow: {
-    version: '2.4',
+    ...usual,
     start: [pair],
-    free: [{ count: 6, disk: 'hdd4' }],
+    free: [{ count: 6, sizes: [catalogue.hdd4] }],
     wanted: [pair, pair, pair, pair],
     used: 60,
   },
   expand: {
+    ...usual,
     version: '2.1',
     start: [row('raidz1', 3)],
-    free: [{ count: 2, disk: 'hdd4' }],
+    free: [{ count: 2, sizes: [catalogue.hdd4] }],
     wanted: [row('raidz1', 5)],
     used: 60,
   },
-  'undo-mirror': { version: '2.4', start: [pair, row('stripe', 1)], free: [], wanted: [pair], used: 20 },
+  'undo-mirror': { ...usual, start: [pair, row('stripe', 1)], free: [], wanted: [pair], used: 20 },
   'undo-raidz': {
-    version: '2.4',
+    ...usual,
     start: [row('raidz1', 3), row('stripe', 1)],
     free: [],
     wanted: [row('raidz1', 3)],
     used: 20,
   },
   swap: {
-    version: '2.4',
+    ...usual,
     start: [pair],
-    free: [{ count: 2, disk: 'hdd8' }],
+    free: [{ count: 2, sizes: [catalogue.hdd8] }],
     wanted: [row('mirror', 2, 'hdd8')],
     used: 80,
   },
   parity: {
-    version: '2.4',
+    ...usual,
     start: [row('raidz1', 4)],
-    free: [{ count: 2, disk: 'hdd4' }],
+    free: [{ count: 2, sizes: [catalogue.hdd4] }],
     wanted: [row('raidz2', 6)],
     used: 40,
   },
 };
 
-export function diskCount(rows: readonly DiskRow[]): number {
-  return rows.reduce((sum, { count }) => sum + count, 0);
-}
-
-export function bytesOf({ disk }: DiskRow): number {
-  return catalogue[disk];
+export function startSetup({ start, free, places, ashift, used }: Journey): PoolSetup {
+  return { ...fromRows({ vdevs: start, free, places }), ashift, used };
 }

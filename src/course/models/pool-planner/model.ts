@@ -1,17 +1,18 @@
 /** The question as the planner takes it, and its answer. */
 
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
 import { metaslabsOf } from '../../../simulator/zfs/metaslabs.ts';
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
-import type { PlanAnswer, PlanDisk, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanAnswer, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
 import type { Task } from '../../task.ts';
+import { freePlaces } from '../pool-design/design.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
-import { bytesOf, type DiskRow, diskCount, type Journey, limits, type VdevRow } from './journey.ts';
-
-const ashift = 12;
+import { topLevelsOf } from '../pool-design/problems.ts';
+import { diskCount, disksAt, fromRows } from '../pool-design/rows.ts';
+import { type Journey, limits, startSetup } from './journey.ts';
 
 export interface RowProblem {
   readonly side: 'start' | 'wanted';
@@ -24,46 +25,32 @@ export type JourneyView =
   | { readonly kind: 'unclear'; readonly problems: readonly RowProblem[]; readonly isTooLarge: boolean }
   | { readonly kind: 'answer'; readonly answer: PlanAnswer };
 
-/** Vdevs of a row: each disk of a stripe is one of its own. */
-function vdevsOf(row: VdevRow, disks: readonly PlanDisk[]): readonly Omit<PlanVdev, 'id'>[] {
-  if (row.kind === 'stripe')
-    return disks.map((disk) => ({ layout: { type: 'disk' }, ashift, disks: [disk] }));
-  return [{ layout: layoutOfKind(row.kind, disks.length), ashift, disks }];
+/** What `zpool list` calls SIZE. */
+function rawBytes({ layout, ashift, disks }: PlanVdev): number {
+  const memberBytes = wholeDiskBytes(smallestOf({ disks }));
+  return metaslabsOf({ sectorBytes: 2 ** ashift, memberBytes, layout, disks: disks.length }).totalBytes;
 }
 
-/** Hands out names in the order of the rows: sda, sdb, …. */
-function named(rows: readonly DiskRow[], first: number): readonly (readonly PlanDisk[])[] {
-  let next = first;
-  return rows.map((row) =>
-    Array.from({ length: row.count }, () => ({ name: diskName(next++), sizeBytes: bytesOf(row) })),
-  );
-}
-
-/** Raw bytes of a row's vdevs: what `zpool list` calls SIZE. */
-function rawBytes(row: VdevRow): number {
-  const memberBytes = wholeDiskBytes(bytesOf(row));
-  const shape = { sectorBytes: 2 ** ashift, memberBytes };
-  const one = (disks: number) =>
-    metaslabsOf({ ...shape, layout: layoutOfKind(row.kind, disks), disks }).totalBytes;
-  return row.kind === 'stripe' ? row.count * one(1) : one(row.count);
-}
-
-export function taskOf({ version, start, free, wanted, used }: Journey): PlanTask {
-  const startDisks = named(start, 0);
-  const vdevs = start.flatMap((row, at) => vdevsOf(row, startDisks[at] ?? []));
-  const raw = start.reduce((sum, row) => sum + rawBytes(row), 0);
+export function taskOf(journey: Journey): PlanTask {
+  const { version, ashift, used } = journey;
+  const setup = startSetup(journey);
+  const target = fromRows({ vdevs: journey.wanted, free: [] });
+  const start = topLevelsOf(setup).map(({ layout, disks }, id) => ({
+    id,
+    layout,
+    ashift,
+    disks: disksAt(setup, disks),
+  }));
   return {
     pool: 'tank',
     version,
-    start: vdevs.map((vdev, id) => ({ ...vdev, id })),
-    free: named(free, diskCount(start)).flat(),
-    wanted: wanted.flatMap((row) =>
-      vdevsOf(row, named([row], 0)[0] ?? []).map(({ layout, disks }) => ({
-        layout,
-        sizes: disks.map(({ sizeBytes }) => sizeBytes),
-      })),
-    ),
-    usedBytes: (raw * used) / 100,
+    start,
+    free: disksAt(setup, freePlaces(setup)),
+    wanted: topLevelsOf(target).map(({ layout, disks }) => ({
+      layout,
+      sizes: disks.map((place) => target.rack[place] ?? 0),
+    })),
+    usedBytes: (start.reduce((sum, vdev) => sum + rawBytes(vdev), 0) * used) / 100,
   };
 }
 

@@ -1,27 +1,22 @@
 /** What is looked at: a pool by its rows, and what else is going on in it. Plain data. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import { catalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
+import { MAX_USED, type PoolRows, type VdevRow } from '../pool-design/rows.ts';
 
 export const purposes = ['data', 'special', 'log', 'cache', 'spare'] as const;
 export type Purpose = (typeof purposes)[number];
 
-/** Kinds that a row can be of; cache devices and spares are always single. */
-export const rowKinds = ['stripe', 'mirror', 'raidz1', 'raidz2'] as const satisfies readonly VdevKind[];
-type RowKind = (typeof rowKinds)[number];
-
-/** One vdev; as `stripe`, that many single disks. */
-export interface CaseRow {
+export interface CaseRow extends VdevRow {
   readonly purpose: Purpose;
-  readonly kind: RowKind;
-  readonly count: number;
-  readonly ashift: 9 | 12;
+  readonly ashift: number;
 }
 
 /** What hinders although the shape is right. */
 export const troubles = ['none', 'missing-disk', 'checkpoint', 'removal'] as const;
 type Trouble = (typeof troubles)[number];
 
-export interface RemoveCase {
+export interface RemoveCase extends Pick<PoolRows, 'places'> {
   readonly rows: readonly CaseRow[];
   readonly version: OpenZfsVersion;
   /** Percent of the pool that data takes. */
@@ -31,15 +26,16 @@ export interface RemoveCase {
   readonly chosen: string;
 }
 
-export const limits = { rows: 6, count: 8, used: 90 } as const;
+export const limits = { disks: 48, used: MAX_USED } as const;
 
 export const presetNames = ['mirrors', 'beside-raidz', 'special', 'mixed-ashift', 'aux', 'last'] as const;
 export type RemovePreset = (typeof presetNames)[number];
 
-const row = (kind: RowKind, count: number, purpose: Purpose = 'data', ashift: 9 | 12 = 12): CaseRow => ({
+const row = (kind: VdevKind, count: number, purpose: Purpose = 'data', ashift = 12): CaseRow => ({
   purpose,
   kind,
   count,
+  sizes: [catalogue.ssd960],
   ashift,
 });
 const mirror = row('mirror', 2);

@@ -1,32 +1,25 @@
 /** What can be chosen in the pool of a case, and whether it may go. */
 
 import { featuresOf } from '../../../simulator/zfs/features.ts';
+import { vdevName } from '../../../simulator/zfs/planner/words.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { checkRemove, type RemovePlan } from '../../../simulator/zfs/pool/remove-check.ts';
 import { lengthOf } from '../../../simulator/zfs/ranges.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
 import type { OpenZfsVersion, Pool } from '../../../simulator/zfs/types.ts';
 import { usedSpace } from '../../../simulator/zfs/used-space.ts';
-import { pathName, vdevName } from '../../../simulator/zfs/vdev-names.ts';
+import { pathName } from '../../../simulator/zfs/vdev-names.ts';
 import { isUsable } from '../../../simulator/zfs/vdev-state.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
-import type { CaseRow, Purpose, RemoveCase } from './case.ts';
+import type { CaseRow, RemoveCase } from './case.ts';
 import { samplePool } from './sample-pool.ts';
+import { type CaseVdev, caseVdevs } from './vdevs.ts';
 
-export interface ShownDevice {
+export interface ShownVdev extends CaseVdev {
   readonly name: string;
-  readonly isMissing: boolean;
-}
-
-/** A top-level vdev with its members, or a device that stands alone. */
-export interface ShownVdev {
-  readonly name: string;
-  readonly purpose: Purpose;
-  /** Members; none for a device that stands alone. */
-  readonly members: readonly ShownDevice[];
-  readonly ashift: number;
-  readonly isMissing: boolean;
+  /** The names of its missing disks. */
+  readonly missing: readonly string[];
 }
 
 export type Verdict =
@@ -57,24 +50,12 @@ export type RemoveView =
       readonly verdict: Verdict;
     };
 
-const purposeOf = { normal: 'data', special: 'special', log: 'log', dedup: 'special' } as const;
-
-function shownVdevs(pool: Pool): readonly ShownVdev[] {
-  const tops = liveTopLevels(pool).map(({ id, vdev, ashift, allocationClass }): ShownVdev => {
-    const leaves = leavesOf(vdev).map((leaf) => ({ name: pathName(leaf), isMissing: !isUsable(leaf) }));
-    return {
-      name: vdevName(vdev, id),
-      purpose: purposeOf[allocationClass],
-      members: vdev.type === 'leaf' ? [] : leaves,
-      ashift,
-      isMissing: vdev.type === 'leaf' && !isUsable(vdev),
-    };
+function shownVdevs(removeCase: RemoveCase, pool: Pool): readonly ShownVdev[] {
+  return caseVdevs(removeCase).map((vdev, id) => {
+    const leaves = liveTopLevels(pool).flatMap((top) => (top.id === id ? leavesOf(top.vdev) : []));
+    const missing = leaves.filter((leaf) => !isUsable(leaf)).map((leaf) => pathName(leaf));
+    return { ...vdev, name: vdevName({ ...vdev, id }), missing };
   });
-  const single = (purpose: 'cache' | 'spare') =>
-    (purpose === 'cache' ? pool.caches : pool.spares).map(
-      ({ leaf }): ShownVdev => ({ name: pathName(leaf), purpose, members: [], ashift: 0, isMissing: false }),
-    );
-  return [...tops, ...single('cache'), ...single('spare')];
 }
 
 function verdictOn(pool: Pool, name: string): Verdict {
@@ -111,8 +92,8 @@ export function removeView(removeCase: RemoveCase): RemoveView {
   const hasData = rows.some(({ purpose }) => purpose === 'data');
   if (refusals.length > 0 || !hasData) return { kind: 'unclear', refusals };
   const pool = samplePool(removeCase);
-  const vdevs = shownVdevs(pool);
-  const names = vdevs.flatMap(({ name, members }) => [name, ...members.map((member) => member.name)]);
+  const vdevs = shownVdevs(removeCase, pool);
+  const names = vdevs.flatMap(({ name, disks }) => [name, ...disks.map((disk) => disk.name)]);
   const chosen = names.includes(removeCase.chosen) ? removeCase.chosen : (names[0] ?? '');
   return { kind: 'pool', vdevs, chosen, verdict: verdictOn(pool, chosen) };
 }

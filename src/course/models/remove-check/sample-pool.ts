@@ -1,5 +1,5 @@
 /** The pool of a case as the simulator keeps pools, so that its own rules can judge it. */
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
+
 import { allocatedBytes, deflatedBytes } from '../../../simulator/zfs/allocation.ts';
 import type { BlockRun } from '../../../simulator/zfs/block-types.ts';
 import { emptyFileTree } from '../../../simulator/zfs/dataset/tree-change.ts';
@@ -7,15 +7,15 @@ import type { Dataset } from '../../../simulator/zfs/dataset-types.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
 import { NO_ERRORS } from '../../../simulator/zfs/error-log.ts';
 import { newFeatures } from '../../../simulator/zfs/features.ts';
+import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import type { MemberDevice } from '../../../simulator/zfs/pool/member-device.ts';
 import { newLeaf, newTopLevel } from '../../../simulator/zfs/pool/new-vdev.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { partitionPath } from '../../../simulator/zfs/vdev-names.ts';
 import { createdGeometry, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
 import type { AllocationClass, TopLevel } from '../../../simulator/zfs/vdev-types.ts';
-import { catalogue } from '../pool-design/design.ts';
-import { layoutOfKind } from '../pool-design/edit.ts';
-import type { CaseRow, RemoveCase } from './case.ts';
+import type { RemoveCase } from './case.ts';
+import { type CaseVdev, caseVdevs, isAuxiliary } from './vdevs.ts';
 
 export const poolName = 'tank';
 const blockBytes = 128 * 1024;
@@ -27,24 +27,14 @@ function counting(): { randomInt(stream: string, min: number, max: number): numb
   return { randomInt: (_stream, min, max) => min + (next++ % (max - min)) };
 }
 
-function devices(count: number, first: number): readonly MemberDevice[] {
-  return Array.from({ length: count }, (_, at) => ({
-    path: partitionPath(`/dev/${diskName(first + at)}`),
+function deviceOf({ name, sizeBytes }: PlanDisk): MemberDevice {
+  return {
+    path: partitionPath(`/dev/${name}`),
     isWholeDisk: true,
-    sizeBytes: wholeDiskBytes(catalogue.ssd960),
+    sizeBytes: wholeDiskBytes(sizeBytes),
     logicalSectorBytes: 512,
     physicalSectorBytes: 4096,
-  }));
-}
-
-/** Cache devices and spares stand beside the vdevs. */
-export function isAuxiliary({ purpose }: CaseRow): boolean {
-  return purpose === 'cache' || purpose === 'spare';
-}
-
-/** Disks of each top-level vdev of a row: each disk of a stripe is one of its own. */
-export function groupsOf({ kind, count }: CaseRow): readonly number[] {
-  return kind === 'stripe' ? Array.from({ length: count }, () => 1) : [count];
+  };
 }
 
 function runOn(top: TopLevel, share: number): BlockRun {
@@ -52,7 +42,7 @@ function runOn(top: TopLevel, share: number): BlockRun {
   const allocated = allocatedBytes(shape, blockBytes);
   const count = Math.floor((top.metaslabs * 2 ** top.metaslabShift * share) / allocated);
   return {
-    first: top.id * 2 ** 32,
+    first: top.id * 2 ** 40,
     count,
     logicalBytes: blockBytes,
     physicalBytes: blockBytes,
@@ -109,42 +99,32 @@ function withTrouble(pool: Pool, trouble: RemoveCase['trouble']): Pool {
   return { ...pool, removal, evacuating: first.id };
 }
 
-function classOf({ purpose }: CaseRow): AllocationClass {
+function classOf({ purpose }: CaseVdev): AllocationClass {
   return purpose === 'special' || purpose === 'log' ? purpose : 'normal';
 }
 
-/** Disks of a host, one after the other. */
-function rackOf(): (count: number) => readonly MemberDevice[] {
-  let taken = 0;
-  return (count) => {
-    const first = taken;
-    taken += count;
-    return devices(count, first);
-  };
-}
-
-function topLevelsOf(
-  rows: readonly CaseRow[],
-  chance: ReturnType<typeof counting>,
-  take: ReturnType<typeof rackOf>,
-): readonly TopLevel[] {
-  const groups = rows
-    .filter((row) => !isAuxiliary(row))
-    .flatMap((row) => groupsOf(row).map((count) => ({ row, count })));
-  return groups.flatMap(({ row, count }, id) => {
-    const layout = layoutOfKind(row.kind, count);
-    const spec = { id, allocationClass: classOf(row), layout, devices: take(count), ashift: row.ashift };
-    return newTopLevel(chance, spec) ?? [];
-  });
-}
-
-export function samplePool({ rows, version, used, trouble }: RemoveCase): Pool {
-  const [chance, take] = [counting(), rackOf()];
-  const topLevels = topLevelsOf(rows, chance, take);
+export function samplePool(removeCase: RemoveCase): Pool {
+  const { version, used, trouble } = removeCase;
+  const chance = counting();
+  const vdevs = caseVdevs(removeCase);
+  const topLevels = vdevs
+    .filter((vdev) => !isAuxiliary(vdev))
+    .flatMap((vdev, id) => {
+      const { layout, ashift, disks } = vdev;
+      return (
+        newTopLevel(chance, {
+          id,
+          allocationClass: classOf(vdev),
+          layout,
+          devices: disks.map(deviceOf),
+          ashift,
+        }) ?? []
+      );
+    });
   const single = (purpose: 'cache' | 'spare') =>
-    rows
-      .filter((row) => row.purpose === purpose)
-      .flatMap(({ count }) => take(count).map((device) => ({ leaf: newLeaf(chance, device) })));
+    vdevs
+      .filter((vdev) => vdev.purpose === purpose)
+      .flatMap(({ disks }) => disks.map((disk) => ({ leaf: newLeaf(chance, deviceOf(disk)) })));
   const data = topLevels.filter(({ allocationClass }) => allocationClass === 'normal');
   const pool: Pool = {
     guid: '2',

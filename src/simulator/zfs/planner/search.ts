@@ -5,6 +5,8 @@ import type { PlanStep, PlanTask } from './task.ts';
 
 /** More pools than these are not looked at. */
 const STATES_MAX = 20_000;
+/** With many disk sizes, each pool has hundreds of moves. */
+const MOVES_MAX = 1_000_000;
 
 interface Way {
   readonly state: PlanState;
@@ -30,15 +32,18 @@ export function* searchInSteps(task: PlanTask): Generator<number, SearchResult, 
   const best = new Map<string, number>();
   const start = startState(task);
   const queue: Way[][] = [[{ state: start, key: stateKey(start), cost: 0, steps: [] }]];
+  let moveCount = 0;
   for (let cost = 0; cost < queue.length; cost++) {
     for (const way of queue[cost] ?? []) {
       const { key } = way;
       if (settled.has(key)) continue;
       settled.add(key);
       if (poolKey(way.state) === goal) return { found: 'plan', steps: way.steps };
-      if (settled.size > STATES_MAX) return { found: 'too-large' };
-      yield settled.size / STATES_MAX;
+      const progress = Math.max(settled.size / STATES_MAX, moveCount / MOVES_MAX);
+      if (progress > 1) return { found: 'too-large' };
+      yield progress;
       for (const move of movesFrom(task, way.state)) {
+        moveCount++;
         const next = { state: move.state, key: stateKey(move.state), cost: cost + move.cost };
         const total = next.cost;
         if (total >= (best.get(next.key) ?? Number.POSITIVE_INFINITY)) continue;

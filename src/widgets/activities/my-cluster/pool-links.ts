@@ -1,7 +1,7 @@
 /** The link fields that open a pool in the vdev builder and in the expansion planner. Both know only data vdevs. */
 import type { Pool, Vdev } from '../../../course/inspect/inventory.ts';
-import { catalogue, catalogueDisks, diskRange } from '../../../course/models/pool-design/design.ts';
-import { writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
+import { diskRange } from '../../../course/models/pool-design/design.ts';
+import { diskWord, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
 import { limits } from '../../../course/models/pool-planner/journey.ts';
 import type { Layout } from '../../../simulator/zfs/layout.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
@@ -35,13 +35,6 @@ export function builderFields(pool: Pool, diskGb: number): Fields {
   };
 }
 
-function nearestDisk(bytes: number): string {
-  const distance = (size: number) => Math.abs(size - bytes);
-  return (
-    [...catalogueDisks].sort((one, other) => distance(catalogue[one]) - distance(catalogue[other]))[0] ?? ''
-  );
-}
-
 /**
  * The target mirrors each single disk, or else has one more vdev like the first.
  * Undefined if the pool is too large for the planner, or a dRAID.
@@ -49,16 +42,11 @@ function nearestDisk(bytes: number): string {
 export function plannerFields(pool: Pool, diskGb: number): Fields | undefined {
   const vdevs = dataVdevs(pool);
   const [first] = vdevs;
-  if (
-    !first ||
-    vdevs.some(({ type, disks }) => type.startsWith('draid') || disks.length > limits.disksPerRow)
-  )
-    return undefined;
-  const disksOf = (vdev: Vdev) => `${vdev.disks.length}.${nearestDisk(Math.min(...sizesOf(vdev, diskGb)))}`;
+  if (!first || vdevs.some(({ type }) => type.startsWith('draid'))) return undefined;
+  const disksOf = (vdev: Vdev) => `${vdev.disks.length}.${diskWord(Math.min(...sizesOf(vdev, diskGb)))}`;
   const rowsOf = (list: readonly Vdev[]) =>
     list.map((vdev) => `${vdev.type === 'disk' ? 'stripe' : vdev.type}.${disksOf(vdev)}`).join('~');
-  const fits = (list: readonly Vdev[]) =>
-    list.length <= limits.rows && list.flatMap(({ disks }) => disks).length <= limits.disks;
+  const fits = (list: readonly Vdev[]) => list.flatMap(({ disks }) => disks).length <= limits.disks;
   if (!fits(vdevs)) return undefined;
   const lone = vdevs.filter(({ type }) => type === 'disk');
   const mirrored = vdevs.map(

@@ -1,6 +1,7 @@
 /** Expand a pool by moving disks, in free play or in twelve levels. */
 import type { JSX } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
+import { gameAdapter } from '../../../../course/models/expansion/adapter.ts';
 import { type Game, positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
@@ -13,6 +14,7 @@ import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { WidgetFrame } from '../../../ui/frame/WidgetFrame.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import { SetupEditor } from '../pool-setup/SetupEditor.tsx';
+import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { AddOptions } from './AddOptions.tsx';
 import { Board } from './Board.tsx';
 import { CommandBar } from './CommandBar.tsx';
@@ -41,6 +43,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   const text = gameTexts(lang);
   const linked = useLinkedSettings(gameCodec(id, firstLevel));
   const { settings: game, change, update } = linked;
+  const { notice } = usePoolHandover(lang, linked, gameAdapter);
   const position = useMemo(() => positionOf(game), [game]);
   const { accepted, goal } = position;
   const runButton = useRef<HTMLButtonElement>(null);
@@ -84,6 +87,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
       title={text('title')}
       isCompact
       isDamaged={linked.isDamaged}
+      notice={notice}
       link={linked.link}
       onReset={() => update({ moves: [] })}
       happened={happened.join(' ')}

@@ -1,21 +1,22 @@
 import { versions } from '../../../../course/models/pool-design/design.ts';
+import { plannerAdapter } from '../../../../course/models/pool-planner/adapter.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
+import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { Answer } from './Answer.tsx';
 import { happened } from './answer-text.ts';
 import { journeyStart } from './terminal-start.ts';
 import './from-a-to-b.css';
 import { limits, type PuzzleName, puzzles } from '../../../../course/models/pool-planner/journey.ts';
+import { JourneyEditor } from './JourneyEditor.tsx';
 import { Pools } from './Pools.tsx';
-import { RowsEditor } from './RowsEditor.tsx';
 import { journeyCodec } from './settings.ts';
 import { journeyTexts } from './texts.ts';
 import { useJourneyView } from './useJourneyView.ts';
@@ -26,9 +27,6 @@ interface FromAToBProps {
   readonly id?: string;
 }
 
-const twoDisks = { count: 2, disk: 'hdd4' } as const;
-const oneMirror = { kind: 'mirror', ...twoDisks } as const;
-
 /** Before and after RAIDZ expansion. */
 const VERSION_STEPS = ['2.1', '2.3'] as const;
 
@@ -36,6 +34,7 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
   const text = journeyTexts(lang);
   const linked = useLinkedSettings(journeyCodec(id, puzzles[puzzle]));
   const { settings: journey, field } = linked;
+  const { notice } = usePoolHandover(lang, linked, plannerAdapter);
   const view = useJourneyView(journey);
   const problems = view?.kind === 'unclear' ? view.problems : [];
   return (
@@ -53,38 +52,23 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
           legend={text('puzzles')}
         />
       }
-      stageClass="widget-stack ab"
-      headline={<Pools lang={lang} journey={journey} problems={problems} />}
-      controls={
-        <div class="widget-stack ab-controls">
-          <Select {...field('version')} label={text('version')} options={versions} />
-          <ClickerSteps
-            values={VERSION_STEPS}
-            current={field('version').value}
-            onChange={field('version').onChange}
-          />
-          <Fold title={text('edit')} note={text('usedNote', { used: journey.used })}>
-            <div class="widget-stack">
-              <RowsEditor lang={lang} legend="start" {...field('start')} added={oneMirror} />
-              <WholeNumberField
-                {...field('used')}
-                lang={lang}
-                label={text('used')}
-                unit="%"
-                minimum={0}
-                maximum={limits.used}
-              />
-              <RowsEditor lang={lang} legend="free" {...field('free')} added={twoDisks} />
-              <RowsEditor lang={lang} legend="wanted" {...field('wanted')} added={oneMirror} />
-            </div>
-          </Fold>
-        </div>
+      notice={notice}
+      stageClass="ab"
+      details={
+        <Fold title={text('edit')} note={text('usedNote', { used: journey.used })}>
+          <JourneyEditor key={linked.round} lang={lang} linked={linked} />
+        </Fold>
       }
       happened={view ? happened(lang, journey, view) : text('searching')}
       terminal={
         view?.kind === 'answer' ? { ...terminalLink(lang, journeyStart(journey)), lines: [] } : undefined
       }
     >
+      <Pools lang={lang} journey={journey} problems={problems} />
+      <div>
+        <Select {...field('version')} label={text('version')} options={versions} />
+        <ClickerSteps values={VERSION_STEPS} current={journey.version} onChange={field('version').onChange} />
+      </div>
       {view?.kind === 'answer' ? (
         <div class="ab-answer">
           <Answer lang={lang} answer={view.answer} />

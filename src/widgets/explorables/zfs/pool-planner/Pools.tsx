@@ -1,11 +1,17 @@
-/** The current pool, the free disks and the target. */
-
-import type { DiskRow, Journey, VdevRow } from '../../../../course/models/pool-planner/journey.ts';
+/** The current pool with its free disks, and the target. */
+import type { JSX } from 'preact';
+import { freePlaces } from '../../../../course/models/pool-design/design.ts';
+import { disksAt, fromRows } from '../../../../course/models/pool-design/rows.ts';
+import { type Journey, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import type { RowProblem } from '../../../../course/models/pool-planner/model.ts';
-import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
+import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
+import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
+import { drawnDisks } from '../pool-setup/drawn-disks.ts';
+import { setupTexts } from '../pool-setup/texts.ts';
+import { vdevName } from '../vdev-builder/labels.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
-import { diskSize, rowText } from './answer-text.ts';
 import { journeyTexts } from './texts.ts';
 
 interface Props {
@@ -14,61 +20,59 @@ interface Props {
   readonly problems: readonly RowProblem[];
 }
 
-export function Pools({ lang, journey, problems }: Props) {
+const ROWS = 3;
+
+export function Pools({ lang, journey, problems }: Props): JSX.Element {
   const text = journeyTexts(lang);
-  const of = (side: RowProblem['side']) => problems.filter((problem) => problem.side === side);
-  return (
-    <div class="drawing ab-pools">
-      <section aria-label={text('start')}>
-        <p class="widget-subtitle ab-title">{text('start')}</p>
-        <Rows lang={lang} rows={journey.start} problems={of('start')} />
-      </section>
-      <section aria-label={text('free')}>
-        <p class="widget-subtitle ab-title">{text('free')}</p>
-        {journey.free.length === 0 ? <p class="widget-note">{text('noFree')}</p> : null}
-        {journey.free.map((row, at) => (
-          <Slabs key={at} lang={lang} row={row} />
-        ))}
-      </section>
-      <section aria-label={text('wanted')}>
-        <p class="widget-subtitle ab-title">{text('wanted')}</p>
-        <Rows lang={lang} rows={journey.wanted} problems={of('wanted')} />
-      </section>
+  const setupText = setupTexts(lang);
+  const start = startSetup(journey);
+  // Where the old data ends up depends on the commands, so the target shows only one new block on each vdev.
+  const target = { ...fromRows({ vdevs: journey.wanted, free: [] }), used: 1 };
+  const scale = { largestBytes: Math.max(1, ...start.rack, ...target.rack), rows: ROWS };
+  const group = (
+    side: RowProblem['side'],
+    at: number,
+    title: string,
+    disks: readonly DrawnDisk[],
+  ): DrawnGroup => {
+    const problem = problems.find((one) => one.side === side && one.row === at);
+    return {
+      name: String(at),
+      kind: 'vdev',
+      title,
+      disks,
+      problem: problem && refusalText(lang, problem.refusal),
+    };
+  };
+  const current = drawnDisks(start, scale).map((disks, at) =>
+    group('start', at, vdevName(lang, start, at), disks),
+  );
+  const free = disksAt(start, freePlaces(start));
+  if (free.length > 0) current.push({ name: 'free', kind: 'free', title: setupText('free'), disks: free });
+  const wanted = drawnDisks(target, scale, true).map((disks, at) => {
+    const title = setupText(`kind.${journey.wanted[at]?.kind ?? 'stripe'}`);
+    return group(
+      'wanted',
+      at,
+      title,
+      disks.map((disk) => ({ ...disk, isUnnamed: true })),
+    );
+  });
+  const side = (label: string, groups: readonly DrawnGroup[]): JSX.Element => (
+    <div>
+      <p class="widget-subtitle ab-title">{label}</p>
+      {groups.length > 0 ? (
+        <PoolDrawing lang={lang} label={label} groups={groups} scale={scale} isCompact />
+      ) : (
+        <p class="widget-note">{text('empty')}</p>
+      )}
     </div>
   );
-}
-
-interface RowsProps {
-  readonly lang: Lang;
-  readonly rows: readonly VdevRow[];
-  readonly problems: readonly RowProblem[];
-}
-
-function Rows({ lang, rows, problems }: RowsProps) {
-  if (rows.length === 0) return <p class="widget-note">{journeyTexts(lang)('empty')}</p>;
   return (
-    <Vdevs>
-      {rows.map((row, at) => {
-        const problem = problems.find((one) => one.row === at);
-        return (
-          <Vdev key={at} heading={rowText(lang, row)} problem={problem && refusalText(lang, problem.refusal)}>
-            <Slabs lang={lang} row={row} />
-          </Vdev>
-        );
-      })}
-    </Vdevs>
-  );
-}
-
-function Slabs({ lang, row }: { readonly lang: Lang; readonly row: DiskRow }) {
-  const size = diskSize(lang, row);
-  return (
-    <div role="img" aria-label={journeyTexts(lang)('slabs', { count: row.count, size })}>
-      <Disks>
-        {Array.from({ length: row.count }, (_, at) => (
-          <Disk key={at}>{size}</Disk>
-        ))}
-      </Disks>
+    <div class="ab-pools">
+      {side(setupText('pool'), current)}
+      {side(text('wanted'), wanted)}
+      <PoolLegend lang={lang} groups={[...current, ...wanted]} />
     </div>
   );
 }

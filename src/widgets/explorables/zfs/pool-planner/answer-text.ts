@@ -1,34 +1,18 @@
 /** Steps, obstacles and pools in the reader's language. */
 
-import {
-  bytesOf,
-  type DiskRow,
-  type Journey,
-  type VdevRow,
-} from '../../../../course/models/pool-planner/journey.ts';
+import type { VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
 import type { JourneyView } from '../../../../course/models/pool-planner/model.ts';
 import type { Obstacle } from '../../../../simulator/zfs/planner/task.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import { decimalText } from '../../../ui/text/byte-text.ts';
+import { disksText, sizeText } from '../pool-setup/size-notation.ts';
+import { setupTexts } from '../pool-setup/texts.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
-import { builderTexts } from '../vdev-builder/texts.ts';
 import { journeyTexts } from './texts.ts';
 
-/** A disk of 4.001 TB was sold as 4 TB. */
-const sizeDigits = 3;
-
-export function diskSize(lang: Lang, row: DiskRow): string {
-  return decimalText(bytesOf(row), lang, sizeDigits);
-}
-
 /** `Mirror, 2 × 4 TB` */
-export function rowText(lang: Lang, row: VdevRow): string {
-  const values = {
-    kind: builderTexts(lang)(`kind.${row.kind}`),
-    count: row.count,
-    size: diskSize(lang, row),
-  };
-  return journeyTexts(lang)('row', values);
+function rowText(lang: Lang, row: VdevRow): string {
+  return `${setupTexts(lang)(`kind.${row.kind}`)}, ${disksText(lang, row)}`;
 }
 
 function poolText(lang: Lang, rows: readonly VdevRow[]): string {
@@ -52,7 +36,7 @@ export function obstacleText(lang: Lang, obstacle: Obstacle): string {
     case 'plan.disks-missing':
       return text(obstacle.missing === 1 ? 'obstacle.disk-missing' : 'obstacle.disks-missing', {
         missing: obstacle.missing,
-        size: decimalText(obstacle.sizeBytes, lang, sizeDigits),
+        size: sizeText(lang, obstacle.sizeBytes),
       });
     case 'plan.smaller-disks':
       return text('obstacle.smaller-disks');

@@ -1,20 +1,29 @@
 /** The widget's part of the link: rows as `mirror.2.hdd4~stripe.1.hdd4`. */
 
-import { catalogueDisks, versions } from '../../../../course/models/pool-design/design.ts';
+import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
 import { type Journey, limits } from '../../../../course/models/pool-planner/journey.ts';
-import { linkCodec, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
+import { linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { placesFormat, sizesFormat } from '../pool-setup/row-formats.ts';
 
-const disks = { count: whole(1, limits.disksPerRow), disk: oneOf(catalogueDisks) };
-const vdevs = list(row('.', { kind: oneOf(vdevKinds), ...disks }), '~', limits.rows);
+const disks = { count: whole(1, limits.disks), sizes: sizesFormat };
+const vdevs = list(row('.', { kind: oneOf(vdevKinds), ...disks }), '~', limits.disks);
 
 /** The codec of one such widget on a page. */
-export function journeyCodec(id: string, initial: Journey) {
-  return linkCodec(id, initial, {
-    start: vdevs,
-    wanted: vdevs,
-    free: list(row('.', disks), '~', limits.rows),
-    version: ['zfs', oneOf(versions)],
-    used: whole(0, limits.used),
-  });
+export function journeyCodec(id: string, initial: Journey): SettingsCodec<Journey> {
+  return linkCodec(
+    id,
+    initial,
+    {
+      start: vdevs,
+      wanted: vdevs,
+      free: list(row('.', disks), '~', limits.disks),
+      version: ['zfs', oneOf(versions)],
+      used: whole(0, limits.used),
+      ashift: optional(whole(ashiftRange.minimum, ashiftRange.maximum)),
+      places: placesFormat,
+    },
+    { defaults: { ...initial, places: undefined } },
+  );
 }

@@ -1,13 +1,13 @@
 /** The terminal that begins with pool A and the free disks: the way to B is the reader's. */
 
-import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
+import { type Journey, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../course/models/pool-planner/model.ts';
 import type { BenchStart } from '../../../workbench/scene/bench-link.ts';
 import { poolLines } from '../../../workbench/terminal/pool-lines.ts';
 
 export function journeyStart(journey: Journey): BenchStart {
-  const { pool, version, start, free } = taskOf(journey);
-  const disks = [...start.flatMap((vdev) => vdev.disks), ...free].map(({ sizeBytes }) => sizeBytes);
+  const { pool, version, start } = taskOf(journey);
+  const disks = startSetup(journey).rack;
   const vdevs = start.map((vdev) => ({ ...vdev, purpose: 'data' as const }));
   return { bench: { version, disks }, lines: poolLines(pool, vdevs) };
 }

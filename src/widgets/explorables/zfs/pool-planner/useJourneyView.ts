@@ -6,12 +6,14 @@ import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
 
 /** Enough for the presets. */
 const STEPS_AT_ONCE = 500;
+const PROGRESS_AT_ONCE = 0.01;
 
 export function beginSearch(journey: Journey) {
   const task = journeyView(journey);
   for (let count = 0; count < STEPS_AT_ONCE; count++) {
     const step = task.next();
     if (step.done) return { task, view: step.value };
+    if (typeof step.value === 'number' && step.value > PROGRESS_AT_ONCE) break;
   }
   return { task };
 }

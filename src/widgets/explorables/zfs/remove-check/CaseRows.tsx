@@ -1,14 +1,17 @@
-/** The vdevs of the pool as rows of selects. */
+/** The vdevs of the pool as rows of a form. */
 
-import { type CaseRow, limits, purposes, rowKinds } from '../../../../course/models/remove-check/case.ts';
+import { ashiftRange, catalogue } from '../../../../course/models/pool-design/design.ts';
+import { diskCount, KINDS_WITHOUT_DRAID, sizesOf } from '../../../../course/models/pool-design/rows.ts';
+import { type CaseRow, limits, purposes } from '../../../../course/models/remove-check/case.ts';
+import { isAuxiliary } from '../../../../course/models/remove-check/vdevs.ts';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
+import { RowFields } from '../pool-setup/RowFields.tsx';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { removeTexts } from './texts.ts';
 
-const counts = Array.from({ length: limits.count }, (_, at) => at + 1);
-const added: CaseRow = { purpose: 'data', kind: 'mirror', count: 2, ashift: 12 };
+const ASHIFTS = [...Array(ashiftRange.maximum + 1).keys()].slice(ashiftRange.minimum);
 
 interface Props {
   readonly lang: Lang;
@@ -20,11 +23,14 @@ interface Props {
 export function CaseRows({ lang, id, value: rows, onChange }: Props) {
   const text = removeTexts(lang);
   const builder = builderTexts(lang);
+  const room = limits.disks - diskCount(rows);
+  const { sizes = [catalogue.ssd960], ashift = 12 } = rows[0] ?? {};
+  const added: CaseRow = { purpose: 'data', kind: 'mirror', count: Math.min(2, room), sizes, ashift };
   return (
     <RowList
       legend={text('rows')}
       rows={rows}
-      max={limits.rows}
+      max={rows.length + room}
       onChange={onChange}
       onAdd={() => onChange([...rows, added])}
       words={{
@@ -39,7 +45,7 @@ export function CaseRows({ lang, id, value: rows, onChange }: Props) {
           value: row[key],
           onChange: (value: CaseRow[Key]) => edit({ [key]: value }),
         });
-        const isSingle = row.purpose === 'cache' || row.purpose === 'spare';
+        const isSingle = isAuxiliary(row);
         return (
           <>
             <Select
@@ -47,15 +53,16 @@ export function CaseRows({ lang, id, value: rows, onChange }: Props) {
               label={text('purpose')}
               options={purposes.map((value) => ({ value, label: text(`purpose.${value}`) }))}
             />
-            {!isSingle && (
-              <Select
-                {...field('kind')}
-                label={builder('kind')}
-                options={rowKinds.map((value) => ({ value, label: builder(`kind.${value}`) }))}
-              />
-            )}
-            <Select {...field('count')} label={builder('addCount')} options={counts} />
-            {!isSingle && <Select {...field('ashift')} label={builder('ashift')} options={[9, 12]} />}
+            <RowFields
+              lang={lang}
+              id={`${id}-${number}`}
+              kinds={isSingle ? undefined : KINDS_WITHOUT_DRAID}
+              room={room}
+              knownSizes={rows.flatMap(sizesOf)}
+              row={row}
+              onChange={edit}
+            />
+            {!isSingle && <Select {...field('ashift')} label={builder('ashift')} options={ASHIFTS} />}
           </>
         );
       }}

@@ -1,6 +1,7 @@
-/** Entfernen-Prüfer: click something in a pool and see whether it may go, and by which rule not. */
+/** Tells whether ZFS would remove a vdev or a disk, and why not. */
 import { useMemo } from 'preact/hooks';
 import { versions } from '../../../../course/models/pool-design/design.ts';
+import { removalAdapter } from '../../../../course/models/remove-check/adapter.ts';
 import { limits, presets, type RemovePreset, troubles } from '../../../../course/models/remove-check/case.ts';
 import { removeView } from '../../../../course/models/remove-check/model.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
@@ -13,10 +14,11 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
+import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
+import { CasePool } from './CasePool.tsx';
 import { CaseRows } from './CaseRows.tsx';
 import { ASKED_CASE, GUESSED_LIMITS, limitOutcome } from './guess.ts';
-import { PoolTree } from './PoolTree.tsx';
 import { removeStart } from './terminal-start.ts';
 import './remove-check.css';
 import { removeCodec } from './settings.ts';
@@ -36,6 +38,7 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
   const isAsked = codec.initial === ASKED_CASE;
   const linked = useLinkedSettings(isAsked ? { ...codec, opening: ASKED_CASE } : codec);
   const { settings, update, field } = linked;
+  const { notice } = usePoolHandover(lang, linked, removalAdapter);
   const view = useMemo(() => removeView(settings), [settings]);
   const outcome = useMemo(() => limitOutcome(settings), [settings.used]);
   const options = GUESSED_LIMITS.map((used) => [used, text('guess', { used })]);
@@ -47,6 +50,7 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
       question={text(isAsked ? 'question' : 'questionOpen')}
       {...(isAsked && { guess: { options: Object.fromEntries(options), outcome } })}
       isCompact
+      notice={notice}
       more={
         <>
           <Presets
@@ -85,11 +89,12 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCh
         </div>
         {view.kind === 'pool' ? (
           <>
-            <PoolTree
+            <CasePool
               lang={lang}
               vdevs={view.vdevs}
               chosen={view.chosen}
-              choose={(chosen) => update({ chosen })}
+              used={settings.used}
+              onChoose={(chosen) => update({ chosen })}
             />
             <VerdictBox lang={lang} name={view.chosen} verdict={view.verdict} />
           </>

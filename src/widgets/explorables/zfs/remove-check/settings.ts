@@ -1,29 +1,56 @@
 /** The widget's part of the link: rows as `data.mirror.2.12~log.stripe.1.12`. */
 
-import { versions } from '../../../../course/models/pool-design/design.ts';
+import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
+import { diskCount, KINDS_WITHOUT_DRAID } from '../../../../course/models/pool-design/rows.ts';
 import {
+  type CaseRow,
   limits,
   purposes,
   type RemoveCase,
-  rowKinds,
   troubles,
 } from '../../../../course/models/remove-check/case.ts';
-import { anyText, linkCodec, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
+import {
+  anyText,
+  type Format,
+  linkCodec,
+  list,
+  oneOf,
+  row,
+  whole,
+} from '../../../ui/controls/link-fields.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { placesFormat, sizesFormat } from '../pool-setup/row-formats.ts';
 
-const vdev = row('.', {
+const columns = row<CaseRow>('.', {
   purpose: oneOf(purposes),
-  kind: oneOf(rowKinds),
-  count: whole(1, limits.count),
-  ashift: oneOf([9, 12]),
+  kind: oneOf(KINDS_WITHOUT_DRAID),
+  count: whole(1, limits.disks),
+  ashift: whole(ashiftRange.minimum, ashiftRange.maximum),
+  sizes: sizesFormat,
 });
 
+/** A row without sizes has 960 GB disks. */
+const vdev: Format<CaseRow> = {
+  read: (text) => columns.read(text) ?? columns.read(`${text}.ssd960`),
+  write: (value) => columns.write(value).replace(/\.ssd960$/, ''),
+};
+
 /** The codec of one such widget on a page. */
-export function removeCodec(id: string, initial: RemoveCase) {
-  return linkCodec(id, initial, {
-    rows: list(vdev, '~', limits.rows),
-    version: ['zfs', oneOf(versions)],
-    trouble: oneOf(troubles),
-    used: whole(0, limits.used),
-    chosen: ['vdev', anyText],
-  });
+export function removeCodec(id: string, initial: RemoveCase): SettingsCodec<RemoveCase> {
+  return linkCodec(
+    id,
+    initial,
+    {
+      rows: list(vdev, '~', limits.disks),
+      version: ['zfs', oneOf(versions)],
+      trouble: oneOf(troubles),
+      used: whole(0, limits.used),
+      chosen: ['vdev', anyText],
+      places: placesFormat,
+    },
+    {
+      defaults: { ...initial, places: undefined },
+      check: (read) => (diskCount(read.rows) <= limits.disks ? read : null),
+    },
+  );
 }

@@ -1,5 +1,6 @@
 /** vdev-Baukasten: a pool from a rack of disks, with its space, its chances and what it may become. */
 import { useMemo, useState } from 'preact/hooks';
+import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts';
 import { freePlaces } from '../../../../course/models/pool-design/design.ts';
 import { view } from '../../../../course/models/pool-design/model.ts';
 import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
@@ -11,13 +12,13 @@ import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
+import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { CommandField } from './CommandField.tsx';
+import { DesignBoard } from './DesignBoard.tsx';
 import { FillMarks, Headline } from './Figures.tsx';
 import { ASKED_DESIGN, capacityOutcome } from './guess.ts';
 import { happened } from './happened.ts';
-import { MoveDisks } from './MoveDisks.tsx';
 import { Panels } from './Panels.tsx';
-import { PoolDrawing } from './PoolDrawing.tsx';
 import { BlockSize, Properties } from './Properties.tsx';
 import { RackEditor } from './RackEditor.tsx';
 import { Refusals } from './Refusals.tsx';
@@ -38,15 +39,13 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
   const codec = builderCodec(id, presetDesigns[preset]);
   const isAsked = codec.initial === ASKED_DESIGN;
   const linked = useLinkedSettings(isAsked ? { ...codec, opening: ASKED_DESIGN } : codec);
-  const { settings: design, change } = linked;
+  const { settings: design } = linked;
   const [wantedVdev, selectVdev] = useState(0);
-  const [wantedDisks, selectDisks] = useState<readonly number[]>([]);
+  const { pool, notice } = usePoolHandover(lang, linked, builderAdapter);
   const shown = useMemo(() => view(design), [design]);
   const selectedVdev = Math.max(0, Math.min(wantedVdev, design.vdevs.length - 1));
-  const selectedDisks = wantedDisks.filter((place) => (design.rack[place] ?? 0) > 0);
   const start = builderStart(design);
   const common = { lang, linked };
-  const disks = { selected: selectedDisks, select: selectDisks };
   const noResult = <p>{text(shown.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
   const guess = {
     options: { all: text('guess.all'), most: text('guess.most'), half: text('guess.half') },
@@ -60,6 +59,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       question={text(isAsked ? 'question' : 'questionOpen')}
       {...(isAsked && { guess })}
       isCompact
+      notice={notice}
       presets={
         <Presets
           lang={lang}
@@ -106,17 +106,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
     >
       {shown.kind === 'result' ? <FillMarks lang={lang} view={shown} /> : null}
       <Refusals lang={lang} design={design} problems={shown.problems} />
-      <PoolDrawing
-        lang={lang}
-        design={design}
-        problems={shown.problems}
-        selectedVdev={selectedVdev}
-        selectVdev={selectVdev}
-        selectedDisks={selectedDisks}
-        selectDisks={selectDisks}
-        change={change}
-      />
-      <MoveDisks {...common} {...disks} />
+      <DesignBoard {...common} used={pool.used} editedVdev={selectedVdev} onEditVdev={selectVdev} />
     </LinkedFrame>
   );
 }

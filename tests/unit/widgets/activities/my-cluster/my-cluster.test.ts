@@ -97,8 +97,8 @@ it('opens a lone zpool status in the vdev tools', () => {
     ],
   });
   expect(journeyCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})?.start).toEqual([
-    { kind: 'raidz1', count: 3, disk: 'hdd4' },
-    { kind: 'stripe', count: 1, disk: 'hdd4' },
+    { kind: 'raidz1', count: 3, sizes: [4e12] },
+    { kind: 'stripe', count: 1, sizes: [4e12] },
   ]);
 });
 
@@ -106,8 +106,8 @@ it('plans a mirror for each single disk', () => {
   const [pool] = clusterOf('tank ONLINE 0 0 0\n sda ONLINE 0 0 0\n sdb ONLINE 0 0 0\n').inventory.pools;
   if (!pool) throw new Error('The pool was not read.');
   expect(journeyCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})).toMatchObject({
-    wanted: Array(2).fill({ kind: 'mirror', count: 2, disk: 'hdd4' }),
-    free: Array(2).fill({ count: 1, disk: 'hdd4' }),
+    wanted: Array(2).fill({ kind: 'mirror', count: 2, sizes: [4e12] }),
+    free: Array(2).fill({ count: 1, sizes: [4e12] }),
   });
 });
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { versions } from '../../../../../src/course/models/pool-design/design.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { problemsOf } from '../../../../../src/course/models/pool-design/problems.ts';
+import { KINDS_WITHOUT_DRAID } from '../../../../../src/course/models/pool-design/rows.ts';
 import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
 import {
@@ -11,7 +12,6 @@ import {
   presets,
   purposes,
   type RemoveCase,
-  rowKinds,
 } from '../../../../../src/course/models/remove-check/case.ts';
 import { removeView } from '../../../../../src/course/models/remove-check/model.ts';
 import { samplePool } from '../../../../../src/course/models/remove-check/sample-pool.ts';
@@ -94,7 +94,8 @@ describe('the terminal that a widget leads to', () => {
   it('has every vdev of any case, whatever purposes and sectors it mixes', () => {
     const row: fc.Arbitrary<CaseRow> = fc.record({
       purpose: fc.constantFrom(...purposes),
-      kind: fc.constantFrom(...rowKinds),
+      kind: fc.constantFrom(...KINDS_WITHOUT_DRAID),
+      sizes: fc.constantFrom([1e12], [1e12, 4e12]),
       count: fc.integer({ min: 1, max: 4 }),
       ashift: fc.constantFrom(9, 12),
     });

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { catalogueDisks, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { catalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
+import { diskCount } from '../../../../../../src/course/models/pool-design/rows.ts';
 import {
-  diskCount,
   type Journey,
   limits,
   type PuzzleName,
@@ -68,25 +68,29 @@ describe('the tasks of the course', () => {
 describe('what cannot be searched', () => {
   it('is told: pools that are empty, cannot be, or are too large', () => {
     expect(journeyView({ ...puzzles.grow, wanted: [] }).kind).toBe('unclear');
-    const narrow = journeyView({ ...puzzles.grow, wanted: [{ kind: 'raidz3', count: 2, disk: 'hdd4' }] });
+    const narrow = journeyView({
+      ...puzzles.grow,
+      wanted: [{ kind: 'raidz3', count: 2, sizes: [catalogue.hdd4] }],
+    });
     expect(narrow.kind === 'unclear' && narrow.problems).toMatchObject([
       { side: 'wanted', row: 0, refusal: { rule: 'spec.too-few-devices' } },
     ]);
-    const free = Array.from({ length: 3 }, () => ({ count: 8, disk: 'hdd4' }) as const);
+    const free = Array.from({ length: 3 }, () => ({ count: 8, sizes: [catalogue.hdd4] }) as const);
     expect(journeyView({ ...puzzles.grow, free })).toMatchObject({ kind: 'unclear', isTooLarge: true });
   });
 });
 
-const disk = fc.constantFrom(...catalogueDisks);
-const count = fc.integer({ min: 1, max: limits.disksPerRow });
-const vdevRows = fc.array(fc.record({ kind: fc.constantFrom(...vdevKinds), count, disk }), {
-  maxLength: limits.rows,
+const sizes = fc.array(fc.constantFrom(...Object.values(catalogue), 6e12), { minLength: 1, maxLength: 2 });
+const count = fc.integer({ min: 1, max: 8 });
+const vdevRows = fc.array(fc.record({ kind: fc.constantFrom(...vdevKinds), count, sizes }), {
+  maxLength: 4,
 });
 const anyJourney: fc.Arbitrary<Journey> = fc.record({
   version: fc.constantFrom(...versions),
+  ashift: fc.constantFrom(9, 12),
   start: vdevRows,
   wanted: vdevRows,
-  free: fc.array(fc.record({ count, disk }), { maxLength: limits.rows }),
+  free: fc.array(fc.record({ count, sizes }), { maxLength: 4 }),
   used: fc.integer({ min: 0, max: limits.used }),
 });
 
@@ -128,7 +132,9 @@ describe('any journey', () => {
 
   it.each([
     ['start', 'mirror.2'],
-    ['start', 'mirror.9.hdd4'],
+    ['start', 'mirror.25.hdd4'],
+    ['start', 'mirror.2.0'],
+    ['start', 'mirror.2.'],
     ['start', 'raidz9.2.hdd4'],
     ['start', 'mirror.-2.hdd4'],
     ['free', '1000000.hdd4'],
@@ -143,18 +149,19 @@ describe('any journey', () => {
 
 it('answers every preset at once, and leaves a long search for later', () => {
   for (const puzzle of Object.values(puzzles)) expect(beginSearch(puzzle).view).toEqual(journeyView(puzzle));
-  const mirror = { kind: 'mirror', count: 2, disk: 'hdd4' } as const;
+  const mirror = { kind: 'mirror', count: 2, sizes: [catalogue.hdd4] } as const;
   const large = beginSearch({
     start: [mirror, mirror, mirror, mirror],
     free: [
-      { count: 4, disk: 'hdd4' },
-      { count: 4, disk: 'hdd8' },
+      { count: 4, sizes: [catalogue.hdd4] },
+      { count: 4, sizes: [catalogue.hdd8] },
     ],
     wanted: [
-      { ...mirror, count: 3, disk: 'hdd8' },
+      { ...mirror, count: 3, sizes: [catalogue.hdd8] },
       { ...mirror, kind: 'raidz2', count: 5 },
     ],
     version: '2.4',
+    ashift: 12,
     used: 10,
   });
   expect(large.view).toBeUndefined();

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { catalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { KINDS_WITHOUT_DRAID } from '../../../../../../src/course/models/pool-design/rows.ts';
 import {
   limits,
   presetNames,
@@ -8,7 +9,6 @@ import {
   purposes,
   type RemoveCase,
   type RemovePreset,
-  rowKinds,
   troubles,
 } from '../../../../../../src/course/models/remove-check/case.ts';
 import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
@@ -58,7 +58,7 @@ describe('may it go?', () => {
   });
 
   it('pools that cannot be are told', () => {
-    const row = { purpose: 'data', kind: 'mirror', count: 1, ashift: 12 } as const;
+    const row = { purpose: 'data', kind: 'mirror', count: 1, sizes: [1e12], ashift: 12 } as const;
     expect(verdict('mirrors', { rows: [row] })).toBe('unclear');
     expect(verdict('mirrors', { rows: [] })).toBe('unclear');
     expect(verdict('mirrors', { rows: [row, { ...row, purpose: 'log', kind: 'raidz1', count: 3 }] })).toBe(
@@ -69,12 +69,13 @@ describe('may it go?', () => {
 
 const anyRow = fc.record({
   purpose: fc.constantFrom(...purposes),
-  kind: fc.constantFrom(...rowKinds),
-  count: fc.integer({ min: 1, max: limits.count }),
+  kind: fc.constantFrom(...KINDS_WITHOUT_DRAID),
+  count: fc.integer({ min: 1, max: 8 }),
+  sizes: fc.array(fc.constantFrom(...Object.values(catalogue), 6e12), { minLength: 1, maxLength: 2 }),
   ashift: fc.constantFrom(9 as const, 12 as const),
 });
 const anyCase: fc.Arbitrary<RemoveCase> = fc.record({
-  rows: fc.array(anyRow, { maxLength: limits.rows }),
+  rows: fc.array(anyRow, { maxLength: 6 }),
   version: fc.constantFrom(...versions),
   used: fc.integer({ min: 0, max: limits.used }),
   trouble: fc.constantFrom(...troubles),
@@ -103,11 +104,12 @@ describe('any case', () => {
 
   it.each([
     ['rows', 'data.mirror.2'],
-    ['rows', 'data.mirror.9.12'],
-    ['rows', 'data.mirror.2.13'],
+    ['rows', 'data.mirror.49.12'],
+    ['rows', 'data.mirror.48.12~data.stripe.1.12'],
+    ['rows', 'data.mirror.2.17'],
     ['rows', 'data.raidz9.2.12'],
     ['used', '-3'],
-    ['used', '91'],
+    ['used', '96'],
     ['zfs', '9'],
     ['trouble', 'ghost'],
   ])('with %s:%s in the link is told', (name, value) => {

@@ -1,0 +1,25 @@
+/** Converts between the builder's design and the pool that the tools share. */
+import { type Design, rackLimit } from './design.ts';
+import { tidied } from './edit.ts';
+import type { PoolAdapter } from './handover.ts';
+import { presetDesigns } from './presets.ts';
+import { problemsOf } from './problems.ts';
+
+/** The builder has no setting for the fill level. In percent. */
+const SAMPLE_USED = 40;
+
+export const builderAdapter: PoolAdapter<Design> = {
+  maxDisks: rackLimit,
+  fromPool({ rack, vdevs, ashift, version }) {
+    const design = { ...presetDesigns['six-raidz2'], rack, vdevs: tidied(vdevs), ashift, version };
+    // The pool exists, so the builder must not refuse mixed vdevs.
+    return { ...design, isForced: problemsOf(design).overridable.length > 0 };
+  },
+  toPool: ({ rack, vdevs, ashift, version }, received) => ({
+    rack,
+    vdevs,
+    ashift,
+    version,
+    used: received?.used ?? SAMPLE_USED,
+  }),
+};

@@ -1,0 +1,28 @@
+/** How one pool tool takes over the pool of another. */
+import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import type { PoolSetup } from './setup.ts';
+
+export interface SharedPool extends PoolSetup {
+  readonly version: OpenZfsVersion;
+  /** The original also has other than data vdevs, or several sector sizes. */
+  readonly isPartial?: boolean;
+}
+
+export type SetupProblem = 'empty' | 'too-large' | 'draid' | 'impossible';
+
+export interface PoolAdapter<Settings extends object> {
+  readonly maxDisks: number;
+  readonly fromPool: (pool: SharedPool) => Settings | SetupProblem;
+  /** `received` supplies what the tool has no setting for. */
+  readonly toPool: (settings: Settings, received?: SharedPool) => SharedPool;
+}
+
+export const hasDraid = ({ vdevs }: PoolSetup): boolean =>
+  vdevs.some(({ layout }) => layout.type === 'draid');
+
+export function sizeProblem({ rack, vdevs }: PoolSetup, maxDisks: number): SetupProblem | undefined {
+  if (vdevs.length === 0) return 'empty';
+  if (rack.filter((bytes) => bytes > 0).length > maxDisks) return 'too-large';
+  return vdevs.some(({ layout, disks }) => sizeRefusal(layout, disks.length)) ? 'impossible' : undefined;
+}

@@ -1,0 +1,21 @@
+/** Converts between the planner's task and the pool that the tools share. */
+import { type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
+import { writeVdevs } from '../pool-design/notation.ts';
+import { fromRows, toRows } from '../pool-design/rows.ts';
+import { type Journey, limits, startSetup } from './journey.ts';
+import { suggestTarget } from './target.ts';
+
+export const plannerAdapter: PoolAdapter<Journey> = {
+  maxDisks: limits.disks,
+  fromPool(pool) {
+    const problem = sizeProblem(pool, limits.disks);
+    if (problem) return problem;
+    const rows = toRows(pool);
+    // A row cannot say how many data disks and spares a dRAID has.
+    if (writeVdevs(fromRows(rows).vdevs) !== writeVdevs(pool.vdevs)) return 'draid';
+    const { version, used, ashift } = pool;
+    const { vdevs: start, free, places } = rows;
+    return { version, used, ashift, start, free, places, wanted: suggestTarget(rows) };
+  },
+  toPool: (journey) => ({ ...startSetup(journey), version: journey.version }),
+};

@@ -1,0 +1,51 @@
+/** A first target for a pool that comes from another tool. */
+import { diskCount, diskRow, type PoolRows, sizesOf, type VdevRow } from '../pool-design/rows.ts';
+import { limits } from './journey.ts';
+
+type Target = readonly VdevRow[];
+
+/** `free` has the sizes of the free disks in ascending order. */
+type Strategy = (vdevs: Target, free: readonly number[]) => Target | undefined;
+
+const smallest = (row: VdevRow): number => Math.min(...sizesOf(row));
+
+const mirrorSingleDisks: Strategy = (vdevs, free) => {
+  const left = [...free];
+  const mirror = (size: number): VdevRow => {
+    const at = left.findIndex((other) => other >= size);
+    return at < 0
+      ? { kind: 'stripe', ...diskRow([size]) }
+      : { kind: 'mirror', ...diskRow([size, ...left.splice(at, 1)]) };
+  };
+  const target = vdevs.flatMap((row) => (row.kind === 'stripe' ? sizesOf(row).map(mirror) : [row]));
+  return left.length < free.length ? target : undefined;
+};
+
+const addMatchingVdev: Strategy = (vdevs, free) => {
+  const last = vdevs.at(-1);
+  if (!last || last.kind === 'stripe') return undefined;
+  const size = [smallest(last), ...free].find(
+    (one) => free.filter((other) => other === one).length >= last.count,
+  );
+  return size === undefined ? undefined : [...vdevs, { ...last, sizes: [size] }];
+};
+
+const widenRaidz: Strategy = (vdevs, free) => {
+  const raidz = vdevs.find(({ kind }) => kind.startsWith('raidz'));
+  const size = raidz && free.find((one) => one >= smallest(raidz));
+  if (!raidz || size === undefined) return undefined;
+  return vdevs.with(vdevs.indexOf(raidz), { ...raidz, ...diskRow([...sizesOf(raidz), size]) });
+};
+
+/** Prefers what the free disks allow. Otherwise it assumes more of the pool's own, and the planner says which are missing. */
+export function suggestTarget({ vdevs, free }: PoolRows): Target {
+  const assumed = vdevs.map((row) => (row.kind === 'stripe' ? row : { ...row, sizes: [smallest(row)] }));
+  for (const disks of [free, assumed]) {
+    const sizes = disks.flatMap(sizesOf).sort((a, b) => a - b);
+    for (const strategy of [mirrorSingleDisks, addMatchingVdev, widenRaidz]) {
+      const target = strategy(vdevs, sizes);
+      if (target && diskCount(target) <= limits.disks) return target;
+    }
+  }
+  return vdevs;
+}

@@ -1,0 +1,48 @@
+/** The part of a link in which the pool tools pass a pool to each other. */
+import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
+import type { PoolAdapter, SharedPool } from '../../../../course/models/pool-design/handover.ts';
+import {
+  readRack,
+  readVdevs,
+  writeRack,
+  writeVdevs,
+} from '../../../../course/models/pool-design/notation.ts';
+import { MAX_USED } from '../../../../course/models/pool-design/rows.ts';
+import { oneOf, whole } from '../../../ui/controls/link-fields.ts';
+import { encodeFields, type Fields } from '../../../ui/frame/fragment.ts';
+
+export const POOL_PART = 'pool';
+
+export function encodePool({ version, rack, vdevs, ashift, used, isPartial }: SharedPool): Fields {
+  return {
+    zfs: version,
+    disks: writeRack(rack),
+    vdevs: writeVdevs(vdevs),
+    ashift: String(ashift),
+    used: String(used),
+    ...(isPartial && { partial: 'yes' }),
+  };
+}
+
+export function decodePool(fields: Fields): SharedPool | undefined {
+  const version = oneOf(versions).read(fields.zfs ?? '');
+  const rack = readRack(fields.disks ?? '');
+  const vdevs = rack && readVdevs(fields.vdevs ?? '', rack);
+  const ashift = whole(ashiftRange.minimum, ashiftRange.maximum).read(fields.ashift ?? '');
+  const used = whole(0, MAX_USED).read(fields.used ?? '');
+  if (!version || !rack || !vdevs || !ashift || used === null) return undefined;
+  return { version, rack, vdevs, ashift, used, isPartial: fields.partial === 'yes' };
+}
+
+/** A pool that the reader has not changed is passed on exactly as it came, even if the tool groups its vdevs differently. */
+export function currentPool<Settings extends object>(
+  { fromPool, toPool }: PoolAdapter<Settings>,
+  settings: Settings,
+  received: SharedPool | undefined,
+): SharedPool {
+  const taken = received && fromPool(received);
+  if (!received || typeof taken !== 'object') return toPool(settings);
+  const pool = toPool(settings, received);
+  const isUnchanged = encodeFields(encodePool(pool)) === encodeFields(encodePool(toPool(taken, received)));
+  return isUnchanged ? received : pool;
+}

@@ -1,0 +1,72 @@
+/** On a pool tool's own page: takes over the pool in the link, and adds the current one to the links of the tabs. */
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import type {
+  PoolAdapter,
+  SetupProblem,
+  SharedPool,
+} from '../../../../course/models/pool-design/handover.ts';
+import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
+import { formatFragment, parseFragment, withPart } from '../../../ui/frame/fragment.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { currentPool, decodePool, encodePool, POOL_PART } from './pool-link.ts';
+import { setupTexts } from './texts.ts';
+
+interface Received {
+  readonly pool?: SharedPool | undefined;
+  readonly problem?: SetupProblem | 'damaged' | undefined;
+}
+
+interface Handover {
+  readonly pool: SharedPool;
+  /** What could not be taken over. */
+  readonly notice: string | undefined;
+}
+
+function linkTabs(pool: SharedPool): void {
+  const hash = formatFragment(withPart(parseFragment(''), POOL_PART, encodePool(pool)));
+  for (const tab of document.querySelectorAll<HTMLAnchorElement>('.page-tabs a'))
+    tab.hash = tab.hasAttribute('aria-current') ? location.hash : hash;
+}
+
+export function usePoolHandover<Settings extends object>(
+  lang: Lang,
+  linked: LinkedSettings<Settings>,
+  adapter: PoolAdapter<Settings>,
+): Handover {
+  const { id, settings, round } = linked;
+  const [received, setReceived] = useState<Received>({});
+
+  useLayoutEffect(() => {
+    const read = (): void => {
+      const part = partInAddress(POOL_PART);
+      if (part.kind === 'absent') return;
+      const pool = part.kind === 'fields' ? decodePool(part.fields) : undefined;
+      const taken = pool ? adapter.fromPool(pool) : 'damaged';
+      setReceived({ pool, problem: typeof taken === 'string' ? taken : undefined });
+      // After a reload, the tool's own part has the reader's changes.
+      if (typeof taken !== 'string' && !parseFragment(location.hash).parts.has(id)) linked.change(taken);
+    };
+    if (round > 0) {
+      writePart(POOL_PART, null);
+      setReceived({});
+    }
+    read();
+    return onAddressChange(read);
+  }, [id, round]);
+
+  const pool = useMemo(() => currentPool(adapter, settings, received.pool), [settings, received]);
+  // A refused pool stays in the tabs until the reader works on the example instead.
+  const problem = received.problem && partInAddress(id).kind === 'absent' ? received.problem : undefined;
+  useLayoutEffect(() => linkTabs((problem && received.pool) ?? pool));
+
+  const text = setupTexts(lang);
+  if (problem) return { pool, notice: text(`handover.${problem}`, { limit: adapter.maxDisks }) };
+  if (pool !== received.pool) return { pool, notice: undefined };
+  const { version } = adapter.toPool(settings);
+  const notes = [
+    pool.isPartial && text('handover.partial'),
+    version !== pool.version && text('handover.version', { shown: version, own: pool.version }),
+  ];
+  return { pool, notice: notes.filter(Boolean).join(' ') || undefined };
+}

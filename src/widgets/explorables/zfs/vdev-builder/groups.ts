@@ -1,0 +1,51 @@
+/** A design as groups of the drawing. Each group is named after its `Target`. */
+import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
+import { type Design, freePlaces, placeOfDisk } from '../../../../course/models/pool-design/design.ts';
+import type { Target } from '../../../../course/models/pool-design/edit.ts';
+import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
+import { disksAt } from '../../../../course/models/pool-design/rows.ts';
+import { toleratedFailures } from '../../../../simulator/zfs/survival.ts';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
+import { drawnDisks } from '../pool-setup/drawn-disks.ts';
+import { toleratesText, vdevName } from './labels.ts';
+import { refusalText } from './refusal-text.ts';
+import { builderTexts } from './texts.ts';
+
+export function designGroups(lang: Lang, design: Design, used: number, scale: Scale): DrawnGroup[] {
+  const text = builderTexts(lang);
+  const { impossible } = problemsOf(design);
+  const drawn = drawnDisks({ ...design, used }, scale);
+  const free = disksAt(design, freePlaces(design));
+  const named = (target: Target, title: string): Pick<DrawnGroup, 'name' | 'title' | 'bay'> => ({
+    name: String(target),
+    title,
+    bay: { label: '', description: text('moveTo', { name: title }) },
+  });
+  const vdevs = design.vdevs.map(({ layout, disks }, at): DrawnGroup => {
+    const refusal = impossible.find(({ vdev }) => vdev === at)?.refusal;
+    return {
+      ...named(at, vdevName(lang, design, at)),
+      kind: 'vdev',
+      note: refusal ? undefined : toleratesText(lang, toleratedFailures(layout, disks.length)),
+      problem: refusal && refusalText(lang, refusal),
+      disks: drawn[at] ?? [],
+    };
+  });
+  return [
+    ...vdevs,
+    { ...named('new', text('newVdev')), kind: 'new', disks: [] },
+    { ...named('rack', text('rack')), kind: 'free', disks: free },
+  ];
+}
+
+export function groupOfDisk({ vdevs }: Design, place: number): Target {
+  const at = vdevs.findIndex(({ disks }) => disks.includes(place));
+  return at < 0 ? 'rack' : at;
+}
+
+/** A disk stands for the group that it is in. */
+export function targetOf(design: Design, { kind, name }: Part): Target {
+  if (kind === 'disk') return groupOfDisk(design, placeOfDisk(design, name) ?? -1);
+  return name === 'new' || name === 'rack' ? name : Number(name);
+}
