@@ -46,6 +46,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   const { notice } = usePoolHandover(lang, linked, gameAdapter);
   const position = useMemo(() => positionOf(game), [game]);
   const { accepted, goal } = position;
+  const taskBox = useRef<HTMLDivElement>(null);
   const runButton = useRef<HTMLButtonElement>(null);
 
   // Input belongs to one position. It lapses when a move, Undo or a link changes the game.
@@ -57,8 +58,10 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
     setInput(input);
     const { move, selected } = input.draft;
     // A new vdev may need more disks. Any other move is complete.
-    if (move && move !== draft.move && move.verb !== 'add' && selected.length === 0)
-      runButton.current?.focus();
+    if (!move || move === draft.move || move.verb === 'add' || selected.length > 0) return;
+    // Focusing alone would centre the button, and push the drawing off a phone's screen.
+    runButton.current?.focus({ preventScroll: true });
+    requestAnimationFrame(() => runButton.current?.scrollIntoView({ block: 'nearest' }));
   };
   const setVersion = (version: Game['version']): void => {
     const next = { ...game, version };
@@ -67,6 +70,11 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   };
 
   const nextLevel = game.level === 'free' ? undefined : LEVEL_IDS[LEVEL_IDS.indexOf(game.level) + 1];
+  const openNext = (): void => {
+    update({ level: nextLevel ?? 'free', moves: [] });
+    taskBox.current?.focus({ preventScroll: true });
+    taskBox.current?.scrollIntoView({ block: 'nearest' });
+  };
   const groups = groupsOf(lang, scene);
   const facts = factsOf(lang, scene);
   const feedback = feedbackOf(lang, scene);
@@ -119,7 +127,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
             onOpen={(start) => update({ ...start, moves: [] })}
             onVersion={setVersion}
           />
-          <div class="game-task">
+          <div class="game-task" ref={taskBox} tabIndex={-1}>
             <p>{task}</p>
             {goal && <GoalList lang={lang} requirements={requirements} />}
           </div>
@@ -158,7 +166,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
             onInput={setInput}
             onRun={() => draft.move && update({ moves: [...accepted, draft.move] })}
             onUndo={() => update({ moves: accepted.slice(0, -1) })}
-            onNext={() => update({ level: nextLevel ?? 'free', moves: [] })}
+            onNext={openNext}
           />
           <noscript>
             <p>{text('noScript')}</p>
