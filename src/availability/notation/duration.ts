@@ -1,7 +1,7 @@
 /** Times with units: reads `8 h`, `52,6 min`, `3 a`, `2 min 10 s`; writes them with a no-break space. */
 import { accepted, type Checked, type Range } from '../issue.ts';
 import { type Digits, exact, formatNumber, significant } from './format-number.ts';
-import { type Lang, noBreakSpace } from './language.ts';
+import { type Lang, LOCALES, noBreakSpace } from './language.ts';
 import { chooseReading, quantityReadings } from './quantity.ts';
 import { type Duration, durationIn, hoursOf, readableUnit, type TimeUnit } from './time-unit.ts';
 import { isTimeUnit, type Quantity } from './units.ts';
@@ -34,6 +34,28 @@ function symbolOf(unit: TimeUnit, lang: Lang): string {
 /** A time in its own unit, e.g. `52,6 min`. */
 export function formatDuration({ value, unit }: Duration, lang: Lang, digits: Digits = exact): string {
   return `${formatNumber(value, lang, digits)}${noBreakSpace}${symbolOf(unit, lang)}`;
+}
+
+const INTL_UNITS: Readonly<Record<TimeUnit, string>> = {
+  s: 'second',
+  min: 'minute',
+  h: 'hour',
+  d: 'day',
+  w: 'week',
+  mo: 'month',
+  a: 'year',
+};
+
+/** A time with its unit as a word: `1 year`, `2,5 Stunden`. */
+export function spellDuration({ value, unit }: Duration, lang: Lang): string {
+  return value
+    .toLocaleString(LOCALES[lang], {
+      style: 'unit',
+      unit: INTL_UNITS[unit],
+      unitDisplay: 'long',
+      maximumSignificantDigits: 15,
+    })
+    .replace(' ', noBreakSpace);
 }
 
 /** Hours in the unit that reads best, with three significant digits unless told otherwise. */

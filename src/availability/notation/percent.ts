@@ -1,4 +1,5 @@
 /** Shares of one as percent: reads `99,99 %`, `99.99`, `0.9999`; writes as many decimals as the nines need. */
+import { ninesOf, slideClassOf } from '../classes.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
 import { exact, formatNumber, upToDecimals } from './format-number.ts';
 import { type Lang, narrowNoBreakSpace } from './language.ts';
@@ -58,14 +59,22 @@ export function formatPercent(share: number, lang: Lang, decimals = 2): string {
 
 /**
  * An availability with `digits` significant digits of what is missing to 100 %: 99.99 %, 99.9696 %, 99.99999074 %.
- * So it never rounds up to 100 %, unless nothing is missing.
+ * It never rounds up to a class, to another nine or to 100 %.
  */
 export function formatAvailability(unavailability: number, lang: Lang, digits = 3): string {
   const missingPercent = unavailability * 100;
   const leading = missingPercent > 0 ? Math.floor(Math.log10(missingPercent)) : 0;
-  const decimals = Math.min(14, Math.max(2, digits - 1 - leading));
-  const missing = Number(missingPercent.toFixed(decimals));
+  const decimals = Math.min(13, Math.max(2, digits - 1 - leading));
+  const nearest = Number(missingPercent.toFixed(decimals));
+  const missing = overstates(nearest / 100, unavailability) ? nearest + 10 ** -decimals : nearest;
   return withSign(formatNumber(Number((100 - missing).toFixed(decimals)), lang, upToDecimals(decimals)));
+}
+
+/** Whether a rounded unavailability suggests a level that the exact one misses by more than floating-point noise. */
+function overstates(rounded: number, unavailability: number): boolean {
+  if (rounded === 0) return unavailability > 0;
+  if (unavailability - rounded <= Number.EPSILON) return false;
+  return ninesOf(rounded) > ninesOf(unavailability) || slideClassOf(rounded) !== slideClassOf(unavailability);
 }
 
 function withSign(number: string): string {

@@ -37,6 +37,15 @@ export function readableUnit(hours: number): TimeUnit {
   return hours < 8_760 ? 'd' : 'a';
 }
 
+/** A length in its readable unit, rounded to three significant digits with `round`. */
+export function roundedDuration(hours: number, round: (value: number) => number = Math.round): Duration {
+  const { value, unit } = durationIn(readableUnit(hours), hours);
+  if (!Number.isFinite(value)) return { value, unit };
+  // Twelve digits drop the noise of binary fractions, which would push an exact value to the next step.
+  const [digits, exponent] = value.toExponential(11).split('e');
+  return { value: Number(`${round(Number(`${digits}e2`))}e${Number(exponent) - 2}`), unit };
+}
+
 /** Words for each unit in both languages, in lower case, without a trailing full stop. */
 const words: Readonly<Record<TimeUnit, string>> = {
   s: 's sec secs sek second seconds sekunde sekunden',

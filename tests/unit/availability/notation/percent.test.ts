@@ -59,9 +59,28 @@ describe('writing', () => {
     expect(plain(formatAvailability(unavailability, 'en'))).toBe(english);
   });
 
+  it('shows a class or another nine exactly if it is reached', () => {
+    const limit = fc.constantFrom(0.9, 0.99, 0.995, 0.999, 0.9999, 0.99999, 0.999999);
+    const offset = fc.integer({ min: -20_000, max: 20_000 });
+    fc.assert(
+      fc.property(
+        limit,
+        offset,
+        fc.integer({ min: 2, max: 4 }),
+        lang,
+        (goal, millionths, digits, language) => {
+          const unavailability = fromAvailability(goal).unavailability * (1 + millionths / 1e6);
+          const shown = readPercent(formatAvailability(unavailability, language, digits), language);
+          expect(shown.ok && shown.value >= goal).toBe(millionths <= 0);
+        },
+      ),
+      { numRuns: 1_000 },
+    );
+  });
+
   it('never shows 100 % for what can fail', () => {
     fc.assert(
-      fc.property(fc.double({ min: 1e-13, max: 1, noNaN: true }), lang, (u, language) => {
+      fc.property(fc.double({ min: 1e-20, max: 1, noNaN: true }), lang, (u, language) => {
         expect(plain(formatAvailability(u, language))).not.toBe('100 %');
       }),
     );
