@@ -11,7 +11,7 @@ import './block-builder.css';
 import { moveBeside } from '../../../../course/models/block-diagram/edit.ts';
 import { build } from '../../../../course/models/block-diagram/model.ts';
 import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
-import { selectable } from '../../../../course/models/block-diagram/tree.ts';
+import { type Group, selectable } from '../../../../course/models/block-diagram/tree.ts';
 import { Actions } from './Actions.tsx';
 import { Editor } from './Editor.tsx';
 import { Findings, Total } from './Findings.tsx';
@@ -41,11 +41,18 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   const diagram = writeDiagram(root);
   const [failure, setFailure] = useState<{ readonly diagram: string; readonly ids: readonly string[] }>();
   const failedIds = failure?.diagram === diagram ? failure.ids : [];
+  // Duplicates add up, so the total does not tell what the last one saved.
+  const [duplicate, setDuplicate] = useState<{ readonly diagram: string; readonly savedHours: number }>();
+  const onDuplicate = (next: Group): void => {
+    setDuplicate({ diagram: writeDiagram(next), savedHours: view.downtimeHours - build(next).downtimeHours });
+    change(next);
+  };
   const saved = savings(presets.chain).map((hours, at) => [DEVICES[at], formatHours(hours, lang)]);
   const options = Object.fromEntries(DEVICES.map((device) => [device, text(`block.${device}`)]));
   const guess = {
     options,
     outcome: bestDevice(presets.chain, root),
+    isOffTrack: !linked.holds(presets.chain),
     reason: text('savings', Object.fromEntries(saved)),
     onGuess: (device: string) =>
       select(presets.chain.members[Object.keys(options).indexOf(device)]?.id ?? ''),
@@ -81,13 +88,17 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
       happened={`${selection(lang, root, wanted)} ${happened(lang, view)}`.trim()}
     >
       <div class="bb-top">
-        <Total lang={lang} view={view} />
+        <Total
+          lang={lang}
+          view={view}
+          savedHours={duplicate?.diagram === diagram ? duplicate.savedHours : 0}
+        />
         <Actions
           lang={lang}
           root={root}
           selectedId={selectedId}
           failedIds={failedIds}
-          change={change}
+          change={onDuplicate}
           fail={(ids) => setFailure({ diagram, ids })}
         />
       </div>

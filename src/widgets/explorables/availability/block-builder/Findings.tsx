@@ -18,14 +18,25 @@ interface Props {
   readonly view: BuilderView;
 }
 
-export function Total({ lang, view }: Omit<Props, 'root'>) {
+interface TotalProps extends Omit<Props, 'root'> {
+  /** By the block that was just duplicated. */
+  readonly savedHours: number;
+}
+
+export function Total({ lang, view, savedHours }: TotalProps) {
   const text = builderTexts(lang);
+  const saved = savedHours > 0 && text('justSaved', { hours: formatHours(savedHours, lang) });
   return (
     <Figures
       class="bb-total"
       figures={[
         [text('availability'), formatAvailability(view.result.unavailability, lang)],
-        [text('downtime'), formatHours(view.downtimeHours, lang)],
+        [
+          text('downtime'),
+          <>
+            {formatHours(view.downtimeHours, lang)} <small>{saved}</small>
+          </>,
+        ],
       ]}
     />
   );

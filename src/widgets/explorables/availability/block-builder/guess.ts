@@ -1,7 +1,8 @@
 /** Which device of the example chain is most worth buying twice? */
 import { addInParallel } from '../../../../course/models/block-diagram/edit.ts';
 import { build } from '../../../../course/models/block-diagram/model.ts';
-import { blockCount, type Group } from '../../../../course/models/block-diagram/tree.ts';
+import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
+import type { Group } from '../../../../course/models/block-diagram/tree.ts';
 
 /** The chain begins with these. */
 export const DEVICES = ['ups', 'switch', 'server'] as const;
@@ -14,9 +15,12 @@ export function savings(chain: Group): readonly number[] {
     .map(({ id }) => before - build(addInParallel(chain, id)).downtimeHours);
 }
 
-/** Undefined until the reader has added a block. */
+/** Undefined until the reader has duplicated one of the devices, and changed nothing else. */
 export function bestDevice(chain: Group, now: Group) {
-  if (blockCount(now) <= blockCount(chain)) return undefined;
+  const asked = chain.members
+    .slice(0, DEVICES.length)
+    .map(({ id }) => writeDiagram(addInParallel(chain, id)));
+  if (!asked.includes(writeDiagram(now))) return undefined;
   const saved = savings(chain);
   return DEVICES[saved.indexOf(Math.max(...saved))];
 }

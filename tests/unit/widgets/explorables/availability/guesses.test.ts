@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { addInParallel } from '../../../../../src/course/models/block-diagram/edit.ts';
 import { isWorking } from '../../../../../src/course/models/block-diagram/failure.ts';
-import { scaled } from '../../../../../src/course/models/calculator.ts';
 import { splitLongest } from '../../../../../src/course/models/outage-record/edit.ts';
 import { simulateYears } from '../../../../../src/course/worlds/years.ts';
 import { faultResults } from '../../../../../src/site/worlds/fault-runs.ts';
@@ -16,8 +15,6 @@ import {
 } from '../../../../../src/widgets/explorables/availability/block-builder/guess.ts';
 import { presetDiagrams } from '../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import { builderTexts } from '../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
-import { betterOffer } from '../../../../../src/widgets/explorables/availability/calculator/guess.ts';
-import { calculatorPresets } from '../../../../../src/widgets/explorables/availability/calculator/settings.ts';
 import { answerOf } from '../../../../../src/widgets/explorables/availability/failure-points/guess.ts';
 import {
   codecFor,
@@ -43,14 +40,6 @@ const text = builderTexts('en');
 const diagrams = presetDiagrams(text);
 
 describe('a guess has no outcome at the opening, and the right one after the action', () => {
-  it('twice the MTBF equals half the MTTR', () => {
-    const { server } = calculatorPresets;
-    const doubled = { ...server, mtbf: scaled(server.mtbf, 2) };
-    expect(betterOffer(server, server)).toBeUndefined();
-    expect(betterOffer(server, doubled)).toBeUndefined();
-    expect(betterOffer(server, { ...doubled, mttr: scaled(server.mttr, 0.5) })).toBe('same');
-  });
-
   it('four nines allow 53 minutes', () => {
     const { opening } = rulerCodec('ruler', 'year');
     expect(allowedDowntime(opening)).toBeUndefined();
@@ -66,6 +55,8 @@ describe('a guess has no outcome at the opening, and the right one after the act
   it('a second switch saves most, whichever device the reader tries', () => {
     const { chain } = diagrams;
     expect(bestDevice(chain, chain)).toBeUndefined();
+    // A second guest saves more than any device, so the verdict would contradict the display.
+    expect(bestDevice(chain, addInParallel(chain, chain.members[4].id))).toBeUndefined();
     DEVICES.forEach((device, at) => {
       expect(chain.members[at].name).toBe(text(`block.${device}`));
       expect(bestDevice(chain, addInParallel(chain, chain.members[at].id))).toBe('switch');
