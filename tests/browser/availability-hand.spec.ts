@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test';
-import { openWidget, showMore } from './support/widgets.ts';
+import { openWidget, showMore, unfold } from './support/widgets.ts';
 
 test('numbers in the notation of either language, and nothing typed is lost', async ({ page }) => {
   for (const [root, wide] of [
-    ['/', 'höchstens 2,63'],
-    ['/en/', 'exceed 2.63'],
+    ['/', 'höchstens 2,62'],
+    ['/en/', 'exceed 2.62'],
   ] as const) {
     const widget = await openWidget(page, `${root}availability/formula/`, 'calculator');
-    await showMore(widget);
+    await unfold(widget, /^(Andere Ziele|Other targets)/);
     await widget.getByRole('radio', { name: /MTTR (für|for)/ }).check();
     const goal = widget.getByRole('textbox', { name: /Zielverfügbarkeit|target/ });
     for (const typed of ['99,99', '99.99', '99,99 %', '0.9999', '0,9999']) {
@@ -29,12 +29,15 @@ test('what cannot be read stays in the field when its unit is changed', async ({
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
   const field = widget.getByRole('textbox', { name: 'MTTR' });
   await field.fill('acht');
-  await widget.getByRole('combobox', { name: 'MTTR: Einheit' }).selectOption('min');
+  await widget.getByRole('combobox', { name: '(MTTR): Einheit' }).selectOption('min');
   await expect(field).toHaveValue('acht');
   await expect(field).toHaveAttribute('aria-invalid', 'true');
   await expect(widget).toContainText(/gilt weiter 8.min/);
   await field.fill('30');
   await expect(widget).toContainText(/MTTR 30.min/);
+  await field.fill('1,2 Mio. h');
+  await widget.getByRole('combobox', { name: '(MTTR): Einheit' }).selectOption('a');
+  await expect(field).toHaveAccessibleDescription(/größte mögliche Wert.*gilt weiter 1\.200\.000.h/);
 });
 
 test('an outage is drawn and moved with the mouse', async ({ page }) => {

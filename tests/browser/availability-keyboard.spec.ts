@@ -1,27 +1,47 @@
 import { expect, test } from '@playwright/test';
-import { openWidget, showMore, tabTo, typeOver } from './support/widgets.ts';
+import { awakeWidget, openWidget, showMore, tabTo, typeOver, unfold } from './support/widgets.ts';
 
 test('calculator: a goal is typed and the needed time read, by keyboard @main', async ({ page }) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
-  await showMore(widget);
-  await tabTo(page, widget.getByRole('radio', { name: 'Verfügbarkeit' }), 'Shift+Tab');
+  await unfold(widget, /^Andere Ziele/);
+  await tabTo(page, widget.getByRole('radio', { name: 'Verfügbarkeit' }));
   await page.keyboard.press('ArrowDown');
   await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeChecked();
-  await tabTo(page, widget.getByRole('textbox', { name: 'Zielverfügbarkeit' }));
+  await tabTo(page, widget.getByRole('textbox', { name: 'Zielverfügbarkeit' }), 'Shift+Tab');
   await typeOver(page, '99.95');
-  await expect(widget).toContainText(/Für 99,95.% bei einer MTBF von 3.a darf die MTTR höchstens 13,1.h/);
+  await expect(widget).toContainText(
+    /Für 99,95.% bei einer MTBF von 3.a darf die MTTR höchstens 13,1.Stunden/,
+  );
+  await expect(page).toHaveURL(/goal:0\.9995/);
+  await page.reload();
+  await awakeWidget(page, 'calculator');
+  await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeVisible();
   await tabTo(page, widget.getByRole('button', { name: 'Zurücksetzen' }));
   await page.keyboard.press('Enter');
   await expect(widget).toContainText(/99,9696.%/);
 });
 
-test('calculator: the sliders move with the arrows and move their fields', async ({ page }) => {
+test('calculator: offers, typing and the slider are compared with where they began', async ({ page }) => {
   const widget = await openWidget(page, '/en/availability/formula/', 'calculator');
+  const downtime = widget.locator('.calc-downtime dd');
+  for (const name of ['Double the MTBF', 'Halve the MTTR']) {
+    await widget.getByRole('button', { name }).press('Enter');
+    await expect(downtime).toHaveText(['1.33 h', 'before: 2.67 h']);
+  }
+  await expect(widget).toContainText('Answer: Both the same');
+
+  const field = widget.getByRole('textbox', { name: 'MTTR' });
+  await tabTo(page, field, 'Shift+Tab');
+  await typeOver(page, '1 h 30 min');
+  await expect(downtime).toHaveText(['30 min', 'before: 1.33 h']);
+  await page.keyboard.press('Enter');
+
   const slider = widget.getByRole('slider', { name: /MTTR/ });
   await tabTo(page, slider);
-  await page.keyboard.press('Home');
-  await expect(widget.getByRole('textbox', { name: 'MTTR' })).toHaveValue('0.000278');
-  await expect(slider).toHaveAttribute('aria-valuetext', /0\.000278.h/);
+  for (const key of ['Home', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
+  await expect(field).toHaveValue('3');
+  await expect(slider).toHaveAttribute('aria-valuetext', /^3.s$/);
+  await expect(downtime).toHaveText(['1 s', 'before: 30 min']);
 });
 
 test('ruler: arrows move A, the period follows, the flag jumps', async ({ page }) => {

@@ -39,27 +39,30 @@ const WIDGETS: readonly WidgetCase[] = [
       {
         name: 'mttr',
         reach: async (widget) => {
-          await unfold(widget, /^(Rechenweg|Calculation)/);
+          await unfold(widget, /^(Andere Ziele|Other targets)/);
           await choose(/MTTR (für|for)/)(widget);
         },
-        says: { de: /höchstens 2,63.h/, en: /not exceed 2\.63.h/ },
+        says: { de: /höchstens 2,62.Stunden/, en: /not exceed 2\.62.hours/ },
       },
       {
         name: 'mtbf',
-        reach: choose(/MTBF (für|for)/),
-        says: { de: /mindestens 9,13.a/, en: /at least 9\.13.yr/ },
+        reach: async (widget) => {
+          await unfold(widget, /^(Andere Ziele|Other targets)/);
+          await choose(/MTBF (für|for)/)(widget);
+        },
+        says: { de: /mindestens 9,14.Jahre/, en: /at least 9\.14.years/ },
       },
       {
         name: 'no number',
-        reach: write(/^MTTR$/, 'acht'),
+        reach: write(/MTTR/, 'acht'),
         says: { de: /„acht“ ist keine Zahl.*8.h/s, en: /“acht” is not a number.*8.h/s },
       },
       {
         name: 'impossible',
         reach: async (widget) => {
-          await unfold(widget, /^(Annahmen|Assumptions)/);
+          await unfold(widget, /^(Andere Ziele|Other targets)/);
           await choose(/von Ausfall zu Ausfall|failure to failure/)(widget);
-          await write(/^MTTR$/, '4 a')(widget);
+          await write(/MTTR/, '4 a')(widget);
         },
         says: { de: /MTTR muss deshalb kürzer sein als 3.a/, en: /MTTR must be shorter than 3.yr/ },
       },
@@ -83,7 +86,7 @@ const WIDGETS: readonly WidgetCase[] = [
       },
       {
         name: 'a flag',
-        reach: press(/^(A )?99[,.]5/),
+        reach: press(/99[,.]5/),
         says: { de: /43,8.h Ausfall/, en: /43\.8.h of downtime/ },
       },
       {

@@ -20,8 +20,8 @@ test('settings that are changed before a widget listens lead to its result', asy
   const wake = await openAsleep(page, network, '/en/tools/availability-calculator/');
   const calculator = page.locator('#calculator');
   await calculator.scrollIntoViewIfNeeded();
-  await calculator.getByLabel('MTBF (as MTTF)', { exact: true }).fill('5');
-  await unfold(calculator, /^Assumptions/);
+  await calculator.getByLabel('Time between failures (MTBF)', { exact: true }).fill('5');
+  await unfold(calculator, /^Other targets/);
   await calculator.getByRole('radio', { name: '8,784 h' }).check();
   wake();
   await expect(calculator.locator('.widget-happened')).toContainText('MTBF 5');

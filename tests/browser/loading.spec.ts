@@ -221,7 +221,7 @@ for (const action of ['Try again', 'Reload page']) {
     const restore = await network.fail(/\/Calculator\./);
     await page.goto('/en/availability/formula/#calculator');
     const calculator = page.locator('#calculator');
-    await calculator.getByLabel('MTBF (as MTTF)', { exact: true }).fill('5');
+    await calculator.getByLabel('Time between failures (MTBF)', { exact: true }).fill('5');
     await noticeButton(page, 'Try again').click();
     await expect(noticeButton(page, 'Reload page')).toBeVisible();
     restore();

@@ -46,6 +46,7 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
 
 test('the widgets of the lessons fit one screen', async ({ page }) => {
   for (const [slug, id] of [
+    ['availability/formula', 'calculator'],
     ['availability/formula', 'timeline-scale'],
     ['availability/table', 'nines-ruler'],
     ['availability/series-parallel', 'block-builder'],

@@ -13,10 +13,10 @@ test('copied code shows the calculator on another site, with its settings and it
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`${nginx}en/tools/availability-calculator/`);
   const widget = page.locator('astro-island:not([ssr]) .widget');
-  const initial = await widget.locator('.widget-headline').innerText();
+  const initial = await widget.locator('.calc-result').innerText();
   await widget.getByRole('textbox').first().fill('1234');
-  await expect(widget.locator('.widget-headline')).not.toHaveText(initial, { useInnerText: true });
-  const result = await widget.locator('.widget-headline').innerText();
+  await expect(widget.locator('.calc-result')).not.toHaveText(initial, { useInnerText: true });
+  const result = await widget.locator('.calc-result').innerText();
   await widget.locator('.widget-embed button').click();
   await expect(widget.locator('.widget-embed [role=status]')).not.toBeEmpty();
   const code = await page.evaluate(() => navigator.clipboard.readText());
@@ -25,7 +25,7 @@ test('copied code shows the calculator on another site, with its settings and it
   const complaints = complaintsOf(page);
   await page.goto(host.origin);
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('.widget-headline')).toHaveText(result, { useInnerText: true });
+  await expect(frame.locator('.calc-result')).toHaveText(result, { useInnerText: true });
   expect(await page.evaluate(() => scrollY)).toBe(0);
   await page.locator('iframe').scrollIntoViewIfNeeded();
   await expect(frame.locator('.sidebar, header.header')).toHaveCount(0);

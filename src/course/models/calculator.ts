@@ -1,6 +1,6 @@
 /** What the calculator shows for its settings. */
 import { ninesOf, type SlideClass, slideClassOf } from '../../availability/classes.ts';
-import { type Downtime, downtimes, type YearLength } from '../../availability/downtime.ts';
+import { type Downtime, downtimeIn, downtimes, type YearLength } from '../../availability/downtime.ts';
 import type { FieldIssue, Range } from '../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../availability/notation/time-unit.ts';
 import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../../availability/repair.ts';
@@ -34,6 +34,8 @@ export interface CalculatorResult {
   readonly foundHours: number | undefined;
   readonly nines: number;
   readonly slideClass: SlideClass | undefined;
+  /** The downtime per year. */
+  readonly annualHours: number;
   readonly downtimes: readonly Downtime[];
   readonly steps: readonly Step[];
   /** The same MTBF and MTTR in the other convention; undefined where that is impossible or a time is sought. */
@@ -77,6 +79,7 @@ function result(
     foundHours,
     nines: ninesOf(unavailability),
     slideClass: slideClassOf(unavailability),
+    annualHours: downtimeIn('year', unavailability, year).downtimeHours,
     downtimes: downtimes(unavailability, year),
     steps,
     otherConvention: undefined,

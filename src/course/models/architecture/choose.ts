@@ -1,10 +1,9 @@
 /** Which architecture meets given recovery targets with the hardware and skills at hand. */
 
 import type { Architecture } from '../../worlds/architectures.ts';
-import { FAILOVER_SECONDS } from '../cluster/failover-seconds.ts';
+import { BOOT_SECONDS, FAILOVER_SECONDS } from '../cluster/failover-seconds.ts';
 
 /** The course's assumptions. */
-const BOOT_SECONDS = 40;
 const TRANSFER_MINUTES = 0.5;
 const REPAIR_MINUTES = 8 * 60;
 const RESTORE_TO_SPARE_MINUTES = 60;

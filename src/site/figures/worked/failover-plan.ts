@@ -3,8 +3,7 @@ import { ACTIVE_ROUND_MS } from '../../../simulator/ha/live/rounds.ts';
 import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../../../simulator/ha/live/watchdog.ts';
 import { LOCK_LIFETIME_S, OFFLINE_DELAY_S } from '../../../simulator/ha/types.ts';
 
-/** Seconds a guest takes to boot in the course's examples. */
-export const BOOT_SECONDS = 40;
+export { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 
 /** From the last watchdog update to the reset: the timeout of watchdog-mux, then that of the device. */
 export const WATCHDOG_SECONDS = (CLIENT_TIMEOUT_MS + DEVICE_TIMEOUT_MS) / 1000;

@@ -36,7 +36,7 @@ export const formulaValues = {
   'server.cycle-reading': plain(repaired(MTTF_HOURS, MTTR_HOURS, 'cycle').availability, 8),
   'rig.uptime-reading': plain(repaired(100, 10).availability, 3),
   'rig.cycle-reading': plain(repaired(100, 10, 'cycle').availability, 3),
-  'server.mttr-for-four-nines': hours(requiredMttr('uptime', 0.9999, MTTF_HOURS).hours, 2),
+  'server.mttr-for-four-nines': hours(requiredMttr('uptime', 0.9999, MTTF_HOURS).hours, 3),
   'maintenance.a': percent(
     withInterruptions(0, [{ symbol: 'Wartung', perYear: 4, lengthHours: 1 }]).availability,
     3,

@@ -1,12 +1,12 @@
-/** A time with unit: text field (`8 h`, `52,6 min`), unit select and, where asked for, a logarithmic slider. */
+/** A time with unit: text field (`8 h`, `52,6 min`), unit select and, where asked for, a slider. */
 
-import type { Issue, Range } from '../../../availability/issue.ts';
+import type { ComponentChildren } from 'preact';
+import { type Issue, type Range, rangeIssue } from '../../../availability/issue.ts';
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import { type Duration, durationIn, type TimeUnit } from '../../../availability/notation/time-unit.ts';
+import { type Duration, hoursOf, type TimeUnit } from '../../../availability/notation/time-unit.ts';
 import type { Lang } from '../frame/texts.ts';
-import { LogSlider } from './LogSlider.tsx';
-import type { LogScale } from './log-scale.ts';
+import { nearestStop } from './duration-stops.ts';
 import { fieldNote } from './reading-note.ts';
 import { SelectInput } from './Select.tsx';
 import { TextField } from './TextField.tsx';
@@ -22,14 +22,16 @@ interface Props {
   readonly range: Range;
   readonly units: readonly TimeUnit[];
   readonly onChange: (value: Duration) => void;
-  /** Ends of the slider in hours; without it there is none. */
-  readonly slider?: LogScale;
+  /** The values of a slider. Without them there is none. */
+  readonly stops?: readonly Duration[];
+  /** Shown after the unit. */
+  readonly children?: ComponentChildren;
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;
 }
 
 export function DurationField(props: Props) {
-  const { lang, id, label, value, range, units, onChange, slider } = props;
+  const { lang, id, label, value, range, units, onChange, stops } = props;
   const text = sharedTexts(lang);
   const draft = useDraft<Duration>({
     value,
@@ -40,7 +42,6 @@ export function DurationField(props: Props) {
     onChange,
   });
   const written = formatDuration(value, lang);
-  const inUnit = (hours: number) => durationIn(value.unit, hours).value;
   return (
     <TextField
       lang={lang}
@@ -52,13 +53,17 @@ export function DurationField(props: Props) {
       issue={props.issue}
       hint={props.hint}
       below={
-        slider ? (
-          <LogSlider
-            label={text('sliderOf', { label })}
-            scale={{ minimum: inUnit(slider.minimum), maximum: inUnit(slider.maximum) }}
-            value={value.value}
-            valueText={written}
-            onChange={(number) => onChange({ value: number, unit: value.unit })}
+        stops ? (
+          <input
+            class="field-slider"
+            type="range"
+            autocomplete="off"
+            min="0"
+            max={stops.length - 1}
+            value={nearestStop(stops, value)}
+            aria-label={text('sliderOf', { label })}
+            aria-valuetext={written}
+            onInput={(event) => onChange(stops[event.currentTarget.valueAsNumber] ?? value)}
           />
         ) : null
       }
@@ -72,10 +77,14 @@ export function DurationField(props: Props) {
           label: text(`unit.${unit}`),
         }))}
         onChange={(unit) => {
-          draft.keepFor({ value: value.value, unit });
-          onChange({ value: value.value, unit });
+          const next = { value: value.value, unit };
+          // Out of range, it is refused as if it had been typed.
+          if (rangeIssue(hoursOf(next), range)) return draft.type(formatDuration(next, lang));
+          draft.keepFor(next);
+          onChange(next);
         }}
       />
+      {props.children}
     </TextField>
   );
 }

@@ -1,5 +1,5 @@
 /** What stands in a field while it is typed. The value in force changes only when the text can be read. */
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Checked, Issue } from '../../../availability/issue.ts';
 
 export interface DraftOptions<Value, Problem> {
@@ -38,6 +38,8 @@ export function useDraft<Value, Problem = Issue>({
   const [draft, setDraft] = useState<{ text: string; belongsTo: string } | null>(null);
   const [note, setNote] = useState<{ text: string | undefined; belongsTo: string }>();
   const identity = identify(value);
+  // Otherwise a replaced text would reappear when the value changes back.
+  useLayoutEffect(() => setDraft((kept) => (kept?.belongsTo === identity ? kept : null)), [identity]);
   const text = draft !== null && draft.belongsTo === identity ? draft.text : format(value);
   const current = read(text);
   return {

@@ -5,12 +5,14 @@ interface Props {
   readonly title: string;
   /** Current values, so that a collapsed setting never affects the result unseen. */
   readonly note?: string;
+  /** Expands it. The reader can still collapse it. */
+  readonly isOpen?: boolean;
   readonly children: ComponentChildren;
 }
 
-export function Fold({ title, note, children }: Props) {
+export function Fold({ title, note, isOpen, children }: Props) {
   return (
-    <details class="widget-fold">
+    <details class="widget-fold" open={isOpen}>
       <summary>
         {title} {note ? <small>{note}</small> : null}
       </summary>

@@ -15,6 +15,7 @@ interface Props<Settings>
     | 'happened'
     | 'terminal'
     | 'isCompact'
+    | 'hasControlsFirst'
     | 'presets'
     | 'headline'
     | 'details'

@@ -31,6 +31,8 @@ export interface WidgetFrameProps {
   /** Controls and presets that the first question does not need. A lesson folds them. */
   readonly more?: ComponentChildren;
   readonly controls?: ComponentChildren;
+  /** Puts the controls above the stage. */
+  readonly hasControlsFirst?: boolean;
   /** Saves height. The stage must show the outcome itself, because `happened` is only announced. */
   readonly isCompact?: boolean;
   readonly presets?: ComponentChildren;
@@ -118,6 +120,13 @@ function Body(props: WidgetFrameProps) {
       {props.controls}
     </fieldset>
   ) : null;
+  if (props.hasControlsFirst)
+    return (
+      <div class="widget-column">
+        {controls}
+        {stage}
+      </div>
+    );
   if (!props.headline)
     return (
       <>

@@ -1,18 +1,19 @@
+import type { JSX } from 'preact';
+import { calculate } from '../../../../course/models/calculator.ts';
 import { FAILOVER_SECONDS } from '../../../../course/models/cluster/failover-seconds.ts';
-import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Controls } from './Controls.tsx';
 import './calculator.css';
-import { calculate } from '../../../../course/models/calculator.ts';
-import { betterOffer, OFFERS } from './guess.ts';
-import { happened } from './happened.ts';
-import { Calculation, Headline, Results } from './Results.tsx';
-import { type CalculatorPreset, calculatorCodec, calculatorPresets } from './settings.ts';
+import { Examples, OfferSteps } from './Examples.tsx';
+import { Modes } from './Modes.tsx';
+import { Results } from './Results.tsx';
+import { happened } from './sentences.ts';
+import { type CalculatorPreset, calculatorCodec, calculatorPresets, MAIN_EXAMPLES } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
+import { useGuess } from './useGuess.ts';
 
 interface CalculatorProps {
   readonly lang: Lang;
@@ -21,44 +22,45 @@ interface CalculatorProps {
   readonly id?: string;
 }
 
-function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorProps) {
+function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorProps): JSX.Element {
   const text = calculatorTexts(lang);
-  const linked = useLinkedSettings(calculatorCodec(id, calculatorPresets[preset]));
-  const { settings } = linked;
-  const view = calculate(settings);
-  const result = view.kind === 'result' ? { lang, settings, view } : null;
-  const asksForOffer = preset === 'server' || preset === 'slow-repair';
-  const guess = {
-    options: Object.fromEntries(OFFERS.map((offer) => [offer, text(`guess.${offer}`)])),
-    outcome: betterOffer(calculatorPresets[preset], settings),
-  };
+  const opening = calculatorPresets[preset];
+  const linked = useLinkedSettings(calculatorCodec(id, opening));
+  const view = calculate(linked.settings);
+  const guess = useGuess(lang, opening, linked);
+  const asksForOffer = preset !== 'failover' && preset !== 'conventions';
   return (
     <LinkedFrame
       lang={lang}
       linked={linked}
       text={text}
-      question={text(asksForOffer ? 'question' : `question.${preset}`, {
-        seconds: FAILOVER_SECONDS.master,
-      })}
+      question={text(asksForOffer ? 'question' : `question.${preset}`, { seconds: FAILOVER_SECONDS.master })}
       {...(asksForOffer ? { guess } : {})}
       isCompact
+      hasControlsFirst
+      stageClass="calc"
       presets={
-        <Presets
+        <>
+          <Examples lang={lang} linked={linked} names={MAIN_EXAMPLES} legend={text('presets')} />
+          {asksForOffer && <OfferSteps linked={linked} opening={opening} />}
+        </>
+      }
+      controls={
+        <Controls
+          key={linked.round}
           lang={lang}
           linked={linked}
-          presets={calculatorPresets}
-          label={(name) => text(`preset.${name}`)}
-          legend={text('presets')}
+          issues={view.kind === 'impossible' ? view.issues : []}
         />
       }
-      headline={result ? <Headline {...result} /> : <p>{text('impossible')}</p>}
-      details={<Fold title={text('way')}>{result ? <Calculation {...result} /> : text('impossible')}</Fold>}
-      controls={
-        <Controls lang={lang} linked={linked} issues={view.kind === 'impossible' ? view.issues : []} />
-      }
-      happened={happened(lang, settings, view)}
+      details={<Modes key={linked.round} lang={lang} linked={linked} view={view} />}
+      happened={happened(lang, linked.settings, view)}
     >
-      {result && <Results {...result} />}
+      {view.kind === 'result' ? (
+        <Results lang={lang} state={linked.settings} view={view} />
+      ) : (
+        <p>{text('impossible')}</p>
+      )}
     </LinkedFrame>
   );
 }

@@ -1,21 +1,35 @@
 /** Which gains more: twice the MTBF or half the MTTR? */
-import { hoursOf } from '../../../../availability/notation/time-unit.ts';
-import { type CalculatorSettings, calculate, scaled } from '../../../../course/models/calculator.ts';
+import { type CalculatorSettings, calculate } from '../../../../course/models/calculator.ts';
+import { type CalculatorState, inputKey, OFFERS, type Offer, toggleOffer } from './comparison.ts';
 
-export const OFFERS = ['mtbf', 'mttr', 'same'] as const;
+export const ANSWERS = [...OFFERS, 'same'] as const;
 
-function unavailabilityOf(settings: CalculatorSettings): number {
-  const view = calculate(settings);
-  return view.kind === 'result' ? view.value.unavailability : Number.NaN;
+export interface Verdict {
+  readonly answer: Offer | 'same';
+  /** The annual downtime without an offer, and with each one. */
+  readonly hours: Readonly<Record<'start' | Offer, number>>;
 }
 
-/** Undefined until the reader has tried both. */
-export function betterOffer(opening: CalculatorSettings, now: CalculatorSettings) {
-  if (hoursOf(now.mtbf) <= hoursOf(opening.mtbf) || hoursOf(now.mttr) >= hoursOf(opening.mttr))
-    return undefined;
-  const ratio =
-    unavailabilityOf({ ...opening, mtbf: scaled(opening.mtbf, 2) }) /
-    unavailabilityOf({ ...opening, mttr: scaled(opening.mttr, 0.5) });
-  if (Math.abs(ratio - 1) < 1e-6) return 'same';
-  return ratio < 1 ? 'mtbf' : 'mttr';
+function annualHours(settings: CalculatorSettings): number {
+  const view = calculate(settings);
+  return view.kind === 'result' ? view.annualHours : Number.NaN;
+}
+
+/** The starting values, if the state shows exactly one offer, whether selected or typed. */
+export function startOf(opening: CalculatorSettings, state: CalculatorState): CalculatorSettings | undefined {
+  const start = (state.offer && state.before) ?? opening;
+  return OFFERS.some((offer) => inputKey(toggleOffer(start, offer)) === inputKey(state)) ? start : undefined;
+}
+
+/** Undefined until the reader has seen each offer on its own. `seen` holds the `inputKey` of every state so far. */
+export function betterOffer(start: CalculatorSettings, seen: ReadonlySet<string>): Verdict | undefined {
+  if (!OFFERS.every((offer) => seen.has(inputKey(toggleOffer(start, offer))))) return undefined;
+  const hours = {
+    start: annualHours(start),
+    mtbf: annualHours(toggleOffer(start, 'mtbf')),
+    mttr: annualHours(toggleOffer(start, 'mttr')),
+  };
+  if (Object.values(hours).some(Number.isNaN)) return undefined;
+  if (Math.abs(hours.mtbf / hours.mttr - 1) < 1e-6) return { answer: 'same', hours };
+  return { answer: hours.mtbf < hours.mttr ? 'mtbf' : 'mttr', hours };
 }

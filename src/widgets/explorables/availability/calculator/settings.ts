@@ -1,5 +1,6 @@
-/** First values of the calculator, its presets, and its part of the link. */
-
+/** The calculator's examples and its part of the link. */
+import { roundedDuration } from '../../../../availability/notation/time-unit.ts';
+import { meanTimes } from '../../../../course/models/architecture/mean-times.ts';
 import {
   type CalculatorSettings,
   conventions,
@@ -9,39 +10,79 @@ import {
   yearLengths,
 } from '../../../../course/models/calculator.ts';
 import { FAILOVER_SECONDS } from '../../../../course/models/cluster/failover-seconds.ts';
-import { duration, linkCodec, oneOf, share } from '../../../ui/controls/link-fields.ts';
+import type { Architecture } from '../../../../course/worlds/architectures.ts';
+import {
+  duration,
+  type Format,
+  linkCodec,
+  oneOf,
+  optional,
+  row,
+  share,
+} from '../../../ui/controls/link-fields.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { type CalculatorState, inputKey, OFFERS } from './comparison.ts';
 
-/**
- * `server`: a server that fails every 3 years and is repaired in 8 hours. `failover`: which MTTF five nines need if
- * a failover takes as long as one that hits the CRM's master. `conventions`: times so close together that the reading of MTBF matters.
- */
-export type CalculatorPreset = 'server' | 'slow-repair' | 'failover' | 'conventions';
+/** The three architectures, and the single node with a slow repair. */
+export const MAIN_EXAMPLES = ['server', 'dual-node', 'ceph', 'slow-repair'] as const;
+/** Examples of the folded modes: solving for the MTBF, and times for which its definition matters. */
+export const FOLDED_EXAMPLES = ['failover', 'conventions'] as const;
+const EXAMPLES = [...MAIN_EXAMPLES, ...FOLDED_EXAMPLES] as const;
+export type CalculatorPreset = (typeof EXAMPLES)[number];
 
-const server: CalculatorSettings = {
-  sought: 'availability',
-  convention: 'uptime',
-  mtbf: { value: 3, unit: 'a' },
-  mttr: { value: 8, unit: 'h' },
-  goal: 0.9999,
-  year: 'common',
-};
+function settingsFor(architecture: Architecture): CalculatorSettings {
+  const { mtbfHours, mttrHours } = meanTimes(architecture);
+  return {
+    sought: 'availability',
+    convention: 'uptime',
+    mtbf: roundedDuration(mtbfHours),
+    mttr: roundedDuration(mttrHours),
+    goal: 0.9999,
+    year: 'common',
+  };
+}
+
+const server = settingsFor('single-node');
 
 export const calculatorPresets: Readonly<Record<CalculatorPreset, CalculatorSettings>> = {
   server,
+  'dual-node': settingsFor('dual-node'),
+  ceph: settingsFor('ceph'),
   'slow-repair': { ...server, mttr: { value: 48, unit: 'h' } },
   failover: { ...server, sought: 'mtbf', mttr: { value: FAILOVER_SECONDS.master, unit: 's' }, goal: 0.99999 },
   conventions: { ...server, mtbf: { value: 100, unit: 'h' }, mttr: { value: 10, unit: 'h' } },
 };
 
+export function exampleOf(settings: CalculatorSettings): CalculatorPreset | undefined {
+  return EXAMPLES.find((name) => inputKey(calculatorPresets[name]) === inputKey(settings));
+}
+
+const FORMATS = {
+  sought: oneOf(soughtKinds),
+  mtbf: duration(timeRange),
+  mttr: duration(timeRange),
+  goal: share(goalRange),
+  convention: oneOf(conventions),
+  year: oneOf(yearLengths),
+};
+
+function ifDefined<Value>({ read, write }: Format<Value>): Format<Value | undefined> {
+  return optional<Value | undefined>({ read, write: (value) => (value === undefined ? '' : write(value)) });
+}
+
 /** The codec of one calculator on a page. */
-export function calculatorCodec(id: string, initial: CalculatorSettings) {
-  const codec = linkCodec(id, initial, {
-    sought: ['find', oneOf(soughtKinds)],
-    mtbf: duration(timeRange),
-    mttr: duration(timeRange),
-    goal: share(goalRange),
-    convention: ['reading', oneOf(conventions)],
-    year: oneOf(yearLengths),
-  });
+export function calculatorCodec(id: string, initial: CalculatorSettings): SettingsCodec<CalculatorState> {
+  const codec = linkCodec<CalculatorState>(
+    id,
+    initial,
+    {
+      ...FORMATS,
+      sought: ['find', FORMATS.sought],
+      convention: ['reading', FORMATS.convention],
+      before: ifDefined(row<CalculatorSettings>('_', FORMATS)),
+      offer: ifDefined(oneOf(OFFERS)),
+    },
+    { defaults: { ...initial, before: undefined, offer: undefined } },
+  );
   return { ...codec, opening: initial };
 }

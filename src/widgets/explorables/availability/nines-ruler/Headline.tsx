@@ -1,4 +1,5 @@
 /** The downtime that the chosen availability allows. */
+import { slideClassOf } from '../../../../availability/classes.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
@@ -17,9 +18,11 @@ export function Headline({ lang, settings, view }: Props) {
     period: sharedTexts(lang)(`period.${settings.period}`),
     availability: formatAvailability(view.unavailability, lang),
   });
+  const reached = slideClassOf(view.unavailability);
   return (
     <p class="ruler-headline">
-      <span>{label}</span> <strong>{formatHours(view.downtimeHours, lang)}</strong>
+      <span>{label}</span> <strong>{formatHours(view.downtimeHours, lang)}</strong>{' '}
+      <span>{reached ? sharedTexts(lang)(`class.${reached.id}`) : rulerTexts(lang)('noClass')}</span>
     </p>
   );
 }

@@ -5,10 +5,9 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Fields } from './Fields.tsx';
-import { Flags } from './Flags.tsx';
 import { ANSWERS, allowedDowntime } from './guess.ts';
 import { Headline } from './Headline.tsx';
-import { happened } from './happened.ts';
+import { happened, valueText } from './happened.ts';
 import { availabilityRange, measure, rulerPeriods } from './model.ts';
 import './nines-ruler.css';
 import { Ruler } from './Ruler.tsx';
@@ -38,12 +37,14 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
         options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),
         outcome: allowedDowntime(settings),
       }}
-      headline={<Headline lang={lang} settings={settings} view={view} />}
+      hasControlsFirst
+      stageClass="ruler-stage"
       controls={
-        <div class="widget-stack ruler-controls">
-          <Flags lang={lang} availability={settings.availability} move={move} />
-          <Ruler lang={lang} settings={settings} view={view} move={move} />
-        </div>
+        <Ruler
+          lang={lang}
+          unavailability={view.unavailability}
+          slider={{ valueText: valueText(lang, settings, view), onChange: move }}
+        />
       }
       more={
         <>
@@ -66,6 +67,7 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
       }
       happened={happened(lang, settings, view)}
     >
+      <Headline lang={lang} settings={settings} view={view} />
       <Fields lang={lang} id={id} settings={settings} view={view} />
     </LinkedFrame>
   );

@@ -1,72 +1,116 @@
-/** The ruler itself: a range input over a scale of nines, with the slide's classes as pins. */
-import { slideClasses } from '../../../../availability/classes.ts';
+/** A scale of nines with the four classes. It shows a result, or lets the reader choose an availability. */
+import type { JSX } from 'preact';
+import { type SlideClass, slideClasses, slideClassOf } from '../../../../availability/classes.ts';
+import { downtimeIn, type YearLength } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
-import { sharedTexts } from '../../../ui/controls/texts.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
-import {
-  availabilityAt,
-  placeOf,
-  type RulerSettings,
-  type RulerView,
-  rulerEnds,
-  rulerSteps,
-} from './model.ts';
+import './ruler.css';
+import { availabilityAt, placeOf, positionOf, RESULT_ENDS, rulerSteps, SLIDER_ENDS } from './scale.ts';
 import { rulerTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly settings: RulerSettings;
-  readonly view: RulerView;
-  readonly move: (availability: number) => void;
+  readonly unavailability: number;
+  /** The unavailability to compare with. */
+  readonly before?: number | undefined;
+  readonly year?: YearLength;
+  /** Makes the marker a slider and the classes buttons. Their downtime is then left for the reader to find. */
+  readonly slider?: { readonly valueText: string; readonly onChange: (availability: number) => void };
 }
 
-export const pinLetters = ['A', 'B', 'C', 'D'] as const;
+const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
-const nines = Array.from({ length: rulerEnds.to - rulerEnds.from + 1 }, (_, index) => rulerEnds.from + index);
-const placed = (place: number) => ({ left: `${(100 * place) / rulerSteps}%` });
-
-export function Ruler({ lang, settings, view, move }: Props) {
+export function Ruler(props: Props): JSX.Element {
+  const { lang, unavailability, slider } = props;
   const text = rulerTexts(lang);
+  const ends = slider ? SLIDER_ENDS : RESULT_ENDS;
+  const now = positionOf(unavailability, ends);
+  const before =
+    props.before === undefined || props.before === unavailability
+      ? undefined
+      : positionOf(props.before, ends);
+  const [nowSide, beforeSide] = unavailability < (props.before ?? 0) ? ['right', 'left'] : ['left', 'right'];
+  const nines = Array.from({ length: ends.to - ends.from + 1 }, (_, index) => ends.from + index);
   return (
-    <div class="ruler">
-      <div class="ruler-scale" aria-hidden="true">
-        {slideClasses.map((row, index) => (
-          <span
-            key={row.id}
-            class="ruler-pin"
-            style={placed(placeOf(fromAvailability(row.availability).unavailability))}
-          >
-            {pinLetters[index]}
+    <div
+      class={slider ? 'ruler ruler-adjustable' : 'ruler'}
+      style={{ '--now': percent(now.share), '--before': percent((before ?? now).share) }}
+    >
+      <div class="ruler-tags" aria-hidden="true">
+        {slider ? (
+          nines.map((count, index) => (
+            <span key={count} class="ruler-nine" style={{ left: percent(index / (nines.length - 1)) }}>
+              {count} {count === ends.to && <span>{text('nines')}</span>}
+            </span>
+          ))
+        ) : (
+          <span class="ruler-tag ruler-now" data-side={before && nowSide}>
+            {text('now')}
           </span>
-        ))}
-      </div>
-      <input
-        class="ruler-input"
-        type="range"
-        min="0"
-        max={rulerSteps}
-        step="1"
-        value={placeOf(view.unavailability)}
-        aria-label={text('ruler')}
-        aria-valuetext={text('rulerValue', {
-          availability: formatAvailability(view.unavailability, lang),
-          downtime: formatHours(view.downtimeHours, lang),
-          period: sharedTexts(lang)(`period.${settings.period}`),
-        })}
-        onInput={(event) => move(availabilityAt(event.currentTarget.valueAsNumber))}
-      />
-      <div class="ruler-scale ruler-nines" aria-hidden="true">
-        {nines.map((count) => (
-          <span key={count} style={placed((count - rulerEnds.from) * (rulerSteps / (nines.length - 1)))}>
-            {count}
+        )}
+        {before && (
+          <span class="ruler-tag ruler-before" data-side={beforeSide}>
+            {text('before')}
           </span>
-        ))}
+        )}
       </div>
-      <p class="widget-note ruler-unit" aria-hidden="true">
-        {text('nines')}
-      </p>
+      <div class="ruler-track">
+        {before && <span class="ruler-marker ruler-before" data-beyond={before.beyond} />}
+        {slider && (
+          <input
+            class="ruler-input"
+            type="range"
+            autocomplete="off"
+            min="0"
+            max={rulerSteps}
+            value={placeOf(unavailability)}
+            aria-label={text('ruler')}
+            aria-valuetext={slider.valueText}
+            onInput={(event) => slider.onChange(availabilityAt(event.currentTarget.valueAsNumber))}
+          />
+        )}
+        <span class="ruler-marker ruler-now" data-beyond={now.beyond} />
+      </div>
+      <ul class="ruler-classes" aria-label={text('flags')} data-steps={slider && 'presets'}>
+        {slideClasses.map((row) => (
+          <li key={row.id} style={{ '--at': percent(positionOf(1 - row.availability, ends).share) }}>
+            <ClassLabel {...props} row={row} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function ClassLabel({
+  lang,
+  unavailability,
+  year,
+  slider,
+  row,
+}: Props & { readonly row: SlideClass }): JSX.Element {
+  const limit = fromAvailability(row.availability).unavailability;
+  const label = (
+    <>
+      <strong>{rulerTexts(lang)(`class.${row.id}`)}</strong>{' '}
+      <span>{formatPercentExactly(row.availability, lang)}</span>
+    </>
+  );
+  return slider ? (
+    <Button
+      class="ruler-class"
+      aria-pressed={limit === unavailability}
+      onClick={() => slider.onChange(row.availability)}
+    >
+      {label}
+    </Button>
+  ) : (
+    <div class="ruler-class" aria-current={row === slideClassOf(unavailability)}>
+      {label}{' '}
+      <span class="ruler-downtime">{formatHours(downtimeIn('year', limit, year).downtimeHours, lang)}</span>
     </div>
   );
 }

@@ -18,3 +18,12 @@ export function happened(lang: Lang, { period }: RulerSettings, view: RulerView)
     all: formatNumber(view.periodMinutes, lang, upToDecimals(0)),
   });
 }
+
+/** The slider's value for screen readers. */
+export function valueText(lang: Lang, { period }: RulerSettings, view: RulerView): string {
+  return rulerTexts(lang)('rulerValue', {
+    availability: formatAvailability(view.unavailability, lang),
+    downtime: formatHours(view.downtimeHours, lang),
+    period: sharedTexts(lang)(`period.${period}`),
+  });
+}

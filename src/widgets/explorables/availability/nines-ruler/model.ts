@@ -1,9 +1,7 @@
 /** What the ruler of nines shows: a period as a field of hours, one hour of it as a field of seconds. */
-import { nineness } from '../../../../availability/classes.ts';
 import { downtimeIn } from '../../../../availability/downtime.ts';
 import type { Range } from '../../../../availability/issue.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
-import { shortest } from '../../../ui/controls/log-scale.ts';
 
 export type RulerPeriod = 'year' | 'month' | 'week';
 export const rulerPeriods = ['year', 'month', 'week'] as const satisfies readonly RulerPeriod[];
@@ -14,11 +12,6 @@ export interface RulerSettings {
 }
 
 export const availabilityRange: Range = { minimum: 0, maximumExclusive: 1 };
-
-/** The ruler's ends in nines: 90 % and 99.99999 %. */
-export const rulerEnds = { from: 1, to: 7 } as const;
-const stepsPerNine = 100;
-export const rulerSteps = (rulerEnds.to - rulerEnds.from) * stepsPerNine;
 
 /** Rectangle in units of cells. */
 interface CellRect {
@@ -76,16 +69,4 @@ export function fill(field: { columns: number; rows: number }, cells: number): C
     { x: begun, y: wholeRows, width: cells - whole, height: 1 },
   ];
   return { columns, rows, filled: filled.filter(({ width, height }) => width > 0 && height > 0) };
-}
-
-/** Place of an unavailability on the ruler, 0 … `rulerSteps`. */
-export function placeOf(unavailability: number): number {
-  const steps = (nineness(unavailability) - rulerEnds.from) * stepsPerNine;
-  return Math.round(Math.min(rulerSteps, Math.max(0, steps)));
-}
-
-/** Availability at a place of the ruler, with as few digits missing as the place allows. */
-export function availabilityAt(place: number): number {
-  const exact = 10 ** -(rulerEnds.from + place / stepsPerNine);
-  return Number((1 - shortest(exact, (rounded) => placeOf(rounded) === place)).toFixed(12));
 }

@@ -1,5 +1,8 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
+import { slideClasses } from '../../../../../../src/availability/classes.ts';
+import { readDuration } from '../../../../../../src/availability/notation/duration.ts';
+import { LANGUAGES } from '../../../../../../src/availability/notation/language.ts';
 import { hoursOf, timeUnits } from '../../../../../../src/availability/notation/time-unit.ts';
 import {
   type CalculatorSettings,
@@ -7,9 +10,23 @@ import {
   conventions,
   scaled,
   soughtKinds,
+  timeRange,
   yearLengths,
 } from '../../../../../../src/course/models/calculator.ts';
-import { happened } from '../../../../../../src/widgets/explorables/availability/calculator/happened.ts';
+import {
+  compared,
+  inputKey,
+  OFFERS,
+  toggleOffer,
+} from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
+import {
+  betterOffer,
+  startOf,
+} from '../../../../../../src/widgets/explorables/availability/calculator/guess.ts';
+import {
+  adviceText,
+  happened,
+} from '../../../../../../src/widgets/explorables/availability/calculator/sentences.ts';
 import {
   calculatorCodec,
   calculatorPresets,
@@ -37,7 +54,8 @@ describe('what the calculator shows', () => {
     const view = calculate(server);
     expect(view).toMatchObject({ kind: 'result', nines: 3, slideClass: { id: 'raised' } });
     expect(plain(happened('de', server, view))).toBe(
-      'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar und steht im Mittel 2,67 h im Jahr.',
+      'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar und steht im Mittel 2,67 h im Jahr. Klasse: Erhöhte Verfügbarkeit. ' +
+        'Für Cluster-Verfügbarkeit (99,99 %) senken Sie die MTTR auf 2,62 Stunden oder erhöhen die MTBF auf 9,14 Jahre.',
     );
     expect(plain(happened('en', server, view))).toContain(
       'up 99.9696 % of the time and down 2.67 h per year',
@@ -48,7 +66,7 @@ describe('what the calculator shows', () => {
     const view = calculate(failover);
     expect(view.kind === 'result' && view.foundHours).toBeCloseTo(5_277.7, 1);
     expect(plain(happened('de', failover, view))).toBe(
-      'Für 99,999 % bei einer MTTR von 190 s muss die MTBF mindestens 220 d betragen.',
+      'Für 99,999 % bei einer MTTR von 190 s muss die MTBF mindestens 220 Tage betragen.',
     );
   });
 
@@ -92,13 +110,79 @@ describe('what the calculator shows', () => {
   });
 });
 
+describe('the advice', () => {
+  it('reaches the target when typed as shown, and is within 1 % of the limit', () => {
+    fc.assert(
+      fc.property(settings, fc.constantFrom(...LANGUAGES), (drawn, lang) => {
+        const view = calculate(drawn);
+        fc.pre(view.kind === 'result' && (view.foundHours ?? 0) < 9e8);
+        const next = slideClasses.find((row) => row.availability > (view.slideClass?.availability ?? 0));
+        const goal = drawn.sought === 'availability' ? (next?.availability ?? 0.99999) : drawn.goal;
+        const fields = drawn.sought === 'availability' ? ['mttr', 'mtbf'] : [drawn.sought];
+        const times = [...adviceText(lang, drawn, view).matchAll(/\*\*(.+?)\*\*/g)];
+        expect(times).not.toEqual([]);
+        times.forEach(([, typed], index) => {
+          const read = readDuration(typed, lang, 'h', timeRange);
+          assert(read.ok, typed);
+          const after = calculate({ ...drawn, sought: 'availability', [fields[index]]: read.value });
+          assert(after.kind === 'result');
+          const used = after.value.unavailability / (1 - goal);
+          expect(used).toBeLessThanOrEqual(1 + 1e-9);
+          expect(used).toBeGreaterThan(0.99);
+          if (drawn.sought === 'availability') expect(after.slideClass?.availability).toBe(goal);
+        });
+      }),
+      { numRuns: 1_000 },
+    );
+  });
+
+  it.each<[CalculatorSettings, RegExp]>([
+    [close, /below the lowest class\. For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
+    [{ ...server, mttr: { value: 1, unit: 's' } }, /the highest class.*up to 15\.7 minutes\.$/],
+    [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
+    [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
+  ])('covers the ends of the scale and exact limits (%#)', (given, says) => {
+    expect(plain(happened('en', given, calculate(given)))).toMatch(says);
+  });
+});
+
+describe('the two offers', () => {
+  const doubled = toggleOffer(server, 'mtbf');
+  const halved = toggleOffer(doubled, 'mttr');
+
+  it('never add up, in any order', () => {
+    fc.assert(
+      fc.property(settings, fc.array(fc.constantFrom(...OFFERS)), (start, presses) => {
+        const alone = OFFERS.map((offer) => toggleOffer(start, offer));
+        expect([start, ...alone]).toContainEqual(presses.reduce(toggleOffer, start));
+      }),
+    );
+  });
+
+  it('start from what the reader has typed since', () => {
+    const typed = compared(doubled, { ...doubled, mttr: { value: 2, unit: 'h' } });
+    expect(toggleOffer(typed, 'mttr')).toMatchObject({ mtbf: { value: 6 }, mttr: { value: 1 } });
+  });
+
+  it('get a verdict only once each was seen alone', () => {
+    const both = compared(doubled, { ...doubled, mttr: halved.mttr });
+    expect(startOf(server, both)).toBeUndefined();
+    expect(startOf(server, { ...server, mttr: { value: 240, unit: 'min' } })).toEqual(server);
+    expect(betterOffer(server, new Set([doubled, both].map(inputKey)))).toBeUndefined();
+    expect(betterOffer(server, new Set([doubled, halved].map(inputKey)))?.answer).toBe('same');
+    for (const state of [doubled, halved])
+      expect(plain(happened('en', state, calculate(state)))).toMatch(/down 1\.33 h.*Before: .* 2\.67 h/);
+  });
+});
+
 describe('the link', () => {
   const codec = calculatorCodec('calculator', server);
 
   it('brings the settings back', () => {
     fc.assert(
-      fc.property(settings, (drawn) => {
-        expect(codec.decode(codec.encode(drawn))).toEqual(drawn);
+      fc.property(settings, settings, (drawn, before) => {
+        for (const state of [drawn, { ...drawn, before }, toggleOffer(drawn, 'mttr')])
+          expect(codec.decode(codec.encode(state))).toEqual(state);
       }),
     );
   });
@@ -111,6 +195,8 @@ describe('the link', () => {
       { goal: '1.5' },
       { find: 'luck' },
       { year: 'long' },
+      { before: '3a' },
+      { offer: 'both' },
     ];
     for (const broken of damaged) expect(codec.decode(broken), JSON.stringify(broken)).toBeNull();
   });

@@ -4,13 +4,17 @@ import { slideClasses } from '../../../../../../src/availability/classes.ts';
 import { fromAvailability } from '../../../../../../src/availability/step.ts';
 import { happened } from '../../../../../../src/widgets/explorables/availability/nines-ruler/happened.ts';
 import {
-  availabilityAt,
   fill,
   measure,
-  placeOf,
   type RulerSettings,
-  rulerSteps,
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/model.ts';
+import {
+  availabilityAt,
+  placeOf,
+  positionOf,
+  RESULT_ENDS,
+  rulerSteps,
+} from '../../../../../../src/widgets/explorables/availability/nines-ruler/scale.ts';
 import { rulerCodec } from '../../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 
@@ -77,6 +81,12 @@ describe('places on the ruler', () => {
 
   it('what lies outside stands at the end', () => {
     expect([placeOf(1), placeOf(0)]).toEqual([0, rulerSteps]);
+    expect([0.1, 0.01, 1e-6, 0].map((value) => positionOf(value, RESULT_ENDS))).toEqual([
+      { share: 0, beyond: 'left' },
+      { share: 0 },
+      { share: 1 },
+      { share: 1, beyond: 'right' },
+    ]);
   });
 });
 

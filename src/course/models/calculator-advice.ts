@@ -1,0 +1,38 @@
+/** The times that reach a target, rounded so that entering them does reach it. */
+import { type SlideClass, slideClasses } from '../../availability/classes.ts';
+import { rangeIssue } from '../../availability/issue.ts';
+import { type Duration, hoursOf, roundedDuration } from '../../availability/notation/time-unit.ts';
+import { requiredMtbf, requiredMttr } from '../../availability/required.ts';
+import { type CalculatorResult, type CalculatorSettings, timeRange } from './calculator.ts';
+
+/** The shortest MTBF or longest MTTR that reaches the goal while the other time stays as it is. */
+export function neededTime(
+  time: 'mtbf' | 'mttr',
+  { convention, goal, mtbf, mttr }: CalculatorSettings,
+): Duration {
+  return time === 'mtbf'
+    ? roundedDuration(requiredMtbf(convention, goal, hoursOf(mttr)).hours, Math.ceil)
+    : roundedDuration(requiredMttr(convention, goal, hoursOf(mtbf)).hours, Math.floor);
+}
+
+export interface Advice {
+  /** The next class, or the highest if that is reached. The times are then the limits for staying in it. */
+  readonly target: SlideClass;
+  readonly isReached: boolean;
+  readonly mttr: Duration;
+  /** Undefined if it is longer than the calculator accepts. */
+  readonly mtbf: Duration | undefined;
+}
+
+export function advise(settings: CalculatorSettings, { slideClass }: CalculatorResult): Advice {
+  const reached = slideClass?.availability ?? 0;
+  const target = slideClasses.reduce((lower, higher) => (lower.availability > reached ? lower : higher));
+  const wanted = { ...settings, goal: target.availability };
+  const mtbf = neededTime('mtbf', wanted);
+  return {
+    target,
+    isReached: target === slideClass,
+    mttr: neededTime('mttr', wanted),
+    mtbf: rangeIssue(hoursOf(mtbf), timeRange) ? undefined : mtbf,
+  };
+}

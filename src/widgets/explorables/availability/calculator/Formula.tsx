@@ -1,0 +1,36 @@
+/** The formula in symbols and with the reader's numbers. The result follows it. */
+import type { JSX } from 'preact';
+import type { Expression } from '../../../../availability/expression.ts';
+import type { Step } from '../../../../availability/step.ts';
+import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+
+/** The model calls the operating time MTTF. The field and the lesson's formula call it MTBF. */
+function withMtbf(expression: Expression): Expression {
+  switch (expression.kind) {
+    case 'quantity':
+      return expression.symbol === 'MTTF' ? { ...expression, symbol: 'MTBF' } : expression;
+    case 'sum':
+    case 'product':
+      return { ...expression, of: expression.of.map(withMtbf) };
+    case 'quotient':
+      return { ...expression, left: withMtbf(expression.left), right: withMtbf(expression.right) };
+    default:
+      return expression;
+  }
+}
+
+export function Formula({ lang, step }: { readonly lang: Lang; readonly step: Step }): JSX.Element {
+  return (
+    <div class="calc-formula">
+      <math>
+        <ExpressionMath lang={lang} shown="symbols" expression={withMtbf(step.expression)} />
+        <mo>=</mo>
+      </math>
+      <math>
+        <ExpressionMath lang={lang} shown="numbers" expression={step.expression} />
+        <mo class="calc-equals">{step.unit === 'hours' ? '≈' : '='}</mo>
+      </math>
+    </div>
+  );
+}

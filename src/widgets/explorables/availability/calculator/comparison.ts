@@ -1,0 +1,37 @@
+/** What the current result is compared with, and the two offers: twice the MTBF or half the MTTR. */
+import { hoursOf } from '../../../../availability/notation/time-unit.ts';
+import { tidy } from '../../../../availability/notation/units.ts';
+import { type CalculatorSettings, scaled } from '../../../../course/models/calculator.ts';
+
+export const OFFERS = ['mtbf', 'mttr'] as const;
+export type Offer = (typeof OFFERS)[number];
+
+/** The comparison is part of the link, so that a shared link and a deck's second window show it too. */
+export interface CalculatorState extends CalculatorSettings {
+  readonly before?: CalculatorSettings | undefined;
+  /** The offer that turned `before` into the current settings. */
+  readonly offer?: Offer | undefined;
+}
+
+function settingsOf({ before: _before, offer: _offer, ...settings }: CalculatorState): CalculatorSettings {
+  return settings;
+}
+
+/** The same for settings that differ only in their units, the length of the year or an unused field. */
+export function inputKey({ sought, convention, mtbf, mttr, goal }: CalculatorSettings): string {
+  const values = { mtbf: tidy(hoursOf(mtbf)), mttr: tidy(hoursOf(mttr)), availability: goal };
+  return JSON.stringify({ ...values, [sought]: null, convention });
+}
+
+/** `next`, compared with `before` unless that is the same calculation or solves for something else. */
+export function compared(before: CalculatorState, next: CalculatorState): CalculatorState {
+  const isComparable = before.sought === next.sought && inputKey(before) !== inputKey(next);
+  return { ...settingsOf(next), before: isComparable ? settingsOf(before) : undefined };
+}
+
+/** Applies an offer instead of the other one, or takes it back. Offers never add up. */
+export function toggleOffer(state: CalculatorState, offer: Offer): CalculatorState {
+  const before = settingsOf((state.offer && state.before) ?? state);
+  if (state.offer === offer) return before;
+  return { ...before, [offer]: scaled(before[offer], offer === 'mtbf' ? 2 : 0.5), before, offer };
+}

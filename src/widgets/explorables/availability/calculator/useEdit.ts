@@ -1,0 +1,32 @@
+/** Treats a drag, or a number typed and given a unit, as one change: "before" is the state in which it began. */
+import type { HTMLAttributes } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
+import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { type CalculatorState, compared } from './comparison.ts';
+
+interface Edit {
+  readonly update: (changes: Partial<CalculatorSettings>) => void;
+  /** For the element around the field. They notice when a change ends. */
+  readonly listeners: Pick<HTMLAttributes<HTMLDivElement>, 'onFocusOut' | 'onKeyDown' | 'onPointerDown'>;
+}
+
+export function useEdit({ settings, change }: LinkedSettings<CalculatorState>): Edit {
+  const edit = useRef<{ start: CalculatorState; latest: CalculatorState } | null>(null);
+  const endIf = (hasEnded: boolean): void => {
+    if (hasEnded) edit.current = null;
+  };
+  return {
+    update: (changes) => {
+      const start = edit.current?.latest === settings ? edit.current.start : settings;
+      edit.current = { start, latest: compared(start, { ...settings, ...changes }) };
+      change(edit.current.latest);
+    },
+    listeners: {
+      onFocusOut: ({ currentTarget, relatedTarget }) =>
+        endIf(!(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))),
+      onKeyDown: ({ key, target }) => endIf(key === 'Enter' && target instanceof HTMLInputElement),
+      onPointerDown: ({ target }) => endIf(target instanceof HTMLInputElement && target.type === 'range'),
+    },
+  };
+}

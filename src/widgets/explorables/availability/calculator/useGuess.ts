@@ -1,0 +1,28 @@
+/** The lesson's question about the two offers. */
+import { useMemo } from 'preact/hooks';
+import { formatHours } from '../../../../availability/notation/duration.ts';
+import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
+import type { GuessProps } from '../../../ui/frame/Guess.tsx';
+import type { Lang } from '../../../ui/frame/texts.ts';
+import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { type CalculatorState, inputKey } from './comparison.ts';
+import { ANSWERS, betterOffer, startOf } from './guess.ts';
+import { calculatorTexts } from './texts.ts';
+
+export function useGuess(
+  lang: Lang,
+  opening: CalculatorSettings,
+  { settings, round }: LinkedSettings<CalculatorState>,
+): GuessProps {
+  const text = calculatorTexts(lang);
+  const seen = useMemo(() => new Set<string>(), [round]);
+  seen.add(inputKey(settings));
+  const start = startOf(opening, settings);
+  const verdict = start && betterOffer(start, seen);
+  const figures = Object.entries(verdict?.hours ?? {}).map(([key, hours]) => [key, formatHours(hours, lang)]);
+  return {
+    options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),
+    outcome: verdict?.answer,
+    reason: verdict ? text('guess.reason', Object.fromEntries(figures)) : text('guess.rule'),
+  };
+}

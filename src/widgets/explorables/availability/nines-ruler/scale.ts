@@ -1,0 +1,41 @@
+/** Positions on the ruler. Each nine takes the same length. */
+import { nineness } from '../../../../availability/classes.ts';
+
+/** The ends of a ruler, in nines. */
+export interface Ends {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** 90 % to 99.99999 %. */
+export const SLIDER_ENDS: Ends = { from: 1, to: 7 };
+/** 99 % to 99.9999 %, which leaves room for each class's downtime. */
+export const RESULT_ENDS: Ends = { from: 2, to: 6 };
+
+const STEPS_PER_NINE = 100;
+export const rulerSteps = (SLIDER_ENDS.to - SLIDER_ENDS.from) * STEPS_PER_NINE;
+
+export interface Position {
+  /** From 0 at the left end to 1 at the right. */
+  readonly share: number;
+  /** Set if the value is off the ruler. */
+  readonly beyond?: 'left' | 'right';
+}
+
+export function positionOf(unavailability: number, { from, to }: Ends): Position {
+  const share = Number(((nineness(unavailability) - from) / (to - from)).toFixed(6));
+  if (share < 0) return { share: 0, beyond: 'left' };
+  return share > 1 ? { share: 1, beyond: 'right' } : { share };
+}
+
+/** The slider's step for an unavailability, from 0 to `rulerSteps`. */
+export function placeOf(unavailability: number): number {
+  return Math.round(positionOf(unavailability, SLIDER_ENDS).share * rulerSteps);
+}
+
+/** The availability with the fewest digits at a step of the slider. */
+export function availabilityAt(place: number): number {
+  const exact = 10 ** -(SLIDER_ENDS.from + place / STEPS_PER_NINE);
+  const rounded = [1, 2, 3].map((digits) => Number(exact.toPrecision(digits)));
+  return Number((1 - (rounded.find((value) => placeOf(value) === place) ?? exact)).toFixed(12));
+}
