@@ -5,7 +5,7 @@ steps:
     title: Voraussetzungen prüfen
     task: "Zwei frisch installierte Nodes: Stimmen Version, Uhrzeit und Latenz?"
     done: Die Versionen sind gleich, die Uhren synchron, und die Latenz reicht für Corosync.
-    notes: Die beiden Nodes kennen einander noch nicht. Prüfen Sie Pool, Quorum und Replikation vor jedem Cluster-Aufbau. Corosync braucht eine Latenz unter 5 ms.
+    notes: Die beiden Nodes kennen einander noch nicht. Prüfen Sie Version, Uhrzeit und Latenz vor jedem Cluster-Aufbau. Corosync braucht eine Latenz unter 5 ms.
   create:
     title: Cluster erstellen
     task: Wir erstellen den Cluster auf PMX1, mit zwei Corosync-Links in getrennten Netzen.

@@ -5,7 +5,7 @@ steps:
     title: Check the prerequisites
     task: Two freshly installed nodes. Do versions and clocks match, and is latency low?
     done: The versions match, the clocks are in sync, and latency is low enough for Corosync.
-    notes: The two nodes do not know each other yet. Check these three things before you build any cluster. Corosync needs a latency below 5 ms.
+    notes: The two nodes do not know each other yet. Check versions, clocks and latency before you build any cluster. Corosync needs a latency below 5 ms.
   create:
     title: Create the cluster
     task: We create the cluster on PMX1, with two Corosync links on separate networks.

@@ -11,13 +11,17 @@ import { PlayerBar } from './PlayerBar.tsx';
 import { StepInput } from './StepInput.tsx';
 import { demoTexts } from './texts.ts';
 
-/** Empty while the demo plays, when there is time to read only the caption. */
+/** Nearly empty while the demo plays, when there is time to read only the caption. */
 function Aside(props: PlayerProps) {
-  const { lang, play, performer } = props;
+  const { lang, play, performer, steps } = props;
   const text = demoTexts(lang);
   const step = performer?.steps[shownIndex(play)];
   if (!step) return <p>{text('loading')}</p>;
-  if (isPlaying(props) || isLoading(play)) return null;
+  const skipped = play.stepIndex - 1 - (steps.findLast(({ index }) => index < play.stepIndex)?.index ?? -1);
+  if (isPlaying(props) || isLoading(play))
+    return skipped > 0 && play.phase !== 'done' ? (
+      <p class="demo-hint">{text('skipped', { count: skipped })}</p>
+    ) : null;
   if (play.state.kind === 'finished')
     return <LinkButton href={pagePath(lang, 'labs/build-dual-node')}>{text('buildIt')}</LinkButton>;
   const isTakenOver = play.state.kind === 'taken-over';
