@@ -9,7 +9,11 @@ interface Move {
 
 export interface ColdLoadCase {
   readonly path: string;
+  /** Where the build beside it shows the same, if that is too old to have `path`. */
+  readonly olderPath?: string;
   readonly name: string;
+  /** The moves begin once all of these elements exist. */
+  readonly awaits?: readonly string[];
   readonly moves: readonly Move[];
   /** The load ends when this element contains this text. */
   readonly answer: { readonly selector: string; readonly text: string };
@@ -20,6 +24,26 @@ const control = (name: string): Move => ({ selector: `[data-control="${name}"]` 
 function typed(path: string, command = 'pvecm status', text = 'Total votes'): ColdLoadCase {
   const moves = [{ selector: '.term-entry input', value: command, pressesEnter: true }];
   return { path, name: command, moves, answer: { selector: '.term-panel', text } };
+}
+
+const FAILOVER_LESSON = '/live-demo/failure/#live-demo';
+
+/** The demo is at the first step of the failover, its picture is live and has the guests, and a command answers. */
+function demoAtFailover(path: string): ColdLoadCase {
+  return {
+    path,
+    olderPath: FAILOVER_LESSON,
+    name: 'failover',
+    awaits: ['.demo[data-step=arm][data-phase=ready]', '.wb-view:not([inert]) .pic-guest'],
+    moves: [
+      {
+        selector: ':is(.term-entry input, .xterm-helper-textarea)',
+        value: 'pvecm nodes',
+        pressesEnter: true,
+      },
+    ],
+    answer: { selector: '.term-panel', text: 'Qdevice' },
+  };
 }
 
 export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
@@ -46,19 +70,24 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   typed('/labs/lab-10/'),
   // Unlike `pvecm`, this program does not come with the shell.
   typed('/labs/lab-09/', 'qm list', 'BOOTDISK'),
+  demoAtFailover(FAILOVER_LESSON),
+  demoAtFailover('/demo/#live-demo?live-demo=step:arm'),
 ];
 
 /** Runs in the page: makes each move as soon as its element listens, and logs when the answer has been painted. */
-export function playCase({ moves, answer }: ColdLoadCase): void {
+export function playCase({ awaits = [], moves, answer }: ColdLoadCase): void {
   const open = [...moves];
   const make = (element: HTMLElement, { value, pressesEnter }: Move): void => {
     if (value !== undefined && element instanceof HTMLInputElement) {
       element.value = value;
       element.dispatchEvent(new Event('input', { bubbles: true }));
-    } else element.click();
-    if (pressesEnter) element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    } else if (value === undefined) element.click();
+    else element.dispatchEvent(new InputEvent('input', { data: value, inputType: 'insertText' }));
+    if (pressesEnter)
+      element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13, bubbles: true }));
   };
   const timer = setInterval(async () => {
+    if (open.length > 0 && !awaits.every((selector) => document.querySelector(selector))) return;
     const [move] = open;
     const element = move && document.querySelector<HTMLElement>(`astro-island:not([ssr]) ${move.selector}`);
     if (move && element) {

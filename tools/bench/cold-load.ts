@@ -41,7 +41,8 @@ async function measureCase(browser: Browser, one: ColdLoadCase, base: string, ot
   const other: Load[] = [];
   for (let run = 0; run <= RUNS; run++) {
     own.push(await loadOnce(browser, base, one));
-    if (otherBase) other.push(await loadOnce(browser, otherBase, one));
+    if (otherBase)
+      other.push(await loadOnce(browser, otherBase, { ...one, path: one.olderPath ?? one.path }));
   }
   const [result, beside] = [summary(own), summary(other)];
   return otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;

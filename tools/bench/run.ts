@@ -6,6 +6,7 @@ import { CATALOG } from '../../labs/index.ts';
 import { measureColdLoad } from './cold-load.ts';
 import { measureDeck } from './deck-speed.ts';
 import { measureDemoHeap } from './demo-heap.ts';
+import { measureDemoSeeks } from './demo-seek.ts';
 import { measureFirstHour } from './first-hour-size.ts';
 import { measureGrading } from './grading-speed.ts';
 import { measureHa } from './ha-speed.ts';
@@ -51,6 +52,8 @@ const GOALS = {
   webInterfaceBytes: 77_000,
   coldLoadRatio: 0.75,
   labScriptBytes: 480_000,
+  demoColdLoadRatio: 0.45,
+  demoSeekMs: 500,
   demoHeapBytes: 150_000_000,
   refusalMs: 1000,
   tenTimesFactor: 12,
@@ -102,6 +105,7 @@ const parts = new Map<string, () => unknown>([
   ['interactions', async () => measureInteractions(await site())],
   ['web-interface', async () => measureWebInterface(await site(), values.only)],
   ['demo-heap', async () => measureDemoHeap(await site())],
+  ['demo-seek', async () => measureDemoSeeks(await site())],
   ['deck', async () => measureDeck(await site())],
   ['record', async () => measureRecord(await site())],
   ['long-run', async () => measureLongRun(await site())],

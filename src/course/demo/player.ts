@@ -31,6 +31,8 @@ export interface StepMark extends StageMark {
   readonly output?: number;
   /** Set once the step has begun, but not in a link. */
   readonly isClicked?: boolean;
+  /** The run up to here has only the script's inputs. A link does not tell. */
+  readonly isScripted?: boolean;
 }
 
 /** Plays a step in the web interface. */
@@ -44,6 +46,8 @@ export interface PlayerMemory {
   readonly marks: readonly (StepMark | undefined)[];
   /** Has the step in hand begun? */
   readonly isInStep: boolean;
+  /** As in a mark, for the present moment. */
+  readonly isScripted?: boolean;
 }
 
 export class DemoPlayer {
@@ -57,6 +61,7 @@ export class DemoPlayer {
   /** Where each step began, for those that have begun. */
   #marks: (StepMark | undefined)[];
   #run: Instructions | undefined;
+  #isScripted = true;
 
   constructor(steps: readonly Step[], stage: Stage) {
     this.steps = steps;
@@ -83,11 +88,19 @@ export class DemoPlayer {
       index: this.#index,
       marks: [...this.#marks],
       isInStep: this.#run !== undefined,
+      isScripted: this.#isScripted,
     };
   }
 
+  /** The latest step that the script alone has led to, played in the present form. */
+  get lastScriptedIndex(): number {
+    const isScripted = (index: number) => this.hasResultOf(index) && this.#marks[index + 1]?.isScripted;
+    return this.#marks.findIndex((_, index) => !isScripted(index));
+  }
+
   /** Takes up what another player of this run has begun. A step that it left half done begins anew. */
-  resume({ state, index, marks, isInStep }: PlayerMemory): void {
+  resume({ state, index, marks, isInStep, isScripted = false }: PlayerMemory): void {
+    this.#isScripted = isScripted;
     this.#index = index;
     this.#marks = [...marks];
     this.#run = undefined;
@@ -148,11 +161,15 @@ export class DemoPlayer {
 
   /** Returns to the latest known start of a step from which the script leads to step `target`. */
   rewindFor(target: number): void {
-    const isOffScript = this.#state.kind === 'taken-over' || this.#state.kind === 'failed';
-    if (target > this.#index && !isOffScript) return;
-    const index = this.#marks.findLastIndex((mark, step) => mark && step <= target);
+    const index = this.#rewindIndex(target);
     const mark = this.#marks[index];
     if (mark) this.#returnTo(index, mark);
+  }
+
+  /** Would a jump to step `target` leave only the script's inputs in the run? */
+  isScriptedUpTo(target: number): boolean {
+    const index = this.#rewindIndex(target);
+    return index < 0 ? this.#isScripted : this.#isScriptedAt(index);
   }
 
   /** A step's result can be shown only if its start is known, and in the form in which it was played. */
@@ -172,6 +189,7 @@ export class DemoPlayer {
   /** The terminals belong to the learner from now on; the player does nothing until `handBack`. */
   takeOver(): void {
     this.#state = { kind: 'taken-over' };
+    this.#isScripted = false;
     this.#run = undefined;
   }
 
@@ -204,8 +222,19 @@ export class DemoPlayer {
     return { kind: 'continued', step: this.#index };
   }
 
+  /** -1 if the script leads from the present moment to step `target`. */
+  #rewindIndex(target: number): number {
+    const isOffScript = this.#state.kind === 'taken-over' || this.#state.kind === 'failed';
+    if (target > this.#index && !isOffScript) return -1;
+    return this.#marks.findLastIndex((mark, step) => mark && step <= target);
+  }
+
+  #isScriptedAt(index: number): boolean {
+    return index === 0 || this.#marks[index]?.isScripted === true;
+  }
+
   #mark(): StepMark {
-    return { ...this.#stage.mark(), output: this.#stage.world.output.length };
+    return { ...this.#stage.mark(), output: this.#stage.world.output.length, isScripted: this.#isScripted };
   }
 
   #begin(step: Step): Instructions {
@@ -233,6 +262,7 @@ export class DemoPlayer {
 
   #returnTo(index: number, mark: StageMark): void {
     this.#stage.returnTo(mark);
+    this.#isScripted = this.#isScriptedAt(index);
     this.#marks.length = index;
     this.#marks.push(this.#mark());
     this.#index = index;

@@ -37,6 +37,8 @@ interface Checkpoint<W> {
   readonly world: W;
   readonly nowMs: number;
   readonly entriesApplied: number;
+  /** Set if the World was computed elsewhere. See `resume`. */
+  readonly beforeReplay?: () => void;
 }
 
 /**
@@ -185,6 +187,7 @@ export class Simulation<W extends KernelWorld> {
 
   /** Like `truncate`, but stays at the last checkpoint. The caller replays the rest, which can take long. */
   truncateToCheckpoint(count: number, atMs: number): void {
+    this.#leaveResumedPart(count, atMs);
     this.#entries = this.#entries.slice(0, count);
     this.#endMs = atMs;
     this.#dropCheckpointsAfter(count, atMs);
@@ -215,6 +218,17 @@ export class Simulation<W extends KernelWorld> {
     this.#endMs = journal.endMs;
     this.#checkpoints = [];
     this.#wakeCheckpoint(undefined);
+  }
+
+  /**
+   * Like `replay`, for entries whose resulting World is known. They are replayed only when the run goes back before
+   * that World. `beforeReplay` is called first, and may throw NotLoaded, which leaves the run unchanged.
+   */
+  resume(entries: readonly JournalEntry[], world: W, beforeReplay: () => void): void {
+    this.#entries = [...entries];
+    this.#endMs = world.kernel.nowMs;
+    this.#checkpoints = [{ world, nowMs: this.#endMs, entriesApplied: entries.length, beforeReplay }];
+    this.#wakeCheckpoint(this.#checkpoints[0]);
   }
 
   /**
@@ -289,7 +303,16 @@ export class Simulation<W extends KernelWorld> {
     this.#checkpoints = this.#checkpoints.filter((c) => c.nowMs <= atMs && c.entriesApplied <= count);
   }
 
+  /** Checkpoints are only appended, so a replay of the time before a resumed World has to begin without any. */
+  #leaveResumedPart(count: number, atMs: number): void {
+    const [first] = this.#checkpoints;
+    if (!first?.beforeReplay || (first.entriesApplied <= count && first.nowMs <= atMs)) return;
+    first.beforeReplay();
+    this.#checkpoints = [];
+  }
+
   #restore(count: number, atMs: number): void {
+    this.#leaveResumedPart(count, atMs);
     const from = this.#checkpoints.findLast((c) => c.entriesApplied <= count && c.nowMs <= atMs);
     const isOnTheWay = this.#applied <= count && this.nowMs <= atMs && (from?.nowMs ?? 0) <= this.nowMs;
     if (!isOnTheWay) this.#wakeCheckpoint(from);
@@ -336,7 +359,8 @@ export class Simulation<W extends KernelWorld> {
     if (this.#checkpoints.length <= CHECKPOINTS_MAX) return;
     const kept: Checkpoint<W>[] = [];
     for (const checkpoint of this.#checkpoints) {
-      if (this.#isFarFrom(kept.at(-1), checkpoint.nowMs, checkpoint.entriesApplied)) kept.push(checkpoint);
+      const { beforeReplay, nowMs, entriesApplied } = checkpoint;
+      if (beforeReplay || this.#isFarFrom(kept.at(-1), nowMs, entriesApplied)) kept.push(checkpoint);
     }
     this.#checkpoints = kept;
   }

@@ -25,6 +25,13 @@ export const WORKBENCH_RUNTIME = [
 /** What a lab imports lazily, but always needs, besides its own exercise. */
 export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
 
+/** The same for the live demo. */
+export const DEMO_RUNTIME = [
+  'src/widgets/activities/demo/performer.ts',
+  'src/widgets/workbench/exercises.ts',
+  'src/widgets/workbench/picture/PoolPicture.tsx',
+];
+
 const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';
 /** What a lab also needs in Click mode. */
 export const CLICK_RUNTIME = [BROWSER_VIEW, 'src/widgets/activities/lab/click/ClickMode.tsx'];

@@ -1,4 +1,4 @@
-/** Lets pages that consist of a workbench request all of its scripts at once, instead of one import after the other. */
+/** Lets a full-page workbench, and the demo in a lesson, request all of its scripts at once, instead of one import after the other. */
 
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -6,11 +6,20 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { type CatalogEntry, labSlug, readCatalog } from '../../../labs/catalog.ts';
 import { splitLanguage } from '../../availability/notation/language.ts';
-import { CLICK_RUNTIME, LAB_RUNTIME, moduleId, reachable, WORKBENCH_RUNTIME } from './chunks.ts';
+import {
+  CLICK_RUNTIME,
+  DEMO_RUNTIME,
+  LAB_RUNTIME,
+  moduleId,
+  reachable,
+  WORKBENCH_RUNTIME,
+} from './chunks.ts';
 import { exerciseModuleId } from './exercises.ts';
 
 const WORKBENCH_PAGE = /<[^<>]* data-workbench[^<>]* data-layout="page"/;
 const EAGER_ISLAND = /<astro-island [^>]*client="load"[^>]*>/g;
+/** The live demo, except on a slide. */
+const DEMO_ISLAND = /<astro-island (?![^>]*&quot;slide&quot;)[^>]*demo-steps\/[^>]*>/;
 const ISLAND_SCRIPT = /(?<=(?:component|renderer)-url="[^"]*\/)_astro\/[^"]+/g;
 const PAGE_SCRIPT = /(?<=<script type="module" src="[^"]*\/)_astro\/[^"]+/g;
 const STYLE_SHEET = /<link rel="stylesheet" href="[^"]*\/(_astro\/[^"]+\.([\w-]{8})\.css)">/g;
@@ -21,7 +30,7 @@ const LARGE_FILES = 2;
 /** Lets Chromium compile a whole script in the background, instead of each function on the main thread when it is called. */
 const COMPILE_HINT = '//# allFunctionsCalledOnLoad\n';
 /** Most functions in a script with these components run during the first render. Few of the simulator's do. */
-const STARTUP_COMPONENT = /\/widgets\/(workbench|activities\/lab|ui\/frame)\/.*\.tsx$/;
+const STARTUP_COMPONENT = /\/widgets\/(workbench|activities\/(lab|demo)|ui\/frame)\/.*\.tsx$/;
 
 /** The client's output. File names are relative to the site's root. */
 interface ClientFiles {
@@ -46,13 +55,16 @@ interface LazyModules {
 }
 
 /** The modules that the page at `path` imports lazily, but needs for its first answer. */
-function lazyModules(path: string, catalog: readonly CatalogEntry[]): LazyModules {
+function lazyModules(path: string, html: string, catalog: readonly CatalogEntry[]): LazyModules {
   const { lang, rest } = splitLanguage(path.replaceAll('\\', '/'));
   const lab = catalog.find(({ id, kind }) => kind === 'lab' && rest === `${labSlug(id)}/index.html`);
   const ofLab = lab ? [...LAB_RUNTIME.map(moduleId), exerciseModuleId(lab.folder, lang)] : [];
+  const ofDemo = DEMO_ISLAND.test(html)
+    ? [...DEMO_RUNTIME.map(moduleId), exerciseModuleId('live-demo', lang)]
+    : [];
   const file = lab?.source?.file;
   return {
-    always: [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab],
+    always: [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab, ...ofDemo],
     forClicks: lab ? CLICK_RUNTIME.map(moduleId) : [],
     isClickDefault: file?.kind === 'lab' && file.guided === true,
   };
@@ -70,7 +82,10 @@ function withPreloads(
     return script;
   };
   const linkTo = (file: string): string => `<link rel="modulepreload" href="${base}${file}">`;
-  const islands = (html.match(EAGER_ISLAND) ?? []).flatMap((tag) => tag.match(ISLAND_SCRIPT) ?? []);
+  const isPage = WORKBENCH_PAGE.test(html);
+  const islands = (html.match(isPage ? EAGER_ISLAND : DEMO_ISLAND) ?? []).flatMap(
+    (tag) => tag.match(ISLAND_SCRIPT) ?? [],
+  );
   const bytesOf = (file: string) => scripts.get(file)?.bytes ?? 0;
   const withImports = (roots: readonly string[]) =>
     [...reachable(roots, (file) => scripts.get(file)?.imports)].sort((a, b) => bytesOf(b) - bytesOf(a));
@@ -78,6 +93,12 @@ function withPreloads(
   const files = [...late.slice(0, LARGE_FILES), ...withImports(islands), ...late];
   const preloaded = new Set([...files, ...withImports(html.match(PAGE_SCRIPT) ?? [])]);
   const links = [...preloaded].map(linkTo);
+  // `client:reached` adds them to the page when it starts the island.
+  if (!isPage)
+    return html.replace(
+      '</head>',
+      () => `<template id="live-demo-scripts">${links.join('')}</template></head>`,
+    );
   const more = withImports(forClicks.map(fileOf)).filter((file) => !preloaded.has(file));
   if (more.length > 0)
     links.push(
@@ -146,7 +167,9 @@ export function preloadWorkbench(): AstroIntegration {
           const html = withoutRepeatedStyles(await readFile(join(root, page), 'utf8'), client);
           await writeFile(
             join(root, page),
-            WORKBENCH_PAGE.test(html) ? withPreloads(html, base, lazyModules(page, catalog), client) : html,
+            WORKBENCH_PAGE.test(html) || DEMO_ISLAND.test(html)
+              ? withPreloads(html, base, lazyModules(page, html, catalog), client)
+              : html,
           );
         }
       },

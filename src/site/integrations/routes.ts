@@ -19,6 +19,11 @@ export function siteRoutes(): AstroIntegration {
           prerender: true,
         });
         injectRoute({
+          pattern: '/[...locale]/demo-steps/[version]/[file].bin',
+          entrypoint: './src/site/routes/demo-steps.ts',
+          prerender: true,
+        });
+        injectRoute({
           pattern: '/[...locale]/outline.json',
           entrypoint: './src/site/routes/outline.ts',
           prerender: true,

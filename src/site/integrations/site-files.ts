@@ -34,9 +34,20 @@ function isFor(lang: Lang, path: string): boolean {
   return splitLanguage(path).lang === lang;
 }
 
+/** The demo's prepared steps would double the size of a copy. A page that does not name their folder seeks by replay. */
+const DEMO_STEPS = /demo-steps\/[0-9a-f]{16}/g;
+
+function withoutDemoSteps([path, content]: readonly [string, Buffer]): readonly [string, Buffer][] {
+  if (path.match(DEMO_STEPS)) return [];
+  const namesFolder = path.endsWith('.html') && content.includes('demo-steps/');
+  return [[path, namesFolder ? Buffer.from(content.toString().replace(DEMO_STEPS, '')) : content]];
+}
+
 /** The files that a learner needs to take the course in one language. */
 export function filesOfLanguage(site: SiteFiles, lang: Lang): SiteFiles {
   return new Map(
-    [...site].filter(([path]) => !NOT_FOR_LEARNERS.test(splitLanguage(path).rest) && isFor(lang, path)),
+    [...site]
+      .filter(([path]) => !NOT_FOR_LEARNERS.test(splitLanguage(path).rest) && isFor(lang, path))
+      .flatMap(withoutDemoSteps),
   );
 }

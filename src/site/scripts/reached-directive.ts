@@ -11,6 +11,9 @@ const reached: ClientDirective = (load, _options, island) => {
     if (listeners.signal.aborted) return;
     listeners.abort();
     observer.disconnect();
+    // `integrations/preload.ts` lists the scripts of a workbench, so that they load in parallel.
+    const scripts = document.getElementById(`${island.querySelector('[data-workbench]')?.id}-scripts`);
+    if (scripts instanceof HTMLTemplateElement) document.head.append(scripts.content);
     let pressed: HTMLButtonElement | null | undefined;
     const onClick = ({ target }: Event): void => {
       if (target instanceof Element) pressed = target.closest('button');

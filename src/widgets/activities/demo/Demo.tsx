@@ -2,26 +2,23 @@
 import { FileText, Maximize2, Minimize2 } from 'lucide-preact';
 import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
 import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
-import type { Start } from '../../../course/start/start.ts';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { chooseInputMode } from '../../workbench/input-mode.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { linkedFields } from '../../workbench/scene/linked-run.ts';
-import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { useFullSize } from '../../workbench/useFullSize.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { Caption } from './Caption.tsx';
 import { type PlayerProps, usePlayback } from './controls.ts';
+import { type DemoSource, openDemoScene } from './loading.ts';
 import { ASLEEP, hasCommands, isLoading, isOffScript, layoutOf, shownIndex, showsResult } from './model.ts';
 import { openingFields, openingOf, planOfVersion, type Version, versionOf } from './opening.ts';
-import { type OutlineStep, shownSteps, stepAt } from './outline.ts';
+import { shownSteps, stepAt } from './outline.ts';
 import { Player } from './Player.tsx';
 import { planOnPage } from './page-plan.ts';
 import { FormSwitch } from './StepInput.tsx';
@@ -32,28 +29,21 @@ import { usePerformer } from './usePerformer.ts';
 import { usePlayerKeys } from './usePlayerKeys.ts';
 import { VersionSwitch } from './VersionSwitch.tsx';
 
-interface DemoProps {
-  readonly lang: Lang;
-  readonly scene: string;
-  readonly scenario: string | Start;
-  /** Defaults to the course's live demo. */
-  readonly recorded?: readonly Step[];
+interface DemoProps extends DemoSource {
   /** Defaults to that of the deck on a slide, and to that of the version elsewhere. */
   readonly plan?: DemoPlan;
   readonly hosts: readonly string[];
-  readonly outline: readonly OutlineStep[];
-  /** Index of the first step, normally and in the short talk. */
-  readonly from: number;
+  /** Index of the first step in the short talk. */
   readonly shortFrom?: number | undefined;
-  readonly layout: 'page' | 'embedded' | 'slide';
+  readonly firstPicture?: ClusterView | undefined;
 }
 
 function Demo(props: DemoProps) {
-  const { lang, scene: name, scenario, hosts, outline, from, layout } = props;
+  const { lang, scene: name, hosts, outline, from, layout } = props;
   const text = demoTexts(lang);
   const onSlide = layout === 'slide';
   const isPage = layout === 'page';
-  const scene = openScene(name, { scenario, lang, pace: 'paused' });
+  const scene = openDemoScene(props);
   const place = { scene, name, session: hosts[0] ?? '', isRunOptional: true };
   const linked = useLinkedFields(name, !onSlide);
   const [version, setVersion] = useState<Version>(isPage ? 'short' : 'whole');
@@ -125,6 +115,7 @@ function Demo(props: DemoProps) {
       title={text('title')}
       link={position ? () => linkWith(name, position) : link}
       isGuided={isPage}
+      firstPicture={props.firstPicture}
       guide={onSlide ? <Caption {...player} layout={panes} /> : undefined}
       player={onSlide ? undefined : <Player {...player}>{lastControl}</Player>}
       menu={

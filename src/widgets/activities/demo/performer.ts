@@ -11,7 +11,7 @@ import type { StageMark } from '../../../course/script/stage.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
-import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { type ClusterScene, hasAllPrograms, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { ASLEEP, fitsChoice, hasCommands, type Play, type ShownPlay, shownIndex } from './model.ts';
@@ -21,6 +21,7 @@ import { readingMs } from './reading-time.ts';
 import { adoptRun, createPlayer, isSameMark } from './scene-player.ts';
 import { DemoScreen, type ScreenOptions } from './screen.ts';
 import { Seeker, type SeekProgress } from './seeker.ts';
+import type { StepFiles } from './step-files.ts';
 
 /** A page that was busy catches up by no more than this. */
 const BACKLOG_MAX_MS = 250;
@@ -31,6 +32,8 @@ interface Options extends ScreenOptions {
   readonly chosen?: readonly string[] | undefined;
   /** Default: true. */
   readonly canClick?: boolean;
+  /** Without prepared steps, a seek replays the script. */
+  readonly files?: StepFiles | undefined;
 }
 
 export class Performer {
@@ -62,7 +65,7 @@ export class Performer {
     this.screen = new DemoScreen(scene, desk, options);
     this.#scene = scene;
     this.#desk = desk;
-    this.#seeker = new Seeker(scene);
+    this.#seeker = new Seeker(scene, options.files);
     this.#player = createPlayer(this.steps, this.#scene);
     this.#seen = scene.mark();
     desk.onHands = () => {
@@ -149,7 +152,7 @@ export class Performer {
   open(fields?: Fields): Promise<void> {
     const opening = openingOf(this.steps, fields);
     if (fields?.form === 'click' || fields?.form === 'type') this.screen.choose(fields.form);
-    return this.jump(opening?.stepIndex ?? this.from, opening?.phase === 'done');
+    return this.seek(opening?.stepIndex ?? this.from, opening?.phase === 'done');
   }
 
   /** Changes which steps are shown. A jump or a new run must follow. */
@@ -173,7 +176,13 @@ export class Performer {
     if (this.#player.state.kind === 'taken-over') return this.#publish();
     if (phase === 'ready' && !this.#seeker.isSeeking) this.#do(() => this.#show('ready'));
     else {
-      if (phase === 'done') this.#player.rewindFor(stepIndex - 1);
+      // A link does not tell in which form its last step was played.
+      if (
+        phase === 'done' &&
+        this.#player.hasResultOf(stepIndex - 1) &&
+        !this.#player.isScriptedUpTo(stepIndex)
+      )
+        this.#player.rewindFor(stepIndex - 1);
       await this.jump(stepIndex, phase === 'done');
     }
     if (state.kind === 'playing' && !this.#seeker.isSeeking)
@@ -197,6 +206,7 @@ export class Performer {
     if (this.#isBusy || !this.#isSceneReady || kind === 'finished') return;
     if (kind === 'taken-over') this.handBack();
     else if (kind === 'failed') void this.returnToStep();
+    else if (this.#phase === 'running' && !hasAllPrograms()) void this.#completeWhenLoaded();
     else if (this.#phase === 'running') this.#do(() => this.#completeStep());
     else if (this.#isAtSkippedStep) void this.jump(this.#player.stepIndex);
     else
@@ -214,8 +224,13 @@ export class Performer {
     return restarts ? this.jump(index) : this.jump(previous + 1, true);
   }
 
+  /** Like `jump`, but always gives the script's own cluster, also after changes that were handed back. */
+  seek(index: number, keepsResult = false): Promise<void> {
+    return this.jump(index, keepsResult, true);
+  }
+
   /** Goes to the start of a step. `keepsResult` leaves the previous step on the screen. */
-  async jump(index: number, keepsResult = false): Promise<void> {
+  async jump(index: number, keepsResult = false, discardsChanges = false): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
     const target = keepsResult ? index : this.#chosenFrom(index);
     const phase = keepsResult || target >= this.steps.length ? 'done' : 'ready';
@@ -226,7 +241,7 @@ export class Performer {
         else if (progress === 'abandoned') this.#phase = 'ready';
         else this.#show(progress === 'failed' ? 'running' : phase);
       });
-    await this.#seeker.seek({ player: this.#player, target, keepsResult, update });
+    await this.#seeker.seek({ player: this.#player, target, keepsResult, discardsChanges, update });
   }
 
   /** What has been typed so far stays: the learner may go on from there. */
@@ -256,6 +271,7 @@ export class Performer {
   tick(realMs: number, hasTime: HasTime = () => true): boolean {
     if (!this.#isSceneReady) this.pause();
     this.#detectUserChange();
+    if (!hasAllPrograms() || this.#scene.pending.peek()) return false;
     this.#dueMs = Math.max(-BACKLOG_MAX_MS, this.#dueMs - realMs);
     const isDue = () => this.#dueMs <= 0 && this.#player.state.kind === 'playing';
     batch(() => {
@@ -305,6 +321,12 @@ export class Performer {
     scene.setPace(speedOf(scene).peek());
   }
 
+  async #completeWhenLoaded(): Promise<void> {
+    const play = this.play.peek();
+    await loadAllPrograms();
+    if (this.play.peek() === play) this.next();
+  }
+
   #completeStep(): void {
     this.#show(this.#player.completeStep() ? 'running' : 'done');
   }
@@ -318,6 +340,7 @@ export class Performer {
     batch(() => {
       this.#player.clickedForm = this.screen.clickedForm;
       act();
+      if (this.#player.state.kind === 'playing') void loadAllPrograms();
       if (this.#player.state.kind !== 'taken-over') {
         this.#scene.setPace('paused');
         this.#hasStartedClock = false;

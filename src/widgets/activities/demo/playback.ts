@@ -31,7 +31,7 @@ export class Playback {
     else {
       this.isContinuous.value = true;
       this.request((performer) => {
-        if (performer.play.peek().state.kind === 'finished') void performer.jump(performer.from);
+        if (performer.play.peek().state.kind === 'finished') void performer.seek(performer.from);
         else if (this.isContinuous.peek()) performer.start();
       });
     }
@@ -44,8 +44,8 @@ export class Playback {
 
   /** Replaces a seek in progress. */
   seek(index: number): void {
-    this.#waiting = this.#performer ? [] : [(performer) => performer.jump(index)];
-    void this.#performer?.jump(index);
+    this.#waiting = this.#performer ? [] : [(performer) => performer.seek(index)];
+    void this.#performer?.seek(index);
   }
 
   /** Changes to another version, at the same step or the next one that it has. From the start, it goes to the start. */

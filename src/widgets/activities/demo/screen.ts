@@ -139,7 +139,8 @@ export class DemoScreen {
 
   clearInput(): void {
     this.#typed = '';
-    this.#desk.clear();
+    // What was entered while the demo was opening runs afterwards.
+    if (!this.#desk.isHeld) this.#desk.clear();
   }
 
   /** Includes the web interface, so that a demo that has started needs no network. */

@@ -1,7 +1,18 @@
-/** Brings a demo to the start of a step, without blocking the page. */
+/** Brings a demo to the start of a step: from the build's prepared step if possible, and otherwise by replay. */
 import type { DemoPlayer } from '../../../course/demo/player.ts';
-import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { type PreparedStep, unpackStep } from '../../../course/demo/prepared-step.ts';
+import { isSameStart } from '../../../course/start/start.ts';
+import {
+  type ClusterScene,
+  hasAllPrograms,
+  loadAllPrograms,
+  requireAllPrograms,
+} from '../../workbench/scene/page-scenes.ts';
 import { nextTurn } from '../../workbench/scene/scene-stage.ts';
+import type { StepFiles } from './step-files.ts';
+
+/** About as long as the longest replay. A stalled network must not stop a talk. */
+const DOWNLOAD_WAIT_MS = 1500;
 
 /** `abandoned`: the scene began to load another run, or crashed. */
 export type SeekProgress = 'seeking' | 'arrived' | 'failed' | 'abandoned';
@@ -11,16 +22,22 @@ export interface Seek {
   readonly target: number;
   /** The result of the step before the target will be shown. */
   readonly keepsResult: boolean;
+  /** Also discards the changes that the user has handed back, and the steps that were played in the other form. */
+  readonly discardsChanges?: boolean;
   /** Runs one part of the work and shows its progress. */
   readonly update: (work: () => SeekProgress) => void;
 }
 
 export class Seeker {
   readonly #scene: ClusterScene;
+  readonly #files: StepFiles | undefined;
   #current: { readonly target: number } | undefined;
+  /** The latest prepared step. The run has no checkpoints before it. */
+  #restoredIndex = 0;
 
-  constructor(scene: ClusterScene) {
+  constructor(scene: ClusterScene, files?: StepFiles) {
     this.#scene = scene;
+    this.#files = files;
   }
 
   /** Undefined unless a seek is in progress. */
@@ -41,34 +58,73 @@ export class Seeker {
     this.#current = undefined;
   }
 
-  /** Plays one step per task. A later seek replaces this one. */
+  /** A later seek replaces this one. */
   async seek(seek: Seek): Promise<void> {
-    const { player, target, keepsResult } = seek;
-    this.#work(seek, () => {
+    const { player } = seek;
+    this.#current = seek;
+    seek.update(() => {
       this.#scene.setPace('paused');
       player.pause();
-      player.rewindFor(target);
-      if (keepsResult && !player.hasResultOf(target - 1)) player.rewindFor(target - 1);
+      return 'seeking';
     });
+    const text = this.#prefersPrepared(seek) ? await this.#download(seek) : undefined;
+    if (text !== undefined) return this.#work(seek, () => this.#restore(seek, unpackStep(text)));
+    if (this.#current === seek && !hasAllPrograms()) await loadAllPrograms();
+    while (this.#current === seek && this.#scene.pending.peek()) await nextTurn();
+    this.#work(seek, () => player.rewindFor(this.#replayStart(seek)));
     while (this.#current === seek) {
       await nextTurn();
-      if (this.#current !== seek) return;
-      if (this.#scene.status.peek() === 'ready') this.#work(seek, () => player.completeStep());
-      else {
-        this.cancel();
-        seek.update(() => 'abandoned');
-      }
+      this.#work(seek, () => player.completeStep());
     }
   }
 
+  /** The latest step from which a replay may begin. */
+  #replayStart({ player, target, keepsResult, discardsChanges }: Seek): number {
+    const latest = keepsResult && !player.hasResultOf(target - 1) ? target - 1 : target;
+    return discardsChanges ? Math.min(latest, player.lastScriptedIndex) : latest;
+  }
+
+  #prefersPrepared(seek: Seek): boolean {
+    const { player, target, discardsChanges } = seek;
+    if (!this.#files || !isSameStart(this.#scene.start, this.#scene.pageStart)) return false;
+    const start = this.#replayStart(seek);
+    const isShortRewind = start === target && player.memory.marks[target] && target >= this.#restoredIndex;
+    if (isShortRewind && hasAllPrograms()) return false;
+    return discardsChanges === true || player.isScriptedUpTo(start);
+  }
+
+  /** Undefined if the download fails, or if it is slow and a replay is possible. */
+  #download({ player, target }: Seek): Promise<string | undefined> {
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(
+        () => loadAllPrograms().then(() => resolve(undefined), reject),
+        DOWNLOAD_WAIT_MS,
+      );
+      void this.#files?.(player.clickedForm ? 'click' : 'type', target).then((text) => {
+        clearTimeout(timer);
+        resolve(text);
+      });
+    });
+  }
+
+  #restore({ player, target }: Seek, { entries, world, marks }: PreparedStep): void {
+    this.#scene.restore(entries, world, requireAllPrograms);
+    const kind = target < player.steps.length ? 'paused' : 'finished';
+    player.resume({ state: { kind }, index: target, marks, isInStep: false, isScripted: true });
+    this.#restoredIndex = target;
+  }
+
   #work(seek: Seek, act: () => void): void {
+    if (this.#current !== seek) return;
     const { player, target } = seek;
     seek.update(() => {
+      this.#current = undefined;
+      if (this.#scene.status.peek() !== 'ready') return 'abandoned';
       act();
-      const hasFailed = player.state.kind === 'failed';
-      this.#current = hasFailed || player.stepIndex >= target ? undefined : seek;
-      if (hasFailed) return 'failed';
-      return this.#current ? 'seeking' : 'arrived';
+      if (player.state.kind === 'failed') return 'failed';
+      if (player.stepIndex >= target) return 'arrived';
+      this.#current = seek;
+      return 'seeking';
     });
   }
 }

@@ -1,23 +1,22 @@
 /** Loads the demo script and connects it to its scene. */
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { DemoPlan } from '../../../course/demo/plan.ts';
-import type { Step } from '../../../course/exercise/exercise.ts';
 import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';
 import { initialForm, talkForm } from './demo-form.ts';
+import { loadScript, type ScriptSource, stepFilesOf, useOpening } from './loading.ts';
+import { isLoading } from './model.ts';
 import { pagePerformers } from './page-performers.ts';
 import { deckInAddress } from './page-plan.ts';
 import type { Performer } from './performer.ts';
 
-interface Options {
-  readonly lang: Lang;
+interface Options extends ScriptSource {
   readonly hosts: readonly string[];
   /** Index of the first step, normally and in the short talk. */
   readonly from: number;
@@ -25,22 +24,7 @@ interface Options {
   readonly onSlide: boolean;
   /** The link that the page was opened with. */
   readonly linked?: Fields | undefined;
-  /** Defaults to the course's live demo. */
-  readonly recorded?: readonly Step[] | undefined;
 }
-
-async function loadLiveDemo(lang: Lang): Promise<readonly Step[]> {
-  const { loadExercise } = await import('../../workbench/exercises.ts');
-  return (await loadExercise('live-demo', lang)).steps;
-}
-
-/** Includes the pool view, so that a demo that has started needs no network. */
-const load = ({ lang, recorded }: Options) =>
-  Promise.all([
-    import('./performer.ts'),
-    recorded ?? loadLiveDemo(lang),
-    import('../../workbench/picture/PoolPicture.tsx'),
-  ]);
 
 /** The link fields of the scene's current run; undefined for a fresh run. */
 function fieldsOfRun(place: LinkedPlace, isFirst: boolean): Fields | undefined {
@@ -68,15 +52,16 @@ export function usePerformer(
 ): Performer | undefined {
   const { scene } = place;
   const performer = useSignal<Performer | undefined>(undefined);
-  const modules = useModule(() => load(options), true);
+  const modules = useModule(() => loadScript(options), true);
   const hasRun = scene.runs.value > 0;
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!modules || !hasRun || !plan) return undefined;
     const [{ Performer: Player }, steps] = modules;
     const shortFrom = deckInAddress() === 'short' ? options.shortFrom : undefined;
     const player = new Player(steps, scene, deskOf(scene, options.hosts), {
       lang: options.lang,
+      files: stepFilesOf(options),
       canClick: !options.recorded,
       isCalm: matchMedia('(prefers-reduced-motion: reduce)').matches,
       from: shortFrom ?? options.from,
@@ -99,6 +84,9 @@ export function usePerformer(
   }, [modules, hasRun, plan === undefined]);
 
   const current = performer.value;
+  const isOpen = useRef(options.onSlide);
+  isOpen.current ||= current !== undefined && !isLoading(current.play.value);
+  useOpening(deskOf(scene, options.hosts), isOpen.current);
   const isPlaying = current?.play.value.state.kind === 'playing';
   useEffect(
     () => (isPlaying ? runPageClock((realMs, hasTime) => current.tick(realMs, hasTime)) : undefined),

@@ -70,6 +70,7 @@ export class Autosave {
     const stops = [
       onLearnerInput(scene, () => this.soon()),
       scene.onTakeBack(() => this.soon()),
+      scene.restores.subscribe((count) => count > 0 && this.soon()),
       onSteering(scene, () => {
         this.#hasSteered = true;
       }),

@@ -14,20 +14,13 @@ export interface ShownRun {
 const isSame = (one: JournalEntry | undefined, other: JournalEntry | undefined) =>
   JSON.stringify(one) === JSON.stringify(other);
 
-/** Both began alike: then the last input that both have had tells whether everything before it was alike, too. */
-const goesOnFrom = (known: readonly JournalEntry[], entries: readonly JournalEntry[]) =>
-  known.length <= entries.length && isSame(known.at(-1), entries[known.length - 1]);
-
 /** True when what was shown before has changed, too, and not only gone on. */
 export function followRun<W extends KernelWorld>(simulation: Simulation<W>, shown: ShownRun): boolean {
   const { entries, endMs, nowMs } = shown;
-  const { entries: known } = simulation.journal;
-  if (!goesOnFrom(known, entries)) {
-    simulation.replay({ entries, endMs });
-    simulation.rewindToTime(nowMs);
-    return true;
-  }
-  let isChanged = false;
+  // A demo that seeks can replace earlier inputs and leave the latest one as it was.
+  const firstChange = simulation.journal.entries.findIndex((entry, index) => !isSame(entry, entries[index]));
+  let isChanged = firstChange >= 0;
+  if (isChanged) simulation.truncate(firstChange, entries[firstChange - 1]?.atMs ?? simulation.startMs);
   const goTo = (atMs: number) => {
     if (atMs >= simulation.nowMs) simulation.apply({ kind: 'advance', ms: atMs - simulation.nowMs });
     else {
@@ -35,10 +28,12 @@ export function followRun<W extends KernelWorld>(simulation: Simulation<W>, show
       isChanged = true;
     }
   };
-  for (const { atMs, input } of entries.slice(known.length)) {
+  for (const { atMs, input } of entries.slice(simulation.journal.entries.length)) {
     goTo(atMs);
     simulation.apply(input);
   }
+  if (firstChange >= 0) goTo(endMs);
   goTo(nowMs);
+  if (nowMs === endMs) simulation.forgetFuture();
   return isChanged;
 }

@@ -9,12 +9,13 @@ export function isLearnerInput({ kind }: Input): boolean {
 
 /** Calls back for each new input, also one that replaces the future after a rewind; never for an undo or a replay. */
 export function onLearnerInput(scene: ClusterScene, listener: (input: Input) => void): () => void {
-  let known = { run: scene.runs.peek(), entries: scene.run?.entries };
+  const read = () => ({ run: scene.runs.peek() + scene.restores.peek(), entries: scene.run?.entries });
+  let known = read();
   return effect(() => {
     scene.version.value;
     scene.generation.value;
     const before = known;
-    known = { run: scene.runs.peek(), entries: scene.run?.entries };
+    known = read();
     if (known.run !== before.run || scene.isLed.peek()) return;
     const added = known.entries?.filter((entry, index) => entry !== before.entries?.[index]) ?? [];
     for (const { input } of added) if (isLearnerInput(input)) untracked(() => listener(input));

@@ -1,9 +1,10 @@
 /** The scenes of this page by name: widgets that name the same scene get the same one. */
 
-import { effect } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import type { Lang } from '../../../availability/notation/language.ts';
 import { type Start, toStart } from '../../../course/start/start.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
+import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
 import { announced } from '../../ui/frame/announced.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { Pace } from './pace.ts';
@@ -46,9 +47,19 @@ export function openScene(name: string, options: SceneOptions): ClusterScene {
   return scene;
 }
 
+const areProgramsLoaded = signal(false);
+
 /** A script that is played at once, such as a solution, cannot wait for a download halfway. */
-export function loadAllPrograms(): Promise<unknown> {
-  return download(() => import('../../../shell/programs/index.ts'));
+export async function loadAllPrograms(): Promise<void> {
+  await download(() => import('../../../shell/programs/index.ts'));
+  areProgramsLoaded.value = true;
+}
+
+export const hasAllPrograms = (): boolean => areProgramsLoaded.value;
+
+/** @throws NotLoaded until `loadAllPrograms` has finished. */
+export function requireAllPrograms(): void {
+  if (!areProgramsLoaded.peek()) throw new NotLoaded('all programs', loadAllPrograms);
 }
 
 function makeScene({

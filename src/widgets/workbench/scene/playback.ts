@@ -1,7 +1,7 @@
 /** The current run of a scene: its state as signals, its inputs, and its clock. `Scene` adds loading and saving. */
 
 import { batch, type Signal, signal } from '@preact/signals';
-import type { Simulation } from '../../../simulator/kernel/simulation.ts';
+import type { JournalEntry, Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
 import { ChangeQueue } from './change-queue.ts';
 import { messageOf, type Notice } from './notice.ts';
@@ -36,6 +36,8 @@ export class Playback<W extends KernelWorld> {
   readonly generation = signal(0);
   /** Rises with each fresh run: start, reset, another saved run. */
   readonly runs = signal(0);
+  /** Rises when `restore` replaces the journal. */
+  readonly restores = signal(0);
   /** Virtual time at which the setup ended and the run began. */
   readonly startMs = signal(0);
   readonly nowMs = signal(0);
@@ -174,6 +176,15 @@ export class Playback<W extends KernelWorld> {
     this.change((simulation) => {
       simulation.truncate(position, atMs);
       this.generation.value++;
+    });
+  }
+
+  /** Replaces the run's journal and World (see `Simulation.resume`), and drops the inputs that are waiting. */
+  restore(entries: readonly JournalEntry[], world: W, beforeReplay: () => void): void {
+    this.#queue.clear();
+    this.change((simulation) => {
+      simulation.resume(entries, world, beforeReplay);
+      for (const counter of [this.restores, this.generation, this.version]) counter.value++;
     });
   }
 

@@ -66,6 +66,10 @@ export class Desk {
     };
   }
 
+  get isHeld(): boolean {
+    return this.#isHeld;
+  }
+
   #runEarly(): void {
     for (const act of this.#early.splice(0)) act();
   }

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { remembered } from '../../ui/browser/browser-memory.ts';
 import { download } from '../../ui/frame/download.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
-import { type ClusterScene, onDemandScenes } from '../scene/page-scenes.ts';
+import { type ClusterScene, hasAllPrograms, onDemandScenes } from '../scene/page-scenes.ts';
 
 type Mount = typeof import('./xterm-screen.ts')['mountXterm'];
 
@@ -24,19 +24,21 @@ export function useScreenChoice(scene: ClusterScene): ScreenChoice {
   const hasCommand = useComputed(
     () =>
       scene.version.value > 0 &&
+      // The commands of a prepared step have not run here.
+      scene.restores.value === 0 &&
       Object.values(scene.world?.shell.sessions ?? {}).some(({ history }) => history.length > 0),
   ).value;
+  // The full terminal is a fifth of the download. Unless it was chosen, it does not delay the first command.
+  const isDue = hasCommand || !onDemandScenes.has(scene) || hasAllPrograms();
   const chosen = useRef<'plain' | 'rich'>();
   const [wanted, setWanted] = useState<'plain' | 'rich'>('plain');
   const [mount, setMount] = useState<{ readonly mount: Mount }>();
 
   useEffect(() => {
-    // The full terminal is a fifth of the download. Unless it was chosen, it does not delay the first command.
-    const isDue = hasCommand || !onDemandScenes.has(scene);
     const fits = matchMedia(FULL_TERMINAL_MEDIA).matches;
     const choice = chosen.current ?? remembered(STORAGE_KEY) ?? (fits && isDue ? 'rich' : 'plain');
     if (choice === 'rich') setWanted('rich');
-  }, [hasCommand]);
+  }, [isDue]);
 
   useEffect(() => {
     if (wanted !== 'rich' || mount) return undefined;

@@ -1,0 +1,65 @@
+/** Plays the live demo in the build, typed and clicked, and packs its run before each step and at the end. */
+import { createHash } from 'node:crypto';
+import { loadExercise } from '../../../labs/index.ts';
+import type { Lang } from '../../availability/notation/language.ts';
+import { NEW_BROWSER } from '../../course/clicks/browser.ts';
+import type { ClickStage } from '../../course/clicks/make-gesture.ts';
+import { clickedInstructions } from '../../course/demo/clicked-step.ts';
+import { DemoPlayer } from '../../course/demo/player.ts';
+import { packStep, unpackStep } from '../../course/demo/prepared-step.ts';
+import type { Exercise } from '../../course/exercise/exercise.ts';
+import { DEMO_ID } from '../../course/exercise/play.ts';
+import { simulationStage } from '../../course/script/stage.ts';
+import { simulationOf } from '../../course/start/simulation.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import { stepFileName } from '../../widgets/activities/demo/step-files.ts';
+import type { InputMode } from '../../widgets/workbench/input-mode.ts';
+import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
+import { clusterViewTexts } from '../../widgets/workbench/web-interface/texts.ts';
+
+interface PreparedDemo {
+  /** A hash of the files, so that a page never gets those of another build. */
+  readonly version: string;
+  /** The packed steps by file name. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+function* packSteps({ start, steps }: Exercise, lang: Lang, form: InputMode): Generator<[string, string]> {
+  if (!start) throw new Error('The live demo has no cluster.');
+  const simulation = simulationOf(start);
+  openSessions(simulation, lang);
+  const player = new DemoPlayer(steps, simulationStage(simulation));
+  const clickStage: ClickStage = Object.assign(simulationStage(simulation), {
+    browser: NEW_BROWSER,
+    text: clusterViewTexts(lang),
+  });
+  if (form === 'click') player.clickedForm = (step) => clickedInstructions(step, clickStage);
+  for (let index = 0; index <= steps.length; index++) {
+    const world = player.jump(index) ? undefined : simulation.snapshot();
+    if (!world) throw new Error(`The live demo's step '${steps[index - 1]?.id}' does not finish (${form}).`);
+    const { entries } = simulation.journal;
+    yield [stepFileName(form, index), packStep({ entries, marks: player.memory.marks, world })];
+  }
+}
+
+async function prepare(lang: Lang): Promise<PreparedDemo> {
+  const demo = await loadExercise(DEMO_ID, lang);
+  const files = new Map([...packSteps(demo, lang, 'type'), ...packSteps(demo, lang, 'click')]);
+  const hash = createHash('sha256');
+  for (const text of files.values()) hash.update(text);
+  return { files, version: hash.digest('hex').slice(0, 16) };
+}
+
+const prepared: Partial<Record<Lang, Promise<PreparedDemo>>> = {};
+
+export function preparedDemo(lang: Lang): Promise<PreparedDemo> {
+  prepared[lang] ??= prepare(lang);
+  return prepared[lang];
+}
+
+/** The World of the typed demo before a step. */
+export async function demoWorld(lang: Lang, index: number): Promise<Readonly<ShellWorld>> {
+  const text = (await preparedDemo(lang)).files.get(stepFileName('type', index));
+  if (!text) throw new RangeError(`The live demo has no step ${index}.`);
+  return unpackStep(text).world;
+}

@@ -1,0 +1,96 @@
+/** What a demo downloads, and when. With prepared steps, its cluster is usable before the programs have loaded. */
+import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { chosenIndexes } from '../../../course/demo/plan.ts';
+import type { Step } from '../../../course/exercise/exercise.ts';
+import type { Start } from '../../../course/start/start.ts';
+import { savesData } from '../../ui/browser/saves-data.ts';
+import { download } from '../../ui/frame/download.ts';
+import { firstPart } from '../../ui/frame/kept-part.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import type { Lang } from '../../ui/frame/texts.ts';
+import { type ClusterScene, loadAllPrograms, openScene } from '../../workbench/scene/page-scenes.ts';
+import type { Desk } from '../../workbench/terminal/desk.ts';
+import { initialForm } from './demo-form.ts';
+import { openingOf, planOfVersion, versionOf } from './opening.ts';
+import type { OutlineStep } from './outline.ts';
+import { type StepFiles, stepFilesAt } from './step-files.ts';
+
+/** Leaves the main thread to the first picture and to a command that is waiting. */
+const PROGRAMS_DELAY_MS = 1000;
+
+export interface ScriptSource {
+  readonly lang: Lang;
+  /** Defaults to the course's live demo. */
+  readonly recorded?: readonly Step[] | undefined;
+  /** Where the prepared steps are, below the language's root. Empty in a copy of the course that lacks them. */
+  readonly stepFolder?: string;
+}
+
+export interface DemoSource extends ScriptSource {
+  readonly scene: string;
+  readonly scenario: string | Start;
+  readonly outline: readonly OutlineStep[];
+  /** Index of the first step. */
+  readonly from: number;
+  readonly layout: 'page' | 'embedded' | 'slide';
+}
+
+async function loadLiveDemo(lang: Lang): Promise<readonly Step[]> {
+  const { loadExercise } = await import('../../workbench/exercises.ts');
+  return (await loadExercise('live-demo', lang)).steps;
+}
+
+type Script = readonly [typeof import('./performer.ts'), readonly Step[], unknown];
+
+/** Includes the pool view, so that a demo that has started needs no network. */
+export function loadScript({ lang, recorded }: ScriptSource): Promise<Script> {
+  return Promise.all([
+    import('./performer.ts'),
+    recorded ?? loadLiveDemo(lang),
+    import('../../workbench/picture/PoolPicture.tsx'),
+  ]);
+}
+
+export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | undefined {
+  return stepFolder ? stepFilesAt(pagePath(lang, stepFolder)) : undefined;
+}
+
+/** The scene waits for this, so that the empty cluster does not show between the first picture and the first step. */
+function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
+  const { scene, outline, from, layout } = source;
+  const part = firstPart(scene);
+  const fields = part.kind === 'fields' ? part.fields : undefined;
+  if (fields?.run !== undefined) return loadAllPrograms();
+  const plan = planOfVersion(layout === 'page' ? versionOf(outline, fields) : 'whole');
+  const first = chosenIndexes(outline, plan.steps).find((index) => index >= from) ?? from;
+  const form = initialForm(fields);
+  return Promise.all([
+    files(form, openingOf(outline, fields)?.stepIndex ?? first),
+    download(() => loadScript(source)),
+    form === 'click' &&
+      download(() =>
+        Promise.all([import('./clicked-form.tsx'), import('../../workbench/browser-view/index.ts')]),
+      ),
+  ]);
+}
+
+export function openDemoScene(source: DemoSource): ClusterScene {
+  const { scene, scenario, lang, layout } = source;
+  // The audience's window replays the presenter's inputs, so a slide needs the programs from the start.
+  const files = layout === 'slide' ? undefined : stepFilesOf(source);
+  return openScene(scene, {
+    scenario,
+    lang,
+    pace: 'paused',
+    ...(files && { programs: 'on-demand', loadMore: () => loadOpening(source, files) }),
+  });
+}
+
+/** Lines that are entered before the demo has opened wait for it. Afterwards the programs load. */
+export function useOpening(desk: Desk, isOpen: boolean): void {
+  useLayoutEffect(() => (isOpen ? undefined : desk.hold()), [isOpen]);
+  useEffect(() => {
+    const timer = isOpen && !savesData() ? setTimeout(loadAllPrograms, PROGRAMS_DELAY_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [isOpen]);
+}

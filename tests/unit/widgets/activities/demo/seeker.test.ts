@@ -1,0 +1,134 @@
+import { describe, expect, it, vi } from 'vitest';
+import { loadExercise } from '../../../../../labs/index.ts';
+import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
+import { preparedDemo } from '../../../../../src/site/worlds/demo-steps.ts';
+import '../../../../../src/widgets/activities/demo/clicked-form.tsx';
+import { planOfVersion, VERSIONS, type Version } from '../../../../../src/widgets/activities/demo/opening.ts';
+import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
+import { type StepFiles, stepFileName } from '../../../../../src/widgets/activities/demo/step-files.ts';
+import '../../../../../src/widgets/workbench/browser-view/index.ts';
+import type { InputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
+import { onLearnerInput } from '../../../../../src/widgets/workbench/scene/inputs.ts';
+import { nextTurn } from '../../../../../src/widgets/workbench/scene/scene-stage.ts';
+import { Desk } from '../../../../../src/widgets/workbench/terminal/desk.ts';
+import { openScene } from '../../workbench/scene/open-scene.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const { steps } = await loadExercise('live-demo', 'en');
+const prepared = await preparedDemo('en');
+const fromBuild: StepFiles = async (form, index) => prepared.files.get(stepFileName(form, index));
+const indexOf = (step: string): number => steps.findIndex(({ id }) => id === step);
+
+async function setUp(form: InputMode, files?: StepFiles, version: Version = 'whole') {
+  const scene = openScene('demo', { scenario: 'empty-pair', lang: 'en', pace: 'paused' });
+  const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
+  await scene.wake();
+  const chosen = planOfVersion(version).steps;
+  const performer = new Performer(steps, scene, desk, { lang: 'en', isCalm: false, files, chosen });
+  await performer.begin(undefined, form);
+  return {
+    scene,
+    performer,
+    state: (): string => fingerprintOf([scene.world, scene.run]),
+    playStep(): void {
+      performer.next();
+      while (performer.play.value.state.kind === 'playing') performer.tick(250);
+    },
+    async takeOver(): Promise<void> {
+      desk.run('PMX2', 'touch note');
+      await nextTurn();
+    },
+  };
+}
+
+/** World and journal before each step and at the end, played by the clock without prepared steps. */
+async function playAll(form: InputMode): Promise<readonly string[]> {
+  const { state, playStep } = await setUp(form);
+  const states = [state()];
+  for (const _step of steps) {
+    playStep();
+    states.push(state());
+  }
+  return states;
+}
+
+const played = { type: await playAll('type'), click: await playAll('click') };
+
+describe.each(['type', 'click'] as const)('seeking gives the same World as playing (%s)', (form) => {
+  const states = played[form];
+
+  it.each(VERSIONS)('forwards and backwards in the %s version, and plays on alike', async (version) => {
+    const { performer, scene, state, playStep, takeOver } = await setUp(form, fromBuild, version);
+    const apply = vi.spyOn(scene, 'apply');
+    for (const index of performer.chosen) {
+      await performer.seek(index);
+      expect(state(), steps[index].id).toBe(states[index]);
+    }
+    expect(apply).not.toHaveBeenCalled();
+    await performer.seek(steps.length);
+    expect([state(), performer.play.value.state.kind]).toEqual([states[performer.steps.length], 'finished']);
+    for (const index of performer.chosen.toReversed()) {
+      await takeOver();
+      await performer.seek(index);
+      expect(state(), steps[index].id).toBe(states[index]);
+      playStep();
+      expect(state(), `after ${steps[index].id}`).toBe(states[index + 1]);
+    }
+  });
+
+  it('in a link, after an undo and in the audience’s window', async () => {
+    const [sought, linked, audience] = [await setUp(form, fromBuild), await setUp(form), await setUp(form)];
+    for (const index of [indexOf('boot'), indexOf('recovery')]) {
+      await sought.performer.seek(index);
+      audience.scene.follow(sought.scene.shown);
+      expect(audience.state()).toBe(states[index]);
+    }
+    await linked.scene.open(sought.scene.save());
+    expect([linked.state(), linked.scene.notice.value]).toEqual([sought.state(), undefined]);
+    for (const { scene } of [sought, linked]) scene.undo();
+    expect(sought.state()).toBe(linked.state());
+    await nextTurn();
+    await sought.performer.returnToStep();
+    expect(sought.state()).toBe(states[indexOf('recovery')]);
+  });
+});
+
+describe.each<[string, StepFiles | undefined]>([
+  ['with prepared steps', fromBuild],
+  ['when their download fails', async () => undefined],
+  ['without them', undefined],
+])('%s', (_name, files) => {
+  it('changes that were handed back outlast skipped steps, but not a seek', async () => {
+    const { performer, scene, state, playStep, takeOver } = await setUp('type', files, 'short');
+    await takeOver();
+    performer.handBack();
+    playStep();
+    await performer.jump(indexOf('qdevice'));
+    expect(scene.world.os.PMX2.files).toHaveProperty(['/root/note']);
+    await performer.seek(indexOf('qdevice'));
+    expect(state()).toBe(played.type[indexOf('qdevice')]);
+  });
+
+  it('a seek after a change of form gives the World of the new form', async () => {
+    const { performer, state } = await setUp('type', files);
+    await performer.seek(3);
+    await performer.chooseForm('click');
+    await Promise.all([performer.seek(9), performer.seek(4)]);
+    expect(state()).toBe(played.click[4]);
+  });
+});
+
+it('replays when a download stalls', async () => {
+  const { performer, state } = await setUp('type', () => new Promise(() => undefined));
+  await performer.seek(2);
+  expect(state()).toBe(played.type[2]);
+});
+
+it('does not report the inputs of a prepared step as the learner’s', async () => {
+  const { performer, scene } = await setUp('click', fromBuild);
+  const listener = vi.fn();
+  onLearnerInput(scene, listener);
+  await performer.seek(4);
+  expect(listener).not.toHaveBeenCalled();
+});

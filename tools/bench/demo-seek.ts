@@ -1,0 +1,59 @@
+/** From releasing the demo's seek bar to the paint of the step, without slow-down. */
+import type { Browser } from '@playwright/test';
+import { LAPTOP, withBrowser } from './browser.ts';
+import { quantile } from './measure.ts';
+
+/** Lets the picture and the timeline finish with the previous seek. */
+const PAUSE_MS = 500;
+
+interface SeekTimes {
+  readonly seeks: number;
+  readonly medianMs: number;
+  readonly maxMs: number;
+  readonly slowest: string | undefined;
+}
+
+/** Runs in the page. The wrapper keeps Playwright from waiting for the promise. */
+function timeNextSeek(step: string): { readonly ms: Promise<number> } {
+  const measure = async (): Promise<number> => {
+    const { timeStamp } = await new Promise<Event>((resolve) =>
+      addEventListener('pointerup', resolve, { once: true, capture: true }),
+    );
+    while (!document.querySelector(`.demo[data-step="${step}"][data-phase=ready]`))
+      await new Promise(requestAnimationFrame);
+    // The picture follows in a task of its own.
+    await new Promise((resolve) => setTimeout(resolve));
+    await new Promise(requestAnimationFrame);
+    await new Promise((resolve) => setTimeout(resolve));
+    return Math.round(performance.now() - timeStamp);
+  };
+  return { ms: measure() };
+}
+
+/** Seeks to every step once, alternating between the two ends of the bar. No step is in a cache, except the first. */
+async function measureForm(browser: Browser, base: string, form: string): Promise<SeekTimes> {
+  const page = await browser.newPage(LAPTOP);
+  await page.goto(`${base}/en/demo/#live-demo?live-demo=step:look-around,version:whole,form:${form}`);
+  await page.locator('.demo[data-phase=ready]').waitFor();
+  const open = await page
+    .locator('.seek-step')
+    .evaluateAll((cells) => cells.map(({ dataset }) => dataset.id));
+  const times = new Map<string, number>();
+  for (let step = open.pop(); step; step = open.reverse().pop()) {
+    const timer = await page.evaluateHandle(timeNextSeek, step);
+    await page.locator(`.seek-step[data-id="${step}"]`).click();
+    times.set(step, await timer.evaluate(({ ms }) => ms));
+    await page.waitForTimeout(PAUSE_MS);
+  }
+  await page.close();
+  const maxMs = Math.max(...times.values());
+  const slowest = [...times].find(([, ms]) => ms === maxMs)?.[0];
+  return { seeks: times.size, medianMs: quantile([...times.values()], 0.5), maxMs, slowest };
+}
+
+export function measureDemoSeeks(base: string): Promise<Record<string, SeekTimes>> {
+  return withBrowser(async (browser) => ({
+    typed: await measureForm(browser, base, 'type'),
+    clicked: await measureForm(browser, base, 'click'),
+  }));
+}
