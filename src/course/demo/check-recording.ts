@@ -9,9 +9,14 @@ import { simulationStage } from '../script/stage.ts';
 import type { Task } from '../task.ts';
 import { highlightPattern, markableLines } from './highlight.ts';
 import { DemoPlayer } from './player.ts';
-import { commandOf, playableSteps, type RecordedStep } from './recording.ts';
-
-export type StepOutcome = Pick<RecordedStep, 'state' | 'exitCode'>;
+import { printedWords, progressOf } from './recorded-state.ts';
+import {
+  commandOf,
+  endsAsRecorded,
+  playableSteps,
+  type RecordedStep,
+  type StepOutcome,
+} from './recording.ts';
 
 export interface ChangedStep {
   readonly index: number;
@@ -25,6 +30,7 @@ export interface ReplayedStep {
   readonly outcome: StepOutcome;
   /** The lines of its output that can be highlighted. */
   readonly lines: readonly string[];
+  readonly words: string;
 }
 
 /** `firstEvent` is the number of events before the step. */
@@ -41,7 +47,7 @@ export function stepOutcome(
       isOf(event, 'shell.command-ended') && isOwn(event.data.session) ? [event.data.exitCode] : [],
     )
     .at(-1);
-  return { state: fingerprintOf(hostStates(world)), exitCode };
+  return { state: fingerprintOf(hostStates(world)), progress: progressOf(world), exitCode };
 }
 
 function completes(player: DemoPlayer): boolean {
@@ -65,8 +71,9 @@ export function* replayRecording(
     const [firstEvent, firstChunk] = [simulation.world.events.length, simulation.world.output.length];
     if (!completes(player)) break;
     const { world } = simulation;
-    const lines = markableLines(world.output.slice(firstChunk), commandOf(step)?.on);
-    replayed.push({ outcome: stepOutcome(world, step, firstEvent), lines });
+    const output = world.output.slice(firstChunk);
+    const lines = markableLines(output, commandOf(step)?.on);
+    replayed.push({ outcome: stepOutcome(world, step, firstEvent), lines, words: printedWords(output) });
   }
   return replayed;
 }
@@ -85,6 +92,6 @@ export function* checkRecording(
   return steps.slice(0, replayed.length + 1).flatMap((step, index): ChangedStep[] => {
     const { outcome, lines = [] } = replayed[index] ?? {};
     if (outcome && lacksHighlight(step, lines)) return [{ index, outcome, isHighlightLost: true }];
-    return outcome?.state === step.state && outcome.exitCode === step.exitCode ? [] : [{ index, outcome }];
+    return endsAsRecorded(step, outcome) ? [] : [{ index, outcome }];
   });
 }

@@ -3,16 +3,19 @@ import type { SessionState, ShellWorld } from '../../shell/types.ts';
 import { cloneWorld, type JournalEntry, type Simulation } from '../../simulator/kernel/simulation.ts';
 import { isMilestone } from '../../simulator/story/milestones.ts';
 import type { Task } from '../task.ts';
-import { checkRecording, stepOutcome } from './check-recording.ts';
+import { replayRecording, stepOutcome } from './check-recording.ts';
 import { clicksAsCommands, isAtPrompt, type Run } from './clicks-as-commands.ts';
 import { LOOK_MS } from './player.ts';
+import { printedWords, progressOf } from './recorded-state.ts';
 import {
   ACTIONS_MAX,
   commandOf,
+  endsAsRecorded,
   type RecordedInput,
   type RecordedStep,
   recordedInput,
   STEPS_MAX,
+  type StepOutcome,
   WAIT_MS_MAX,
 } from './recording.ts';
 
@@ -42,9 +45,11 @@ export interface TimedInput {
 export interface Draft {
   readonly inputs: TimedInput[];
   readonly firstEvent: number;
+  readonly firstChunk: number;
   /** A step without inputs that stands for a `markEntry`. */
   readonly mark?: { readonly world: Readonly<ShellWorld>; gap: Gap };
-  end?: Pick<RecordedStep, 'state' | 'exitCode' | 'keepsRunning'>;
+  end?: StepOutcome & Pick<RecordedStep, 'keepsRunning'>;
+  words?: string;
 }
 
 const NO_GAP: Gap = { wholeMs: 0, activeMs: 0 };
@@ -71,6 +76,7 @@ function terminalOf(world: Readonly<ShellWorld>, input: RecordedInput): TimedInp
 /** Advances to `untilMs` and returns when the last noteworthy thing happened. */
 function* advance(simulation: Simulation<ShellWorld>, untilMs: number, progress: number): Task<number> {
   let activeUntilMs = 0;
+  let state = progressOf(simulation.world);
   while (simulation.nowMs < untilMs) {
     const firstEvent = simulation.world.events.length;
     simulation.apply({ kind: 'advance', ms: Math.min(SLICE_MS, untilMs - simulation.nowMs) });
@@ -84,6 +90,9 @@ function* advance(simulation: Simulation<ShellWorld>, untilMs: number, progress:
           (event.type !== 'replication.ended' && isMilestone(event, world)),
       );
     activeUntilMs = Math.max(activeUntilMs, last?.atMs ?? 0, world.output.at(-1)?.atMs ?? 0);
+    const before = state;
+    if (world.events.length > firstEvent) state = progressOf(world);
+    if (state !== before) activeUntilMs = simulation.nowMs;
     yield progress;
   }
   return activeUntilMs;
@@ -102,6 +111,7 @@ function endDraft(world: Readonly<ShellWorld>, draft: Draft | undefined): void {
   const step = { actions: draft.inputs.map(({ input }) => ({ afterMs: 0, input })) };
   const keepsRunning = world.shell.sessions[commandOf(step)?.on ?? '']?.mode === 'busy';
   draft.end = { ...stepOutcome(world, step, draft.firstEvent), keepsRunning };
+  draft.words = printedWords(world.output.slice(draft.firstChunk));
 }
 
 function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]> {
@@ -123,13 +133,13 @@ function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]
       input?.kind === 'shell.line' && input.text.trim() === '' && isAtPrompt(world, input.session);
     if (entry.input.kind === 'advance') {
       const mark = { world: cloneWorld(world, ['events', 'output']), gap: NO_GAP };
-      drafts.push({ inputs: [], firstEvent: world.events.length, mark });
+      drafts.push({ inputs: [], firstEvent: world.events.length, firstChunk: world.output.length, mark });
       inputAtMs = simulation.nowMs;
     } else if (input && !isBlank) {
       const draft = drafts.at(-1);
       if (!draft || draft.mark || beginsStep(world, input, draft)) {
         endDraft(world, draft);
-        drafts.push({ inputs: [], firstEvent: world.events.length });
+        drafts.push({ inputs: [], firstEvent: world.events.length, firstChunk: world.output.length });
       }
       const terminal = terminalOf(world, input);
       inputAtMs = simulation.nowMs;
@@ -171,7 +181,7 @@ export function* draftRun(
   return drafts.length === 0 ? 'empty' : drafts;
 }
 
-/** Leaves out the time in which nothing happened, unless that changes the outcome of a step. Titles are left empty. */
+/** Leaves out the time in which nothing happened, unless a step then ends or prints differently. Titles are left empty. */
 export function* recordSteps(
   begin: () => Task<Simulation<ShellWorld>>,
   run: Run,
@@ -179,7 +189,17 @@ export function* recordSteps(
   const drafts = yield* draftRun(begin, run);
   if (typeof drafts === 'string') return drafts;
   if (drafts.length > STEPS_MAX) return 'too-many-steps';
+  const words = drafts.map((draft) => draft.words);
   const trimmed = toSteps(drafts, trimmedMs);
-  const changed = yield* checkRecording(yield* begin(), trimmed);
-  return changed.length === 0 ? trimmed : toSteps(drafts, ({ wholeMs }) => wholeMs);
+  const whole = toSteps(drafts, ({ wholeMs }) => wholeMs);
+  function* lastChanged(steps: readonly RecordedStep[]): Task<number> {
+    const replayed = yield* replayRecording(yield* begin(), steps);
+    return steps.findLastIndex(
+      (step, at) => !endsAsRecorded(step, replayed[at]?.outcome) || replayed[at]?.words !== words[at],
+    );
+  }
+  const changed = yield* lastChanged(trimmed);
+  if (changed < 0) return trimmed;
+  const partly = [...whole.slice(0, changed), ...trimmed.slice(changed)];
+  return (yield* lastChanged(partly)) < 0 ? partly : whole;
 }

@@ -44,10 +44,22 @@ export const recordedStep = z.object({
   exitCode: z.optional(z.int()),
   /** Fingerprint of the hosts' state after the step. */
   state: z.string().check(z.maxLength(20)),
+  /** See `progressOf`. Older decks have none. */
+  progress: z.optional(z.string().check(z.maxLength(20))),
 });
 
 export type RecordedInput = z.infer<typeof recordedInput>;
 export type RecordedStep = z.infer<typeof recordedStep>;
+
+export type StepOutcome = Pick<RecordedStep, 'state' | 'progress' | 'exitCode'>;
+
+export function hasRecordedState({ state, progress }: Partial<StepOutcome>, outcome: StepOutcome): boolean {
+  return outcome.state === state && (progress === undefined || outcome.progress === progress);
+}
+
+export function endsAsRecorded(step: StepOutcome, outcome: StepOutcome | undefined): boolean {
+  return outcome !== undefined && outcome.exitCode === step.exitCode && hasRecordedState(step, outcome);
+}
 
 /** The line that begins the step; undefined for a fault. */
 export function commandOf({ actions }: Pick<RecordedStep, 'actions'>) {

@@ -1,5 +1,5 @@
 import type { ChangedStep } from '../../course/demo/check-recording.ts';
-import type { RecordedStep } from '../../course/demo/recording.ts';
+import { hasRecordedState, type RecordedStep } from '../../course/demo/recording.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { demoStepTexts } from '../demo/texts.ts';
 import { deckTexts } from './texts.ts';
@@ -13,7 +13,7 @@ export function changedText(
   const text = deckTexts(lang);
   return changed
     .flatMap(({ index, outcome, isHighlightLost }) => {
-      const { title = '', exitCode, state, highlight = '' } = steps[index] ?? {};
+      const { title = '', exitCode, highlight = '' } = steps[index] ?? {};
       const step = text('demo.stepName', { number: index + 1, title });
       if (!outcome) return text('demo.unplayable', { step });
       const lost = isHighlightLost ? [demoStepTexts(lang)('highlightLost', { step, line: highlight })] : [];
@@ -22,7 +22,9 @@ export function changedText(
           text('demo.otherExit', { step, now: outcome.exitCode ?? '–', before: exitCode ?? '–' }),
           ...lost,
         ];
-      return outcome.state === state ? lost : [text('demo.otherState', { step }), ...lost];
+      return hasRecordedState(steps[index] ?? {}, outcome)
+        ? lost
+        : [text('demo.otherState', { step }), ...lost];
     })
     .join(' ');
 }

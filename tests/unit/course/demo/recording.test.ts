@@ -95,6 +95,47 @@ describe('a recorded failover', () => {
   });
 });
 
+describe('recorded node maintenance', () => {
+  const steps = record(
+    line('PMX1', 'ha-manager crm-command node-maintenance enable PMX1'),
+    wait(300),
+    line('PMX1', 'ha-manager status'),
+    wait(60),
+  );
+
+  it('waits until the guests have started, and no longer', () => {
+    const { screen } = play(steps);
+    expect(screen).toContain('service ct:101 (PMX2, started)');
+    expect(screen).toContain('service vm:100 (PMX2, started)');
+    expect(steps[0].waitMs).toBeLessThan(120_000);
+    expect(check(steps)).toEqual([]);
+  });
+
+  it('fails the check with any wait after which a guest is still starting', () => {
+    const hurried = [35, 40, 45, 50]
+      .map((seconds) => steps.with(0, { ...steps[0], waitMs: seconds * 1000 }))
+      .filter((edited) => play(edited).screen.includes('starting'));
+    expect(hurried).not.toEqual([]);
+    for (const edited of hurried)
+      expect(changedText('en', edited, check(edited))).toContain('different state');
+  });
+
+  it('passes the check in a deck that stored no progress', () => {
+    expect(check(steps.map(({ progress: _, ...step }) => step))).toEqual([]);
+  });
+});
+
+it.each([
+  ['ha-manager migrate ct:101 PMX2', 'ha-manager status', 'ct:101 (PMX2, started)'],
+  ['ha-manager set vm:100 --state stopped', 'ha-manager status', 'vm:100 (PMX1, stopped)'],
+  ['zpool scrub tank', 'zpool status tank', 'scrub repaired'],
+  ['a=$(date +%s)', '[ $(($(date +%s) - a)) -gt 60 ] && echo la""te || echo early', 'late'],
+])('prints the recorded result after %s', (action, question, result) => {
+  const steps = record(line('PMX1', action), wait(400), line('PMX1', question), wait(100));
+  expect(play(steps).screen).toContain(result);
+  expect(steps[1].waitMs).toBeLessThan(5000);
+});
+
 it('keeps directories, continuation lines, editors and interrupted commands', () => {
   const steps = record(
     ...['cd /tmp', 'for n in a b', 'do touch $n; done', 'nano note'].flatMap((text) => [

@@ -1,0 +1,44 @@
+/** What a recorded step must reproduce beyond power, quorum and running guests. */
+import type { OutputChunk, ShellWorld } from '../../shell/types.ts';
+import { isAnswering } from '../../simulator/guests/heartbeat.ts';
+import { haStatus } from '../../simulator/ha/live/status.ts';
+import { quorumView } from '../../simulator/quorum/views.ts';
+import { localJobs } from '../../simulator/replication/due.ts';
+import { isOf } from '../../simulator/story/readings.ts';
+import { fingerprintOf } from '../fingerprint.ts';
+
+/** Ceph's health, and whether each pool's latest scrub or resilver has ended. */
+function storageProgress({ events }: Readonly<ShellWorld>): readonly string[] {
+  const latest = new Map<string, string>();
+  for (const event of events) {
+    if (isOf(event, 'ceph.health')) latest.set('ceph', event.data.checks.join());
+    else if (isOf(event, 'zfs.scan-started') || isOf(event, 'zfs.scan-finished'))
+      latest.set(`${event.host} ${event.data.pool}`, event.type);
+  }
+  return [...latest].map(String).sort();
+}
+
+/** Fingerprint of the states that take time to settle. Decks store it, so its definition must not change. */
+export function progressOf(world: Readonly<ShellWorld>): string {
+  const hosts = Object.keys(world.hardware.hosts).map((host) => ({
+    isUp: world.os[host]?.boot === 'up',
+    votes: quorumView(world, host)?.totalVotes,
+    answering: Object.keys(world.guests.running[host] ?? {}).filter((vmid) =>
+      isAnswering(world.guests, vmid),
+    ),
+    resources: haStatus(world, host, world.kernel.nowMs)
+      .filter(({ type }) => type === 'service')
+      .map(({ id, node, state }) => [id, node, state]),
+    jobs: localJobs(world, host).map(({ job, state }) => [job.id, state.last_sync > 0, state.fail_count > 0]),
+  }));
+  return fingerprintOf({ hosts, storage: storageProgress(world) });
+}
+
+/** The distinct words of some output. Times and sizes differ after any shorter wait, so words with digits are left out. */
+export function printedWords(output: readonly OutputChunk[]): string {
+  const words = output
+    .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')
+    .flatMap(({ text }) => text.split(/\s+/))
+    .filter((word) => /^\D+$/.test(word));
+  return [...new Set(words)].sort().join(' ');
+}
