@@ -2,14 +2,13 @@
 import { useMemo } from 'preact/hooks';
 import { caseNumberOf } from '../../course/drill/case-number.ts';
 import type { TicketSummary } from '../../course/drill/tickets.ts';
+import { INCIDENT_MINUTES } from '../../course/exam/blueprint.ts';
 import { ownExercises } from '../../widgets/ui/files/shelf.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { useModule } from '../../widgets/ui/frame/useModule.ts';
 import { type ExerciseTarget, LIMITS } from '../own/deck.ts';
 import type { ExerciseOffer, Props } from './context.ts';
 import { newSlideId } from './edit.ts';
-
-const DRILL_MINUTES = 15;
 
 const loadReader = () => import('./own-exercise.ts');
 
@@ -86,7 +85,7 @@ export function ExercisePicker({ editing }: Props) {
         offers={tickets.map((ticket) => ({
           title: ticket.title,
           task: ticket.teaser,
-          minutes: DRILL_MINUTES,
+          minutes: INCIDENT_MINUTES,
           target: () => ({ kind: 'drill', case: drawCase(ticket) }),
         }))}
       />

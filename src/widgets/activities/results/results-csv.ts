@@ -10,16 +10,17 @@ import { helpText, isQuestions, noteTexts, type ResultsTexts, resultsTexts, task
 
 const PERSON_COLUMNS = ['name', 'time', 'file', 'namesake', 'passed', 'checked'] as const;
 
+const asSentence = (note: string): string => (/[.!?…]["“”]?$/.test(note) ? note : `${note}.`);
+
 const TASK_CELLS = {
   met: (result) => (isAttempt(result) ? metCount(result) : undefined),
   total: (result) => (isAttempt(result) ? result.items.length : undefined),
   help: (result, text) => (isAttempt(result) ? helpText(text, result.help) : undefined),
   harms: (result) => (isAttempt(result) ? result.harms?.length : undefined),
   notes: (result, text) =>
-    [
-      ...(result.harms ?? []).map((harm) => plainText(harm.text).replace(/\.?$/, '.')),
-      ...noteTexts(text, result),
-    ].join(' '),
+    [...(result.harms ?? []).map((harm) => plainText(harm.text)), ...noteTexts(text, result)]
+      .map(asSentence)
+      .join(' '),
 } satisfies Record<string, (result: TaskResult, text: ResultsTexts) => CsvCell>;
 
 function columnsOf(task: AssignedTask): readonly (keyof typeof TASK_CELLS)[] {

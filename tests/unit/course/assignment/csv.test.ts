@@ -59,3 +59,12 @@ it('exports a row for each hand-in, with a column for each count', () => {
     { Name: 'Ben', 'Tasks passed': '', '2. Red node: status': 'Not graded' },
   ]);
 });
+
+it('ends each note with one punctuation mark', () => {
+  const harms = ['VM 100 was down', 'Data was lost.', 'Never do that!'].map((text) => ({ id: text, text }));
+  const graded = gradesOf(resultOf('t2', 'not-passed', '+-', { harms, isCauseRight: false }));
+  const rows = rowsOf([receive('a.json', handInOf('Ada'))], 'en');
+  expect(resultsCsv('en', ASSIGNMENT.tasks, rows, () => graded)).toContain(
+    '"VM 100 was down. Data was lost. Never do that! A wrong cause was named."',
+  );
+});
