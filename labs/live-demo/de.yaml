@@ -41,7 +41,7 @@ steps:
     title: QDevice einrichten
     task: Wir verbinden den Cluster mit dem QDevice und zählen die Stimmen erneut.
     done: Es gibt drei Stimmen, und zwei genügen. Einer der drei Rechner darf jetzt ausfallen.
-    notes: Der Befehl verteilt die Zertifikate und startet den Dienst auf beiden Nodes. Fällt ab jetzt ein Node aus, behält der andere das Quorum.
+    notes: Das QDevice läuft auf „zeuge“, seine Pakete sind schon installiert. Der Befehl verteilt die Zertifikate und startet den Dienst auf beiden Nodes. Fällt ab jetzt ein Node aus, behält der andere das Quorum.
   pools:
     chapter: Storage
     title: ZFS-Pools erstellen
@@ -84,7 +84,7 @@ steps:
     title: Replikation einrichten
     task: Zwei Jobs sollen die Disks der Gäste alle fünf Minuten nach PMX2 replizieren.
     done: Beide Gäste haben ein Replikat auf PMX2. Ab jetzt werden nur Änderungen übertragen.
-    notes: "Der Zeitplan bestimmt den möglichen Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
+    notes: "Auf dem ZFS-Pool von PMX1 laufen jetzt VM 100 und Container 101. Solange jeder Lauf gelingt, begrenzt der Zeitplan den Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
   snapshots:
     title: Snapshots vergleichen
     task: Welchen Stand hat das Replikat? Wir vergleichen die Snapshots beider Nodes.
@@ -131,7 +131,7 @@ steps:
     title: Ausfall messen
     task: Wie lange war VM 100 nicht erreichbar, und wie viele Daten fehlen?
     done: Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2.
-    notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Der Datenverlust reicht bis zur letzten Replikation zurück, und die lief bei der Migration. Den Befehl explain gibt es nur im Simulator.
+    notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Der Datenverlust ist nur so klein, weil die Migration das Replikat gerade aktualisiert hatte. Planen Sie mit dem Höchstwert, einem ganzen Intervall plus einem Transfer. Den Befehl explain gibt es nur im Simulator.
   hold:
     chapter: Failback
     title: Replikation und Failback anhalten

@@ -41,7 +41,7 @@ steps:
     title: Set up the QDevice
     task: We connect the cluster to the QDevice and count the votes again.
     done: There are three votes, and two are enough. Any one of the three machines may now fail.
-    notes: The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
+    notes: The QDevice runs on “zeuge” (witness), and its packages are already installed. The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
   pools:
     chapter: Storage
     title: Create the ZFS pools
@@ -84,7 +84,7 @@ steps:
     title: Set up replication
     task: We add two jobs to replicate the guests’ disks to PMX2 every five minutes.
     done: Both guests have a replica on PMX2. From now on, only changes are transferred.
-    notes: "The schedule determines how much data you can lose: one interval plus the duration of a run. The scheduler starts jobs on the minute."
+    notes: "PMX1 now runs VM 100 and container 101 on its ZFS pool. The schedule determines how much data you can lose if no run fails: one interval plus the duration of a run. The scheduler starts jobs on the minute."
   snapshots:
     title: Compare the snapshots
     task: How current is the replica? We compare the snapshots on both nodes.
@@ -131,7 +131,7 @@ steps:
     title: Measure the outage
     task: How long was VM 100 unreachable, and how much data is missing?
     done: Everything the VM wrote after the last replication is missing on PMX2.
-    notes: The downtime is the wait for fencing plus the boot. The data loss reaches back to the last replication, which ran during the migration. The explain command exists only in the simulator.
+    notes: The downtime is the wait for fencing plus the boot. The data loss is small only because the migration had just updated the replica. Plan with the worst case, a whole interval plus one transfer. The explain command exists only in the simulator.
   hold:
     chapter: Failback
     title: Pause replication and failback

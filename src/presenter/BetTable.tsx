@@ -9,10 +9,15 @@ import { usePlacedWager } from '../widgets/study/bet/usePlacedWager.ts';
 import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { demoResult } from './demo-result.ts';
 
+export interface BetRow extends Readonly<Record<GuessKind, string>> {
+  readonly architecture: Architecture;
+  readonly worstLossMs?: number | undefined;
+}
+
 interface Props {
   readonly lang: Lang;
   /** Reference runs, simulated at build time. */
-  readonly rows: readonly ({ readonly architecture: Architecture } & Readonly<Record<GuessKind, string>>)[];
+  readonly rows: readonly BetRow[];
 }
 
 export default function BetTable({ lang, rows }: Props) {
@@ -20,7 +25,11 @@ export default function BetTable({ lang, rows }: Props) {
   const wagerText = wagerTexts(lang);
   const wager = usePlacedWager();
   const cut = demoResult.value;
-  const live = cut && { downtime: spanText(cut.downtimeMs, lang), lostData: spanText(cut.lostMs, lang) };
+  const live = cut && {
+    downtime: spanText(cut.downtimeMs, lang),
+    lostData: spanText(cut.lostMs, lang),
+    worstLossMs: cut.worstLossMs,
+  };
   return (
     <table class="bet-table">
       <thead>
@@ -36,6 +45,7 @@ export default function BetTable({ lang, rows }: Props) {
       <tbody>
         {rows.map(({ architecture, ...reference }) => {
           const measured = architecture === 'dual-node' ? live : undefined;
+          const { worstLossMs } = measured ?? reference;
           const guess = wager?.[architecture];
           return (
             <tr key={architecture}>
@@ -47,6 +57,11 @@ export default function BetTable({ lang, rows }: Props) {
                 <td key={kind}>
                   <strong>{(measured ?? reference)[kind]}</strong>{' '}
                   {guess ? <small>{text('bet', { time: formatDuration(guess[kind], lang) })}</small> : null}
+                  {kind === 'lostData' && worstLossMs !== undefined ? (
+                    <small class="bet-worst">
+                      {wagerText('worstLoss', { time: spanText(worstLossMs, lang) })}
+                    </small>
+                  ) : null}
                 </td>
               ))}
             </tr>

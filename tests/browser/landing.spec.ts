@@ -17,7 +17,7 @@ test('one click on the landing page shows a failover @main', async ({ page }) =>
     timeout: 30_000,
   });
   expect(downloads).toHaveLength(1);
-  await expect(cluster.locator('[data-counter=lost]')).toHaveText('Data lost 2:00 min');
+  await expect(cluster.locator('[data-counter=lost]')).toHaveText('VM 100 data lost 2:00 min');
   await expect(cluster.getByRole('link', { name: 'sandbox' })).toHaveAttribute('href', '/en/sandbox/');
   await expectNoViolations(page);
 

@@ -61,7 +61,7 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
   const bench = page.getByRole('dialog', { name: 'Failure: Node atlas' });
   await expect(bench.locator('[data-pane="cluster"]')).toContainText('No power', PATIENT);
   await expectNoViolations(page);
-  await expect(bench.locator('[data-pane="cluster"]')).toContainText('Data lost', PATIENT);
+  await expect(bench.locator('[data-pane="cluster"]')).toContainText('data lost', PATIENT);
   await expect(
     bench.locator('[data-pane="cluster"]').getByRole('button', { name: /erp\s\(100\).*running/ }),
   ).toBeVisible();

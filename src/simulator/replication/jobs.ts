@@ -65,7 +65,12 @@ function formatJobs(jobs: readonly ReplicationJob[]): string {
 
 /** All jobs of the cluster as this host knows them, by id. */
 export function jobsOf(world: ReplicationWorld, host: string): readonly ReplicationJob[] {
-  const entry = entryAt(runningPmxcfs(world, host)?.pmxcfs.database, REPLICATION_CFG);
+  return runningPmxcfs(world, host) ? storedJobsOf(world, host) : [];
+}
+
+/** The same from the host's disk, which can be read while it is off. */
+export function storedJobsOf(world: ReplicationWorld, host: string): readonly ReplicationJob[] {
+  const entry = entryAt(world.pmxcfs.hosts[host]?.database, REPLICATION_CFG);
   return entry?.kind === 'file' ? readJobs(entry.content) : [];
 }
 

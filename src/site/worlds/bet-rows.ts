@@ -6,6 +6,7 @@ import { DEMO_ID } from '../../course/exercise/play.ts';
 import { simulationStage } from '../../course/script/stage.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import { architectures } from '../../course/worlds/architectures.ts';
+import type { BetRow } from '../../presenter/BetTable.tsx';
 import { spanText } from '../../simulator/story/span-text.ts';
 import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { betAnswer } from './fault-runs.ts';
@@ -26,14 +27,18 @@ async function playDemo(): Promise<PowerCut> {
 let played: Promise<PowerCut> | undefined;
 
 /** The dual node's row is the live demo's own result, so that it agrees with the demo's slide. */
-export async function betRows(lang: Lang) {
+export async function betRows(lang: Lang): Promise<readonly BetRow[]> {
   played ??= playDemo();
-  const { downtimeMs, lostMs } = await played;
+  const { downtimeMs, lostMs, worstLossMs } = await played;
   return architectures.map((architecture) => {
-    const { downtime, lostData } =
-      architecture === 'dual-node'
-        ? { downtime: spanText(downtimeMs, lang), lostData: spanText(lostMs, lang) }
-        : betAnswer(architecture, lang);
+    if (architecture === 'dual-node')
+      return {
+        architecture,
+        downtime: spanText(downtimeMs, lang),
+        lostData: spanText(lostMs, lang),
+        worstLossMs,
+      };
+    const { downtime, lostData } = betAnswer(architecture, lang);
     return { architecture, downtime, lostData };
   });
 }

@@ -1,4 +1,5 @@
 /** The eleven faults of lesson 3.2 in three worlds, simulated while the site is built: what the page says without JavaScript. */
+import { worstLossMs } from '../../course/exercise/facts/power-cut.ts';
 import type { Architecture } from '../../course/worlds/architectures.ts';
 import { presetRun } from '../../course/worlds/preset-runs.ts';
 import type { FaultPreset } from '../../course/worlds/timeline.ts';
@@ -19,7 +20,13 @@ export function betAnswer(architecture: Architecture, lang: Lang) {
   const result = faultResult('F4', architecture, lang);
   if (!result) throw new Error(`The power cut F4 has no result for '${architecture}'.`);
   const seconds = { downtime: Math.round(result.downtimeS), lostData: result.lostRecords };
-  return { downtime: result.downtime, lostData: result.lostTime, seconds };
+  const run = presetRun('F4', architecture);
+  return {
+    downtime: result.downtime,
+    lostData: result.lostTime,
+    seconds,
+    worstLossMs: run && worstLossMs(run.world),
+  };
 }
 
 /** What this fault does to all three. */

@@ -91,6 +91,7 @@ it('the bet is settled with the figures that the webinar’s demo measures', asy
     architecture: 'dual-node',
     downtime: spanText(downtimeMs, 'en'),
     lostData: spanText(lostMs, 'en'),
+    worstLossMs: 300_000,
   });
 }, 60_000);
 

@@ -2,6 +2,9 @@
 import type { ShellWorld } from '../../../shell/types.ts';
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../simulator/guests/heartbeat.ts';
+import { secondsAt } from '../../../simulator/os/wall-clock.ts';
+import { DEFAULT_SCHEDULE, storedJobsOf } from '../../../simulator/replication/jobs.ts';
+import { longestIntervalMs } from './replication-interval.ts';
 
 const HOST = 'PMX1';
 const VMID = '100';
@@ -10,6 +13,22 @@ export interface PowerCut {
   readonly downtimeMs: number;
   /** The span of writes that was missing when the VM came back. */
   readonly lostMs: number;
+  /** The most that the VM's schedule can lose if no run fails, apart from the time that a run takes. */
+  readonly worstLossMs?: number | undefined;
+}
+
+/** Undefined without a job that runs. While the host is off, it still has the jobs as they were at the power cut. */
+export function worstLossMs(world: Readonly<ShellWorld>): number | undefined {
+  const isOff = world.hardware.hosts[HOST]?.power === 'off';
+  const nowS = secondsAt(world, world.kernel.nowMs);
+  const intervals = storedJobsOf(world, HOST)
+    .filter(({ guest }) => guest === VMID)
+    .map(({ schedule = DEFAULT_SCHEDULE, isDisabled }) =>
+      isOff && isDisabled ? undefined : longestIntervalMs(schedule, nowS),
+    );
+  return intervals.length > 0 && intervals.every((ms) => ms !== undefined)
+    ? Math.max(...intervals)
+    : undefined;
 }
 
 /** Measures the latest outage during which the host went off. Undefined until the VM is reachable again. */
@@ -23,5 +42,9 @@ export function measurePowerCut(world: Readonly<ShellWorld>): PowerCut | undefin
   const lost = world.guests.lostData[VMID]?.find(
     ({ foundAtMs }) => foundAtMs > sinceMs && foundAtMs <= untilAtMs,
   );
-  return { downtimeMs: untilAtMs - sinceMs, lostMs: lost ? lost.untilMs - lost.fromMs : 0 };
+  return {
+    downtimeMs: untilAtMs - sinceMs,
+    lostMs: lost ? lost.untilMs - lost.fromMs : 0,
+    worstLossMs: worstLossMs(world),
+  };
 }

@@ -1,6 +1,8 @@
 /** Copies of guests' disks on other nodes, and how old they are. Comes to the page with the simulator. */
 
 import type { World } from '../../../simulator/cluster.ts';
+import { findGuest, guestConfig } from '../../../simulator/guests/config.ts';
+import { systemVolume } from '../../../simulator/guests/disks.ts';
 import { secondsAt } from '../../../simulator/os/wall-clock.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
@@ -11,6 +13,7 @@ import { stateOf } from '../../../simulator/replication/state.ts';
 import { networkFailure, trafficOf } from '../../../simulator/replication/traffic.ts';
 import type { JobState, ReplicationJob } from '../../../simulator/replication/types.ts';
 import { replicatedVolumes, snapshotName, staleSnapshots } from '../../../simulator/replication/volumes.ts';
+import { lastWriteMs } from '../../../simulator/storage/guest-writes.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
 import type { DrawnCopy } from './parts.ts';
 
@@ -51,6 +54,22 @@ export function canReplicate(world: World, { from, to }: DrawnCopy): boolean {
   );
 }
 
+/** The time of the newest data on a host's copy of the guest's disk. */
+export function newestDataMs(world: World, host: string, vmid: string): number | undefined {
+  const file = findGuest(world, host, vmid);
+  const config = file && guestConfig(world, host, file.type, vmid, file.node);
+  const volume = config && systemVolume(world, host, config);
+  return volume && lastWriteMs(world, host, volume.id);
+}
+
+/** After a live migration, the disk that stays behind is newer than the job's last run. */
+function replicaAgeMs(world: World, host: string, vmid: string, lastSyncS: number): number {
+  const { nowMs, startEpochMs } = world.kernel;
+  const syncedAtMs = lastSyncS * 1000 - startEpochMs;
+  const newestAtMs = Math.max(syncedAtMs, newestDataMs(world, host, vmid) ?? syncedAtMs);
+  return Math.round((nowMs - newestAtMs) / 1000) * 1000;
+}
+
 /** Every replication job as this node's `/etc/pve` knows it. `guests`: where the guests belong. */
 export function copiesOf(world: World, viewer: string, guests: readonly GuestFile[]): readonly DrawnCopy[] {
   const nowS = secondsAt(world, world.kernel.nowMs);
@@ -70,7 +89,7 @@ export function copiesOf(world: World, viewer: string, guests: readonly GuestFil
     return [
       {
         ...between,
-        ...(lastSyncS > 0 ? { ageMs: (nowS - lastSyncS) * 1000 } : {}),
+        ...(lastSyncS > 0 ? { ageMs: replicaAgeMs(world, job.target, job.guest, lastSyncS) } : {}),
         state: copyState(world, from, job, nowS),
       },
     ];

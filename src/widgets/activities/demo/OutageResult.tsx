@@ -1,4 +1,4 @@
-/** Downtime and data loss of this run's power cut, beside the bet on the dual node. */
+/** Downtime and data loss of this run's power cut, beside the bet on the dual node and the worst case. */
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
@@ -22,6 +22,15 @@ export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly
             <dd>{bet ? text('bet', { time: formatDuration(bet[kind], lang) }) : text('noBet')}</dd>
           </div>
         ))}
+        {powerCut.worstLossMs === undefined ? null : (
+          <div>
+            <dt>{text('worstLoss')}</dt>
+            <dd>
+              <b class="demo-worst">{spanText(powerCut.worstLossMs, lang)}</b> {text('worstLoss.transfer')}
+            </dd>
+            <dd>{text('worstLoss.condition')}</dd>
+          </div>
+        )}
       </dl>
     </section>
   );

@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
+import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Lang } from '../../ui/frame/texts.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
@@ -22,9 +23,11 @@ export function Placed({ lang, wager, answers, change }: Props) {
     const guess = wager[place]?.[kind];
     const time = guess && formatDuration(guess, lang);
     if (!answers) return time;
+    const worstMs = kind === 'lostData' ? answers[place]?.worstLossMs : undefined;
     return (
       <>
-        {answers[place]?.[kind]} {time && <small>{text('yoursValue', { time })}</small>}
+        {answers[place]?.[kind]} {time && <small>{text('yoursValue', { time })}</small>}{' '}
+        {worstMs && <small class="wager-worst">{text('worstLoss', { time: spanText(worstMs, lang) })}</small>}
       </>
     );
   };

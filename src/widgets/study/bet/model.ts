@@ -13,7 +13,10 @@ type Guess = Readonly<Record<GuessKind, Duration>>;
 export type Wager = Readonly<Partial<Record<Architecture, Guess>> & { 'dual-node': Guess }>;
 
 /** What the power cut costs in the simulator, as formatted durations and in seconds. */
-type Answer = Readonly<Record<GuessKind, string>> & { readonly seconds: Readonly<Record<GuessKind, number>> };
+type Answer = Readonly<Record<GuessKind, string>> & {
+  readonly seconds: Readonly<Record<GuessKind, number>>;
+  readonly worstLossMs?: number | undefined;
+};
 export type Answers = Readonly<Partial<Record<Architecture, Answer>>>;
 
 /** The architectures that a wager is about. */

@@ -1,13 +1,12 @@
-/** Downtime and data at risk, for the guest that was affected most recently. */
+/** Downtime and data at risk. Each counter names its guest. */
 
+import { newestDataMs } from '../../../../course/models/faults/copies.ts';
 import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { answeredSpans } from '../../../../simulator/guests/client-reach.ts';
-import { findGuest, guestConfig } from '../../../../simulator/guests/config.ts';
-import { systemVolume } from '../../../../simulator/guests/disks.ts';
 import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
 import { missingWrites } from '../../../../simulator/guests/written-data.ts';
-import { lastWriteMs } from '../../../../simulator/storage/guest-writes.ts';
+import { isWritable } from '../../../../simulator/pmxcfs/cluster-link.ts';
 import type { Outage } from '../../../../simulator/story/outages.ts';
 import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';
@@ -25,14 +24,6 @@ export function mainOutage(outages: readonly Outage[]): Outage | undefined {
   return outages
     .filter((outage) => outage.sinceMs === sinceMs)
     .sort((a, b) => Number(a.vmid) - Number(b.vmid))[0];
-}
-
-/** The time of the newest data on a host's copy of the guest's disk. */
-function newestDataMs(world: World, host: string, vmid: string): number | undefined {
-  const file = findGuest(world, host, vmid);
-  const config = file && guestConfig(world, host, file.type, vmid, file.node);
-  const volume = config && systemVolume(world, host, config);
-  return volume && lastWriteMs(world, host, volume.id);
 }
 
 /** How much of what the guest has written is in no replica. It stops growing when the guest stops writing. */
@@ -59,22 +50,29 @@ function unreplicatedMs(
 }
 
 function dataCounter(
-  { world, text }: GuestContext,
+  { world, text, outages }: GuestContext,
   guest: DrawnGuest,
   nodes: readonly HostUnit[],
-  outage: Outage | undefined,
 ): readonly Counter[] {
+  const outage = outages.find(({ vmid }) => vmid === guest.name);
   const copies = nodes.flatMap((node) => node.copies).filter((copy) => copy.guest === guest.label);
   const isOnTime = copies.some(({ state }) => state === 'fresh');
   const { lost, untilAtMs = world.kernel.nowMs } = outage ?? {};
   if (lost && (!isOnTime || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
-    return [{ id: 'lost', label: text('counter.lost'), ms: lost.untilMs - lost.fromMs, tone: 'failed' }];
+    return [
+      {
+        id: 'lost',
+        label: text('counter.lost', { guest: guest.label }),
+        ms: lost.untilMs - lost.fromMs,
+        tone: 'failed',
+      },
+    ];
   const ms = unreplicatedMs(world, guest, copies);
   if (ms === undefined) return [];
   return [
     {
       id: 'unreplicated',
-      label: text('counter.unreplicated'),
+      label: text('counter.unreplicated', { guest: guest.label }),
       ms,
       ...(isOnTime ? {} : { tone: 'degraded' }),
     },
@@ -89,13 +87,17 @@ function downtimeMs(world: World, { vmid, sinceMs, untilAtMs, obstacle }: Outage
   return lengths.findLast((ms) => ms >= OUTAGE_MIN_MS) ?? 0;
 }
 
+/** The guest came back without some of its data, or may do so. A restart or a migration risks none. */
+function threatensData(world: World, { vmid, lost, untilAtMs }: Outage): boolean {
+  if (untilAtMs !== undefined) return lost !== undefined;
+  return !isWritable(world, world.guests.answering[vmid]?.at(-1)?.host ?? '');
+}
+
 export function counters(context: GuestContext, nodes: readonly HostUnit[]): readonly Counter[] {
   const { world, text, outages } = context;
   const outage = mainOutage(outages);
-  const guest = nodes
-    .flatMap((node) => node.guests)
-    .sort((a, b) => Number(a.name) - Number(b.name))
-    .find(({ name, state }) => (outage ? name === outage.vmid : state !== 'stopped'));
+  const guests = nodes.flatMap((node) => node.guests).sort((a, b) => Number(a.name) - Number(b.name));
+  const guest = guests.find(({ name, state }) => (outage ? name === outage.vmid : state !== 'stopped'));
   if (!guest) return [];
   const downtime: Counter = {
     id: 'downtime',
@@ -104,8 +106,11 @@ export function counters(context: GuestContext, nodes: readonly HostUnit[]): rea
     untilAtMs: outage?.untilAtMs,
     ...(outage?.obstacle ? { tone: 'failed' } : {}),
   };
+  const replicated = new Set(nodes.flatMap(({ copies }) => copies.map((copy) => copy.guest)));
+  const usual = guests.find(({ label, state }) => state !== 'stopped' && replicated.has(label));
+  const atRisk = outage && threatensData(world, outage) ? guest : (usual ?? guest);
   // Whole seconds: the view then changes, and is rendered, only once per second.
-  return [downtime, ...dataCounter(context, guest, nodes, outage)].map((counter) => ({
+  return [downtime, ...dataCounter(context, atRisk, nodes)].map((counter) => ({
     ...counter,
     ms: Math.round(counter.ms / 1000) * 1000,
   }));
