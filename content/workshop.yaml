@@ -1,29 +1,50 @@
 # The one-day workshop on /trainer/workshop/. See docs/using/trainers.md.
 start: '09:00'
 slots:
-  - { minutes: 20, deck: M0, note: welcome }
-  - { minutes: 15, deck: M1 }
-  - { minutes: 15, lab: LAB-01 }
-  - { minutes: 20, lab: LAB-02 }
-  - { minutes: 10, deck: M2 }
-  - { minutes: 10, lab: L2.1 }
+  - minutes: 15
+    title: { de: Begrüßung und Wette, en: Welcome and bet }
+    slides: [workshop, 3, 7]
+    note: welcome
+  - minutes: 15
+    title: { de: Cluster und Quorum, en: Cluster and quorum }
+    slides: [migration, l1-4, dual-node, split-brain, quorum, l1-3]
+  - { minutes: 20, lab: LAB-01 }
+  - { minutes: 25, lab: LAB-02 }
+  - minutes: 10
+    title: { de: Verfügbarkeit, en: Availability }
+    slides: [nines, recovery, l2-3]
+  - { minutes: 15, lab: L2.1 }
   - { minutes: 15, other: break }
-  - { minutes: 15, deck: M3 }
-  - { minutes: 10, deck: M4 }
-  - { minutes: 20, lab: LAB-03 }
-  - { minutes: 15, deck: M5 }
-  - { minutes: 15, deck: M6 }
-  - { minutes: 20, lab: LAB-05 }
-  - { minutes: 55, other: lunch }
-  - { minutes: 15, deck: M7 }
+  - minutes: 10
+    title: { de: Prüfsummen und Snapshots, en: Checksums and snapshots }
+    slides: [8, l4-4, 9, snapshots]
+  - { minutes: 25, lab: LAB-03 }
+  - minutes: 10
+    title: { de: ZFS-Pools planen, en: Planning ZFS pools }
+    slides: [limits, l6-3, l6-1]
+  - { minutes: 25, lab: LAB-05 }
+  - { minutes: 60, other: lunch }
+  - minutes: 10
+    title: { de: QDevice und Fencing, en: QDevice and fencing }
+    slides: [third-vote, fencing, l7-3]
   - { minutes: 15, lab: LAB-08 }
+  - minutes: 20
+    title: { de: Live-Demo und Datenverlust, en: Live demo and data loss }
+    slides: [12, result, l7-2]
   - { minutes: 15, lab: LAB-09 }
   - { minutes: 20, lab: LAB-10 }
+  - minutes: 5
+    title: { de: Nach dem Failover, en: After a failover }
+    slides: [l8-3]
   - { minutes: 30, lab: LAB-11, note: bet }
   - { minutes: 15, other: break }
-  - { minutes: 10, deck: M10 }
+  - minutes: 10
+    title: { de: Ceph oder Dual Node, en: Ceph or dual node }
+    slides: [ceph, l3-3]
   - { minutes: 20, drill: third-vote-1, note: pairs }
-  - { minutes: 25, drill: redundancy-1 }
+  - { minutes: 20, drill: redundancy-1 }
   - { minutes: 20, other: quiz }
   - { minutes: 25, other: results }
-  - { minutes: 15, deck: M11 }
+  - minutes: 10
+    title: { de: Fazit und Fragen, en: Takeaways and questions }
+    slides: [reading, takeaways]

@@ -168,6 +168,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
           timed('webinar', text('choice.webinar')),
           timed('talk', text('choice.talk')),
           timed('short', text('choice.short')),
+          { value: 'workshop', label: text('choice.workshop') },
           ...ownDecks.options,
           ...modules.map((module) => timed(module.id, module.title)),
         ]}

@@ -1,5 +1,6 @@
 /** The speaker's clock and buttons. */
-import { useEffect, useState } from 'preact/hooks';
+import type { RefObject } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { CopyButton } from '../widgets/ui/frame/CopyButton.tsx';
 import type { Texts } from '../widgets/ui/frame/texts.ts';
 import { clockText } from '../widgets/workbench/scene/clock-text.ts';
@@ -56,7 +57,23 @@ function Clocks({ text, show }: Pick<Props, 'text' | 'show'>) {
   );
 }
 
+/** The slides leave room for the bar, however many rows its labels need. */
+function useReservedHeight(): RefObject<HTMLElement> {
+  const bar = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() =>
+      requestAnimationFrame(() =>
+        document.documentElement.style.setProperty('--bar-height', `${bar.current?.offsetHeight ?? 0}px`),
+      ),
+    );
+    if (bar.current) observer.observe(bar.current);
+    return () => observer.disconnect();
+  }, []);
+  return bar;
+}
+
 export function SpeakerBar({ text, show, view, command, link }: Props) {
+  const bar = useReservedHeight();
   const button = (name: PresenterText, act: () => void, isMain = false) => (
     <button type="button" class={isMain ? 'button button-primary' : 'button'} onClick={act}>
       {text(name)}
@@ -64,7 +81,7 @@ export function SpeakerBar({ text, show, view, command, link }: Props) {
   );
   const openAudience = () => open(viewAddress('audience'), '_blank', 'noopener');
   return (
-    <section class="stage-bar" aria-label={text('bar')}>
+    <section ref={bar} class="stage-bar" aria-label={text('bar')}>
       <Clocks text={text} show={show} />
       <div class="stage-buttons">
         {button('back', () => command('back'))}

@@ -43,26 +43,28 @@ export const WEBINAR_SLIDES = [
   'takeaways',
 ].map((name) => `slide-${name}`);
 
-/** The webinar, the whole talk, the short one, the presenter's own deck, or one module by its id. */
-export type Choice = 'webinar' | 'talk' | 'short' | 'own' | `M${number}`;
+/** The webinar, the whole talk, the short one, the workshop, the presenter's own deck, or one module by its id. */
+export type Choice = 'webinar' | 'talk' | 'short' | 'workshop' | 'own' | `M${number}`;
 
 /** Reads a choice from outside; anything else is the whole talk. */
 export function toChoice(text: string | null): Choice {
   const module = /^M(\d{1,2})$/.exec(text ?? '')?.[1];
   if (module !== undefined) return `M${Number(module)}`;
-  return text === 'webinar' || text === 'short' || text === 'own' ? text : 'talk';
+  return text === 'webinar' || text === 'short' || text === 'workshop' || text === 'own' ? text : 'talk';
+}
+
+/** The slides with these ids, each with the time that the webinar gives it. */
+export function webinarTimed(slides: readonly SlideInfo[], ids: readonly string[]): readonly SlideInfo[] {
+  return ids
+    .flatMap((id) => slides.find((slide) => slide.id === id) ?? [])
+    .map((slide) => ({ ...slide, seconds: slide.webinarSeconds ?? slide.seconds }));
 }
 
 /** The slides of a choice in the order of the page or of the webinar; the whole talk where a choice has none. */
 export function chosenSlides(slides: readonly SlideInfo[], choice: Choice): readonly SlideInfo[] {
   const talk = slides.filter(({ isOfTalk }) => isOfTalk);
   if (choice === 'talk') return talk;
-  if (choice === 'webinar') {
-    return WEBINAR_SLIDES.flatMap((id) => slides.find((slide) => slide.id === id) ?? []).map((slide) => ({
-      ...slide,
-      seconds: slide.webinarSeconds ?? slide.seconds,
-    }));
-  }
+  if (choice === 'webinar') return webinarTimed(slides, WEBINAR_SLIDES);
   const some =
     choice === 'short'
       ? slides.flatMap((slide) => (slide.shortSeconds ? { ...slide, seconds: slide.shortSeconds } : []))
@@ -72,3 +74,22 @@ export function chosenSlides(slides: readonly SlideInfo[], choice: Choice): read
 
 export const totalSeconds = (slides: readonly SlideInfo[]): number =>
   slides.reduce((sum, { seconds }) => sum + seconds, 0);
+
+/** Slides by id, and the time that a timetable gives them together. */
+export interface DeckPart {
+  readonly slides: readonly string[];
+  readonly seconds: number;
+}
+
+/** Each part's time is shared in proportion, so that the speaker's clock follows the timetable. */
+export function slidesOfParts(
+  slides: readonly SlideInfo[],
+  parts: readonly DeckPart[],
+): readonly SlideInfo[] {
+  return parts.flatMap((part) => {
+    const chosen = webinarTimed(slides, part.slides);
+    const startOf = (at: number): number =>
+      Math.round((totalSeconds(chosen.slice(0, at)) * part.seconds) / totalSeconds(chosen));
+    return chosen.map((slide, at) => ({ ...slide, seconds: startOf(at + 1) - startOf(at) }));
+  });
+}

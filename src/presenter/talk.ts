@@ -1,5 +1,6 @@
 /** One talk in this window: what is shown, what the keys do, and the way to the other windows. */
 import { effect } from '@preact/signals';
+import { talkBet } from '../widgets/study/bet/talk-bet.ts';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
 import { download } from '../widgets/ui/frame/download.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
@@ -10,8 +11,8 @@ import { mirror } from './link/mirror.ts';
 import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts';
 import { introducePresenter } from './presenter.ts';
 import { Show, toFormat } from './show.ts';
-import { type Choice, chosenSlides, type SlideInfo, toChoice } from './slides.ts';
-import { widgetStepsOn } from './widget-steps.ts';
+import { type Choice, chosenSlides, type SlideInfo, slidesOfParts, toChoice } from './slides.ts';
+import { hideUnusedPresets, widgetStepsOn } from './widget-steps.ts';
 
 /** A slide that has not been shown has not asked for its fonts yet; when it is, there may be no network. */
 function loadFonts(): void {
@@ -33,6 +34,10 @@ export interface Talk {
 
 /** The slides to show, and a name that only windows with the same slides share. */
 async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly SlideInfo[], string]> {
+  if (choice === 'workshop') {
+    const parts = document.querySelector<HTMLElement>('[data-workshop]')?.dataset.workshop;
+    return [slidesOfParts(slidesOnPage(), JSON.parse(parts ?? '[]')), choice];
+  }
   if (choice !== 'own') return [chosenSlides(slidesOnPage(), choice), choice];
   const { mountOwnDeck, ownTalkName } = await download(() => import('./own/mount.tsx'));
   const ids = await mountOwnDeck(lang, view === 'print');
@@ -58,8 +63,8 @@ function linkToAddress(show: Show, lead: Lead): void {
 }
 
 /**
- * The webinar has a page of its own, so that neither it nor the talk loads the other's slides. Own decks need the
- * page with all slides. False if the deck is on another page.
+ * The webinar has a page of its own, so that neither it nor the talk loads the other's slides. Own decks and the
+ * workshop need the page with all slides. False if the deck is on another page.
  */
 function reachPage(lang: Lang): boolean {
   const url = new URL(location.href);
@@ -69,7 +74,12 @@ function reachPage(lang: Lang): boolean {
     return true;
   }
   const deck = url.searchParams.get('deck');
-  const page = deck === 'webinar' ? 'presenter/webinar' : deck === 'own' ? 'presenter/modules' : undefined;
+  const page =
+    deck === 'webinar'
+      ? 'presenter/webinar'
+      : deck === 'own' || deck === 'workshop'
+        ? 'presenter/modules'
+        : undefined;
   if (!page || url.pathname.includes(page)) return true;
   location.replace(new URL(pagePath(lang, page), url).pathname + url.search + url.hash);
   return false;
@@ -85,6 +95,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   const linked = slides.find(({ id }) => id === anchorInAddress());
   const show = new Show(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
   placeSlides(show, view);
+  hideUnusedPresets();
   introducePresenter();
   if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
     void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseCodes }) =>
@@ -108,6 +119,12 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     read: () => ({ spot: show.pointer.value }),
     write: ({ spot }) => {
       show.pointer.value = spot;
+    },
+  });
+  mirror(`${name}/bet`, lead, {
+    read: () => ({ bet: talkBet.value }),
+    write: ({ bet }) => {
+      talkBet.value = bet;
     },
   });
   linkToAddress(show, lead);

@@ -1,6 +1,7 @@
 /**
  * The clicker presses the buttons that a widget groups under `data-steps`. The widget keeps the result in its link, which
- * the other window and a reload already follow. Presets count only in a widget without a sequence of its own.
+ * the other window and a reload already follow. Presets count only in a widget without a sequence of its own,
+ * or where the slide names them.
  */
 import type { WidgetSteps } from './show.ts';
 
@@ -11,7 +12,21 @@ const CURRENT = '[aria-current="true"], [aria-current="step"], [aria-pressed="tr
 const isOffered = (group: HTMLElement) =>
   ((group.hidden ? group.parentElement : group)?.getClientRects().length ?? 0) > 0;
 
+const presetsOf = (slide: HTMLElement | null): readonly string[] | undefined =>
+  slide?.dataset.presets?.split(' ');
+
+export function hideUnusedPresets(): void {
+  for (const button of document.querySelectorAll<HTMLElement>('.slide[data-presets] [data-preset]'))
+    if (!presetsOf(button.closest('.slide'))?.includes(button.dataset.preset ?? ''))
+      button.style.display = 'none';
+}
+
 function buttonsOn(slide: string): readonly HTMLButtonElement[] {
+  const named = presetsOf(document.getElementById(slide));
+  if (named)
+    return named.flatMap(
+      (name) => document.querySelector<HTMLButtonElement>(`#${slide} [data-preset="${name}"]`) ?? [],
+    );
   const groups = GROUPS.flatMap((kind) => [...document.querySelectorAll<HTMLElement>(`#${slide} ${kind}`)]);
   return [...(groups.find(isOffered)?.querySelectorAll('button') ?? [])];
 }

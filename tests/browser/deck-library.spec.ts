@@ -118,6 +118,7 @@ test('own slides show a title, Markdown and an exercise, and load nothing from e
   await expectNoViolations(page);
 
   await button(page, 'Exercises').click();
+  await expect(page.locator('.builder-exercises').nth(1).locator('small').first()).toHaveText(/^20\smin/);
   await button(page, /^Nothing can be changed/).click();
   await expect(page.getByText('Only this computer can open')).toBeVisible();
   await expectNoViolations(page);

@@ -94,7 +94,7 @@ test('one window can fill the screen and keeps it awake, and the slides name who
   await expect(current(page)).toContainText('ada@example.org');
 });
 
-test('bets from the start of the talk stand beside the result on the last one, in both windows', async ({
+test('bets from the start of the talk stand beside the result in both windows, and the next talk starts without them', async ({
   page,
 }) => {
   const { speaker, audience } = await openTalk(page);
@@ -106,6 +106,16 @@ test('bets from the start of the talk stand beside the result on the last one, i
   await speaker.keyboard.press('End');
   for (const window of [speaker, audience])
     await expect(current(window).locator('.slide-result')).toContainText('Your bet: 77 min', PATIENT);
+  await expect(current(audience).locator('.bet-worst')).toContainText('At worst 5 min + transfer');
+  await audience.close();
+  await speaker.reload();
+  await expect(current(speaker)).toContainText('Your bet: 77 min', PATIENT);
+
+  const nextTalk = await speaker.context().newPage();
+  await speaker.close();
+  await nextTalk.goto('/en/presenter/deck/?view=speaker#slide-3');
+  await expect(current(nextTalk).locator('astro-island')).not.toHaveAttribute('ssr', /.*/, PATIENT);
+  await expect(current(nextTalk)).toContainText('You have not placed a bet yet');
 });
 
 test('the short talk starts at its cue, and the speaker can jump, experiment and return', async ({

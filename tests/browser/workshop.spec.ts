@@ -39,3 +39,34 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     for (const { title, task } of sheets) await expect(tasks.nth(task - 1)).toContainText(title);
   });
 }
+
+test('the timetable opens the day’s deck, whose presses follow the notes, above a whole speaker’s bar', async ({
+  page,
+}) => {
+  await page.goto('/trainer/workshop/');
+  const address = await page.getByRole('link', { name: 'QDevice und Fencing' }).getAttribute('href');
+  await page.goto(address.replace('solo', 'speaker'));
+  const current = page.locator('.slide[data-place="current"]');
+  await expect(page.locator('.stage-bar')).toBeVisible({ timeout: 30_000 });
+  await expect(current).toHaveId('slide-third-vote');
+  const unknownPresets = await page
+    .locator('[data-presets]')
+    .evaluateAll((slides) =>
+      slides.flatMap((slide) =>
+        slide.dataset.presets.split(' ').filter((name) => !slide.querySelector(`[data-preset="${name}"]`)),
+      ),
+    );
+  expect(unknownPresets).toEqual([]);
+  for (let skipped = 0; skipped < 2; skipped++) await page.keyboard.press('Shift+ArrowRight');
+  for (const preset of ['split', 'isolated', 'deviceOff', 'twoOff']) {
+    await expect(current.locator(`[data-preset="${preset}"]`)).toHaveAttribute('aria-current', 'true');
+    await expect(current.locator('[data-preset]:visible')).toHaveCount(4);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(current).toContainText('Aufgabe 6 Ihres Arbeitsauftrags');
+  for (const width of [1366, 1280, 1024, 800]) {
+    await page.setViewportSize({ width, height: 720 });
+    for (const part of await page.locator('.stage-bar :is(dl, button)').all())
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+  }
+});

@@ -46,6 +46,7 @@ const DECK_PLANS: Readonly<Record<string, DemoPlan>> = {
 
 /** `deck` is the parameter of that name in the talk's address. */
 export function planOfDeck(deck: string): DemoPlan {
+  if (deck === 'workshop') return planOfDeck('webinar');
   return (Object.hasOwn(DECK_PLANS, deck) && DECK_PLANS[deck]) || {};
 }
 

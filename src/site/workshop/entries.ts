@@ -12,6 +12,11 @@ interface Entry {
 export function entryOf(slot: Slot, lang: Lang): Entry {
   const text = workshopTexts(lang);
   switch (slot.kind) {
+    case 'slides':
+      return {
+        title: slot.title,
+        href: `${pagePath(lang, 'presenter/modules')}?deck=workshop&view=solo#${slot.slides[0]}`,
+      };
     case 'deck':
       return {
         title: text('module', { number: slot.module.id.slice(1), title: slot.module.title[lang] }),

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { loadExercise } from '../../../labs/index.ts';
 import { loadTickets } from '../../../labs/tickets.ts';
-import type { Lang } from '../../availability/notation/language.ts';
+import { inLanguage, type Lang } from '../../availability/notation/language.ts';
 import type { TaskChoice } from '../../course/assignment/choice.ts';
 import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../course/drill/incident.ts';
@@ -15,6 +15,11 @@ import { COURSE, type CourseModule } from '../course-map.ts';
 const common = { minutes: z.int().min(1), note: z.enum(['welcome', 'bet', 'pairs']).optional() };
 
 const slotSchema = z.union([
+  z.strictObject({
+    ...common,
+    title: z.record(z.string(), z.string()),
+    slides: z.array(z.union([z.string(), z.int()])).min(1),
+  }),
   z.strictObject({ ...common, deck: z.string() }),
   z.strictObject({ ...common, lab: z.string() }),
   z.strictObject({ ...common, drill: z.string() }),
@@ -28,6 +33,7 @@ const readPlan = contentFile('content/workshop.yaml', (text) => planSchema.parse
 type WrittenSlot = z.infer<typeof slotSchema>;
 
 type Subject =
+  | { readonly kind: 'slides'; readonly title: string; readonly slides: readonly string[] }
   | { readonly kind: 'deck'; readonly module: CourseModule }
   | { readonly kind: 'lab'; readonly lab: Exercise }
   | { readonly kind: 'drill'; readonly case: number; readonly incident: Incident }
@@ -52,6 +58,12 @@ async function drillOf(drill: string, lang: Lang): Promise<Subject> {
 
 async function subjectOf(slot: WrittenSlot, lang: Lang): Promise<Subject> {
   if ('other' in slot) return { kind: slot.other };
+  if ('slides' in slot)
+    return {
+      kind: 'slides',
+      title: inLanguage(slot.title, lang),
+      slides: slot.slides.map((name) => `slide-${name}`),
+    };
   if ('lab' in slot) return { kind: 'lab', lab: await loadExercise(slot.lab, lang) };
   if ('drill' in slot) return drillOf(slot.drill, lang);
   const module = COURSE.find(({ id }) => id === slot.deck);

@@ -14,16 +14,12 @@ import { betRows } from '../../../src/site/worlds/bet-rows.ts';
 import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { lessonSlugs } from '../../../tools/content/lesson-page.ts';
 import { isOnTime, rehearsedWebinar } from '../../../tools/content/rehearsal.ts';
+import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';
 
 const DEMO = 'slide-12';
 const SECONDS_PER_STEP = 60;
 const { steps } = await loadExercise('live-demo');
 const chosen = chosenIndexes(steps, planOfDeck('webinar').steps);
-
-/** Widgets that show how long a failover takes or how much it loses. */
-const SPOILERS = /<(?:BetResult|ThreeWorlds|FailoverExplorer|FailoverTimeline|ReplicationExplorer)\b/;
-const FAILOVER_FIGURES =
-  /\d\s(?:s|min|seconds|Sekunden)\b|(?:few|within) minutes (?:are lost|at)|back (?:with)?in|(?:wenigen|letzten) Minuten/;
 
 describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
   const planned = slideSources(lang).map(plannedSlide);
@@ -61,6 +57,18 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
   it.each(rehearsed)('$title: the notes fit the time and say what to do', (slide) => {
     expect(isOnTime(slide), `${slide.spokenS} s instead of ${slide.targetS} s`).toBe(true);
     expect(slide.cues).not.toEqual([]);
+  });
+
+  it('has one cue for each press through a picture or widget', () => {
+    for (const source of webinarSources(lang)) {
+      const states = /presets="(.*?)"/.exec(source)?.[1].split(' ') ?? source.match(/<(?:Stage|Column) /g);
+      const cues = source.match(/<Cue>(?:Next|Weiter):/g) ?? [];
+      expect(cues.length, plannedSlide(source).id).toBe((states?.length ?? 1) - 1);
+    }
+  });
+
+  it('ends the demo’s introduction with its cue, because the first press replaces these notes', () => {
+    expect(webinarSources(lang)[WEBINAR_SLIDES.indexOf(DEMO)]).toMatch(/<\/Cue>\s*<\/Notes>/);
   });
 
   it.each(['webinar', 'talk', 'short'] as const)(

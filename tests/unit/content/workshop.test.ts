@@ -1,15 +1,22 @@
 import { describe, expect, it } from 'vitest';
+import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { INCIDENT_MINUTES } from '../../../src/course/exam/blueprint.ts';
 import { labMinutes } from '../../../src/course/exercise/minutes.ts';
-import { deckLengths } from '../../../src/site/integrations/slides.ts';
+import { slidesOfParts, totalSeconds, webinarTimed } from '../../../src/presenter/slides.ts';
+import { deckLengths, slideSources } from '../../../src/site/integrations/slides.ts';
+import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
+import { workshopParts } from '../../../src/site/workshop/deck.ts';
 import { hasSheet, taskNumber, workshopSlots, workshopTasks } from '../../../src/site/workshop/plan.ts';
 import { playedSteps } from '../../../src/site/workshop/played-steps.ts';
 import { scriptSteps } from '../../../src/site/workshop/script-steps.ts';
+import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';
 
+const planned = slideSources('en').map(plannedSlide);
 const slots = await workshopSlots('en');
 const lengths = deckLengths();
 
 function minutesNeeded(slot) {
+  if (slot.kind === 'slides') return totalSeconds(webinarTimed(planned, slot.slides)) / 60;
   if (slot.kind === 'deck') return lengths[slot.module.id] / 60;
   if (slot.kind === 'lab') return labMinutes(slot.lab);
   return slot.kind === 'drill' ? INCIDENT_MINUTES : 0;
@@ -46,4 +53,39 @@ describe('the workshop', () => {
       for (const { step, questions } of await playedSteps(lab))
         expect(scriptSteps(step.solution, 'en').length + questions.length, step.id).toBeGreaterThan(0);
   });
+});
+
+describe('the workshop’s deck', () => {
+  const parts = workshopParts(slots);
+  const ids = parts.flatMap(({ slides }) => slides);
+  const isGenerated = (id: string): boolean => id.startsWith('slide-workshop');
+
+  it('announces exactly the scheduled exercises and breaks, and lasts as long as the day', () => {
+    expect(parts.flatMap(({ listed }) => listed)).toEqual(slots.filter(({ kind }) => kind !== 'slides'));
+    const generated = ids.filter(isGenerated).map((id) => ({ ...planned[0], id }));
+    const slides = slidesOfParts([...planned, ...generated], parts);
+    expect(slides.map(({ id }) => id)).toEqual([...new Set(ids)]);
+    expect(totalSeconds(slides)).toBe(8 * 3600);
+  });
+
+  it('settles the bet with the webinar’s demo, before a lab measures a failover', () => {
+    const day = slots.flatMap((slot) => slot.slides ?? slot.lab?.id ?? []);
+    const order = ['slide-3', 'slide-12', 'slide-result', 'LAB-10', 'LAB-11'];
+    expect(day.filter((id) => order.includes(id))).toEqual(order);
+    expect(planOfDeck('workshop')).toEqual(planOfDeck('webinar'));
+  });
+
+  it.each(['de', 'en'] as const)(
+    'has no other answer to the bet, and speaks of no other event (%s)',
+    (lang) => {
+      const sources = new Map(slideSources(lang).map((source) => [plannedSlide(source).id, source]));
+      for (const id of ids.filter((one) => !isGenerated(one))) {
+        const said = sources.get(id).replace(/^<(?:Slide|Cue)\b.*/gm, '');
+        expect(said, id).not.toMatch(/\b(?:chat|webinar|talk|Vortrag|module?)\b|<Module|<ThreeWorlds/i);
+        if (ids.indexOf(id) >= ids.indexOf('slide-12')) continue;
+        expect(said, id).not.toMatch(SPOILERS);
+        expect(said, id).not.toMatch(FAILOVER_FIGURES);
+      }
+    },
+  );
 });

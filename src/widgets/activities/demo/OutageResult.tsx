@@ -19,7 +19,7 @@ export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly
           <div key={kind}>
             <dt>{text(kind)}</dt>
             <dd class="demo-measured">{spanText(measuredMs[kind], lang)}</dd>
-            <dd>{bet ? text('bet', { time: formatDuration(bet[kind], lang) }) : text('noBet')}</dd>
+            {bet && <dd>{text('bet', { time: formatDuration(bet[kind], lang) })}</dd>}
           </div>
         ))}
         {powerCut.worstLossMs === undefined ? null : (

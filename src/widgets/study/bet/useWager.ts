@@ -2,12 +2,13 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import { completeWager, emptySlip, placesOf, type Slip, type Wager } from './model.ts';
-import { forgetWager, onWagerChange, storedWager, storeWager } from './storage.ts';
+import { forgetWager, isInTalk, onWagerChange, storedWager, storeWager } from './storage.ts';
 
 export type Happening =
   | 'start'
   | 'placed'
   | 'found'
+  | 'talk'
   | 'memory'
   | 'locked'
   | 'damaged'
@@ -38,7 +39,7 @@ export function useWager(asked: readonly Architecture[]) {
           slip: { ...emptySlip, ...stored.wager },
           placed: stored.wager,
           isOpen: false,
-          happening: 'found',
+          happening: isInTalk() ? 'talk' : 'found',
         });
       else setState({ ...blank, happening: stored.kind === 'none' ? 'start' : stored.kind });
     };

@@ -30,6 +30,7 @@ export function Presets<Settings, Name extends string>(props: Props<Settings, Na
         {names.map((name) => (
           <Button
             key={name}
+            data-preset={name}
             aria-current={isCurrent(presets[name])}
             onClick={() => linked.change(presets[name])}
           >

@@ -62,7 +62,7 @@ it('the demo’s picture follows the data of VM 100, and shows at the power cut 
     const { nodes, summary } = clusterView(simulation.world, 'en');
     const counter = summary?.counters[1];
     labels.add(counter?.label.replace(/\s/g, ' '));
-    if (!isOff && !labels.has('VM 100 data lost')) atCut = [counter?.ms, nodes[1].guests[0].status];
+    if (!isOff && !labels.has('VM 100 data lost')) atCut = [counter?.ms, nodes[1].guests[0]?.status];
   }
   expect([...labels]).toEqual([undefined, 'VM 100 not replicated', 'VM 100 data lost']);
   expect(atCut).toEqual([32_000, 'replica, 32\u00a0s']);
