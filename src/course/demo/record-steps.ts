@@ -30,6 +30,8 @@ export type RecordingProblem = 'empty' | 'too-many-steps' | 'too-long';
 export interface Gap {
   readonly wholeMs: number;
   readonly activeMs: number;
+  /** Until the last change of `progressOf`. A demo has no goals to wait for, so it plays this much. */
+  readonly unsettledMs: number;
 }
 
 export interface TimedInput {
@@ -52,7 +54,7 @@ export interface Draft {
   words?: string;
 }
 
-const NO_GAP: Gap = { wholeMs: 0, activeMs: 0 };
+const NO_GAP: Gap = { wholeMs: 0, activeMs: 0, unsettledMs: 0 };
 
 /** Marks a moment in a run's entries. A journal has no `advance` of its own. */
 export const markEntry = (atMs: number): JournalEntry => ({ atMs, input: { kind: 'advance', ms: 0 } });
@@ -73,9 +75,14 @@ function terminalOf(world: Readonly<ShellWorld>, input: RecordedInput): TimedInp
   return { mode, promptText, pendingInput, host };
 }
 
-/** Advances to `untilMs` and returns when the last noteworthy thing happened. */
-function* advance(simulation: Simulation<ShellWorld>, untilMs: number, progress: number): Task<number> {
+/** Advances to `untilMs` and returns when the last noteworthy thing happened and when the cluster settled. */
+function* advance(
+  simulation: Simulation<ShellWorld>,
+  untilMs: number,
+  progress: number,
+): Task<{ activeUntilMs: number; settledAtMs: number }> {
   let activeUntilMs = 0;
+  let settledAtMs = 0;
   let state = progressOf(simulation.world);
   while (simulation.nowMs < untilMs) {
     const firstEvent = simulation.world.events.length;
@@ -92,10 +99,10 @@ function* advance(simulation: Simulation<ShellWorld>, untilMs: number, progress:
     activeUntilMs = Math.max(activeUntilMs, last?.atMs ?? 0, world.output.at(-1)?.atMs ?? 0);
     const before = state;
     if (world.events.length > firstEvent) state = progressOf(world);
-    if (state !== before) activeUntilMs = simulation.nowMs;
+    if (state !== before) settledAtMs = simulation.nowMs;
     yield progress;
   }
-  return activeUntilMs;
+  return { activeUntilMs, settledAtMs };
 }
 
 /** Answers, keys and continuation lines belong to the step before them, as do faults from the same click. */
@@ -119,11 +126,12 @@ function* draftSteps(simulation: Simulation<ShellWorld>, run: Run): Task<Draft[]
   const drafts: Draft[] = [];
   let inputAtMs = simulation.nowMs;
   function* passTime(untilMs: number, progress: number): Task<void> {
-    const activeUntilMs = yield* advance(simulation, untilMs + shiftMs, progress);
+    const { activeUntilMs, settledAtMs } = yield* advance(simulation, untilMs + shiftMs, progress);
     const last = drafts.at(-1)?.inputs.at(-1) ?? drafts.at(-1)?.mark;
     if (!last) return;
     const activeMs = Math.max(last.gap.activeMs, activeUntilMs - inputAtMs);
-    last.gap = { wholeMs: simulation.nowMs - inputAtMs, activeMs };
+    const unsettledMs = Math.max(last.gap.unsettledMs, settledAtMs - inputAtMs);
+    last.gap = { wholeMs: simulation.nowMs - inputAtMs, activeMs, unsettledMs };
   }
   for (const [index, entry] of run.entries.entries()) {
     yield* passTime(entry.atMs, index / run.entries.length / 2);
@@ -190,7 +198,9 @@ export function* recordSteps(
   if (typeof drafts === 'string') return drafts;
   if (drafts.length > STEPS_MAX) return 'too-many-steps';
   const words = drafts.map((draft) => draft.words);
-  const trimmed = toSteps(drafts, trimmedMs);
+  const trimmed = toSteps(drafts, (gap) =>
+    trimmedMs({ ...gap, activeMs: Math.max(gap.activeMs, gap.unsettledMs) }),
+  );
   const whole = toSteps(drafts, ({ wholeMs }) => wholeMs);
   function* lastChanged(steps: readonly RecordedStep[]): Task<number> {
     const replayed = yield* replayRecording(yield* begin(), steps);

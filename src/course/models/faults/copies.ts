@@ -3,6 +3,7 @@
 import type { World } from '../../../simulator/cluster.ts';
 import { findGuest, guestConfig } from '../../../simulator/guests/config.ts';
 import { systemVolume } from '../../../simulator/guests/disks.ts';
+import { missingWrites } from '../../../simulator/guests/written-data.ts';
 import { secondsAt } from '../../../simulator/os/wall-clock.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
@@ -67,7 +68,9 @@ function replicaAgeMs(world: World, host: string, vmid: string, lastSyncS: numbe
   const { nowMs, startEpochMs } = world.kernel;
   const syncedAtMs = lastSyncS * 1000 - startEpochMs;
   const newestAtMs = Math.max(syncedAtMs, newestDataMs(world, host, vmid) ?? syncedAtMs);
-  return Math.round((nowMs - newestAtMs) / 1000) * 1000;
+  // Guests write once per second, so the copy is complete until the first write that it lacks.
+  const lacksSinceMs = missingWrites(world, vmid, newestAtMs)?.fromMs ?? newestAtMs;
+  return Math.round((nowMs - Math.min(lacksSinceMs, newestAtMs + 1000)) / 1000) * 1000;
 }
 
 /** Every replication job as this node's `/etc/pve` knows it. `guests`: where the guests belong. */
