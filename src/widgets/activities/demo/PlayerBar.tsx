@@ -28,11 +28,12 @@ function StepMenu({ lang, play, steps, playback, onUse }: PlayerProps) {
   const label = (
     <>
       <ListVideo />
+      <span class="sr-only">{demoTexts(lang)('jump')}</span>
       <span>{progress}</span>
     </>
   );
   return (
-    <Menu class="demo-jump" name={`${demoTexts(lang)('jump')} (${progress})`} label={label}>
+    <Menu class="demo-jump" label={label}>
       {(close) =>
         chaptersOf(steps).map((chapter) => (
           <Fragment key={chapter.steps[0].id}>
