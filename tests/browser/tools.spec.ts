@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { openWidget } from './support/widgets.ts';
+import { awakeWidget, openWidget } from './support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 

@@ -1,8 +1,8 @@
 /** The pools of free play: two examples, or the reader's own. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
 import { catalogue, freePlaces, rackLimit } from '../pool-design/design.ts';
+import { hasDraid, type SetupProblem, sizeProblem } from '../pool-design/handover.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { usableBytes } from './capacity.ts';
 import { createPool } from './contents.ts';
@@ -33,14 +33,8 @@ export const EXAMPLES: Readonly<Record<ExampleId, PoolSetup>> = {
 };
 
 /** Why free play cannot start from this pool. */
-export function setupProblem({
-  rack,
-  vdevs,
-}: PoolSetup): 'empty' | 'too-large' | 'draid' | 'impossible' | undefined {
-  if (vdevs.length === 0) return 'empty';
-  if (rack.filter((bytes) => bytes > 0).length > MAX_DISKS) return 'too-large';
-  if (vdevs.some(({ layout }) => layout.type === 'draid')) return 'draid';
-  return vdevs.some(({ layout, disks }) => sizeRefusal(layout, disks.length)) ? 'impossible' : undefined;
+export function setupProblem(setup: PoolSetup): SetupProblem | undefined {
+  return sizeProblem(setup, MAX_DISKS) ?? (hasDraid(setup) ? 'draid' : undefined);
 }
 
 export function startOf(setup: PoolSetup): { readonly pool: Pool; readonly usedBytes: number } {

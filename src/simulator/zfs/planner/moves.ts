@@ -94,8 +94,9 @@ function beginnings({ layout, sizes }: WantedVdev): readonly WantedVdev[] {
 
 function forcedBy(vdevs: readonly PlanVdev[], added: WantedVdev): readonly ReplicationRefusal[] {
   const last = vdevs.at(-1);
+  // `zpool add` does not object to mixed sizes in a vdev that already exists.
   const groups = [
-    ...(last ? [{ layout: last.layout, sizes: last.disks.map(({ sizeBytes }) => sizeBytes) }] : []),
+    ...(last ? [{ layout: last.layout, sizes: last.disks.map(() => smallestOf(last)) }] : []),
     added,
   ];
   return replicationRefusals(groups);

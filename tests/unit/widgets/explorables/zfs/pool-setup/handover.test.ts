@@ -130,6 +130,7 @@ it.each([
   ['1*hdd4~1*hdd8', 'stripe.0', 'zpool attach tank sda sdb'],
   ['4*hdd4', 'mirror.1.3', 'zpool add tank mirror sda sdc'],
   ['2*hdd4~2*hdd8', 'mirror.0-1', 'zpool add tank mirror sdc sdd'],
+  ['1*hdd8~3*hdd4', 'mirror.0-1', 'zpool add tank mirror sdc sdd'],
   ['8*hdd4', 'raidz2.0-5', 'zpool attach tank raidz2-0 sdg'],
   ['2*hdd4', 'mirror.0-1', 'plan.disks-missing'],
 ])('suggests a target for %s as %s', (rack, vdevs, expected) => {
