@@ -14,6 +14,8 @@ const BUDGET_KB = {
   lesson: 35,
   lab: 480,
   firstHour: 600,
+  demo: 495,
+  tool: 130,
 };
 const WEB_INTERFACE_KB = [
   { name: 'on its own', hasPrograms: true, budget: 77 },
@@ -122,6 +124,46 @@ test('the first hour preloads all that its first step needs, within its budget @
   await control('submit').click();
   await expect(page.locator('.pve-task')).toContainText('TASK OK');
 });
+
+test('the demo opens and seeks without its programs, and replays if a download fails @main', async ({
+  page,
+  network,
+}) => {
+  // Keeps the programs from loading in the background.
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+  );
+  const kilobytes = watchScripts(page);
+  const readyAt = (step: string) => page.locator(`.demo[data-step=${step}][data-phase=ready]`);
+  const releaseStep = await network.hold('**/demo-steps/**');
+  await page.goto('/en/demo/#live-demo?live-demo=step:arm');
+  await expect(page.locator('[data-node=PMX1]')).toBeVisible();
+  await field(page).fill('pvecm status');
+  await field(page).press('Enter');
+  releaseStep();
+  await expect(log(page)).toContainText(/Total votes:\s+3/);
+  await page.locator('.seek-step[data-id=measure]').click();
+  await expect(readyAt('measure')).toBeVisible();
+  await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'off');
+  expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.demo);
+
+  await network.fail('**/demo-steps/**');
+  await page.locator('.seek-step[data-id=qdevice]').click();
+  await expect(readyAt('qdevice')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'on');
+});
+
+for (const tool of ['availability-calculator', 'vdev-expansion']) {
+  test(`/tools/${tool}/ does not load the simulator or the shell`, async ({ page }) => {
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(request.url()));
+    const kilobytes = watchScripts(page);
+    await page.goto(`/tools/${tool}/`, { waitUntil: 'networkidle' });
+    await expect(page.locator('main astro-island').first()).not.toHaveAttribute('ssr');
+    expect(requested.filter((url) => /\/(simulator|shell)\.|\/worker-/.test(url))).toEqual([]);
+    expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.tool);
+  });
+}
 
 test('a hidden picture is left alone, and catches up when it is shown', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -88,9 +88,14 @@ const EXERCISES = [
   'src/widgets/workbench/exercises.ts',
   'src/widgets/workbench/scene/scene-stage.ts',
 ];
+/** What the demo shares with a deck's controls. */
+const DEMO_BASICS = ['model', 'texts', 'demo-form', 'page-plan', 'page-performers'].map(
+  (name) => `src/widgets/activities/demo/${name}.ts`,
+);
 /** Those of the workbench and the labs. Imports do not tell, because they all go through the package's index. */
 const ICONS =
   `arrow-down-to-line arrow-left arrow-up-to-line check chevron-down circle clock ellipsis hard-drive hourglass
+  chevron-up maximize-2 minimize-2
   network pause play power rotate-ccw skip-forward square square-check trash triangle-exclamation-point undo-2 unplug x`
     .split(/\s+/)
     .map((name) => `node_modules/lucide-preact/dist/esm/icons/${name}.mjs`);
@@ -188,6 +193,7 @@ const LAYERS: readonly Layer[] = [
     onlyWith: [SCENES],
   },
   { name: 'exercises', roots: EXERCISES, onlyWith: [] },
+  { name: 'demo-base', roots: DEMO_BASICS, within: /(course|activities|i18n)\/demo[/.]/ },
   { name: 'api', roots: [BROWSER_VIEW], within: /\/src\/(shell|simulator)\//, onlyWith: [] },
   { name: 'click-actions', roots: CLICK_RUNTIME, isShared: true, onlyWith: [] },
   { name: 'click-paths', roots: CLICK_PATHS, onlyWith: [] },

@@ -6,12 +6,11 @@ import { NEW_BROWSER } from '../../course/clicks/browser.ts';
 import type { ClickStage } from '../../course/clicks/make-gesture.ts';
 import { clickedInstructions } from '../../course/demo/clicked-step.ts';
 import { DemoPlayer } from '../../course/demo/player.ts';
-import { packStep, unpackStep } from '../../course/demo/prepared-step.ts';
+import { type PreparedStep, packStep, unpackStep } from '../../course/demo/prepared-step.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
 import { simulationStage } from '../../course/script/stage.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
-import type { ShellWorld } from '../../shell/types.ts';
 import { stepFileName } from '../../widgets/activities/demo/step-files.ts';
 import type { InputMode } from '../../widgets/workbench/input-mode.ts';
 import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
@@ -57,9 +56,9 @@ export function preparedDemo(lang: Lang): Promise<PreparedDemo> {
   return prepared[lang];
 }
 
-/** The World of the typed demo before a step. */
-export async function demoWorld(lang: Lang, index: number): Promise<Readonly<ShellWorld>> {
+/** The run of the typed demo before a step. */
+export async function typedDemoAt(lang: Lang, index: number): Promise<PreparedStep> {
   const text = (await preparedDemo(lang)).files.get(stepFileName('type', index));
   if (!text) throw new RangeError(`The live demo has no step ${index}.`);
-  return unpackStep(text).world;
+  return unpackStep(text);
 }

@@ -1,0 +1,21 @@
+import { expect, it, vi } from 'vitest';
+import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { NotLoaded } from '../../../../src/simulator/kernel/not-loaded.ts';
+
+it('replays the past of a resumed run only when it goes back there, and not before its code has loaded', () => {
+  const [played, resumed] = [startSimulation('empty-pair'), startSimulation('empty-pair')];
+  played.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } });
+  played.apply({ kind: 'advance', ms: 5000 });
+  const beforeReplay = vi.fn().mockImplementationOnce(() => {
+    throw new NotLoaded('programs', async () => undefined);
+  });
+  resumed.resume(played.journal.entries, played.snapshot(), beforeReplay);
+  resumed.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });
+  resumed.undo();
+  expect(beforeReplay).not.toHaveBeenCalled();
+
+  expect(() => resumed.undo()).toThrow(NotLoaded);
+  expect([resumed.world, resumed.journal]).toEqual([played.world, played.journal]);
+  for (const simulation of [played, resumed]) simulation.undo();
+  expect([resumed.world, resumed.journal]).toEqual([played.world, played.journal]);
+});
