@@ -10,8 +10,9 @@ import { type PreparedStep, packStep, unpackStep } from '../../course/demo/prepa
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
 import { simulationStage } from '../../course/script/stage.ts';
+import { packWorld } from '../../course/start/packed-world.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
-import { stepFileName } from '../../widgets/activities/demo/step-files.ts';
+import { START_FILE, stepFileName } from '../../widgets/activities/demo/step-files.ts';
 import type { InputMode } from '../../widgets/workbench/input-mode.ts';
 import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
 import { clusterViewTexts } from '../../widgets/workbench/web-interface/texts.ts';
@@ -26,6 +27,7 @@ interface PreparedDemo {
 function* packSteps({ start, steps }: Exercise, lang: Lang, form: InputMode): Generator<[string, string]> {
   if (!start) throw new Error('The live demo has no cluster.');
   const simulation = simulationOf(start);
+  if (form === 'type') yield [START_FILE, packWorld(simulation.world)];
   openSessions(simulation, lang);
   const player = new DemoPlayer(steps, simulationStage(simulation));
   const clickStage: ClickStage = Object.assign(simulationStage(simulation), {

@@ -13,7 +13,7 @@ import type { Desk } from '../../workbench/terminal/desk.ts';
 import { initialForm } from './demo-form.ts';
 import { openingOf, planOfVersion, versionOf } from './opening.ts';
 import type { OutlineStep } from './outline.ts';
-import { type StepFiles, stepFilesAt } from './step-files.ts';
+import { START_FILE, type StepFiles, stepFileName, stepFilesAt } from './step-files.ts';
 
 /** Leaves the main thread to the first picture and to a command that is waiting. */
 const PROGRAMS_DELAY_MS = 1000;
@@ -65,7 +65,7 @@ function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
   const first = chosenIndexes(outline, plan.steps).find((index) => index >= from) ?? from;
   const form = initialForm(fields);
   return Promise.all([
-    files(form, openingOf(outline, fields)?.stepIndex ?? first),
+    files(stepFileName(form, openingOf(outline, fields)?.stepIndex ?? first)),
     download(() => loadScript(source)),
     form === 'click' &&
       download(() =>
@@ -82,7 +82,11 @@ export function openDemoScene(source: DemoSource): ClusterScene {
     scenario,
     lang,
     pace: 'paused',
-    ...(files && { programs: 'on-demand', loadMore: () => loadOpening(source, files) }),
+    ...(files && {
+      programs: 'on-demand',
+      loadWorld: () => files(START_FILE),
+      loadMore: () => loadOpening(source, files),
+    }),
   });
 }
 

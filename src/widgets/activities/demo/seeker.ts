@@ -9,7 +9,7 @@ import {
   requireAllPrograms,
 } from '../../workbench/scene/page-scenes.ts';
 import { nextTurn } from '../../workbench/scene/scene-stage.ts';
-import type { StepFiles } from './step-files.ts';
+import { type StepFiles, stepFileName } from './step-files.ts';
 
 /** About as long as the longest replay. A stalled network must not stop a talk. */
 const DOWNLOAD_WAIT_MS = 1500;
@@ -100,7 +100,7 @@ export class Seeker {
         () => loadAllPrograms().then(() => resolve(undefined), reject),
         DOWNLOAD_WAIT_MS,
       );
-      void this.#files?.(player.clickedForm ? 'click' : 'type', target).then((text) => {
+      void this.#files?.(stepFileName(player.clickedForm ? 'click' : 'type', target)).then((text) => {
         clearTimeout(timer);
         resolve(text);
       });

@@ -4,8 +4,11 @@ import type { InputMode } from '../../workbench/input-mode.ts';
 /** Gzipped. With the extension `.gz`, some web servers would decompress the file and others would not. */
 export const stepFileName = (form: InputMode, index: number): string => `${form}-${index}.bin`;
 
-/** Resolves to the packed step, or to undefined if its file is missing or damaged. */
-export type StepFiles = (form: InputMode, index: number) => Promise<string | undefined>;
+/** The packed World of the demo's Start, before the logins. */
+export const START_FILE = 'start.bin';
+
+/** Resolves to the packed text, or to undefined if its file is missing or damaged. */
+export type StepFiles = (name: string) => Promise<string | undefined>;
 
 /** A step has up to 0.5 MB. */
 const CACHE_SIZE = 8;
@@ -18,8 +21,8 @@ async function fetchStep(url: string): Promise<string> {
 }
 
 export function stepFilesAt(folderUrl: string): StepFiles {
-  return (form, index) => {
-    const url = folderUrl + stepFileName(form, index);
+  return (name) => {
+    const url = folderUrl + name;
     const text = cache.get(url) ?? fetchStep(url).catch(() => void cache.delete(url));
     cache.set(url, text);
     for (const old of [...cache.keys()].slice(0, -CACHE_SIZE)) cache.delete(old);

@@ -14,7 +14,7 @@ import { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { isMilestone } from '../../../simulator/story/milestones.ts';
 import { download } from '../../ui/frame/download.ts';
-import { preparedWorld } from './prepared-world.ts';
+import { type DownloadedWorld, preparedWorld } from './prepared-world.ts';
 import type { SceneRuntime } from './runtime.ts';
 
 /** Logs in on every host the journal has no login for. This also gives the setup's sessions the page's language. */
@@ -41,9 +41,13 @@ function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
   return workload ? ['zpool', 'qm', 'pct', 'pvesm', 'pvesr', ...own] : own;
 }
 
-export function buildCluster(start: Start, lang: Lang = FALLBACK_LANGUAGE): Task<Simulation<ShellWorld>> {
+export function buildCluster(
+  start: Start,
+  lang: Lang = FALLBACK_LANGUAGE,
+  downloaded?: DownloadedWorld,
+): Task<Simulation<ShellWorld>> {
   return withDownloads(function* () {
-    const prepared = yield* preparedWorld(start);
+    const prepared = yield* preparedWorld(start, downloaded);
     if (prepared) return new Simulation(definitionOf(prepared));
     registry.getAll(setupPrograms(start));
     return yield* buildStart(start, {
@@ -58,9 +62,9 @@ function lineOf(input: Input): string {
   return input.kind === 'shell.line' ? input.text : '';
 }
 
-export function clusterRuntime(lang: Lang): SceneRuntime<ShellWorld> {
+export function clusterRuntime(lang: Lang, downloaded?: DownloadedWorld): SceneRuntime<ShellWorld> {
   return {
-    build: (start) => buildCluster(start, lang),
+    build: (start) => buildCluster(start, lang, downloaded),
     prefetch: (inputs) => prefetchPrograms(inputs.map(lineOf).join(' ')),
     prepare: (simulation) => openSessions(simulation, lang),
     isHousekeeping: ({ kind }) => kind === 'shell.open' || kind === 'shell.resize',

@@ -22,6 +22,8 @@ export interface SceneOptions {
   readonly pace?: Exclude<Pace, 'event'>;
   /** With `on-demand`, an input that needs a missing program takes effect after its download, not within `apply`. */
   readonly programs?: 'all' | 'on-demand';
+  /** Loads the packed World of `scenario`, for a page that does not contain it. */
+  readonly loadWorld?: () => Promise<string | undefined>;
   /** Loads what else must be there when the first run begins. */
   readonly loadMore?: () => Promise<unknown>;
 }
@@ -68,18 +70,21 @@ function makeScene({
   seed,
   pace = '1',
   programs = 'all',
+  loadWorld,
   loadMore,
 }: SceneOptions): ClusterScene {
+  const start = toStart(scenario, seed);
   return new Scene<ShellWorld>({
-    start: toStart(scenario, seed),
+    start,
     pace,
     async load() {
-      const [{ clusterRuntime }] = await Promise.all([
+      const [{ clusterRuntime }, packed] = await Promise.all([
         download(() => import('./cluster-scene.ts')),
+        loadWorld?.(),
         programs === 'all' && loadAllPrograms(),
         loadMore?.(),
       ]);
-      return clusterRuntime(lang);
+      return clusterRuntime(lang, packed ? { start, packed } : undefined);
     },
   });
 }

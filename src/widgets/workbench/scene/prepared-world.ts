@@ -4,10 +4,17 @@ import { isSameStart, type Start } from '../../../course/start/start.ts';
 import { type Task, waitFor } from '../../../course/task.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 
+/** A lesson keeps its HTML small, so its demo gets the World from a file. */
+export interface DownloadedWorld {
+  readonly start: Start;
+  readonly packed: string;
+}
+
 const unpacked = new WeakMap<Element, ShellWorld>();
 
 /** Undefined for any other Start, and for a page that arrived incomplete: the caller then runs the setup. */
-export function* preparedWorld(start: Start): Task<ShellWorld | undefined> {
+export function* preparedWorld(start: Start, downloaded?: DownloadedWorld): Task<ShellWorld | undefined> {
+  if (downloaded && isSameStart(downloaded.start, start)) return unpackWorld(downloaded.packed);
   if (typeof document === 'undefined') return undefined;
   // With cached scripts, the workbench can start before the rest of the page has arrived.
   if (document.readyState === 'loading')

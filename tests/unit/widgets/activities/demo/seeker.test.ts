@@ -5,7 +5,7 @@ import { preparedDemo } from '../../../../../src/site/worlds/demo-steps.ts';
 import '../../../../../src/widgets/activities/demo/clicked-form.tsx';
 import { planOfVersion, VERSIONS, type Version } from '../../../../../src/widgets/activities/demo/opening.ts';
 import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
-import { type StepFiles, stepFileName } from '../../../../../src/widgets/activities/demo/step-files.ts';
+import { START_FILE, type StepFiles } from '../../../../../src/widgets/activities/demo/step-files.ts';
 import '../../../../../src/widgets/workbench/browser-view/index.ts';
 import type { InputMode } from '../../../../../src/widgets/workbench/input-mode.ts';
 import { onLearnerInput } from '../../../../../src/widgets/workbench/scene/inputs.ts';
@@ -17,11 +17,12 @@ vi.setConfig({ testTimeout: 120_000 });
 
 const { steps } = await loadExercise('live-demo', 'en');
 const prepared = await preparedDemo('en');
-const fromBuild: StepFiles = async (form, index) => prepared.files.get(stepFileName(form, index));
+const fromBuild: StepFiles = async (name) => prepared.files.get(name);
 const indexOf = (step: string): number => steps.findIndex(({ id }) => id === step);
 
 async function setUp(form: InputMode, files?: StepFiles, version: Version = 'whole') {
-  const scene = openScene('demo', { scenario: 'empty-pair', lang: 'en', pace: 'paused' });
+  const loadWorld = files === fromBuild ? () => fromBuild(START_FILE) : undefined;
+  const scene = openScene('demo', { scenario: 'empty-pair', lang: 'en', pace: 'paused', loadWorld });
   const desk = new Desk(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
   const chosen = planOfVersion(version).steps;
