@@ -6,10 +6,11 @@ import { positionOf, replayGame } from '../../../../src/course/models/expansion/
 import { parseMove } from '../../../../src/course/models/expansion/move.ts';
 import { allDisks } from '../../../../src/course/models/expansion/pool.ts';
 import { lostBlocks } from '../../../../src/course/models/pool-design/blocks.ts';
+import { drop, grab, OUTSIDE } from '../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
 import { factsOf } from '../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
 import { feedbackOf } from '../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
 import { groupsOf } from '../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { sceneOf } from '../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+import { sceneOf, testInput } from '../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
 import { gameCodec } from '../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 
@@ -104,6 +105,26 @@ describe('a preview', () => {
     ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'yes, with add'],
   ])('knows whether %s can be reversed', (command, fields, answer) => {
     expect(plan(command, fields).facts[2]).toBe(answer);
+  });
+
+  it('stays in place during the next drag, until a drop replaces or cancels it', () => {
+    const {
+      position: { pool },
+      draft,
+    } = plan('attach tank raidz1-0 sdd').scene;
+    const [sdd, sde] = ['sdd', 'sde'].map((name) => ({ kind: 'disk', name }));
+    const dragged = (disk, target) => drop(pool, grab(pool, draft, disk), disk, target);
+    expect(grab(pool, draft, sde).move).toBe(draft.move);
+    expect(dragged(sde, { kind: 'bay', name: 'vdev-0' }).move).toEqual({ ...draft.move, disk: 'sde' });
+    expect(dragged(sde, sdd).notice).toBe('run-first');
+    expect(dragged(sdd, OUTSIDE).move).toBeUndefined();
+  });
+
+  it('can be tested with a failure', () => {
+    const { scene } = plan('add -f tank sdd');
+    expect(feedbackOf('en', sceneOf(scene.position, testInput(scene))).title).toBe(
+      'Test: sdd fails, and the whole pool is lost.',
+    );
   });
 
   it('refuses to widen a RAIDZ on OpenZFS 2.1', () => {

@@ -20,6 +20,9 @@ interface Props {
   readonly onInput: (input: Input) => void;
 }
 
+/** How many disks fit beside the free ones. A vdev's bay and padding take the room of one and a half. */
+const ROW_WIDTH = 12;
+
 export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
   const { position, draft, failed, attempt, isPreview } = scene;
   const { pool } = position;
@@ -41,7 +44,7 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
   const onPick = (part: Part): void => {
     const { kind, name } = part;
     setDragged(false);
-    if (!failed || kind !== 'disk' || !vdevAt(pool, part)) onInput({ draft: pick(pool, draft, part) });
+    if (!failed || kind !== 'disk' || !vdevAt(scene.pool, part)) onInput({ draft: pick(pool, draft, part) });
     else
       onInput({
         draft,
@@ -58,6 +61,7 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
     <div
       class="game-board"
       ref={root}
+      data-crowded={members.length + 1.5 * pool.vdevs.length > ROW_WIDTH || undefined}
       style={{
         '--disks': String(members.length),
         '--tallest': String(tallest),
@@ -70,7 +74,7 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
         label={gameTexts(lang)('pool', { name: POOL })}
         groups={groups}
         scale={scale}
-        lostBlocks={failed ? lostBlocks(contentsOf(pool).flat(), failed) : []}
+        lostBlocks={failed ? lostBlocks(contentsOf(scene.pool).flat(), failed) : []}
         selected={draft.selected}
         actionAt={actionAt}
         onPick={onPick}

@@ -75,7 +75,7 @@ export function CommandBar(props: Props): JSX.Element {
         >
           {text(isPending ? 'cancel' : 'undo')}
         </Button>
-        <Button onClick={failed ? clear : () => onInput(testInput(position))}>
+        <Button onClick={() => onInput(failed ? { draft } : testInput(scene))}>
           {text(failed ? 'endTest' : 'test')}
         </Button>
         {position.goal && <HintButton {...props} />}

@@ -15,7 +15,7 @@ export interface Draft {
   /** The move that Run would make. */
   readonly move?: Move | undefined;
   /** Why the last place that was picked gave no move. */
-  readonly notice?: 'select-first' | 'in-use';
+  readonly notice?: 'select-first' | 'in-use' | 'run-first';
 }
 
 export const EMPTY_DRAFT: Draft = { selected: [] };
@@ -33,6 +33,21 @@ export function vdevAt({ vdevs }: Pool, { name }: Part): PoolVdev | undefined {
 const isFree = ({ free }: Pool, part: Part): boolean => free.some(({ name }) => name === part.name);
 
 const additionOf = ({ move }: Draft): AddMove | undefined => (move?.verb === 'add' ? move : undefined);
+
+export function arrivingOf(move: Move | undefined): readonly string[] {
+  if (move?.verb === 'add') return move.disks;
+  return move && 'disk' in move ? [move.disk] : [];
+}
+
+export function leavingOf(move: Move | undefined, vdevs: readonly PoolVdev[]): readonly string[] {
+  if (!move || move.verb === 'add' || move.verb === 'attach') return [];
+  return vdevs.find((vdev) => vdevName(vdev) === move.target)?.disks.map(({ name }) => name) ?? [move.target];
+}
+
+/** The planned move already takes this disk somewhere. */
+function isMoving({ vdevs }: Pool, { move }: Draft, { name }: Part): boolean {
+  return [...arrivingOf(move), ...leavingOf(move, vdevs)].includes(name);
+}
 
 /** A new vdev is like the pool's RAIDZ if it has enough disks for that. */
 function suggestType({ vdevs }: Pool, count: number): VdevType {
@@ -56,7 +71,9 @@ function withDisks(pool: Pool, addition: AddMove | undefined, disks: readonly st
 function moveIn(pool: Pool, draft: Draft, disk: string, place: Part): Move | undefined {
   const addition = additionOf(draft);
   if (place.name === NEW_VDEV.name || addition?.disks.includes(place.name))
-    return withDisks(pool, addition, [...(addition?.disks ?? []), ...draft.selected.map(({ name }) => name)]);
+    return withDisks(pool, addition, [
+      ...new Set([...(addition?.disks ?? []), ...draft.selected.map(({ name }) => name)]),
+    ]);
   const vdev = vdevAt(pool, place);
   if (!vdev) return undefined;
   if (place.kind === 'disk') return { verb: 'replace', target: place.name, disk };
@@ -78,15 +95,26 @@ export function moveTo(pool: Pool, draft: Draft, place: Part): Move | undefined 
   return isMember ? { verb: 'detach', target: held.name } : { verb: 'remove', target: vdevName(vdev) };
 }
 
-/** Selecting discards the planned move, except that a new vdev goes on collecting free disks. */
-function select(pool: Pool, draft: Draft, part: Part): Draft {
-  if (!isFree(pool, part)) return { selected: [part] };
+/** The planned move stays until another replaces it, so that the places do not shift under the pointer. */
+function select(pool: Pool, { selected, move }: Draft, part: Part): Draft {
+  return { selected: [...selected.filter((other) => isFree(pool, part) && isFree(pool, other)), part], move };
+}
+
+/** Puts the selection back, and takes it out of the planned move. */
+function putBack(pool: Pool, draft: Draft): Draft {
+  const names = draft.selected.filter((part) => isMoving(pool, draft, part)).map(({ name }) => name);
+  if (names.length === 0) return { selected: [], move: draft.move };
   const addition = additionOf(draft);
   return {
-    selected: [...draft.selected.filter((other) => isFree(pool, other)), part],
-    move: withDisks(pool, addition, addition?.disks.filter((name) => name !== part.name) ?? []),
+    selected: [],
+    move: withDisks(pool, addition, addition?.disks.filter((name) => !names.includes(name)) ?? []),
   };
 }
+
+const inUse = (pool: Pool, draft: Draft, held: Part): Draft => ({
+  ...draft,
+  notice: isMoving(pool, draft, held) ? 'run-first' : 'in-use',
+});
 
 /** A click, a tap or Enter on a part of the drawing. */
 export function pick(pool: Pool, draft: Draft, part: Part): Draft {
@@ -96,8 +124,8 @@ export function pick(pool: Pool, draft: Draft, part: Part): Draft {
   if (move) return { selected: [], move };
   if (part.kind !== 'bay') return select(pool, draft, part);
   const [held] = others;
-  if (held && isFree(pool, held)) return { selected: [], move: draft.move };
-  return { ...draft, notice: held ? 'in-use' : 'select-first' };
+  if (!held) return { ...draft, notice: 'select-first' };
+  return isFree(pool, held) ? putBack(pool, draft) : inUse(pool, draft, held);
 }
 
 /** Dragging a selected disk takes the whole selection along. */
@@ -110,6 +138,7 @@ export function grab(pool: Pool, draft: Draft, part: Part): Draft {
 export function drop(pool: Pool, draft: Draft, dragged: Part, target: Part = OUTSIDE): Draft {
   const source = vdevAt(pool, dragged);
   const move = moveTo(pool, draft, source && isFree(pool, target) ? OUTSIDE : target);
-  if (move || !source || source === vdevAt(pool, target)) return { selected: [], move: move ?? draft.move };
-  return { ...draft, notice: 'in-use' };
+  if (move) return { selected: [], move };
+  if (target.name !== dragged.name && isMoving(pool, draft, target)) return { ...draft, notice: 'run-first' };
+  return !source || source === vdevAt(pool, target) ? putBack(pool, draft) : inUse(pool, draft, dragged);
 }

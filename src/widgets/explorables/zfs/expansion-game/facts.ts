@@ -1,6 +1,6 @@
 /** The figures beside the drawing: capacity, tolerated failures, and whether the move can be reversed. */
 import { listedBytes, rewrittenBytes, usableBytes } from '../../../../course/models/expansion/capacity.ts';
-import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
+import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
@@ -44,10 +44,12 @@ function survivalFact(lang: Lang, { pool, attempt }: Scene): Fact {
   const { guaranteed, best } = poolSurvival(pool.vdevs);
   const [before, value] = [words(attempt?.before ?? pool), words(pool)];
   const bestCase = best > guaranteed ? text('mayFail.best', { count: best }) : '';
+  const weakest = text('mayFail.weakest', { name: worstDisks(pool.vdevs, 1).join() });
+  const note = before === value ? bestCase : text('before', { value: before });
   return {
     label: text('mayFail'),
     value,
-    note: before === value ? bestCase : text('before', { value: before }),
+    note: guaranteed === 0 ? weakest : note,
     tone: guaranteed > 0 ? 'healthy' : 'degraded',
   };
 }

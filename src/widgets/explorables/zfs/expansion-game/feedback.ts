@@ -4,7 +4,9 @@ import { isLost } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
-import type { PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import { geometryOf, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import type { Rule } from '../../../../course/models/expansion/result.ts';
+import { deflateRatio } from '../../../../simulator/zfs/allocation.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -53,7 +55,7 @@ function testFeedback(lang: Lang, position: Position, disks: readonly string[]):
 
 function selectionFeedback(
   lang: Lang,
-  { draft: { selected, notice }, position }: Scene,
+  { draft: { selected, notice, move }, position }: Scene,
 ): Feedback | undefined {
   const text = gameTexts(lang);
   const held = selected.at(-1);
@@ -61,6 +63,7 @@ function selectionFeedback(
   if (!held) return undefined;
   const vdev = vdevAt(position.pool, held);
   const title = text('selected', { names: selected.map(({ name }) => name).join(', ') });
+  if (move && (vdev || move.verb !== 'add')) return { title, body: text('selected.instead') };
   if (!vdev)
     return {
       title,
@@ -94,20 +97,31 @@ function effectText(lang: Lang, { before, result }: Attempt): string {
   const parity = 'parity' in vdev.layout ? vdev.layout.parity : 0;
   const ratio = (disks: number): string => `${disks - parity}:${parity}`;
   const disks = vdev.disks.length;
-  return gameTexts(lang)(`effect.${result.effect}`, {
+  const isPadded =
+    result.effect === 'expand' && deflateRatio(geometryOf(vdev)) === deflateRatio(vdev.created);
+  return gameTexts(lang)(isPadded ? 'effect.expand-padded' : `effect.${result.effect}`, {
     disks,
     old: ratio(vdev.created.disks),
     new: ratio(disks),
   });
 }
 
+function adviceFor(
+  { pool, status }: Position,
+  move: Move,
+  rule: Rule,
+): 'moreDisks' | 'otherDisks' | undefined {
+  if (move.verb === 'add' && move.disks.length === 1 && pool.free.length > 1) return 'moreDisks';
+  return rule === 'too-small' && status === 'free' ? 'otherDisks' : undefined;
+}
+
 function moveFeedback(lang: Lang, { position, draft: { move }, attempt, isPreview }: Scene): Feedback {
   const text = gameTexts(lang);
   const result = attempt?.result;
   if (result && !result.ok) {
-    const needsMore = move?.verb === 'add' && move.disks.length === 1 && position.pool.free.length > 1;
-    const advice = needsMore ? ` ${text('moreDisks')}` : '';
-    return { tone: 'degraded', title: text('refused'), body: text(`rule.${result.rule}`) + advice };
+    const advice = adviceFor(position, attempt.move, result.rule);
+    const body = text(`rule.${result.rule}`) + (advice ? ` ${text(advice)}` : '');
+    return { tone: 'degraded', title: text('refused'), body };
   }
   const effect = attempt ? effectText(lang, attempt) : '';
   if (isPreview) return { title: text('previewTitle'), body: effect };
@@ -118,7 +132,7 @@ function moveFeedback(lang: Lang, { position, draft: { move }, attempt, isPrevie
 export function feedbackOf(lang: Lang, scene: Scene): Feedback {
   const { position, failed, hasHint } = scene;
   const text = gameTexts(lang);
-  if (failed) return testFeedback(lang, position, failed);
+  if (failed) return testFeedback(lang, { ...position, pool: scene.pool }, failed);
   if (hasHint && position.hint)
     return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
   return selectionFeedback(lang, scene) ?? moveFeedback(lang, scene);

@@ -6,19 +6,9 @@ import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.
 import { vdevName } from '../../../../simulator/zfs/planner/words.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
-import { groupName, NEW_VDEV, OUTSIDE } from './draft.ts';
+import { arrivingOf, groupName, leavingOf, NEW_VDEV, OUTSIDE } from './draft.ts';
 import type { Scene } from './scene.ts';
 import { gameTexts } from './texts.ts';
-
-function arrivingOf(move: Move | undefined): readonly string[] {
-  if (move?.verb === 'add') return move.disks;
-  return move && 'disk' in move ? [move.disk] : [];
-}
-
-function leavingOf(move: Move | undefined, vdevs: readonly PoolVdev[]): readonly string[] {
-  if (!move || move.verb === 'add' || move.verb === 'attach') return [];
-  return vdevs.find((vdev) => vdevName(vdev) === move.target)?.disks.map(({ name }) => name) ?? [move.target];
-}
 
 function isTarget(move: Move | undefined, vdev: PoolVdev): boolean {
   if (!move || move.verb === 'add') return false;
@@ -38,7 +28,7 @@ export function groupsOf(
   const states = { arriving: arrivingOf(move), leaving: leavingOf(move, position.pool.vdevs), failed };
   const withState = (disk: DrawnDisk): DrawnDisk => ({
     ...disk,
-    state: (['arriving', 'leaving', 'failed'] as const).find((state) => states[state].includes(disk.name)),
+    state: (['failed', 'arriving', 'leaving'] as const).find((state) => states[state].includes(disk.name)),
   });
   const placed = pool.free.filter(({ name }) => states.arriving.includes(name));
   const contents = contentsOf(pool);

@@ -24,15 +24,18 @@ export interface Scene extends Input {
   readonly canRun: boolean;
 }
 
-/** Starts a failure test with the disks that hurt most. */
-export function testInput({ pool, goal }: Position): Input {
-  return { draft: EMPTY_DRAFT, failed: worstDisks(pool.vdevs, goal?.failures ?? 1) };
+/** Fails the disks that hurt most in the pool on show, which may be a preview. */
+export function testInput({ pool, position, draft, isPreview }: Scene): Input {
+  return {
+    draft: isPreview ? { selected: [], move: draft.move } : EMPTY_DRAFT,
+    failed: worstDisks(pool.vdevs, position.goal?.failures ?? 1),
+  };
 }
 
 /** A refused move stays planned, so that the player can correct it. */
 export function initialInput(position: Position): Input {
   const { last, isMistake } = position;
-  if (isMistake) return testInput(position);
+  if (isMistake) return testInput(sceneOf(position, { draft: EMPTY_DRAFT }));
   return { draft: last && !last.result.ok ? { selected: [], move: last.move } : EMPTY_DRAFT };
 }
 

@@ -14,8 +14,12 @@ export function PoolLegend({ lang, groups }: Props): JSX.Element {
   const text = drawingTexts(lang);
   const sectors = groups.flatMap(({ disks }) => disks.flatMap((disk) => disk.sectors ?? []));
   const entries = [{ swatch: 'pool-sector', label: text('data') }];
-  if (sectors.some(({ isParity }) => isParity))
-    entries.push({ swatch: 'pool-sector pool-parity', label: text('parity') });
+  const letters = new Set(sectors.filter(({ isParity }) => isParity).map(({ label }) => label.charAt(0)));
+  if (letters.size > 0)
+    entries.push({
+      swatch: 'pool-sector pool-parity',
+      label: `${text('parity')} (${[...letters].sort().join(', ')})`,
+    });
   if (sectors.some(({ block }) => block.isNew))
     entries.push({ swatch: 'pool-sector pool-new', label: text('new') });
   return <Legend class="pool-legend" entries={entries} />;
