@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { slideLayout } from '../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
@@ -64,6 +65,9 @@ test('the timetable opens the day’s deck, whose presses follow the notes, abov
     await page.keyboard.press('PageDown');
   }
   await expect(current).toContainText('Aufgabe 6 Ihres Arbeitsauftrags');
+  await page.keyboard.press('Home');
+  await expect(current).toContainText('13:30 Live-Demo');
+  expect((await page.evaluate(slideLayout, 'current')).problems).toEqual([]);
   for (const width of [1366, 1280, 1024, 800]) {
     await page.setViewportSize({ width, height: 720 });
     for (const part of await page.locator('.stage-bar :is(dl, button)').all())
