@@ -61,7 +61,7 @@ async function subjectOf(slot: WrittenSlot, lang: Lang): Promise<Subject> {
   if ('slides' in slot)
     return {
       kind: 'slides',
-      title: inLanguage(slot.title, lang),
+      title: inLanguage(slot.title, lang) ?? '',
       slides: slot.slides.map((name) => `slide-${name}`),
     };
   if ('lab' in slot) return { kind: 'lab', lab: await loadExercise(slot.lab, lang) };

@@ -31,10 +31,10 @@ function search(schedule: string, midnightS: number): number | undefined {
 }
 
 const searchFrom = remembering((midnightS: string) =>
-  remembering((schedule: string) => search(schedule, Number(midnightS))),
+  remembering((schedule: string) => ({ ms: search(schedule, Number(midnightS)) })),
 );
 
 /** Looks a year ahead of `fromS` (seconds since 1970). Undefined if the schedule is invalid or ends. */
 export function longestIntervalMs(schedule: string, fromS: number): number | undefined {
-  return searchFrom(String(fromS - (fromS % DAY_S)))(schedule);
+  return searchFrom(String(fromS - (fromS % DAY_S)))(schedule).ms;
 }
