@@ -16,4 +16,9 @@ export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute } }) 
   // Explorables open differently in a lesson. Without scripts they keep their still picture.
   if (lessonOf(starlightRoute.entry.data))
     starlightRoute.head.push({ tag: 'script', content: "document.documentElement.dataset.lessonPage=''" });
+  if (/(^|\/)tools\/(vdev|pool)-/.test(starlightRoute.id))
+    starlightRoute.head.push({
+      tag: 'script',
+      content: "if(location.hash.includes('='))document.documentElement.dataset.linkedPool=''",
+    });
 });

@@ -22,6 +22,13 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await awakeWidget(page, id);
   };
+  const game = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
+  await game.getByRole('button', { name: 'Run' }).click();
+  await openTab('Calculate capacity', 'vdev-builder');
+  await expect(page.getByText('widened RAIDZ counts as newly created')).toBeVisible();
+  await openTab('Expand a pool', 'expansion-game');
+  await expect(game.getByRole('button', { name: 'Undo' })).toBeEnabled();
+
   const planner = await openWidget(page, '/en/tools/pool-planner/', 'from-a-to-b');
   await planner.getByText('Edit the pool and the target').click();
   await planner.getByLabel('Size').first().fill('2 x 6 TB + 10 TB');

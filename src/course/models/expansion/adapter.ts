@@ -4,6 +4,7 @@ import { versions } from '../pool-design/design.ts';
 import type { PoolAdapter } from '../pool-design/handover.ts';
 import { type Game, replayGame } from './game.ts';
 import { MAX_DISKS, setupOf, setupProblem } from './own-pool.ts';
+import { isWidened } from './pool.ts';
 
 /** RAIDZ expansion came with 2.3. */
 const gameVersion = (version: OpenZfsVersion): Game['version'] =>
@@ -19,6 +20,6 @@ export const gameAdapter: PoolAdapter<Game> = {
     const { pool, conditions } = replayGame(game);
     const version =
       received && gameVersion(received.version) === game.version ? received.version : game.version;
-    return { ...setupOf(pool, conditions.usedBytes), version };
+    return { ...setupOf(pool, conditions.usedBytes), version, isWidened: pool.vdevs.some(isWidened) };
   },
 };

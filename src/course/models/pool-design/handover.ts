@@ -7,6 +7,8 @@ export interface SharedPool extends PoolSetup {
   readonly version: OpenZfsVersion;
   /** The original also has other than data vdevs, or several sector sizes. */
   readonly isPartial?: boolean;
+  /** The original has a RAIDZ that was widened, which holds less than one created at that width. */
+  readonly isWidened?: boolean;
 }
 
 export type SetupProblem = 'empty' | 'too-large' | 'draid' | 'impossible';

@@ -3,11 +3,12 @@
 import { featuresOf } from '../../../simulator/zfs/features.ts';
 import { vdevName } from '../../../simulator/zfs/planner/words.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
-import { checkRemove, type RemovePlan } from '../../../simulator/zfs/pool/remove-check.ts';
+import { checkRemove, kindRefusal, type RemovePlan } from '../../../simulator/zfs/pool/remove-check.ts';
 import { lengthOf } from '../../../simulator/zfs/ranges.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
 import type { OpenZfsVersion, Pool } from '../../../simulator/zfs/types.ts';
 import { usedSpace } from '../../../simulator/zfs/used-space.ts';
+import { findVdev } from '../../../simulator/zfs/vdev-find.ts';
 import { pathName } from '../../../simulator/zfs/vdev-names.ts';
 import { isUsable } from '../../../simulator/zfs/vdev-state.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
@@ -36,6 +37,8 @@ export type Verdict =
       readonly isMirrorMember: boolean;
       /** The only data vdev. */
       readonly isLast: boolean;
+      /** What the layout forbids. ZFS checks this last, so it may report something else. */
+      readonly layoutRule: PoolRefusal['rule'] | undefined;
     };
 
 export type RemoveView =
@@ -69,7 +72,10 @@ function verdictOn(pool: Pool, name: string): Verdict {
     ({ vdev }) => vdev.type === 'mirror' && leavesOf(vdev).some((leaf) => pathName(leaf) === name),
   );
   const isLast = liveTopLevels(pool, 'normal').length < 2;
-  return { isAllowed: false, refusal: result.refusal, isMirrorMember, isLast };
+  const found = findVdev(pool, name);
+  const holdsData = found?.kind === 'vdev' && !found.parent && found.top.allocationClass !== 'log';
+  const layoutRule = holdsData ? kindRefusal(pool, found.top)?.rule : undefined;
+  return { isAllowed: false, refusal: result.refusal, isMirrorMember, isLast, layoutRule };
 }
 
 /** Why there can be no such vdev. Cache devices and spares are single disks whatever the row's kind says. */

@@ -50,7 +50,7 @@ function ashiftsOf(pool: Pool, ...classes: TopLevel['allocationClass'][]): Reado
 }
 
 /** All vdevs of the pool have to be of a kind that blocks can be moved between. */
-function kindRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
+export function kindRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
   const data = ashiftsOf(pool, 'normal');
   if (data.size > 1) return { rule: 'remove.ashift-differs' };
   if (top.allocationClass !== 'normal') {

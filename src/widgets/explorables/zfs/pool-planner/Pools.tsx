@@ -49,7 +49,9 @@ export function Pools({ lang, journey, problems }: Props): JSX.Element {
   );
   const free = disksAt(start, freePlaces(start));
   if (free.length > 0) current.push({ name: 'free', kind: 'free', title: setupText('free'), disks: free });
-  const wanted = drawnDisks(target, scale, true).map((disks, at) => {
+  const sectors = current.flatMap(({ disks }) => disks.flatMap((disk) => disk.sectors ?? []));
+  const blockCount = new Set(sectors.map(({ block }) => block.name)).size;
+  const wanted = drawnDisks(target, scale, blockCount).map((disks, at) => {
     const title = setupText(`kind.${journey.wanted[at]?.kind ?? 'stripe'}`);
     return group(
       'wanted',

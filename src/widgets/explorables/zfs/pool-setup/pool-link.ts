@@ -13,7 +13,7 @@ import { encodeFields, type Fields } from '../../../ui/frame/fragment.ts';
 
 export const POOL_PART = 'pool';
 
-export function encodePool({ version, rack, vdevs, ashift, used, isPartial }: SharedPool): Fields {
+export function encodePool({ version, rack, vdevs, ashift, used, isPartial, isWidened }: SharedPool): Fields {
   return {
     zfs: version,
     disks: writeRack(rack),
@@ -21,6 +21,7 @@ export function encodePool({ version, rack, vdevs, ashift, used, isPartial }: Sh
     ashift: String(ashift),
     used: String(used),
     ...(isPartial && { partial: 'yes' }),
+    ...(isWidened && { widened: 'yes' }),
   };
 }
 
@@ -31,7 +32,15 @@ export function decodePool(fields: Fields): SharedPool | undefined {
   const ashift = whole(ashiftRange.minimum, ashiftRange.maximum).read(fields.ashift ?? '');
   const used = whole(0, MAX_USED).read(fields.used ?? '');
   if (!version || !rack || !vdevs || !ashift || used === null) return undefined;
-  return { version, rack, vdevs, ashift, used, isPartial: fields.partial === 'yes' };
+  return {
+    version,
+    rack,
+    vdevs,
+    ashift,
+    used,
+    isPartial: fields.partial === 'yes',
+    isWidened: fields.widened === 'yes',
+  };
 }
 
 /** A pool that the reader has not changed is passed on exactly as it came, even if the tool groups its vdevs differently. */

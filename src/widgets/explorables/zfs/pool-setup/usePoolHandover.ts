@@ -23,8 +23,12 @@ interface Handover {
   readonly notice: string | undefined;
 }
 
-function linkTabs(pool: SharedPool): void {
-  const hash = formatFragment(withPart(parseFragment(''), POOL_PART, encodePool(pool)));
+/** The tools' own parts go along while they describe this pool, so that going back restores moves and settings. */
+function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
+  const parts = new Map(
+    [...parseFragment(location.hash).parts].filter(([name]) => isUnchanged || name === id),
+  );
+  const hash = formatFragment(withPart({ anchor: '', parts }, POOL_PART, encodePool(pool)));
   for (const tab of document.querySelectorAll<HTMLAnchorElement>('.page-tabs a'))
     tab.hash = tab.hasAttribute('aria-current') ? location.hash : hash;
 }
@@ -44,7 +48,7 @@ export function usePoolHandover<Settings extends object>(
       const pool = part.kind === 'fields' ? decodePool(part.fields) : undefined;
       const taken = pool ? adapter.fromPool(pool) : 'damaged';
       setReceived({ pool, problem: typeof taken === 'string' ? taken : undefined });
-      // After a reload, the tool's own part has the reader's changes.
+      // After a reload or a return, the tool's own part has the reader's changes.
       if (typeof taken !== 'string' && !parseFragment(location.hash).parts.has(id)) linked.change(taken);
     };
     if (round > 0) {
@@ -58,13 +62,15 @@ export function usePoolHandover<Settings extends object>(
   const pool = useMemo(() => currentPool(adapter, settings, received.pool), [settings, received]);
   // A refused pool stays in the tabs until the reader works on the example instead.
   const problem = received.problem && partInAddress(id).kind === 'absent' ? received.problem : undefined;
-  useLayoutEffect(() => linkTabs((problem && received.pool) ?? pool));
+  const passed = (problem && received.pool) ?? pool;
+  useLayoutEffect(() => linkTabs(id, passed, passed === received.pool));
 
   const text = setupTexts(lang);
   if (problem) return { pool, notice: text(`handover.${problem}`, { limit: adapter.maxDisks }) };
   if (pool !== received.pool) return { pool, notice: undefined };
   const { version } = adapter.toPool(settings);
   const notes = [
+    pool.isWidened && text('handover.widened'),
     pool.isPartial && text('handover.partial'),
     version !== pool.version && text('handover.version', { shown: version, own: pool.version }),
   ];

@@ -8,7 +8,12 @@ import { removeTexts } from './texts.ts';
 
 function reasonSentence(lang: Lang, verdict: Extract<Verdict, { isAllowed: false }>): string {
   const text = removeTexts(lang);
-  const { refusal, isMirrorMember, isLast } = verdict;
+  const { refusal, isMirrorMember, isLast, layoutRule } = verdict;
+  if (
+    (layoutRule === 'remove.raidz-present' || layoutRule === 'remove.ashift-differs') &&
+    layoutRule !== refusal.rule
+  )
+    return `${text(`no.${layoutRule}`)} ${text('no.checkedLast')}`;
   switch (refusal.rule) {
     case 'remove.no-space':
       return text(isLast ? 'no.last' : 'no.no-space', sizes(lang, refusal));

@@ -57,6 +57,18 @@ describe('may it go?', () => {
     expect(said('de', 'last')).toMatch(/Es ist der einzige vdev für Daten/);
   });
 
+  it.each([{ used: 90 }, { trouble: 'checkpoint' }] as const)(
+    'names the lasting obstacle despite %o',
+    (change) => {
+      expect(happened('en', removeView({ ...presets['beside-raidz'], ...change }))).toMatch(
+        /contains a RAIDZ.*first obstacle/,
+      );
+      expect(happened('en', removeView({ ...presets['mixed-ashift'], ...change }))).toMatch(
+        /sector sizes.*first obstacle/,
+      );
+    },
+  );
+
   it('pools that cannot be are told', () => {
     const row = { purpose: 'data', kind: 'mirror', count: 1, sizes: [1e12], ashift: 12 } as const;
     expect(verdict('mirrors', { rows: [row] })).toBe('unclear');
