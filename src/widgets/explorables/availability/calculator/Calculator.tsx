@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
 import { calculate } from '../../../../course/models/calculator.ts';
-import { FAILOVER_SECONDS } from '../../../../course/models/cluster/failover-seconds.ts';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { Lang } from '../../../ui/frame/texts.ts';
@@ -10,7 +9,7 @@ import './calculator.css';
 import { Examples, OfferSteps } from './Examples.tsx';
 import { Modes } from './Modes.tsx';
 import { Results } from './Results.tsx';
-import { happened } from './sentences.ts';
+import { happened, questionText } from './sentences.ts';
 import { type CalculatorPreset, calculatorCodec, calculatorPresets, MAIN_EXAMPLES } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 import { useGuess } from './useGuess.ts';
@@ -34,8 +33,8 @@ function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorPr
       lang={lang}
       linked={linked}
       text={text}
-      question={text(asksForOffer ? 'question' : `question.${preset}`, { seconds: FAILOVER_SECONDS.master })}
-      {...(asksForOffer ? { guess } : {})}
+      question={questionText(lang, preset, linked.settings)}
+      {...(asksForOffer && linked.settings.sought === 'availability' ? { guess } : {})}
       isCompact
       hasControlsFirst
       stageClass="calc"

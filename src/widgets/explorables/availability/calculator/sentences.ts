@@ -17,7 +17,7 @@ import { sharedTexts } from '../../../ui/controls/texts.ts';
 import type { Lang } from '../../../ui/frame/texts.ts';
 import { secondsText } from '../../../ui/text/units.ts';
 import type { CalculatorState } from './comparison.ts';
-import { calculatorPresets, exampleOf } from './settings.ts';
+import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
 export interface Summary {
@@ -62,7 +62,23 @@ export function adviceText(lang: Lang, settings: CalculatorSettings, view: Calcu
   });
 }
 
-export function assumptionText(lang: Lang, settings: CalculatorSettings): string {
+/** The task above the calculator. It names only controls and values that are on display. */
+export function questionText(lang: Lang, preset: CalculatorPreset, settings: CalculatorSettings): string {
+  const text = calculatorTexts(lang);
+  if (settings.sought === 'availability')
+    return text(preset === 'conventions' ? 'question.conventions' : 'question');
+  return preset === 'failover' && settings.sought === 'mtbf'
+    ? text('question.failover', { mttr: spellDuration(settings.mttr, lang) })
+    : text('question.target');
+}
+
+export function assumptionText(lang: Lang, settings: CalculatorState): string {
+  const { offer, before } = settings;
+  if (offer && before)
+    return calculatorTexts(lang)('assumes.offer', {
+      mtbf: spellDuration(before.mtbf, lang),
+      mttr: spellDuration(before.mttr, lang),
+    });
   const example = exampleOf(settings);
   return calculatorTexts(lang)(`assumes.${example ?? 'own'}`, {
     life: spellDuration(calculatorPresets.server.mtbf, lang),

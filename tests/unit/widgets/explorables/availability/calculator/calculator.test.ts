@@ -25,7 +25,9 @@ import {
 } from '../../../../../../src/widgets/explorables/availability/calculator/guess.ts';
 import {
   adviceText,
+  assumptionText,
   happened,
+  questionText,
 } from '../../../../../../src/widgets/explorables/availability/calculator/sentences.ts';
 import {
   calculatorCodec,
@@ -68,6 +70,13 @@ describe('what the calculator shows', () => {
     expect(plain(happened('de', failover, view))).toBe(
       'Für 99,999 % bei einer MTTR von 190 s muss die MTBF mindestens 220 Tage betragen.',
     );
+  });
+
+  it('a task that matches the fields', () => {
+    const slower: CalculatorSettings = { ...failover, mttr: { value: 230, unit: 's' } };
+    expect(plain(questionText('en', 'failover', slower))).toContain('takes 230 seconds');
+    expect(questionText('en', 'failover', server)).not.toContain('target');
+    expect(questionText('en', 'server', failover)).toContain('target');
   });
 
   it('the MTTR for 99.99 %', () => {
@@ -157,6 +166,10 @@ describe('the two offers', () => {
         expect([start, ...alone]).toContainEqual(presses.reduce(toggleOffer, start));
       }),
     );
+  });
+
+  it('name their starting values', () => {
+    expect(plain(assumptionText('en', halved))).toContain('MTBF 3 years, MTTR 8 hours');
   });
 
   it('start from what the reader has typed since', () => {
