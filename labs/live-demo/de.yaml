@@ -39,7 +39,7 @@ steps:
     notes: Fehlt das Paket auf einem Node, bricht die Einrichtung im nächsten Schritt ab.
   qdevice:
     title: QDevice einrichten
-    task: Wir verbinden den Cluster mit dem QDevice und zählen die Stimmen erneut.
+    task: Die dritte Stimme kommt vom QDevice, einem Dienst auf dem kleinen Host „zeuge“.
     done: Es gibt drei Stimmen, und zwei genügen. Einer der drei Rechner darf jetzt ausfallen.
     notes: Das QDevice läuft auf „zeuge“, seine Pakete sind schon installiert. Der Befehl verteilt die Zertifikate und startet den Dienst auf beiden Nodes. Fällt ab jetzt ein Node aus, behält der andere das Quorum.
   pools:
@@ -83,7 +83,7 @@ steps:
     chapter: Replikation
     title: Replikation einrichten
     task: Zwei Jobs sollen die Disks der Gäste alle fünf Minuten nach PMX2 replizieren.
-    done: Beide Gäste haben ein Replikat auf PMX2. Ab jetzt werden nur Änderungen übertragen.
+    done: Beide Gäste haben ein Replikat auf PMX2. Neuere Daten folgen erst mit dem nächsten Lauf.
     notes: "Auf dem ZFS-Pool von PMX1 laufen jetzt VM 100 und Container 101. Solange jeder Lauf gelingt, begrenzt der Zeitplan den Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
   snapshots:
     title: Snapshots vergleichen
@@ -115,11 +115,11 @@ steps:
   plug:
     title: Stromausfall auf PMX1
     task: Wir ziehen den Stecker von PMX1. Achten Sie auf das Quorum und die Gäste.
-    done: Beide Gäste sind ausgefallen. PMX2 behält mit dem QDevice das Quorum, startet sie aber noch nicht.
+    done: PMX2 behält mit dem QDevice das Quorum. Beide Gäste sind ausgefallen, doch HA reagiert noch nicht.
     notes: Ab jetzt läuft die Ausfallzeit. PMX2 kann einen Stromausfall nicht von einem Netzwerkfehler unterscheiden. Die Gäste könnten also noch auf PMX1 laufen.
   recovery:
     title: Fencing und Recovery
-    task: PMX2 wartet, bis PMX1 sicher keine Gäste mehr ausführt. Verfolgen Sie im Bild die Ausfallzeit.
+    task: PMX2 wartet, bis PMX1 sicher keine Gäste mehr ausführt. Verfolgen Sie die Ausfallzeit.
     done: PMX1 hat seinen HA-Lock nicht erneuert und gilt als gestoppt. Erst dann hat PMX2 übernommen.
     notes: "Liefe PMX1 noch ohne Quorum, hätte sein Watchdog ihn inzwischen neu gestartet. Starten Sie vor „fencing: acknowledged“ keinen Gast von Hand, sonst läuft er womöglich doppelt."
   boot:
@@ -129,7 +129,7 @@ steps:
     notes: „started“ bedeutet nur, dass der Prozess läuft. Ihre Anwender warten, bis auch Betriebssystem und Anwendung gestartet sind.
   measure:
     title: Ausfall messen
-    task: Wie lange war VM 100 nicht erreichbar, und wie viele Daten fehlen?
+    task: Wie lange stand VM 100, und was fehlt? Das zeigt explain, ein Befehl nur des Simulators.
     done: Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2.
     notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Der Datenverlust ist nur so klein, weil die Migration das Replikat gerade aktualisiert hatte. Planen Sie mit dem Höchstwert, einem ganzen Intervall plus einem Transfer. Den Befehl explain gibt es nur im Simulator.
   hold:

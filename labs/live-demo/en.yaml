@@ -39,7 +39,7 @@ steps:
     notes: If the package is missing on either node, the setup in the next step fails.
   qdevice:
     title: Set up the QDevice
-    task: We connect the cluster to the QDevice and count the votes again.
+    task: We add a third vote from the QDevice, a service on the small host “zeuge” (witness).
     done: There are three votes, and two are enough. Any one of the three machines may now fail.
     notes: The QDevice runs on “zeuge” (witness), and its packages are already installed. The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
   pools:
@@ -83,7 +83,7 @@ steps:
     chapter: Replication
     title: Set up replication
     task: We add two jobs to replicate the guests’ disks to PMX2 every five minutes.
-    done: Both guests have a replica on PMX2. From now on, only changes are transferred.
+    done: Both guests have a replica on PMX2. Anything written since waits for the next run.
     notes: "PMX1 now runs VM 100 and container 101 on its ZFS pool. The schedule determines how much data you can lose if no run fails: one interval plus the duration of a run. The scheduler starts jobs on the minute."
   snapshots:
     title: Compare the snapshots
@@ -115,11 +115,11 @@ steps:
   plug:
     title: Cut the power to PMX1
     task: We pull the plug on PMX1. Watch what happens to quorum and to the guests.
-    done: Both guests are down. PMX2 keeps quorum with the QDevice, but does not start them yet.
+    done: PMX2 keeps quorum with the QDevice. Both guests are down, but HA has not reacted yet.
     notes: The downtime starts now. PMX2 cannot tell a power cut from a network failure, so the guests might still be running on PMX1.
   recovery:
     title: Fencing and recovery
-    task: PMX2 waits until PMX1 cannot be running any guests. Watch the downtime in the picture.
+    task: PMX2 waits until PMX1 cannot be running any guests. Watch the downtime grow.
     done: PMX1 did not renew its HA lock, so it counts as stopped. Only then did PMX2 take over.
     notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
   boot:
@@ -129,7 +129,7 @@ steps:
     notes: “started” only means that the process is running. Your users have to wait for the operating system and the application as well.
   measure:
     title: Measure the outage
-    task: How long was VM 100 unreachable, and how much data is missing?
+    task: How long was VM 100 down, and what did it lose? We ask the simulator’s own explain command.
     done: Everything the VM wrote after the last replication is missing on PMX2.
     notes: The downtime is the wait for fencing plus the boot. The data loss is small only because the migration had just updated the replica. Plan with the worst case, a whole interval plus one transfer. The explain command exists only in the simulator.
   hold:

@@ -225,7 +225,7 @@ steps:
       PMX1# qm migrate 100 PMX2 --online --with-local-disks | grep -E 'downtime|migration finished'
     goals:
       - { id: vm-runs, guest-runs: { guest: vm:100, node: PMX2 } }
-    show: ['downtime * ms']
+    show: ['- downtime * ms']
     timeout: 3m
 
   - id: turned
@@ -247,6 +247,7 @@ steps:
       - { id: vm-runs, guest-runs: { guest: vm:100, node: PMX1 } }
       - { id: ct-runs, guest-runs: { guest: ct:101, node: PMX1 } }
     show: ['shutdown CT 101', 'start container on target']
+    showClicked: ['start container on target']
     timeout: 3m
 
   - id: arm
@@ -303,7 +304,7 @@ steps:
     outage: true
     solution: |
       PMX2# explain 100 | tail -n 3
-    show: ['^VM 100']
+    show: ['^VM 100', '^ *:*:']
     timeout: 1m
 
   - id: hold

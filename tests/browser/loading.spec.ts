@@ -221,7 +221,7 @@ test('a click on a demo that is still loading takes effect afterwards', async ({
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
   const release = await network.hold('**/*.js');
-  await page.locator('.demo-next').click();
+  await page.locator('.demo-play').click();
   release();
   await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
 });

@@ -1,7 +1,6 @@
 /**
  * `client:reached`, for islands with a large download. Unlike `client:visible`, it does not start an island that only
  * shows its top edge at the bottom of the window, until the reader scrolls to it, points at it or focuses it.
- * A button that is pressed while the island's script loads is pressed again afterwards.
  */
 import type { ClientDirective } from 'astro';
 
@@ -14,15 +13,8 @@ const reached: ClientDirective = (load, _options, island) => {
     // `integrations/preload.ts` lists the scripts of a workbench, so that they load in parallel.
     const scripts = document.getElementById(`${island.querySelector('[data-workbench]')?.id}-scripts`);
     if (scripts instanceof HTMLTemplateElement) document.head.append(scripts.content);
-    let pressed: HTMLButtonElement | null | undefined;
-    const onClick = ({ target }: Event): void => {
-      if (target instanceof Element) pressed = target.closest('button');
-    };
-    island.addEventListener('click', onClick);
     const hydrate = await load();
     await hydrate();
-    island.removeEventListener('click', onClick);
-    pressed?.click();
   };
   const observer = new IntersectionObserver(
     (entries) => {

@@ -85,9 +85,16 @@ function Demo(props: DemoProps) {
   const onUse = layout === 'embedded' && isFullSize === undefined ? () => setFullSize(true) : undefined;
   const player: PlayerProps = { lang, play, performer, steps, playback, onUse };
   usePlayerKeys(player, isPage || isFullSize === true);
+  useLayoutEffect(() => (isFullSize ? () => playback.pause() : undefined), [isFullSize]);
+  const transcriptAnchor = `#transcript-${outline[shownIndex(play)]?.id}`;
   const sizeLabel = workbenchTexts(lang)(isFullSize ? 'exitFullSize' : 'fullSize');
   const lastControl = isPage ? (
-    <LinkButton isQuiet href="#transcript" aria-label={text('transcript')} onClick={() => playback.pause()}>
+    <LinkButton
+      isQuiet
+      href={transcriptAnchor}
+      aria-label={text('transcript')}
+      onClick={() => playback.pause()}
+    >
       <FileText />
       <span class="demo-long">{text('transcript')}</span>
     </LinkButton>
@@ -120,7 +127,7 @@ function Demo(props: DemoProps) {
       player={onSlide ? undefined : <Player {...player}>{lastControl}</Player>}
       menu={
         layout === 'embedded' ? (
-          <LinkButton href={`${pagePath(lang, 'demo')}#transcript`}>{text('transcript')}</LinkButton>
+          <LinkButton href={pagePath(lang, 'demo') + transcriptAnchor}>{text('transcript')}</LinkButton>
         ) : undefined
       }
       choices={onSlide ? undefined : choices}

@@ -7,6 +7,7 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 import { Caption } from './Caption.tsx';
 import { isPlaying, type PlayerProps } from './controls.ts';
 import { isLoading, shownIndex } from './model.ts';
+import { skippedTitles } from './outline.ts';
 import { PlayerBar } from './PlayerBar.tsx';
 import { StepInput } from './StepInput.tsx';
 import { demoTexts } from './texts.ts';
@@ -16,12 +17,10 @@ function Aside(props: PlayerProps) {
   const { lang, play, performer, steps } = props;
   const text = demoTexts(lang);
   const step = performer?.steps[shownIndex(play)];
-  if (!step) return <p>{text('loading')}</p>;
-  const skipped = play.stepIndex - 1 - (steps.findLast(({ index }) => index < play.stepIndex)?.index ?? -1);
-  if (isPlaying(props) || isLoading(play))
-    return skipped > 0 && play.phase !== 'done' ? (
-      <p class="demo-hint">{text('skipped', { count: skipped })}</p>
-    ) : null;
+  if (!performer || !step) return <p>{text('loading')}</p>;
+  const titles = play.phase === 'done' ? [] : skippedTitles(performer.steps, steps, play.stepIndex);
+  const skipped = titles.length > 0 ? <p>{text('skipped', { steps: titles.join(', ') })}</p> : null;
+  if (isPlaying(props) || isLoading(play)) return skipped;
   if (play.state.kind === 'finished')
     return <LinkButton href={pagePath(lang, 'labs/build-dual-node')}>{text('buildIt')}</LinkButton>;
   const isTakenOver = play.state.kind === 'taken-over';
@@ -34,7 +33,11 @@ function Aside(props: PlayerProps) {
   );
   return (
     <>
-      <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>
+      {skipped && !isTakenOver && play.stepIndex !== performer.from ? (
+        skipped
+      ) : (
+        <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>
+      )}
       {isTakenOver ? (
         <Button
           onClick={({ currentTarget }) => {

@@ -43,6 +43,16 @@ export function stepAt(steps: readonly ShownStep[], index: number): ShownStep | 
   return steps.find((step) => step.index >= index) ?? steps.at(-1);
 }
 
+/** The steps that have changed the cluster unseen, just before the step `index`. */
+export function skippedTitles(
+  script: readonly Step[],
+  shown: readonly ShownStep[],
+  index: number,
+): readonly string[] {
+  const previous = shown.findLast((step) => step.index < index)?.index ?? -1;
+  return script.slice(previous + 1, index).flatMap(({ title, isMilestone }) => (isMilestone ? title : []));
+}
+
 /** Where a key on the seek bar leads from the step `index`. The index after the last step is the ending. */
 export function indexAfterKey(key: string, steps: readonly ShownStep[], index: number): number | undefined {
   const indexes = steps.map((step) => step.index);

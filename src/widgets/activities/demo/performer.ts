@@ -16,25 +16,15 @@ import { speedOf } from '../../workbench/speed.ts';
 import type { Desk } from '../../workbench/terminal/desk.ts';
 import { ASLEEP, fitsChoice, hasCommands, type Play, type ShownPlay, shownIndex } from './model.ts';
 import { openingOf } from './opening.ts';
+import type { PerformerOptions } from './performer-options.ts';
 import { encodePosition } from './position-link.ts';
 import { readingMs } from './reading-time.ts';
 import { adoptRun, createPlayer, isSameMark } from './scene-player.ts';
-import { DemoScreen, type ScreenOptions } from './screen.ts';
+import { DemoScreen } from './screen.ts';
 import { Seeker, type SeekProgress } from './seeker.ts';
-import type { StepFiles } from './step-files.ts';
 
 /** A page that was busy catches up by no more than this. */
 const BACKLOG_MAX_MS = 250;
-
-interface Options extends ScreenOptions {
-  readonly from?: number;
-  /** Ids of the steps to show. Default: all. */
-  readonly chosen?: readonly string[] | undefined;
-  /** Default: true. */
-  readonly canClick?: boolean;
-  /** Without prepared steps, a seek replays the script. */
-  readonly files?: StepFiles | undefined;
-}
 
 export class Performer {
   readonly play: Signal<Play> = signal(ASLEEP);
@@ -58,7 +48,7 @@ export class Performer {
   /** Set while another window performs. */
   #elsewhere: PlayerMemory | undefined;
 
-  constructor(steps: readonly Step[], scene: ClusterScene, desk: Desk, options: Options) {
+  constructor(steps: readonly Step[], scene: ClusterScene, desk: Desk, options: PerformerOptions) {
     this.#script = { steps, from: options.from ?? 0 };
     this.#choose(options.chosen);
     this.canClick = options.canClick ?? true;
@@ -156,7 +146,7 @@ export class Performer {
   }
 
   /** Changes which steps are shown. A jump or a new run must follow. */
-  chooseSteps(ids: Options['chosen']): void {
+  chooseSteps(ids: PerformerOptions['chosen']): void {
     const { memory } = this.#player;
     this.#seeker.cancel();
     this.#choose(ids);
@@ -244,7 +234,6 @@ export class Performer {
     await this.#seeker.seek({ player: this.#player, target, keepsResult, discardsChanges, update });
   }
 
-  /** What has been typed so far stays: the learner may go on from there. */
   takeOver(): void {
     if (this.#player.state.kind === 'taken-over') return;
     this.screen.release();
@@ -289,7 +278,7 @@ export class Performer {
     return !this.chosen.includes(this.#player.stepIndex);
   }
 
-  #choose(ids: Options['chosen']): void {
+  #choose(ids: PerformerOptions['chosen']): void {
     this.chosen = chosenIndexes(this.#script.steps, ids);
     this.steps = stepsToPlay(this.#script.steps, this.chosen);
     this.from = this.#chosenFrom(this.#script.from);
@@ -313,7 +302,6 @@ export class Performer {
     const isEarlier = now.position < this.#seen.position || now.atMs < this.#seen.atMs;
     const isInput = now.position > this.#seen.position && now.atMs === this.#seen.atMs;
     this.#seen = now;
-    if (this.screen.isTyping) this.screen.clearInput();
     this.takeOver();
     if (isEarlier) this.#do(() => this.#player.forgetLaterMarks());
     if (!isInput || this.#hasStartedClock) return;

@@ -11,6 +11,8 @@ export class Playback {
   readonly isContinuous: Signal<boolean> = signal(false);
   #performer: Performer | undefined;
   #waiting: Request[] = [];
+  /** The viewer took over during continuous play. */
+  #wasInterrupted = false;
 
   /** Returns the function that detaches it. */
   attach(performer: Performer): () => void {
@@ -26,8 +28,10 @@ export class Playback {
   /** The main button: plays, pauses, returns to the script or starts again. */
   toggle(): void {
     const play = this.#performer?.play.peek();
-    if (play && isOffScript(play)) void this.#performer?.returnToStep();
-    else if (this.isContinuous.peek() || play?.state.kind === 'playing') this.pause();
+    if (play && isOffScript(play)) {
+      void this.#performer?.returnToStep();
+      this.isContinuous.value = this.#wasInterrupted;
+    } else if (this.isContinuous.peek() || play?.state.kind === 'playing') this.pause();
     else {
       this.isContinuous.value = true;
       this.request((performer) => {
@@ -68,8 +72,11 @@ export class Playback {
   #continue(): void {
     for (const request of this.#waiting.splice(0)) this.request(request);
     const performer = this.#performer;
-    if (!performer || !this.isContinuous.peek()) return;
+    if (!performer) return;
     const play = performer.play.peek();
+    this.#wasInterrupted =
+      play.state.kind === 'taken-over' && (this.#wasInterrupted || this.isContinuous.peek());
+    if (!this.isContinuous.peek()) return;
     if (isOffScript(play) || play.state.kind === 'finished') this.isContinuous.value = false;
     else if (play.state.kind === 'paused')
       performer.start(readingMs(performer.steps[shownIndex(play)], play.phase));

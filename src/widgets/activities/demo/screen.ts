@@ -120,9 +120,9 @@ export class DemoScreen {
     }
   }
 
-  /** A person works here now. What has been typed or entered so far stays, so that they can go on from there. */
+  /** A person works here now. An open dialog stays; a half-typed command would run into theirs. */
   release(): void {
-    this.#typed = '';
+    if (this.#typed !== '') this.clearInput();
     this.shellReason = undefined;
     this.#browser.marker.value = undefined;
     this.allowFocus();
@@ -131,10 +131,6 @@ export class DemoScreen {
   /** The dialogs that a person opens take the keyboard focus. */
   allowFocus(): void {
     this.#browser.isScripted.value = false;
-  }
-
-  get isTyping(): boolean {
-    return this.#typed !== '';
   }
 
   clearInput(): void {

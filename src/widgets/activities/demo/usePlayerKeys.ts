@@ -11,7 +11,11 @@ export function usePlayerKeys({ play, steps, playback }: PlayerProps, isActive: 
     const onKey = (event: KeyboardEvent): void => {
       const { key, target } = event;
       if (event.altKey || event.ctrlKey || event.metaKey || !(target instanceof Element)) return;
-      if (!target.matches('body, .demo-bar *') || document.querySelector('.demo-transcript:target')) return;
+      if (
+        !target.matches('body, .demo-bar *') ||
+        document.querySelector(':target')?.closest('.demo-transcript')
+      )
+        return;
       if (key === ' ' && !target.matches('a, .button')) playback.toggle();
       else if (key === 'ArrowLeft' || key === 'ArrowRight')
         playback.seek(indexAfterKey(key, steps, shownIndex(play)) ?? 0);

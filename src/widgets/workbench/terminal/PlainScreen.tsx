@@ -154,6 +154,12 @@ function Entry({ text, desk, view }: Props) {
         spellcheck={false}
         enterkeyhint="go"
         onKeyDown={onKeyDown}
+        onBeforeInput={({ currentTarget }) => {
+          // A demo takes its half-typed command away when a person starts to type.
+          const before = desk.line(host).text;
+          desk.onHands?.();
+          if (desk.line(host).text !== before) currentTarget.value = desk.line(host).text;
+        }}
         onBlur={() => desk.stay()}
         onInput={(event) => {
           const { value, selectionStart } = event.currentTarget;

@@ -69,12 +69,13 @@ it('carries out what was asked before the demo had loaded', async () => {
 });
 
 it('stops when the viewer takes over, and returns to the script', async () => {
-  const { desk, playback, status } = await setUp();
+  const { desk, performer, playback, status } = await setUp();
   playback.toggle();
-  desk.run('PMX1', 'echo mine');
-  expect(await status()).toBe('create ready taken-over');
+  performer.tick(TICK_MS, () => desk.line('PMX1').text !== 'pve');
+  desk.type('PMX1', 'qm');
+  expect([await status(), desk.line('PMX1').text]).toEqual(['create running taken-over', 'qm']);
   playback.toggle();
-  expect(await status()).toBe('create ready paused');
+  expect(await status()).toBe('create ready playing');
 });
 
 it('keeps its place when the version changes', async () => {

@@ -1,0 +1,12 @@
+import type { ScreenOptions } from './screen.ts';
+import type { StepFiles } from './step-files.ts';
+
+export interface PerformerOptions extends ScreenOptions {
+  readonly from?: number;
+  /** Ids of the steps to show. Default: all. */
+  readonly chosen?: readonly string[] | undefined;
+  /** Default: true. */
+  readonly canClick?: boolean;
+  /** Without prepared steps, a seek replays the script. */
+  readonly files?: StepFiles | undefined;
+}
