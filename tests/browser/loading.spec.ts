@@ -15,7 +15,8 @@ const BUDGET_KB = {
   lab: 480,
   firstHour: 600,
   demo: 495,
-  tool: 130,
+  'availability-calculator': 59,
+  'vdev-expansion': 96,
 };
 const WEB_INTERFACE_KB = [
   { name: 'on its own', hasPrograms: true, budget: 77 },
@@ -153,7 +154,7 @@ test('the demo opens and seeks without its programs, and replays if a download f
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'on');
 });
 
-for (const tool of ['availability-calculator', 'vdev-expansion']) {
+for (const tool of ['availability-calculator', 'vdev-expansion'] as const) {
   test(`/tools/${tool}/ does not load the simulator or the shell`, async ({ page }) => {
     const requested: string[] = [];
     page.on('request', (request) => requested.push(request.url()));
@@ -161,7 +162,7 @@ for (const tool of ['availability-calculator', 'vdev-expansion']) {
     await page.goto(`/tools/${tool}/`, { waitUntil: 'networkidle' });
     await expect(page.locator('main astro-island').first()).not.toHaveAttribute('ssr');
     expect(requested.filter((url) => /\/(simulator|shell)\.|\/worker-/.test(url))).toEqual([]);
-    expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.tool);
+    expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB[tool]);
   });
 }
 

@@ -5,11 +5,16 @@ import { quantile } from './measure.ts';
 
 /** Lets the picture and the timeline finish with the previous seek. */
 const PAUSE_MS = 500;
+/** After this many seeks, a longer pause lets the programs and the full terminal load, so that both states are measured. */
+const EARLY_SEEKS = 6;
+const LOADING_PAUSE_MS = 4000;
 
 interface SeekTimes {
   readonly seeks: number;
   readonly medianMs: number;
   readonly maxMs: number;
+  /** The main thread's CPU time, which is the figure to read on a busy machine. */
+  readonly maxCpuMs: number;
   readonly slowest: string | undefined;
 }
 
@@ -38,17 +43,26 @@ async function measureForm(browser: Browser, base: string, form: string): Promis
   const open = await page
     .locator('.seek-step')
     .evaluateAll((cells) => cells.map(({ dataset }) => dataset.id));
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const cpuMs = async (): Promise<number> => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
+  };
+  let maxCpuMs = 0;
   const times = new Map<string, number>();
   for (let step = open.pop(); step; step = open.reverse().pop()) {
     const timer = await page.evaluateHandle(timeNextSeek, step);
+    const cpuBeforeMs = await cpuMs();
     await page.locator(`.seek-step[data-id="${step}"]`).click();
     times.set(step, await timer.evaluate(({ ms }) => ms));
-    await page.waitForTimeout(PAUSE_MS);
+    maxCpuMs = Math.max(maxCpuMs, Math.round((await cpuMs()) - cpuBeforeMs));
+    await page.waitForTimeout(times.size === EARLY_SEEKS ? LOADING_PAUSE_MS : PAUSE_MS);
   }
   await page.close();
   const maxMs = Math.max(...times.values());
   const slowest = [...times].find(([, ms]) => ms === maxMs)?.[0];
-  return { seeks: times.size, medianMs: quantile([...times.values()], 0.5), maxMs, slowest };
+  return { seeks: times.size, medianMs: quantile([...times.values()], 0.5), maxMs, maxCpuMs, slowest };
 }
 
 export function measureDemoSeeks(base: string): Promise<Record<string, SeekTimes>> {

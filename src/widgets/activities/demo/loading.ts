@@ -90,11 +90,11 @@ export function openDemoScene(source: DemoSource): ClusterScene {
   });
 }
 
-/** Lines that are entered before the demo has opened wait for it. Afterwards the programs load. */
-export function useOpening(desk: Desk, isOpen: boolean): void {
+/** Lines that are entered before the demo has opened wait for it. The programs load at the first pause in seeking. */
+export function useOpening(scene: ClusterScene, desk: Desk, isOpen: boolean): void {
   useLayoutEffect(() => (isOpen ? undefined : desk.hold()), [isOpen]);
   useEffect(() => {
     const timer = isOpen && !savesData() ? setTimeout(loadAllPrograms, PROGRAMS_DELAY_MS) : undefined;
     return () => clearTimeout(timer);
-  }, [isOpen]);
+  }, [isOpen, scene.restores.value]);
 }

@@ -86,7 +86,7 @@ export function usePerformer(
   const current = performer.value;
   const isOpen = useRef(options.onSlide);
   isOpen.current ||= current !== undefined && !isLoading(current.play.value);
-  useOpening(deskOf(scene, options.hosts), isOpen.current);
+  useOpening(scene, deskOf(scene, options.hosts), isOpen.current);
   const isPlaying = current?.play.value.state.kind === 'playing';
   useEffect(
     () => (isPlaying ? runPageClock((realMs, hasTime) => current.tick(realMs, hasTime)) : undefined),
