@@ -5,9 +5,9 @@ import { quantile } from './measure.ts';
 
 /** Lets the picture and the timeline finish with the previous seek. */
 const PAUSE_MS = 500;
-/** After this many seeks, a longer pause lets the programs and the full terminal load, so that both states are measured. */
+/** After this many seeks, a pause lets the programs and the full terminal start to load. The next seeks compete with that. */
 const EARLY_SEEKS = 6;
-const LOADING_PAUSE_MS = 4000;
+const LOADING_PAUSE_MS = 1100;
 
 interface SeekTimes {
   readonly seeks: number;
