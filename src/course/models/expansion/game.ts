@@ -1,4 +1,5 @@
 /** A game is a level or a pool for free play, an OpenZFS version and a list of moves. The rest is computed. */
+import { poolKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import { usableBytes } from './capacity.ts';
@@ -63,6 +64,12 @@ export function replayGame({ level, setup, version, moves }: Game): Replay {
     accepted.push(move);
   }
   return { pool, conditions, accepted, last, isValid: true };
+}
+
+/** Other free disks or another fill level keep the moves that still apply. Other vdevs start a new game. */
+export function withSetup(game: Game, setup: PoolSetup): Game {
+  const keepsVdevs = poolKey(startOf(setup).pool) === poolKey(startOf(game.setup).pool);
+  return { ...game, setup, moves: keepsVdevs ? replayGame({ ...game, setup }).accepted : [] };
 }
 
 function statusOf(par: number | undefined, moves: readonly Move[] | undefined): Position['status'] {

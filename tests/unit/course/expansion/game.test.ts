@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { applyMove } from '../../../../src/course/models/expansion/apply.ts';
-import { type Game, positionOf } from '../../../../src/course/models/expansion/game.ts';
+import { type Game, positionOf, withSetup } from '../../../../src/course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../src/course/models/expansion/goal.ts';
 import {
   initialPool,
@@ -101,6 +101,13 @@ describe('the expansion game', () => {
     expect(tool.decode({ moves: 'add.tank.sdb' }).level).toBe('protect');
     for (const bad of [{ vdevs: '' }, { vdevs: 'mirror.2' }, { disks: '25*hdd4' }, { used: '96' }])
       expect(tool.decode({ ...fields, moves: '', ...bad })).toBeNull();
+  });
+
+  it('keeps the moves when a free disk is added, but not when the pool is changed', () => {
+    const game = open('free', 'attach.tank.raidz1-0.sdd');
+    const { rack } = game.setup;
+    expect(withSetup(game, { ...game.setup, rack: [...rack, 12e12] }).moves).toEqual(game.moves);
+    expect(withSetup(game, { ...game.setup, rack: rack.map(() => 12e12) }).moves).toEqual([]);
   });
 
   const MISTAKES: Readonly<Record<LevelId, readonly [moves: string, disk: string, wayBack: string]>> = {

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { gameAdapter } from '../../../../course/models/expansion/adapter.ts';
-import { type Game, positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
+import { type Game, positionOf, replayGame, withSetup } from '../../../../course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
 import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
@@ -103,12 +103,13 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
         <div class="game-folds">
           {game.level === 'free' && (
             <Fold title={text('ownPool')}>
+              {accepted.length > 0 && <p class="widget-note">{text('ownPoolNote')}</p>}
               <SetupEditor
                 lang={lang}
                 id={id}
                 setup={game.setup}
                 maxDisks={MAX_DISKS}
-                onChange={(setup) => update({ setup, moves: [] })}
+                onChange={(setup) => change(withSetup(game, setup))}
               />
             </Fold>
           )}

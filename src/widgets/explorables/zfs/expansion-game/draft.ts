@@ -14,6 +14,8 @@ export interface Draft {
   readonly selected: readonly Part[];
   /** The move that Run would make. */
   readonly move?: Move | undefined;
+  /** It took the place of another move that had not run. */
+  readonly isReplacement?: boolean;
   /** Why the last place that was picked gave no move. */
   readonly notice?: 'select-first' | 'in-use' | 'run-first';
 }
@@ -100,6 +102,11 @@ function select(pool: Pool, { selected, move }: Draft, part: Part): Draft {
   return { selected: [...selected.filter((other) => isFree(pool, part) && isFree(pool, other)), part], move };
 }
 
+function plan(draft: Draft, move: Move): Draft {
+  const isContinued = move.verb === 'add' && additionOf(draft);
+  return { selected: [], move, isReplacement: draft.move !== undefined && !isContinued };
+}
+
 /** Puts the selection back, and takes it out of the planned move. */
 function putBack(pool: Pool, draft: Draft): Draft {
   const names = draft.selected.filter((part) => isMoving(pool, draft, part)).map(({ name }) => name);
@@ -121,7 +128,7 @@ export function pick(pool: Pool, draft: Draft, part: Part): Draft {
   const others = draft.selected.filter((other) => !isSamePart(other, part));
   if (others.length < draft.selected.length) return { selected: others, move: draft.move };
   const move = moveTo(pool, draft, part);
-  if (move) return { selected: [], move };
+  if (move) return plan(draft, move);
   if (part.kind !== 'bay') return select(pool, draft, part);
   const [held] = others;
   if (!held) return { ...draft, notice: 'select-first' };
@@ -138,7 +145,7 @@ export function grab(pool: Pool, draft: Draft, part: Part): Draft {
 export function drop(pool: Pool, draft: Draft, dragged: Part, target: Part = OUTSIDE): Draft {
   const source = vdevAt(pool, dragged);
   const move = moveTo(pool, draft, source && isFree(pool, target) ? OUTSIDE : target);
-  if (move) return { selected: [], move };
+  if (move) return plan(draft, move);
   if (target.name !== dragged.name && isMoving(pool, draft, target)) return { ...draft, notice: 'run-first' };
   return !source || source === vdevAt(pool, target) ? putBack(pool, draft) : inUse(pool, draft, dragged);
 }

@@ -56,8 +56,8 @@ function survivalFact(lang: Lang, { pool, attempt }: Scene): Fact {
 
 const OBSTACLES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
 
-function reversalFact(lang: Lang, { pool, attempt, position }: Scene): Fact[] {
-  if (!attempt?.result.ok) return [];
+function reversalFact(lang: Lang, { pool, attempt, position, failed }: Scene): Fact[] {
+  if (failed || !attempt?.result.ok) return [];
   const text = gameTexts(lang);
   const label = text('reversible');
   const reversal = reversalOf(attempt.before, attempt.move, pool, position.conditions);

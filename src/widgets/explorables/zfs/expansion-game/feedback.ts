@@ -115,7 +115,10 @@ function adviceFor(
   return rule === 'too-small' && status === 'free' ? 'otherDisks' : undefined;
 }
 
-function moveFeedback(lang: Lang, { position, draft: { move }, attempt, isPreview }: Scene): Feedback {
+function moveFeedback(
+  lang: Lang,
+  { position, draft: { move, isReplacement }, attempt, isPreview }: Scene,
+): Feedback {
   const text = gameTexts(lang);
   const result = attempt?.result;
   if (result && !result.ok) {
@@ -124,7 +127,7 @@ function moveFeedback(lang: Lang, { position, draft: { move }, attempt, isPrevie
     return { tone: 'degraded', title: text('refused'), body };
   }
   const effect = attempt ? effectText(lang, attempt) : '';
-  if (isPreview) return { title: text('previewTitle'), body: effect };
+  if (isPreview) return { title: text(isReplacement ? 'previewInstead' : 'previewTitle'), body: effect };
   if (move) return { title: '', body: text(move.verb === 'add' ? 'planned.add' : 'planned') };
   return statusFeedback(lang, position, effect);
 }
