@@ -79,7 +79,7 @@ for (const { lang, root } of LANGUAGES) {
 
 test('each picture card opens its widget', async ({ page }) => {
   for (const [name, id] of [
-    ['Live demo', 'live-demo'],
+    ['Watch the live demo', 'live-demo'],
     ['Availability calculator', 'calculator'],
     ['Expand a pool', 'expansion-game'],
   ] as const) {

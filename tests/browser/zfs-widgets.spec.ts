@@ -238,7 +238,7 @@ test('vdev builder: disks are moved, and the kind is changed, by keyboard', asyn
   await unfold(widget, /^Options/);
   await tabTo(page, widget.getByRole('checkbox', { name: 'Force (-f)' }));
   await page.keyboard.press('Space');
-  await expect(widget).toContainText('Forced with -f');
+  await expect(widget).toContainText('Creating it needs -f');
   await widget.getByRole('combobox', { name: 'Edit vdev' }).selectOption('mirror-1');
   await widget.getByRole('combobox', { name: 'Type', exact: true }).selectOption('RAIDZ2');
   await expect(widget).toContainText('raidz2 needs at least 3 disks');

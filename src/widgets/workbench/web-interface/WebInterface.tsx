@@ -53,9 +53,14 @@ export default function WebInterface({ lang, scene, host, shell, onTab, outputFr
   shown.current = { stored, tab };
   const marked = marker.value?.control;
   const takesFocus = !isScripted.value;
+  const takeOver = (): void => deskOf(scene, Object.keys(scene.world?.os ?? {})).onHands?.();
+  // A click beside a dialog does nothing in the interface, but it must stop a script.
+  const onPointerUp = ({ target }: PointerEvent): void => {
+    if (target instanceof Element && target.matches('.pve-mask')) takeOver();
+  };
   const controls = useMemo(() => {
     const onGesture = (gesture: Gesture) => {
-      deskOf(scene, Object.keys(scene.world?.os ?? {})).onHands?.();
+      takeOver();
       if (onTab && gesture.kind === 'tab') return onTab(gesture.host);
       const before = state.peek();
       // The gesture is meant for what the person sees, which leaves out what has vanished.
@@ -79,7 +84,7 @@ export default function WebInterface({ lang, scene, host, shell, onTab, outputFr
   return (
     <div class="pve not-content" ref={root} data-pagefind-ignore>
       <ControlsContext.Provider value={controls}>
-        <div class="pve-stage" key={host}>
+        <div class="pve-stage" key={host} onPointerUp={onPointerUp}>
           {picture ? (
             <>
               <Workspace picture={picture} tab={tab} shell={shell} isInert={hasWindow} />
