@@ -9,6 +9,7 @@ import { LAB_CLUSTERS } from '../shell/lab-clusters.ts';
 import { PORTABLE_ENV, zipSite } from './portable.ts';
 
 const FOLDER = 'build/npm';
+const OFFLINE_PACK = /^offline\/.*\.bin$/;
 const SITE_FOLDER = 'build/portable';
 
 export const PORTABLE_ARCHIVE = `${FOLDER}/site.zip`;
@@ -42,7 +43,7 @@ export async function buildNpmFiles(): Promise<void> {
   await bundleCommand(FOLDER);
   // Offline packs contain the settings, so they are written when those are known.
   const files = [...readSite(SITE_FOLDER)].filter(
-    ([path]) => path !== CATALOG_PATH && !path.endsWith('.bin'),
+    ([path]) => path !== CATALOG_PATH && !OFFLINE_PACK.test(path),
   );
   writeFileSync(PORTABLE_ARCHIVE, zipSite(new Map(files)));
   rmSync(SITE_FOLDER, { recursive: true });
