@@ -3,7 +3,7 @@ import preact from '@astrojs/preact';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
 import starlightLinksValidator from 'starlight-links-validator';
-import { LANGUAGES, languageFolder } from './src/availability/notation/language.ts';
+import { LANGUAGES, languageFolder } from './src/i18n/language.ts';
 import { baseLinksPlugin } from './src/site/integrations/base-links.ts';
 import { chunksPlugin } from './src/site/integrations/chunks.ts';
 import { contentSecurityPolicy } from './src/site/integrations/csp.ts';

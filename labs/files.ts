@@ -3,7 +3,6 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import de from '../content/i18n/checks.de.json' with { type: 'json' };
 import en from '../content/i18n/checks.en.json' with { type: 'json' };
-import { inLanguage, type Lang } from '../src/availability/notation/language.ts';
 import { decodeFile } from '../src/course/decode-file.ts';
 import { type CompiledExercise, compileExercise } from '../src/course/exercise/compile.ts';
 import type { ExerciseCode } from '../src/course/exercise/exercise.ts';
@@ -14,6 +13,7 @@ import type { ExerciseFile } from '../src/course/exercise/schema.ts';
 import { validateExercise } from '../src/course/exercise/validate.ts';
 import { WARNING_MESSAGES } from '../src/course/exercise/yaml-warnings.ts';
 import { isObject } from '../src/course/record/sections.ts';
+import { inLanguage, type Lang } from '../src/i18n/language.ts';
 import { loadCode } from './code.ts';
 
 export const LABS_FOLDER = 'labs';

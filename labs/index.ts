@@ -1,5 +1,5 @@
 /** The built-in exercises, for the build, the tools and the tests. Pages load them through `workbench/exercises.ts`. */
-import { FALLBACK_LANGUAGE, type Lang } from '../src/availability/notation/language.ts';
+
 import { adaptLab } from '../src/compat/labs/adapter.ts';
 import { bindExercise } from '../src/course/exercise/bind.ts';
 import type { Exercise, Values } from '../src/course/exercise/exercise.ts';
@@ -7,6 +7,7 @@ import { referencedId, referencedRevision, referencedSetup } from '../src/course
 import { pickRevision } from '../src/course/exercise/revision.ts';
 import { suggestion } from '../src/course/exercise/suggestion.ts';
 import type { SetupLoader } from '../src/course/start/setup.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '../src/i18n/language.ts';
 import { readCatalog } from './catalog.ts';
 import { codeOf, compileSource } from './files.ts';
 

@@ -1,11 +1,11 @@
 /** The tickets of the incident drills, found in `labs/drills/`, in the order of their positions. */
 import { join } from 'node:path';
-import type { Lang } from '../src/availability/notation/language.ts';
 import { adaptTicket, type TicketModule } from '../src/compat/drill/adapter.ts';
 import { findTypeScriptTickets, headingOf } from '../src/compat/drill/find-tickets.ts';
 import { CAUSES_MAX, TICKETS_MAX } from '../src/course/drill/case-number.ts';
 import type { Ticket } from '../src/course/drill/incident.ts';
 import { drillIdsOf, type TicketSummary } from '../src/course/drill/tickets.ts';
+import type { Lang } from '../src/i18n/language.ts';
 import type { CatalogEntry } from './catalog.ts';
 import { codeOf, compileSource, LABS_FOLDER } from './files.ts';
 import { CATALOG } from './index.ts';

@@ -1,6 +1,7 @@
 /** An address as a code that a phone in the audience can read. */
+
+import type { Lang } from '../i18n/texts.ts';
 import { reachOf } from '../widgets/ui/frame/public-address.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { addressTexts, readableAddress } from './audience-address.ts';
 import { QrCode } from './QrCode.tsx';
 import { presenterTexts } from './texts.ts';

@@ -1,12 +1,12 @@
 /** The bet beside the results. The dual node's figures are those of the live demo, if its power cut was shown. */
 import { formatDuration } from '../availability/notation/duration.ts';
 import type { Architecture } from '../course/worlds/architectures.ts';
+import type { Lang } from '../i18n/texts.ts';
 import { spanText } from '../simulator/story/span-text.ts';
 import { demoTexts } from '../widgets/activities/demo/texts.ts';
 import { type GuessKind, guessKinds } from '../widgets/study/bet/model.ts';
 import { wagerTexts } from '../widgets/study/bet/texts.ts';
 import { usePlacedWager } from '../widgets/study/bet/usePlacedWager.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { demoResult } from './demo-result.ts';
 
 export interface BetRow extends Readonly<Record<GuessKind, string>> {

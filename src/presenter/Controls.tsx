@@ -1,7 +1,7 @@
 /** What stands around the slides: the speaker's bar, dialogs, the dark screen, the pointer. */
 import { useLayoutEffect } from 'preact/hooks';
+import type { Lang } from '../i18n/texts.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { AddressCode } from './AddressCode.tsx';
 import { addressOf } from './address-of.ts';
 import styles from './controls.css?inline';

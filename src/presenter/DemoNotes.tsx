@@ -1,6 +1,7 @@
 /** The speaker's part of the demo: its controls, the notes for the step on the screen, and what comes next. */
 import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
+import type { Lang } from '../i18n/texts.ts';
 import { usePlayback } from '../widgets/activities/demo/controls.ts';
 import { rememberTalkForm } from '../widgets/activities/demo/demo-form.ts';
 import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
@@ -8,7 +9,6 @@ import { shownSteps } from '../widgets/activities/demo/outline.ts';
 import { PlayerBar } from '../widgets/activities/demo/PlayerBar.tsx';
 import type { Performer } from '../widgets/activities/demo/performer.ts';
 import { FormSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
 

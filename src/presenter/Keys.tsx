@@ -1,6 +1,7 @@
 /** The list of keys. */
+
+import type { Texts } from '../i18n/texts.ts';
 import { Dialog } from '../widgets/ui/frame/Dialog.tsx';
-import type { Texts } from '../widgets/ui/frame/texts.ts';
 import type { PresenterText } from './texts.ts';
 
 const ROWS: readonly (readonly [what: PresenterText, ...keys: string[]])[] = [

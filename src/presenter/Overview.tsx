@@ -1,7 +1,7 @@
 /** All slides of the talk, to jump to one. */
 import { useId } from 'preact/hooks';
+import type { Texts } from '../i18n/texts.ts';
 import { Dialog } from '../widgets/ui/frame/Dialog.tsx';
-import type { Texts } from '../widgets/ui/frame/texts.ts';
 import { viewAddress } from './place-slides.ts';
 import type { Show } from './show.ts';
 import { Thumbnail } from './Thumbnail.tsx';

@@ -1,8 +1,8 @@
 /** Opens the talk and takes its keys. The visible controls load after the first slide. */
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Lang } from '../i18n/texts.ts';
 import { download } from '../widgets/ui/frame/download.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { Dialog } from './Controls.tsx';
 import { carryOut } from './direct.ts';

@@ -1,10 +1,11 @@
 /** The page on which somebody in the audience finds what a slide shows. */
+
+import type { Lang } from '../i18n/texts.ts';
 import type { Performer } from '../widgets/activities/demo/performer.ts';
 import { partsInAddress } from '../widgets/ui/frame/address.ts';
 import { fragmentTo } from '../widgets/ui/frame/fragment.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 
 /** For a demo, the sandbox with the cluster as it is now. Otherwise the slide's lesson with the settings of its widgets. */
 export function addressOf(slide: string, lang: Lang, demo: Performer | 'loading' | undefined): string {

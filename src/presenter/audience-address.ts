@@ -1,8 +1,8 @@
 /** What can be said about the audience's address from its text alone. No request is sent. */
 import de from '../../content/i18n/address-check.de.json' with { type: 'json' };
 import en from '../../content/i18n/address-check.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../i18n/texts.ts';
 import { parsePublicAddress, reachOf } from '../widgets/ui/frame/public-address.ts';
-import { type Lang, textsFor } from '../widgets/ui/frame/texts.ts';
 import type { Mark } from './Check.tsx';
 
 export const addressTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -1,8 +1,8 @@
 /** The course's address on a closing slide. Only the presenter's browser knows it. */
 import { render } from 'preact';
+import type { Lang } from '../i18n/texts.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { AddressCode } from './AddressCode.tsx';
 
 /** Fills the places for it, and again when another window changes the public address. */

@@ -1,10 +1,10 @@
 /** One talk in this window: what is shown, what the keys do, and the way to the other windows. */
 import { effect } from '@preact/signals';
+import type { Lang } from '../i18n/texts.ts';
 import { talkBet } from '../widgets/study/bet/talk-bet.ts';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
 import { download } from '../widgets/ui/frame/download.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { stayAwake } from './awake.ts';
 import { Lead } from './link/lead.ts';
 import { mirror } from './link/mirror.ts';

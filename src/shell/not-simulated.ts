@@ -1,5 +1,5 @@
 /** Tells apart what a real host has and the simulator lacks from what a real host would refuse too. */
-import type { Lang } from '../availability/notation/language.ts';
+import type { Lang } from '../i18n/language.ts';
 
 /** Throw this anywhere in a program or builtin: the shell prints `PROGRAM WHAT: not simulated yet`. */
 export class NotSimulated extends Error {}

@@ -1,5 +1,5 @@
 /** What a program is, what it may use, and what a terminal session remembers. */
-import type { Lang } from '../availability/notation/language.ts';
+import type { Lang } from '../i18n/language.ts';
 import type { World } from '../simulator/cluster.ts';
 import type { Context } from '../simulator/kernel/types.ts';
 import type { Bind } from '../simulator/os/types.ts';

@@ -1,7 +1,7 @@
 /** Minutes of lessons, modules and the course, computed at build time. They are the same in both languages. */
 
 import { getCollection } from 'astro:content';
-import { LANGUAGES, languageFolder } from '../availability/notation/language.ts';
+import { LANGUAGES, languageFolder } from '../i18n/language.ts';
 import { COURSE, type CourseModule, lessonSlug } from './course-map.ts';
 import { LESSON_LABS, minutesOf } from './labs/catalog.ts';
 import type { siteTexts } from './lang.ts';

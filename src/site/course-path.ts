@@ -2,8 +2,8 @@
 import { FIRST_HOUR_ID } from '../../labs/catalog.ts';
 import { PLACEMENT_QUIZ } from '../course/advice/placement.ts';
 import type { Path, Step } from '../course/path.ts';
+import type { Lang } from '../i18n/texts.ts';
 import { pathTexts } from '../widgets/study/progress/path-texts.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug, quizSlug } from './course-map.ts';
 
 /** @param hasPage Leaves out lessons and quizzes that are only planned. */

@@ -3,7 +3,7 @@
 /** The slides of every lesson in the order of the course (see `integrations/slides.ts`). */
 declare module 'virtual:quorate-slides' {
   export const slides: readonly {
-    readonly lang: import('../availability/notation/language.ts').Lang;
+    readonly lang: import('../i18n/language.ts').Lang;
     /** Does the talk show one of them? */
     readonly isOfTalk: boolean;
     readonly Content: import('astro').MDXInstance<Record<string, unknown>>['Content'];

@@ -2,11 +2,11 @@
 
 import de from '../../content/i18n/site.de.json' with { type: 'json' };
 import en from '../../content/i18n/site.en.json' with { type: 'json' };
-import { LANGUAGES, ROOT_LANGUAGE } from '../availability/notation/language.ts';
-import type { Lang, Texts } from '../widgets/ui/frame/texts.ts';
-import { textsFor } from '../widgets/ui/frame/texts.ts';
+import { LANGUAGES, ROOT_LANGUAGE } from '../i18n/language.ts';
+import type { Lang, Texts } from '../i18n/texts.ts';
+import { textsFor } from '../i18n/texts.ts';
 
-export { toLang } from '../availability/notation/language.ts';
+export { toLang } from '../i18n/language.ts';
 export { pagePath } from '../widgets/ui/frame/page-path.ts';
 
 /** Each language with the value of a route's `[...locale]` parameter. */

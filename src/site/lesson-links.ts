@@ -1,4 +1,4 @@
-import type { Lang } from '../availability/notation/language.ts';
+import type { Lang } from '../i18n/language.ts';
 import { COURSE, lessonSlug } from './course-map.ts';
 import { pagePath } from './lang.ts';
 

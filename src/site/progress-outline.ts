@@ -2,8 +2,8 @@
 import { CATALOG, loadExercise } from '../../labs/index.ts';
 import { loadTickets } from '../../labs/tickets.ts';
 import type { ModuleOutline } from '../course/progress.ts';
+import type { Lang } from '../i18n/texts.ts';
 import type { TitledCourse, TitledModule } from '../widgets/study/progress/outline.ts';
-import type { Lang } from '../widgets/ui/frame/texts.ts';
 import { COURSE, type CourseModule } from './course-map.ts';
 import { coursePath } from './course-path.ts';
 import { LESSON_LABS } from './labs/catalog.ts';

@@ -2,8 +2,8 @@
 import { DUAL_NODE_ID, FIRST_HOUR_ID } from '../../labs/catalog.ts';
 import { labIds, loadExercise } from '../../labs/index.ts';
 import { loadTickets } from '../../labs/tickets.ts';
-import type { Lang } from '../availability/notation/language.ts';
 import type { Syllabus, TrainerSyllabus } from '../course/assignment/syllabus.ts';
+import type { Lang } from '../i18n/language.ts';
 import { COURSE } from './course-map.ts';
 import { lessonMinutes } from './course-minutes.ts';
 import { LESSON_LABS, lessonLink, minutesOf } from './labs/catalog.ts';

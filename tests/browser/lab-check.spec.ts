@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { build, collect } from '../unit/course/inspect/lab-check/builds.ts';
+import { build, collect } from '../unit/my-cluster/lab-check/builds.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { FIRST_HOUR_ID } from '../../labs/catalog.ts';
 import { readExercise } from '../../labs/files.ts';
-import { LANGUAGES } from '../../src/availability/notation/language.ts';
+import { LANGUAGES } from '../../src/i18n/language.ts';
 
 function wordsIn(value: unknown): number {
   if (typeof value === 'string') return value.split(/\s+/).length;

@@ -1,7 +1,7 @@
 /** "My cluster": parsing large pastes, and time and memory of a whole `inspect` process. */
 import { spawnSync } from 'node:child_process';
 import manifest from '../../package.json' with { type: 'json' };
-import { parsePaste } from '../../src/course/inspect/parse/parse.ts';
+import { parsePaste } from '../../src/my-cluster/parse/parse.ts';
 import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { largePaste } from './large-paste.ts';
 import { computed, quantile } from './measure.ts';

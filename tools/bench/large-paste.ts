@@ -1,5 +1,5 @@
 /** What the collecting command prints for the largest cluster: two links, ZFS, and replication and HA for every guest. */
-import { LIMITS } from '../../src/course/inspect/limits.ts';
+import { LIMITS } from '../../src/my-cluster/limits.ts';
 
 const NODES = Array.from({ length: LIMITS.nodes }, (_, at) => ({ name: `pve${at + 1}`, id: at + 1 }));
 const NOW = 'Mon Mar  2 09:00:04 2026';

@@ -1,8 +1,9 @@
 /** Links at and past every limit, for `link-speed.ts`. */
-import { defaultAssumptions, type Inventory } from '../../src/course/inspect/inventory.ts';
+
 import { encodePlainRun, encodeRun, type UncheckedRun } from '../../src/course/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import type { Start } from '../../src/course/start/start.ts';
+import { defaultAssumptions, type Inventory } from '../../src/my-cluster/inventory.ts';
 import type { ClusterSpec } from '../../src/simulator/scenario.ts';
 import { LAB, labCluster, labNode } from '../../src/simulator/scenarios/lab-world.ts';
 import { presets } from '../../src/simulator/scenarios/presets.ts';

@@ -1,5 +1,5 @@
 /** The question bank: its shape, its size, and that its answers cannot be guessed from their form. */
-import { LANGUAGES } from '../../src/availability/notation/language.ts';
+import { LANGUAGES } from '../../src/i18n/language.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { bankProblems, lengthShares, percent, templatesIn } from '../content/quiz-rules.ts';
 import type { CheckResult } from './sizes.ts';

@@ -1,8 +1,8 @@
 /** Spelling of everything readers see, by CSpell: its own dictionaries and the course's word lists, per language. */
 
 import { spawn } from 'node:child_process';
-import { LANGUAGES } from '../../src/availability/notation/language.ts';
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
+import { LANGUAGES } from '../../src/i18n/language.ts';
+import type { Lang } from '../../src/i18n/texts.ts';
 import { wordListPath, wordListProblems } from '../spelling/words.ts';
 import type { CheckResult } from './sizes.ts';
 

@@ -3,11 +3,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { languageFolder, splitLanguage } from '../../src/availability/notation/language.ts';
+import { languageFolder, splitLanguage } from '../../src/i18n/language.ts';
+import type { Lang } from '../../src/i18n/texts.ts';
 import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
 import { workedText } from '../../src/site/figures/worked/worked-value.ts';
 import { workedValue } from '../../src/site/figures/worked/worked-values.ts';
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 
 const DOCS = new URL('../../content/docs/', import.meta.url);
 

@@ -1,5 +1,5 @@
 /** Rules of notation for what readers see. Each gives the offending spots, so that a failure shows where to look. */
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
+import type { Lang } from '../../src/i18n/texts.ts';
 
 const around = (text: string, at: number): string => text.slice(Math.max(0, at - 25), at + 25).trim();
 

@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { codeOf, compileSource, type ExerciseSource, MAIN_FILE, readExercise } from '../../labs/files.ts';
-import { FALLBACK_LANGUAGE } from '../../src/availability/notation/language.ts';
 import { playExercise } from '../../src/course/exercise/make/check-file.ts';
 import { type Problem, problemOf } from '../../src/course/exercise/problem.ts';
+import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';
 
 const DEPTH_MAX = 3;
 

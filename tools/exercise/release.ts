@@ -11,12 +11,12 @@ import {
   revisionOf,
   revisionsOf,
 } from '../../labs/revisions.ts';
-import { FALLBACK_LANGUAGE } from '../../src/availability/notation/language.ts';
 import { bindExercise } from '../../src/course/exercise/bind.ts';
 import { playStep, referencedSetup } from '../../src/course/exercise/play.ts';
 import { fingerprintOf } from '../../src/course/fingerprint.ts';
 import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
+import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';
 
 const COMMAND = "'npm run exercise -- release'";
 

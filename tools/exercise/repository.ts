@@ -2,7 +2,7 @@
 
 import { readCatalog } from '../../labs/catalog.ts';
 import { collectTickets } from '../../labs/tickets.ts';
-import { FALLBACK_LANGUAGE, LANGUAGES } from '../../src/availability/notation/language.ts';
+import { FALLBACK_LANGUAGE, LANGUAGES } from '../../src/i18n/language.ts';
 import { LESSONS } from '../../src/site/course-map.ts';
 
 /** The catalogue itself refuses an id that is used twice. */

@@ -1,9 +1,9 @@
 /** The built pages of the course, put together as one document that can be printed. */
 
 import { readFileSync } from 'node:fs';
-import { languageFolder } from '../../src/availability/notation/language.ts';
+import { languageFolder } from '../../src/i18n/language.ts';
+import type { Lang } from '../../src/i18n/texts.ts';
 import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 
 /** Where `npm run build` puts the site. */
 export const SITE = new URL('../../dist/', import.meta.url);

@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium } from '@playwright/test';
-import { LANGUAGES } from '../../src/availability/notation/language.ts';
+import { LANGUAGES } from '../../src/i18n/language.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../browser/chromium.ts';
 import { courseDocument, deckDocument, SITE } from './pages.ts';
 import { showDocument, type Wishes } from './show-document.ts';

@@ -2,19 +2,15 @@
 
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../src/availability/notation/language.ts';
 import { decodeFile } from '../../src/course/decode-file.ts';
-import { factsOf } from '../../src/course/inspect/facts.ts';
-import {
-  type Assumptions,
-  assumptionsSchema,
-  defaultAssumptions,
-} from '../../src/course/inspect/inventory.ts';
-import { LIMITS } from '../../src/course/inspect/limits.ts';
-import { parsePaste } from '../../src/course/inspect/parse/parse.ts';
-import { importCluster } from '../../src/course/inspect/resolve/resolve.ts';
-import { refusalText } from '../../src/course/inspect/sentences/input-text.ts';
-import type { ClusterTexts } from '../../src/course/inspect/sentences/names.ts';
+import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../src/i18n/language.ts';
+import { factsOf } from '../../src/my-cluster/facts.ts';
+import { type Assumptions, assumptionsSchema, defaultAssumptions } from '../../src/my-cluster/inventory.ts';
+import { LIMITS } from '../../src/my-cluster/limits.ts';
+import { parsePaste } from '../../src/my-cluster/parse/parse.ts';
+import { importCluster } from '../../src/my-cluster/resolve/resolve.ts';
+import { refusalText } from '../../src/my-cluster/sentences/input-text.ts';
+import type { ClusterTexts } from '../../src/my-cluster/sentences/names.ts';
 import { jsonLines } from './json.ts';
 import { reportLines } from './report.ts';
 import { inspectTexts } from './texts.ts';

@@ -1,9 +1,11 @@
 /** The report as plain text, with the page's own sentences. */
-import type { Cluster } from '../../src/course/inspect/inventory.ts';
-import type { Paste } from '../../src/course/inspect/parse/paste.ts';
-import { assumedSentences } from '../../src/course/inspect/sentences/assumed-text.ts';
-import { poolText, rangeText } from '../../src/course/inspect/sentences/input-text.ts';
-import { type ClusterTexts, guestLabel, guestMarks } from '../../src/course/inspect/sentences/names.ts';
+
+import type { Lang } from '../../src/i18n/texts.ts';
+import type { Cluster } from '../../src/my-cluster/inventory.ts';
+import type { Paste } from '../../src/my-cluster/parse/paste.ts';
+import { assumedSentences } from '../../src/my-cluster/sentences/assumed-text.ts';
+import { poolText, rangeText } from '../../src/my-cluster/sentences/input-text.ts';
+import { type ClusterTexts, guestLabel, guestMarks } from '../../src/my-cluster/sentences/names.ts';
 import {
   assess,
   commandBlocks,
@@ -13,9 +15,8 @@ import {
   type TableRow,
   tableOf,
   titleText,
-} from '../../src/course/inspect/sentences/report-text.ts';
-import { withAssumedStorage } from '../../src/course/inspect/twin/guests.ts';
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
+} from '../../src/my-cluster/sentences/report-text.ts';
+import { withAssumedStorage } from '../../src/my-cluster/twin/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { inspectTexts, sitePath } from './texts.ts';
 

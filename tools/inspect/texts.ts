@@ -1,7 +1,7 @@
 import de from '../../content/i18n/my-cluster.de.json' with { type: 'json' };
 import en from '../../content/i18n/my-cluster.en.json' with { type: 'json' };
-import { languageFolder } from '../../src/availability/notation/language.ts';
-import { type Lang, textsFor } from '../../src/widgets/ui/frame/texts.ts';
+import { languageFolder } from '../../src/i18n/language.ts';
+import { type Lang, textsFor } from '../../src/i18n/texts.ts';
 
 export const inspectTexts = (lang: Lang) => textsFor(lang, { de, en });
 

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
-import { LANGUAGES } from '../../src/availability/notation/language.ts';
+import { LANGUAGES } from '../../src/i18n/language.ts';
 import { COURSE } from '../../src/site/course-map.ts';
 import type { SiteFiles } from '../../src/site/integrations/site-files.ts';
 import { buildSettings } from '../../src/site/settings.ts';

@@ -1,8 +1,9 @@
 /** The files of a SCORM 1.2 package in one language, for the course or for one module. */
 
 import manifest from '../../package.json' with { type: 'json' };
-import { languageFolder, splitLanguage } from '../../src/availability/notation/language.ts';
 import { PASS_PERCENT } from '../../src/course/progress.ts';
+import { languageFolder, splitLanguage } from '../../src/i18n/language.ts';
+import type { Lang } from '../../src/i18n/texts.ts';
 import { COURSE, type CourseModule, LESSONS } from '../../src/site/course-map.ts';
 import { hostingTexts } from '../../src/site/hosting-texts.ts';
 import { bundleScript } from '../../src/site/integrations/bundle-script.ts';
@@ -12,7 +13,6 @@ import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
 import { BASE_PLACEHOLDER } from '../../src/site/placeholder.ts';
 import { moduleOutline } from '../../src/site/progress-outline.ts';
 import type { HostingSettings } from '../../src/site/settings.ts';
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
 import { escapeMarkup, rewriteSite, withOperatorLinks } from './portable.ts';
 import { withRelativeLinks } from './relative-links.ts';
 

@@ -1,5 +1,5 @@
 /** `npm run rehearsal`: how long the presenter's notes take to say, slide by slide; `-- en` for the English ones. */
-import { isLang, ROOT_LANGUAGE } from '../../src/availability/notation/language.ts';
+import { isLang, ROOT_LANGUAGE } from '../../src/i18n/language.ts';
 import { rehearsalReport } from '../content/rehearsal.ts';
 
 const lang = process.argv.find(isLang) ?? ROOT_LANGUAGE;

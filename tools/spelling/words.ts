@@ -1,6 +1,6 @@
 /** The course's own words: one list per language, one word a line, in the order of their code points. */
 import { readFileSync } from 'node:fs';
-import type { Lang } from '../../src/widgets/ui/frame/texts.ts';
+import type { Lang } from '../../src/i18n/texts.ts';
 
 /** Path of a language's list from the root of the repository. */
 export function wordListPath(lang: Lang): string {

@@ -1,7 +1,8 @@
 /** Times with units: reads `8 h`, `52,6 min`, `3 a`, `2 min 10 s`; writes them with a no-break space. */
+
+import { type Lang, LOCALES, noBreakSpace } from '../../i18n/language.ts';
 import { accepted, type Checked, type Range } from '../issue.ts';
 import { type Digits, exact, formatNumber, significant } from './format-number.ts';
-import { type Lang, LOCALES, noBreakSpace } from './language.ts';
 import { chooseReading, quantityReadings } from './quantity.ts';
 import { type Duration, durationIn, hoursOf, readableUnit, type TimeUnit } from './time-unit.ts';
 import { isTimeUnit, type Quantity } from './units.ts';

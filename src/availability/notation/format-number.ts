@@ -1,7 +1,7 @@
 /** Numbers as the reader's language writes them. */
 
-import type { Lang } from './language.ts';
-import { LOCALES } from './language.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { LOCALES } from '../../i18n/language.ts';
 
 /** How many digits to write. `exact` writes as many as it takes to read the same number again. */
 export type Digits =

@@ -1,8 +1,9 @@
 /** Shares of one as percent: reads `99,99 %`, `99.99`, `0.9999`; writes as many decimals as the nines need. */
+
+import { type Lang, narrowNoBreakSpace } from '../../i18n/language.ts';
 import { ninesOf, slideClassOf } from '../classes.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
 import { exact, formatNumber, upToDecimals } from './format-number.ts';
-import { type Lang, narrowNoBreakSpace } from './language.ts';
 import { readQuantity } from './quantity.ts';
 
 /**

@@ -1,6 +1,7 @@
 /** The one reader for typed numbers, durations and sizes: `ca. 53`, `3 nodes`, `5 h 59 min`, `2:30`, `24K`. */
+
+import type { Lang } from '../../i18n/language.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
-import type { Lang } from './language.ts';
 import { numberReadings } from './read-number.ts';
 import { unitNamed } from './time-unit.ts';
 import { convert, isSizeUnit, isTimeUnit, type Quantity, tidy, type Unit, unitsNamed } from './units.ts';

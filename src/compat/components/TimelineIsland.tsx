@@ -1,7 +1,7 @@
 /** The timeline of a scene as a widget of its own, with its event list open. */
 import { guarded } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import '../../widgets/ui/frame/frame.css';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
 import { TimelinePane } from '../../widgets/workbench/timeline/TimelinePane.tsx';
 

@@ -1,7 +1,6 @@
 /** Turns a ticket written in TypeScript into an exercise whose goals and harms are checks of its own. */
 import de from '../../../content/i18n/checks.de.json' with { type: 'json' };
 import en from '../../../content/i18n/checks.en.json' with { type: 'json' };
-import { inLanguage, type Lang } from '../../availability/notation/language.ts';
 import type { Ticket as AdaptedTicket } from '../../course/drill/incident.ts';
 import type { Setting } from '../../course/drill/layout.ts';
 import { compileExercise } from '../../course/exercise/compile.ts';
@@ -9,6 +8,7 @@ import type { ExerciseCode, World } from '../../course/exercise/exercise.ts';
 import { eventsSinceStart, takeoverMs } from '../../course/exercise/facts/since-start.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
 import type { Texts } from '../../course/exercise/texts-schema.ts';
+import { inLanguage, type Lang } from '../../i18n/language.ts';
 import { HARMS } from './harms.ts';
 import type { BothLanguages, Finding, Ticket } from './types.ts';
 

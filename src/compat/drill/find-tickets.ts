@@ -2,8 +2,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { CatalogEntry } from '../../../labs/catalog.ts';
-import type { Lang } from '../../availability/notation/language.ts';
 import { textsIn } from '../../course/exercise/compile.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { Heading } from './adapter.ts';
 
 /** The name of each file in the folder that exports a ticket. The name is the ticket's id. */

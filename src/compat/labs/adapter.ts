@@ -1,9 +1,10 @@
 /** Plays a lab that is written in TypeScript, as in 0.1.0 and 0.2.0, as an exercise. */
-import { inLanguage, type Lang } from '../../availability/notation/language.ts';
+
 import { roundedWithin } from '../../course/exercise/bind-question.ts';
 import type { Exercise, Goal, Question, Step, World } from '../../course/exercise/exercise.ts';
 import { localQuestion } from '../../course/quiz/local-question.ts';
 import type { ScriptLine } from '../../course/script/script.ts';
+import { inLanguage, type Lang } from '../../i18n/language.ts';
 import type { Lab, LabCheck, LabStep, PaperLab, PaperStep } from './lab.ts';
 import type { AnswerKey } from './question.ts';
 import type { BothLanguages, DemoStep } from './screenplay.ts';

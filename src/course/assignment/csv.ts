@@ -1,5 +1,5 @@
 /** A table as a CSV file that a spreadsheet opens without changing its texts. */
-import { LANGUAGES, type Lang, separators } from '../../availability/notation/language.ts';
+import { LANGUAGES, type Lang, separators } from '../../i18n/language.ts';
 
 export type CsvCell = string | number | Date | undefined;
 

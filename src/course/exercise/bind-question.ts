@@ -1,5 +1,5 @@
 /** Turns a question of the file into one that can be asked. It is shaped and graded like those of the question bank. */
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { predicateOf, readCheck } from './check.ts';
 import type { ComputedAnswer, ExerciseCode, Prediction, Question, World } from './exercise.ts';

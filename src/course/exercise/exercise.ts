@@ -1,5 +1,5 @@
 /** An exercise as it is played: in one language, with its scripts parsed and its checks ready to run. */
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Input } from '../../simulator/kernel/types.ts';

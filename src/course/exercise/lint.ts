@@ -1,5 +1,5 @@
 /** Finds what the schema cannot: missing and stray texts, and fields that do not fit together. */
-import { FALLBACK_LANGUAGE } from '../../availability/notation/language.ts';
+import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
 import { lintTicket, ticketChecks } from '../drill/lint.ts';
 import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { textsIn } from './compile.ts';

@@ -1,5 +1,5 @@
 /** An exercise file that people pass around: one text in YAML or JSON, without code. */
-import { FALLBACK_LANGUAGE, type Lang } from '../../availability/notation/language.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
 import { type Incident, incidentOf } from '../drill/incident.ts';
 import { FILE_KINDS, type FileProblem } from '../files/problem.ts';
 import { namedKind } from '../files/versioned.ts';

@@ -1,5 +1,5 @@
 /** Puts checks and faults into words, from the templates in `content/i18n/checks.<lang>.json`. */
-import { type Lang, LOCALES } from '../../availability/notation/language.ts';
+import { type Lang, LOCALES } from '../../i18n/language.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Check, NamedCheck } from './check.ts';
 import { type ArgumentKind, kindOf, listOf, vmidOf } from './checks/define.ts';

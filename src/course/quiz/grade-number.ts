@@ -1,7 +1,8 @@
 /** Grades a typed number: either decimal sign, the unit may be typed along and may be another one of its kind. */
-import type { Lang } from '../../availability/notation/language.ts';
+
 import { quantityReadings } from '../../availability/notation/quantity.ts';
 import { convert, decimalTwin } from '../../availability/notation/units.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { AnswerUnit } from './unit.ts';
 
 export interface ExpectedNumber {

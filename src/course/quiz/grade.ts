@@ -1,5 +1,5 @@
 /** Grades an answer and says why, option by option. */
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { gradeNumber } from './grade-number.ts';
 import type { LocalOption, LocalQuestion } from './local-question.ts';
 

@@ -1,6 +1,6 @@
 /** A question in one language: what a page shows and grades. Plain data, so that it can stand in the page. */
 
-import type { Lang, Translated } from '../../availability/notation/language.ts';
+import type { Lang, Translated } from '../../i18n/language.ts';
 import type { Question } from './question.ts';
 import type { AnswerUnit } from './unit.ts';
 

@@ -1,7 +1,7 @@
 /** The shape of a question in `content/quizzes`: both languages in one, an explanation for everything one can choose. */
 
 import { z } from 'zod';
-import { LANGUAGES, type Translated } from '../../availability/notation/language.ts';
+import { LANGUAGES, type Translated } from '../../i18n/language.ts';
 import { levels, topics } from './tags.ts';
 import { answerUnits } from './unit.ts';
 

@@ -1,6 +1,6 @@
 /** The answer that is right, as one would give it. */
 import { exact, formatNumber } from '../../availability/notation/format-number.ts';
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { Answer } from './grade.ts';
 import type { LocalQuestion } from './local-question.ts';
 

@@ -1,7 +1,7 @@
 /** A template computes the values that fill the `{placeholders}` of a question in `content/quizzes`. */
 
 import { formatNumber, significant } from '../../availability/notation/format-number.ts';
-import { isLang, type Translated } from '../../availability/notation/language.ts';
+import { isLang, type Translated } from '../../i18n/language.ts';
 import { textSeed } from '../../simulator/kernel/random.ts';
 import { shuffled } from './shuffle.ts';
 

@@ -1,8 +1,8 @@
 /** In the print view, each demo slide is followed by its script. */
 import type { ComponentChildren } from 'preact';
 import { createPortal } from 'preact/compat';
+import type { Lang } from '../../i18n/texts.ts';
 import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { DEMO_SLIDE, recordedDemos } from '../own/demo-plan.ts';
 import type { SlideInfo } from '../slides.ts';
 import styles from './demo-script.css?inline';

@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks';
+import type { Lang } from '../../i18n/texts.ts';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { demoStepTexts } from './texts.ts';
 
 interface Props {

@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks';
 import { type DemoLayout, LAYOUTS } from '../../course/demo/plan.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { Select, SelectInput } from '../../widgets/ui/controls/Select.tsx';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { demoStepTexts } from './texts.ts';
 
 interface Props {

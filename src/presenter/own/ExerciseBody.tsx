@@ -1,8 +1,8 @@
 /** A "now you" slide: the task, its time, and the way to the exercise. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Lang } from '../../i18n/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { readableAddress } from '../audience-address.ts';
 import { QrCode } from '../QrCode.tsx';
 import type { SlideOf } from './deck.ts';

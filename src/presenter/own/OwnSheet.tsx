@@ -1,6 +1,6 @@
 /** The sheet of a slide that the presenter has made. */
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 import { ExerciseBody } from './ExerciseBody.tsx';
 import { FittedBody } from './FittedBody.tsx';

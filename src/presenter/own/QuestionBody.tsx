@@ -1,8 +1,8 @@
 /** A quiz question on a slide. Its answer is the slide's one reveal step. */
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { valueText } from '../../widgets/study/quiz/model.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { Words } from '../../widgets/ui/text/Words.tsx';
 import { deckTexts } from './texts.ts';
 

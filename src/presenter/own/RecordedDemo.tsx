@@ -2,8 +2,8 @@
 import { useMemo } from 'preact/hooks';
 import { planOfRecording, playableSteps } from '../../course/demo/recording.ts';
 import { fingerprintOf } from '../../course/fingerprint.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import Demo from '../../widgets/activities/demo/Demo.tsx';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { SlideOf } from './deck.ts';
 
 export function RecordedDemo({ lang, slide }: { readonly lang: Lang; readonly slide: SlideOf<'demo'> }) {

@@ -11,7 +11,7 @@ import { readRun } from '../../course/saved-run.ts';
 import { type Start, toStart } from '../../course/start/start.ts';
 import type { Task } from '../../course/task.ts';
 import '../../shell/programs/index.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { buildCluster, openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
 import { isLimit, limitText } from '../../widgets/workbench/scene/notice-text.ts';
 import { sceneTexts } from '../../widgets/workbench/scene/texts.ts';

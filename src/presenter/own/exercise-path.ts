@@ -1,7 +1,7 @@
+import type { Lang } from '../../i18n/texts.ts';
 import { exerciseLink } from '../../widgets/activities/shared-exercise/read.ts';
 import { casePath } from '../../widgets/ui/frame/case-path.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { ExerciseTarget } from './deck.ts';
 
 /** Where the audience opens the exercise, without the origin. */

@@ -1,8 +1,8 @@
 /** Adds the presenter's own slides, notes and logo to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Lang } from '../../i18n/texts.ts';
 import { download } from '../../widgets/ui/frame/download.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import type { OwnDeck, SlideOf } from './deck.ts';
 import { announceDemos } from './demo-plan.ts';
 import { exercisePath } from './exercise-path.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { moduleOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
 import { downloadFile } from '../../widgets/ui/frame/download.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 
 const MODULE = /^M(?:\d|1[01])$/;
 

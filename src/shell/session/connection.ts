@@ -1,6 +1,6 @@
 /** Logging in and being cut off. */
 
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { takePid } from '../../simulator/os/units.ts';
 import { loginEnvironment } from '../environment.ts';
 import type { SessionState, ShellWorld } from '../types.ts';

@@ -1,7 +1,7 @@
 /** What a terminal may send. */
 
 import * as z from 'zod/mini';
-import { LANGUAGES, type Lang } from '../../availability/notation/language.ts';
+import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { inputName as name } from '../../simulator/kernel/input-name.ts';
 
 import type { Request } from '../types.ts';

@@ -1,5 +1,5 @@
 /** The same lab with an older Proxmox VE on its nodes: `pair-qdevice-8.4` is `pair-qdevice` with release 8.4. */
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { PveRelease } from '../os/pve-releases.ts';
 import type { ClusterSpec } from '../scenario.ts';
 

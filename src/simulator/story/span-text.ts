@@ -1,5 +1,5 @@
 /** Spans of time as people write them. */
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 
 /** Keeps a number and its unit on one line. */
 const BLANK = '\u00a0';

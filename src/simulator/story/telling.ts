@@ -1,6 +1,6 @@
 /** Puts steps, waits and obstacles into words. */
 
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { obstacles } from './obstacle-sentences.ts';
 import type { Obstacle } from './outages.ts';
 import { sentences, type Words, waits } from './sentences.ts';

@@ -1,5 +1,5 @@
 /** The diagrams of content/diagrams with their committed drawings, as the build reads them. No browser is needed. */
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { type DiagramSource, drawingOf, readDiagram, rendererOf } from './source.ts';
 
 type Files = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /** What a diagram's source says about itself, and which drawing belongs to it. */
 import { createHash } from 'node:crypto';
-import { isLang, type Lang } from '../../availability/notation/language.ts';
+import { isLang, type Lang } from '../../i18n/language.ts';
 
 /** One `content/diagrams/<name>.<lang>.mmd`. */
 export interface DiagramSource {

@@ -1,7 +1,7 @@
 /** Cuts each widget that offers embed code out of a built page, so that no widget has to be registered. */
 
 import { type HTMLElement, parse } from 'node-html-parser';
-import { languageFolder, splitLanguage } from '../../availability/notation/language.ts';
+import { languageFolder, splitLanguage } from '../../i18n/language.ts';
 import type { SiteFiles } from '../integrations/site-files.ts';
 
 const STYLE = `<style>

@@ -1,7 +1,7 @@
 /** Labels and descriptions of the drawings in the reader's language. */
 import de from '../../../content/i18n/figures.de.json' with { type: 'json' };
 import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../widgets/ui/frame/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../i18n/texts.ts';
 
 export function figureTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });

@@ -1,7 +1,7 @@
 /** The glossary's terms as flash cards, in the order in which the course explains them. */
 
+import type { Lang } from '../../i18n/texts.ts';
 import type { CardFace } from '../../widgets/study/cards/model.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';
 import type { GlossaryEntry } from './entry.ts';

@@ -1,5 +1,5 @@
 /** The glossary as the pages read it. */
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { type GlossaryEntry, parseGlossary } from './entry.ts';
 
 const FILES = import.meta.glob<string>('../../../content/glossary.yaml', {

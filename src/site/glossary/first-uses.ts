@@ -1,5 +1,5 @@
 /** Finds the first use of each term in a lesson's text. Pure: it knows words, not trees. */
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import type { GlossaryEntry } from './entry.ts';
 
 /** More marks than these would turn reading into hopping. */

@@ -1,6 +1,6 @@
 /** The how-to guides among the pages. */
 import { getCollection } from 'astro:content';
-import { type Lang, splitLanguage } from '../../availability/notation/language.ts';
+import { type Lang, splitLanguage } from '../../i18n/language.ts';
 import { GUIDE_GROUPS, type GuideFrontMatter } from './schema.ts';
 
 export interface Guide extends GuideFrontMatter {

@@ -2,8 +2,8 @@
 import { join, resolve } from 'node:path';
 import { type CatalogEntry, readCatalog } from '../../../labs/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../../../labs/files.ts';
-import { LANGUAGES, type Lang } from '../../availability/notation/language.ts';
 import { findTypeScriptTickets, headingOf } from '../../compat/drill/find-tickets.ts';
+import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 
 const INDEX = 'virtual:exercises';
 const PREFIX = 'virtual:exercise/';

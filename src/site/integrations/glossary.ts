@@ -1,8 +1,8 @@
 /** The first use of a glossary term in a lesson becomes a link to the glossary that shows the definition on hover and focus. */
 
 import { defineMdastPlugin, type MdastNode, type MdastPluginEntry } from 'satteri';
-import { splitLanguage } from '../../availability/notation/language.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { splitLanguage } from '../../i18n/language.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { contentFile } from '../content-file.ts';
 import { findLesson } from '../course-map.ts';
 import { type GlossaryEntry, parseGlossary, termPath } from '../glossary/entry.ts';

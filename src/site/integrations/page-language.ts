@@ -8,13 +8,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import {
-  FALLBACK_LANGUAGE,
-  isLang,
-  LANGUAGES,
-  type Lang,
-  splitLanguage,
-} from '../../availability/notation/language.ts';
+import { FALLBACK_LANGUAGE, isLang, LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
 import { reachable } from './chunks.ts';
 import { readSite, type SiteFiles, writeSite } from './site-files.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { type CatalogEntry, labSlug, readCatalog } from '../../../labs/catalog.ts';
-import { splitLanguage } from '../../availability/notation/language.ts';
+import { splitLanguage } from '../../i18n/language.ts';
 import {
   CLICK_RUNTIME,
   DEMO_RUNTIME,

@@ -1,7 +1,7 @@
 /** Writes the search index of each language from the built pages. */
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { LANGUAGES, languageFolder } from '../../availability/notation/language.ts';
+import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { buildIndex } from '../search/build-index.ts';
 import { INDEX_FILE } from '../search/index-file.ts';
 import { readSite, writeSite } from './site-files.ts';

@@ -1,7 +1,7 @@
 /** Tables of the text get a frame of their own that scrolls, so that a wide one never pushes the page. */
 
 import { defineHastPlugin } from 'satteri';
-import { splitLanguage } from '../../availability/notation/language.ts';
+import { splitLanguage } from '../../i18n/language.ts';
 import { siteTexts } from '../lang.ts';
 
 /** Wraps every Markdown table; the frame can be focused and names itself, so that the keyboard can scroll it. */

@@ -2,13 +2,13 @@
 
 import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../../../labs/catalog.ts';
 import { CATALOG, labName, loadExercise } from '../../../labs/index.ts';
-import { FALLBACK_LANGUAGE } from '../../availability/notation/language.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { labMinutes } from '../../course/exercise/minutes.ts';
+import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import type { LessonLink, StepLessons } from '../../widgets/activities/lab/guide-props.ts';
 import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
 
 /** In the order of the course. */

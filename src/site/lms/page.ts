@@ -1,6 +1,6 @@
 /** Runs first on every page of a SCORM package. */
 
-import { toLang } from '../../availability/notation/language.ts';
+import { toLang } from '../../i18n/language.ts';
 import { hostingTexts } from '../hosting-texts.ts';
 import { BASE_PLACEHOLDER } from '../placeholder.ts';
 import { browserStorage, installStorage, type LearnerStorage, scopedStorage } from './learner-storage.ts';

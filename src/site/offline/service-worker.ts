@@ -1,5 +1,5 @@
 /** Serves the saved offline copies. It has no list of files and never updates a copy: the learner decides when. */
-import { LANGUAGES, languageFolder } from '../../availability/notation/language.ts';
+import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { OfflineCopies } from '../../widgets/study/offline/copies.ts';
 
 interface WorkerEvent {

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { LANGUAGES } from '../../availability/notation/language.ts';
+import { LANGUAGES } from '../../i18n/language.ts';
 import { CATALOG_PATH, type PackHeader } from '../../widgets/study/offline/pack.ts';
 import { filesOfLanguage, type SiteFiles } from '../integrations/site-files.ts';
 import { withoutUnusedFonts } from './formula-fonts.ts';

@@ -6,7 +6,7 @@ import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { localQuestion } from '../../course/quiz/local-question.ts';
 import type { Question } from '../../course/quiz/question.ts';
 import { TEMPLATES } from '../../course/quiz/templates/index.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { checkQuizFiles } from './quiz-files.ts';
 
 /** From the project's root, where every build and every test starts: this file is moved when the site is bundled. */

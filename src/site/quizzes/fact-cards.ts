@@ -4,8 +4,8 @@ import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
 import { KEY_FIGURES } from '../../course/cards/figures.ts';
 import { fill } from '../../course/quiz/template.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import type { CardFace } from '../../widgets/study/cards/model.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';
 

@@ -1,9 +1,9 @@
 /** Names the section of a lesson that teaches a question's answer. */
 
 import { getEntry, render } from 'astro:content';
-import { languageFolder } from '../../availability/notation/language.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
+import { languageFolder } from '../../i18n/language.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
 
 const LESSONS = new Map(

@@ -1,11 +1,11 @@
 /** Gives check questions their feedback at once; without this script the button leads to the solution. */
 
-import { toLang } from '../../availability/notation/language.ts';
 import { type Answer, type Grade, grade, type Note } from '../../course/quiz/grade.ts';
 import { isTooHigh } from '../../course/quiz/grade-number.ts';
 import { idOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { isObject } from '../../course/record/sections.ts';
+import { toLang } from '../../i18n/language.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';

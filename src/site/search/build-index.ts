@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { guideOf } from '../../../labs/catalog.ts';
 import { CATALOG } from '../../../labs/index.ts';
 import { loadTickets } from '../../../labs/tickets.ts';
-import { LANGUAGES, type Lang, splitLanguage } from '../../availability/notation/language.ts';
+import { LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
 import { contentFile } from '../content-file.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
 import type { SiteFiles } from '../integrations/site-files.ts';

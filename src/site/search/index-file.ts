@@ -1,5 +1,5 @@
 /** What the build writes for the search, one file per language. */
-import type { Lang } from '../../availability/notation/language.ts';
+import type { Lang } from '../../i18n/language.ts';
 
 export const INDEX_FILE = 'search.json';
 

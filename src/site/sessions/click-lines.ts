@@ -1,8 +1,8 @@
 /** The click path of a lesson's command: one line for each visit to the web interface. */
 import { clickPath } from '../../course/clicks/path.ts';
 import type { Command } from '../../course/script/script.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import type { ShellWorld } from '../../shell/types.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { describeMove } from '../../widgets/workbench/click-path/describe.ts';
 import { ARROW, type PathStep } from '../../widgets/workbench/click-path/step.ts';
 

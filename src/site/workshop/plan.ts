@@ -4,11 +4,11 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { loadExercise } from '../../../labs/index.ts';
 import { loadTickets } from '../../../labs/tickets.ts';
-import { inLanguage, type Lang } from '../../availability/notation/language.ts';
 import type { TaskChoice } from '../../course/assignment/choice.ts';
 import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../course/drill/incident.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
+import { inLanguage, type Lang } from '../../i18n/language.ts';
 import { contentFile } from '../content-file.ts';
 import { COURSE, type CourseModule } from '../course-map.ts';
 

@@ -6,9 +6,9 @@ import { DEMO_ID } from '../../course/exercise/play.ts';
 import { simulationStage } from '../../course/script/stage.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import { architectures } from '../../course/worlds/architectures.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import type { BetRow } from '../../presenter/BetTable.tsx';
 import { spanText } from '../../simulator/story/span-text.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 import { betAnswer } from './fault-runs.ts';
 
 async function playDemo(): Promise<PowerCut> {

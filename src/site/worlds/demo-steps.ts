@@ -1,7 +1,6 @@
 /** Plays the live demo in the build, typed and clicked, and packs its run before each step and at the end. */
 import { createHash } from 'node:crypto';
 import { loadExercise } from '../../../labs/index.ts';
-import type { Lang } from '../../availability/notation/language.ts';
 import { NEW_BROWSER } from '../../course/clicks/browser.ts';
 import type { ClickStage } from '../../course/clicks/make-gesture.ts';
 import { clickedInstructions } from '../../course/demo/clicked-step.ts';
@@ -12,6 +11,7 @@ import { DEMO_ID } from '../../course/exercise/play.ts';
 import { simulationStage } from '../../course/script/stage.ts';
 import { packWorld } from '../../course/start/packed-world.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { START_FILE, stepFileName } from '../../widgets/activities/demo/step-files.ts';
 import type { InputMode } from '../../widgets/workbench/input-mode.ts';
 import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';

@@ -3,12 +3,12 @@ import { worstLossMs } from '../../course/exercise/facts/power-cut.ts';
 import type { Architecture } from '../../course/worlds/architectures.ts';
 import { presetRun } from '../../course/worlds/preset-runs.ts';
 import type { FaultPreset } from '../../course/worlds/timeline.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import {
   type ArenaResult,
   tellRun,
   type WorldResult,
 } from '../../widgets/explorables/availability/three-worlds/result.ts';
-import type { Lang } from '../../widgets/ui/frame/texts.ts';
 
 /** What this fault does to an architecture. */
 export function faultResult(preset: FaultPreset, architecture: Architecture, lang: Lang): WorldResult | null {

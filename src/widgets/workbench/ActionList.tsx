@@ -1,8 +1,8 @@
 /** What a learner did, with the time on the cluster's clock. */
 import type { Journal } from '../../course/assignment/hand-in.ts';
 import { plainText } from '../../course/assignment/plain-text.ts';
+import type { Lang } from '../../i18n/texts.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
-import type { Lang } from '../ui/frame/texts.ts';
 import { actionText } from './action-text.ts';
 import './action-list.css';
 import { clockText } from './scene/clock-text.ts';

@@ -2,9 +2,9 @@
 import { useComputed } from '@preact/signals';
 import { Clock, Hourglass, Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
 import { useEffect } from 'preact/hooks';
+import type { Lang } from '../../i18n/texts.ts';
 import { Button } from '../ui/controls/Button.tsx';
 import { Menu } from '../ui/controls/Menu.tsx';
-import type { Lang } from '../ui/frame/texts.ts';
 import { clockText } from './scene/clock-text.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { useShownTime } from './scene/shown-time.ts';

@@ -1,8 +1,8 @@
 import de from '../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../content/i18n/session.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../../i18n/texts.ts';
 import { requestText } from '../../shell/requests.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
-import { type Lang, textsFor } from '../ui/frame/texts.ts';
 import { faultSentence } from './fault-sentence.ts';
 
 /** A command, click or fault as one line. Any other input has none. */

@@ -1,6 +1,5 @@
 /** Loads a built-in exercise on a page, in one language. Import this file lazily: it brings the checks along. */
 import loaders from 'virtual:exercises';
-import type { Lang } from '../../availability/notation/language.ts';
 import { bindExercise } from '../../course/exercise/bind.ts';
 import type { CompiledExercise } from '../../course/exercise/compile.ts';
 import type { Exercise, ExerciseCode, Values } from '../../course/exercise/exercise.ts';
@@ -8,6 +7,7 @@ import { referencedId, referencedRevision, referencedSetup } from '../../course/
 import { pickRevision } from '../../course/exercise/revision.ts';
 import type { ScriptLine } from '../../course/script/script.ts';
 import type { StepsReference } from '../../course/start/start.ts';
+import type { Lang } from '../../i18n/language.ts';
 import { download } from '../ui/frame/download.ts';
 
 export type ExerciseModule =

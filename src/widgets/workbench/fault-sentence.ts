@@ -1,7 +1,7 @@
 import de from '../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../content/i18n/session.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../../i18n/texts.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
-import { type Lang, textsFor } from '../ui/frame/texts.ts';
 
 /** "PMX1 loses power." */
 export function faultSentence(lang: Lang, fault: Fault): string {

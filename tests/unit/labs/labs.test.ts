@@ -1,7 +1,7 @@
 /** What holds for every built-in exercise, beyond what `exercise check` asks of any file. */
 import { describe, expect, it } from 'vitest';
 import { CATALOG } from '../../../labs/index.ts';
-import { LANGUAGES } from '../../../src/availability/notation/language.ts';
+import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { typographySlips } from '../../../tools/content/typography.ts';
 import { checkExercise } from '../../../tools/exercise/check.ts';
 

@@ -1,13 +1,13 @@
 /** Types each lab's solution, and checks its setup, its questions and its prepared World on that one run. */
 import { describe, expect, test } from 'vitest';
 import { loadExercise, loadSetup } from '../../../labs/index.ts';
-import { LANGUAGES } from '../../../src/availability/notation/language.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { playStep } from '../../../src/course/exercise/play.ts';
 import { packWorld, unpackWorld } from '../../../src/course/start/packed-world.ts';
 import { DUAL_NODE } from '../../../src/course/start/presets.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import type { Start } from '../../../src/course/start/start.ts';
+import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { definitionOf } from '../../../src/shell/on-demand.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation } from '../../../src/simulator/kernel/simulation.ts';

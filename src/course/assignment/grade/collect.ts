@@ -1,5 +1,5 @@
 /** Collects the material for the tasks of an assignment. */
-import type { Lang } from '../../../availability/notation/language.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { parseCase } from '../../drill/case-number.ts';
 import { incidentOf } from '../../drill/incident.ts';
 import type { TicketEntry } from '../../drill/tickets.ts';

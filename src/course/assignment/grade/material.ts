@@ -1,5 +1,5 @@
 /** What grading needs of the course and of the trainer's assignment, as plain data that a page can post to the worker. */
-import type { Lang } from '../../../availability/notation/language.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { CompiledExercise } from '../../exercise/compile.ts';
 import type { Exercise } from '../../exercise/exercise.ts';
 import type { ExerciseFile } from '../../exercise/schema.ts';

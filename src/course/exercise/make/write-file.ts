@@ -1,6 +1,6 @@
 /** Writes a recorded exercise as a file, and changes the texts or the id of an existing one. */
 import { Document, isMap, visit } from 'yaml';
-import type { Lang } from '../../../availability/notation/language.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { parseJson } from '../../parse-json.ts';
 import { isObject } from '../../record/sections.ts';
 import type { WrittenCheck } from '../check.ts';

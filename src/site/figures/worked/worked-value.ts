@@ -1,6 +1,6 @@
 /** A number of a worked example: computed by the availability model, shown the same way wherever a text names it. */
 import { fixedDecimals, formatNumber } from '../../../availability/notation/format-number.ts';
-import { type Lang, narrowNoBreakSpace, noBreakSpace } from '../../../availability/notation/language.ts';
+import { type Lang, narrowNoBreakSpace, noBreakSpace } from '../../../i18n/language.ts';
 
 export interface WorkedValue {
   readonly value: number;

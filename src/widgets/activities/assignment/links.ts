@@ -1,7 +1,8 @@
 /** The addresses of an assignment and its tasks. */
+
+import type { Lang } from '../../../i18n/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 
 export const ASSIGNMENT_PART = 'assignment';
 

@@ -1,9 +1,9 @@
 /** The texts of the learner's page. The composer shares the names of tasks and the words of dialogs. */
 import de from '../../../../content/i18n/assignment.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/assignment.en.json' with { type: 'json' };
-import { LOCALES } from '../../../availability/notation/language.ts';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
-import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+import { LOCALES } from '../../../i18n/language.ts';
+import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export function assignmentTexts(lang: Lang): Texts<keyof typeof en> {
   return textsFor(lang, { de, en });

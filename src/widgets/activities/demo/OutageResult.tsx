@@ -1,10 +1,10 @@
 /** Downtime and data loss of this run's power cut, beside the bet on the dual node and the worst case. */
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { guessKinds } from '../../study/bet/model.ts';
 import { usePlacedWager } from '../../study/bet/usePlacedWager.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { demoTexts } from './texts.ts';
 
 export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly powerCut: PowerCut }) {

@@ -1,4 +1,4 @@
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { VERSIONS, type Version } from './opening.ts';
 import { demoTexts } from './texts.ts';
 

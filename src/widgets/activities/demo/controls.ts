@@ -1,6 +1,6 @@
 /** What the views of the player share. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import type { Play } from './model.ts';
 import type { ShownStep } from './outline.ts';
 import type { Performer } from './performer.ts';

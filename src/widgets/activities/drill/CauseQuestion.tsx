@@ -1,8 +1,8 @@
 /** The question between closing a ticket and its debrief. */
 import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { drillTexts } from './texts.ts';

@@ -2,9 +2,9 @@
 import { useMemo } from 'preact/hooks';
 import { journalOf } from '../../../course/assignment/journal.ts';
 import { decodeRun } from '../../../course/saved-run.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { type Fields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { ActionList } from '../../workbench/ActionList.tsx';
 import { drillTexts } from './texts.ts';
 

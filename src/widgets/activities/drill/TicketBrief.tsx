@@ -1,8 +1,8 @@
 /** What an open ticket says: the report, the goals and how to get in. */
 import { useComputed } from '@preact/signals';
 import type { Incident } from '../../../course/drill/incident.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

@@ -1,8 +1,8 @@
 /** The result of a ticket: the help that was taken, the cost, and what is still wrong. */
 import { TriangleAlert } from 'lucide-preact';
 import { HELP_KINDS, helpVerdict } from '../../../course/exercise/help.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
 import { Words } from '../../ui/text/Words.tsx';
 import { costTexts } from './costs.ts';

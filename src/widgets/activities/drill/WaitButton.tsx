@@ -1,7 +1,8 @@
 /** Skips ahead while the cluster boots, replicates or recovers. */
+
+import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { drillTexts } from './texts.ts';
 

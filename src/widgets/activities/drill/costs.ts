@@ -1,6 +1,6 @@
 import type { Debrief } from '../../../course/drill/debrief.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { drillTexts } from './texts.ts';
 
 /** What a ticket has cost, in words, for the learner's debrief and the trainer's details. */

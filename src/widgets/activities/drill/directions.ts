@@ -1,8 +1,8 @@
 /** Where to look and what to do in an incident, for a learner who types. `click-directions.ts` is the counterpart. */
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Command, ScriptLine } from '../../../course/script/script.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import type { PathStep } from '../../workbench/click-path/step.ts';
 import { drillTexts } from './texts.ts';
 

@@ -2,8 +2,8 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { readAttempts } from '../../../course/exam/attempt.ts';
 import { incidentsOf, openIncident, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { changeAttempt, enterPart, finishWritten } from './actions.ts';

@@ -12,9 +12,9 @@ import {
   saveIncident,
   withIncidentRevision,
 } from '../../../course/exam/incidents.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { showTab } from '../../workbench/browser.ts';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';

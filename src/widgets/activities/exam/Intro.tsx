@@ -11,8 +11,8 @@ import {
 } from '../../../course/exam/blueprint.ts';
 import { EXTENSION_MINUTES } from '../../../course/exam/clock.ts';
 import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { startExam } from './actions.ts';
 import { type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
 import { StorageWarning } from './StorageWarning.tsx';

@@ -1,8 +1,8 @@
 /** How to measure a failover, and the fields for its two figures. */
 import { type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
 import { gradeNumber } from '../../../course/quiz/grade-number.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { CLIENT_LOG } from '../../../shell/client-log-place.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 

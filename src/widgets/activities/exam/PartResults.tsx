@@ -8,7 +8,7 @@ import {
   metTasks,
   TASKS_TO_PASS,
 } from '../../../course/exam/tasks.ts';
-import { fillPlaces, type Lang } from '../../ui/frame/texts.ts';
+import { fillPlaces, type Lang } from '../../../i18n/texts.ts';
 import { changeAttempt, newSeed } from './actions.ts';
 import type { Course } from './course.ts';
 import { RULES } from './Intro.tsx';

@@ -6,7 +6,7 @@ import {
   REPORTS,
   type Reports,
 } from '../../../course/exam/tasks.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { examTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** Says before an attempt starts that it will not be saved. */
 import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { hasRoomFor } from '../../ui/record/room.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { examTexts } from './texts.ts';

@@ -1,8 +1,8 @@
 /** The button that ends a part, after asking. */
 import { useState } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { examTexts } from './texts.ts';
 
 interface Props {

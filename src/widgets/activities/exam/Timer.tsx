@@ -10,8 +10,8 @@ import {
   resumed,
   ticked,
 } from '../../../course/exam/clock.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { changeAttempt } from './actions.ts';
 import { examTexts } from './texts.ts';
 

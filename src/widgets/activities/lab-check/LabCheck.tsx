@@ -1,14 +1,14 @@
 /** The tasks of `/nested-lab/` and their check. The pasted text stays in its box; the record gets only the verdicts. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { CompiledExercise } from '../../../course/exercise/compile.ts';
-import type { LabPart, LabRequest } from '../../../course/inspect/lab-check/judge.ts';
-import { storedResult, type Task, withStoredVerdicts } from '../../../course/inspect/lab-check/result.ts';
-import { refusalText } from '../../../course/inspect/sentences/input-text.ts';
 import { readEntry } from '../../../course/record/record.ts';
 import type { PastedResult } from '../../../course/record/sections.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import type { LabPart, LabRequest } from '../../../my-cluster/lab-check/judge.ts';
+import { storedResult, type Task, withStoredVerdicts } from '../../../my-cluster/lab-check/result.ts';
+import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { download } from '../../ui/frame/download.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useJob } from '../../ui/job/useJob.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
@@ -56,7 +56,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
     setRefusal(message);
   };
   const check = async () => {
-    const { importCluster } = await download(() => import('../../../course/inspect/resolve/resolve.ts'));
+    const { importCluster } = await download(() => import('../../../my-cluster/resolve/resolve.ts'));
     const result = importCluster(box.current?.value ?? '');
     if (!result.ok) return refuse(refusalText(formText, result.refusal));
     setRefusal(undefined);

@@ -1,6 +1,6 @@
 /** The tasks of the exercise, with the verdict on each goal once there is one. */
-import type { Task, TaskGoal } from '../../../course/inspect/lab-check/result.ts';
-import type { Blind } from '../../../course/inspect/lab-check/sight.ts';
+import type { Task, TaskGoal } from '../../../my-cluster/lab-check/result.ts';
+import type { Blind } from '../../../my-cluster/lab-check/sight.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { Words } from '../../ui/text/Words.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';

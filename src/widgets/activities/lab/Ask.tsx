@@ -3,9 +3,9 @@
 import { useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Entry } from '../../study/quiz/Entry.tsx';
 import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';

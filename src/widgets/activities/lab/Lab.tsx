@@ -2,9 +2,9 @@
 
 import { useMemo, useRef } from 'preact/hooks';
 import type { Start } from '../../../course/start/start.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { suggestInputMode } from '../../workbench/input-mode.ts';
 import type { WorkbenchProps, WorkbenchView } from '../../workbench/props.ts';

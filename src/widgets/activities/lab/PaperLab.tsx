@@ -1,10 +1,10 @@
 /** A lab that needs no cluster: the same guide, with pen and paper. */
 
 import { useState } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
 import { Answered } from './Answered.tsx';

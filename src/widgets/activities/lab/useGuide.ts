@@ -3,8 +3,8 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { download } from '../../ui/frame/download.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { type LinkedPlace, linkedFields } from '../../workbench/scene/linked-run.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';

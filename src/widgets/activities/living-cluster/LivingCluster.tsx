@@ -1,8 +1,8 @@
 /** The cluster picture on its own, for a lesson or a slide. The simulator loads when the reader approaches it. */
 
 import type { Start } from '../../../course/start/start.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { ClockControls } from '../../workbench/ClockControls.tsx';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
 import type { ClusterView } from '../../workbench/picture/view.ts';

@@ -1,8 +1,8 @@
 /** Checks exercise files in the worker, and explains what it finds. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { CheckRequest, CheckResult } from '../../../course/exercise/make/check-file.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { download } from '../../ui/frame/download.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { useJob } from '../../ui/job/useJob.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';

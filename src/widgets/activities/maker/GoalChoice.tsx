@@ -1,8 +1,8 @@
 /** The checks that changed in each step, to choose its goals from. */
 import type { Offer } from '../../../course/exercise/make/goals.ts';
 import type { RecordedExercise } from '../../../course/exercise/make/record.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import type { Draft } from './draft.ts';
 import { makerTexts } from './texts.ts';

@@ -1,8 +1,8 @@
 /** Leads from an untouched cluster to a shared exercise. */
 import { useEffect, useRef } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

@@ -2,12 +2,12 @@
 import { useState } from 'preact/hooks';
 import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
 import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { readText } from '../../ui/files/read-text.ts';
 import { ownExercises } from '../../ui/files/shelf.ts';
 import { download } from '../../ui/frame/download.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { exerciseWarningTexts } from '../shared-exercise/read.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import { exerciseDraftFile } from './draft.ts';

@@ -2,12 +2,12 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { ownExercises } from '../../ui/files/shelf.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { exerciseProblemText } from '../shared-exercise/read.ts';

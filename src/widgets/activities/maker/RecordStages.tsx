@@ -2,10 +2,10 @@
 import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';
 import { type Action, actionsOf, busyHost, type Mark } from '../../../course/exercise/make/marks.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import Begin from '../../workbench/cluster-form/Begin.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { withMarks } from './draft.ts';

@@ -1,12 +1,12 @@
 /** The ways to pass a checked exercise on. */
 import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import { saveFile } from '../../ui/browser/save-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ShareLink } from '../../ui/files/ShareLink.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { exerciseLink } from '../shared-exercise/read.ts';
 import { exerciseFileName } from './kept.ts';
 import { makerTexts } from './texts.ts';

@@ -12,7 +12,7 @@ import { sentenceOf } from '../../../course/exercise/sentence.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Task } from '../../../course/task.ts';
 import '../../../shell/programs/index.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { loadSetup } from '../../workbench/exercises.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { wordingOf } from './wording.ts';

@@ -1,7 +1,7 @@
 import de from '../../../../content/i18n/checks.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
 import type { Wording } from '../../../course/exercise/sentence.ts';
-import { type Lang, tableFor } from '../../ui/frame/texts.ts';
+import { type Lang, tableFor } from '../../../i18n/texts.ts';
 
 /** The sentences of all checks. */
 export function wordingOf(lang: Lang): Wording {

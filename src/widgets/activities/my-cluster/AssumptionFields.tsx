@@ -4,14 +4,14 @@ import {
   type Assumptions,
   type Cluster,
   STORAGE_GUESSES,
-} from '../../../course/inspect/inventory.ts';
-import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
+} from '../../../my-cluster/inventory.ts';
+import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';
-import { lacksDiskSize } from '../../../course/inspect/sentences/assumed-text.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { lacksDiskSize } from '../../../my-cluster/sentences/assumed-text.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../ui/controls/WholeNumberField.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { myClusterTexts } from './texts.ts';
 
 interface Props {

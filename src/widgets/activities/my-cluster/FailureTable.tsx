@@ -1,10 +1,10 @@
 /** What each failure does, with equal rows merged. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Cluster } from '../../../course/inspect/inventory.ts';
-import type { Row } from '../../../course/inspect/report/types.ts';
-import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
-import { type Finding, type TableRow, tableOf } from '../../../course/inspect/sentences/report-text.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Row } from '../../../my-cluster/report/types.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
+import { type Finding, type TableRow, tableOf } from '../../../my-cluster/sentences/report-text.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { riskElementId } from './Risks.tsx';

@@ -1,16 +1,11 @@
 /** Simulates the cluster with one fix applied, and compares the two reports. */
 import { useMemo } from 'preact/hooks';
-import type { Cluster } from '../../../course/inspect/inventory.ts';
-import type { Row } from '../../../course/inspect/report/types.ts';
-import {
-  type Change,
-  changesOf,
-  harmText,
-  riskChangeText,
-} from '../../../course/inspect/sentences/fix-text.ts';
-import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
-import { type Assessment, assess, type Finding } from '../../../course/inspect/sentences/report-text.ts';
-import type { RowText } from '../../../course/inspect/sentences/row-text.ts';
+import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Row } from '../../../my-cluster/report/types.ts';
+import { type Change, changesOf, harmText, riskChangeText } from '../../../my-cluster/sentences/fix-text.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
+import { type Assessment, assess, type Finding } from '../../../my-cluster/sentences/report-text.ts';
+import type { RowText } from '../../../my-cluster/sentences/row-text.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { Progress } from './Progress.tsx';
 import { Badge, Verdict } from './Severity.tsx';

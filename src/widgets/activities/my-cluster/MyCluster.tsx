@@ -1,12 +1,12 @@
 /** The page "My cluster". The pasted text stays in its box; only the inventory made from it goes anywhere else. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Cluster, defaultAssumptions } from '../../../course/inspect/inventory.ts';
-import type { LineRange, Paste } from '../../../course/inspect/parse/paste.ts';
-import { importCluster } from '../../../course/inspect/resolve/resolve.ts';
-import { refusalText } from '../../../course/inspect/sentences/input-text.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { type Cluster, defaultAssumptions } from '../../../my-cluster/inventory.ts';
+import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
+import { importCluster } from '../../../my-cluster/resolve/resolve.ts';
+import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { onAddressChange, partInAddress, writePart } from '../../ui/frame/address.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import './my-cluster.css';
 import { carryOnLanguageSwitch, takeCarriedCluster } from './language-switch.ts';
 import { PasteForm } from './PasteForm.tsx';

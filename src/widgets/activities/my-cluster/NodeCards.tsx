@@ -1,13 +1,13 @@
 /** The nodes with their guests and pools, and the links that open a pool in the vdev tools. */
 
-import type { Cluster, Guest, Pool } from '../../../course/inspect/inventory.ts';
-import { poolText } from '../../../course/inspect/sentences/input-text.ts';
-import { guestLabel, guestMarks } from '../../../course/inspect/sentences/names.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import type { Cluster, Guest, Pool } from '../../../my-cluster/inventory.ts';
+import { poolText } from '../../../my-cluster/sentences/input-text.ts';
+import { guestLabel, guestMarks } from '../../../my-cluster/sentences/names.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { builderFields, plannerFields } from './pool-links.ts';
 import { myClusterTexts } from './texts.ts';
 

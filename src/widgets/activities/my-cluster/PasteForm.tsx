@@ -2,10 +2,10 @@
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
 import { decodeFile } from '../../../course/decode-file.ts';
-import { COLLECT_COMMAND } from '../../../course/inspect/collect-command.ts';
-import { LIMITS } from '../../../course/inspect/limits.ts';
-import { refusalText } from '../../../course/inspect/sentences/input-text.ts';
-import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import { COLLECT_COMMAND } from '../../../my-cluster/collect-command.ts';
+import { LIMITS } from '../../../my-cluster/limits.ts';
+import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { EXAMPLE } from './example.ts';
 

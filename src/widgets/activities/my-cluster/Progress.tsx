@@ -1,5 +1,5 @@
 /** How far a simulation is, or why it has stopped. */
-import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import type { Simulation } from './useSimulation.ts';
 

@@ -1,7 +1,7 @@
 /** Which lines were read, ignored or unclear. A line number selects its lines in the paste box. */
-import type { LineRange, Paste } from '../../../course/inspect/parse/paste.ts';
-import { rangeText } from '../../../course/inspect/sentences/input-text.ts';
-import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
+import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
+import { rangeText } from '../../../my-cluster/sentences/input-text.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 
 const ENTRIES_SHOWN = 40;
 

@@ -1,14 +1,14 @@
 /** Everything below the paste box: the verdict, the risks, what was not checked, the failures, and the input. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Assumptions, Cluster } from '../../../course/inspect/inventory.ts';
-import type { LineRange, Paste } from '../../../course/inspect/parse/paste.ts';
-import { assumedSentences } from '../../../course/inspect/sentences/assumed-text.ts';
-import { assess, dateText, isoDay, titleText } from '../../../course/inspect/sentences/report-text.ts';
-import { withAssumedStorage } from '../../../course/inspect/twin/guests.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import type { Assumptions, Cluster } from '../../../my-cluster/inventory.ts';
+import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
+import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
+import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
+import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { AssumptionFields } from './AssumptionFields.tsx';
 import { FailureTable } from './FailureTable.tsx';
 import { NodeCards } from './NodeCards.tsx';

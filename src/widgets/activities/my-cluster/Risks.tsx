@@ -1,18 +1,14 @@
 /** The risks by severity, each with its fix. */
 import { Fragment } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Cluster } from '../../../course/inspect/inventory.ts';
-import type { Row } from '../../../course/inspect/report/types.ts';
-import { withFix } from '../../../course/inspect/risks/fixed.ts';
-import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
-import {
-  type Assessment,
-  commandBlocks,
-  type Finding,
-} from '../../../course/inspect/sentences/report-text.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Row } from '../../../my-cluster/report/types.ts';
+import { withFix } from '../../../my-cluster/risks/fixed.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
+import { type Assessment, commandBlocks, type Finding } from '../../../my-cluster/sentences/report-text.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { FixTrial } from './FixTrial.tsx';
 import { Badge, SEVERITY_TONES } from './Severity.tsx';
 import { myClusterTexts } from './texts.ts';

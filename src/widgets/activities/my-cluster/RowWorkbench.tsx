@@ -1,13 +1,13 @@
 /** A row of the report in the workbench. It opens over the page, so the user's names reach neither address nor storage. */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Cluster } from '../../../course/inspect/inventory.ts';
-import type { Row } from '../../../course/inspect/report/types.ts';
-import { guestLabel, nameList } from '../../../course/inspect/sentences/names.ts';
-import { rowText } from '../../../course/inspect/sentences/row-text.ts';
-import { differencesOf } from '../../../course/inspect/twin/differences.ts';
-import { failureRun } from '../../../course/inspect/twin/failure-run.ts';
-import { SIMULATED_GUESTS_MAX } from '../../../course/inspect/twin/guests.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Row } from '../../../my-cluster/report/types.ts';
+import { guestLabel, nameList } from '../../../my-cluster/sentences/names.ts';
+import { rowText } from '../../../my-cluster/sentences/row-text.ts';
+import { differencesOf } from '../../../my-cluster/twin/differences.ts';
+import { failureRun } from '../../../my-cluster/twin/failure-run.ts';
+import { SIMULATED_GUESTS_MAX } from '../../../my-cluster/twin/guests.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';

@@ -1,7 +1,8 @@
 /** The verdict and the severity of a risk, each as colour, sign and word. */
-import type { ClusterTexts } from '../../../course/inspect/sentences/names.ts';
-import type { Assessment } from '../../../course/inspect/sentences/report-text.ts';
+
 import type { Tone } from '../../../course/tone.ts';
+import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
+import type { Assessment } from '../../../my-cluster/sentences/report-text.ts';
 import { Sign } from '../../ui/drawings/Sign.tsx';
 
 export const SEVERITY_TONES = { critical: 'failed', warning: 'degraded', note: 'unknown' } as const;

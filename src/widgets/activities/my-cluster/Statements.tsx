@@ -1,5 +1,5 @@
 /** What a failure leads to, each statement with the sign of its state. */
-import type { Statement } from '../../../course/inspect/sentences/outcome-text.ts';
+import type { Statement } from '../../../my-cluster/sentences/outcome-text.ts';
 
 export function Statements({ statements }: { readonly statements: readonly Statement[] }) {
   return (

@@ -1,5 +1,5 @@
 /** Carries the report to the page in the other language, or across the reload after a failed download. The tab holds it only until that page has opened. */
-import type { Cluster } from '../../../course/inspect/inventory.ts';
+import type { Cluster } from '../../../my-cluster/inventory.ts';
 import { rememberByTab, rememberedByTab } from '../../ui/browser/browser-memory.ts';
 import { RELOAD_EVENT } from '../../ui/frame/download-notice.ts';
 import { fragmentTo, parseFragment, readPart } from '../../ui/frame/fragment.ts';

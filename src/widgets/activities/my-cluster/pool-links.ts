@@ -1,8 +1,9 @@
 /** The link fields that open a pool in the vdev builder and in the expansion planner. Both know only data vdevs. */
-import type { Pool, Vdev } from '../../../course/inspect/inventory.ts';
+
 import { diskRange } from '../../../course/models/pool-design/design.ts';
 import { diskWord, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
 import { limits } from '../../../course/models/pool-planner/journey.ts';
+import type { Pool, Vdev } from '../../../my-cluster/inventory.ts';
 import type { Layout } from '../../../simulator/zfs/layout.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 

@@ -1,11 +1,11 @@
 /** A cluster in a link: the inventory and the assumptions as compressed JSON. */
 import { inflateSync, strFromU8 } from 'fflate';
 import * as z from 'zod/mini';
-import { migrateClusterLink } from '../../../compat/my-cluster-link.ts';
 import { packFile, unpackFile } from '../../../course/files/packed.ts';
-import { anonymise } from '../../../course/inspect/anonymise.ts';
-import { assumptionsSchema, type Cluster, inventorySchema } from '../../../course/inspect/inventory.ts';
 import { fromBase64Url } from '../../../course/packing/base64-url.ts';
+import { anonymise } from '../../../my-cluster/anonymise.ts';
+import { assumptionsSchema, type Cluster, inventorySchema } from '../../../my-cluster/inventory.ts';
+import { migrateClusterLink } from '../../../my-cluster/migrate-link.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 
 export const WIDGET_ID = 'my-cluster';

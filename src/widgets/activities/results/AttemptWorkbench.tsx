@@ -8,7 +8,7 @@ import { gradedJournal } from '../../../course/assignment/table.ts';
 import { fingerprintOf } from '../../../course/fingerprint.ts';
 import { encodeRun } from '../../../course/saved-run.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { deskOf } from '../../workbench/terminal/desk.ts';

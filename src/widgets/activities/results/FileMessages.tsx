@@ -1,9 +1,9 @@
 /** A message for each file that is not in the table, with its name and the cause. */
 import { HAND_INS_MAX, type Inbox, type Refusal } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Sign } from '../../ui/drawings/Sign.tsx';
 import { fileProblemText } from '../../ui/files/texts.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { resultsTexts } from './texts.ts';
 

@@ -9,10 +9,10 @@ import {
 } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { FileMessages } from './FileMessages.tsx';
 import './results.css';

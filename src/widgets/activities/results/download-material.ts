@@ -6,9 +6,9 @@ import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { pickRevision } from '../../../course/exercise/revision.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { loadQuestions } from '../../study/quiz/load-bank.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { loadExerciseModule } from '../../workbench/exercises.ts';
 

@@ -3,8 +3,8 @@ import type { Assignment } from '../../../course/assignment/assignment.ts';
 import type { Material } from '../../../course/assignment/grade/material.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Start } from '../../../course/start/start.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { download } from '../../ui/frame/download.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 
 export type { GradePart, GradeRequest, Material } from '../../../course/assignment/grade/material.ts';
 

@@ -1,12 +1,12 @@
 /** The words for results, shared by the table, the details and the CSV file. */
 import de from '../../../../content/i18n/results.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/results.en.json' with { type: 'json' };
-import { LOCALES } from '../../../availability/notation/language.ts';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { Verdict } from '../../../course/assignment/grade/material.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import { HELP_KINDS, type Help, helpVerdict } from '../../../course/exercise/help.ts';
-import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+import { LOCALES } from '../../../i18n/language.ts';
+import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export type ResultsTexts = Texts<keyof typeof en>;
 

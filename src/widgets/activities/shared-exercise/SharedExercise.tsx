@@ -1,11 +1,11 @@
 /** The page of a shared exercise: plays the one in the address, or asks for a file. */
 import { useEffect, useState } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { download } from '../../ui/frame/download.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
 import './played.css';

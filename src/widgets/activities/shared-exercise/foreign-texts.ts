@@ -1,8 +1,9 @@
 /** Marks the texts of an exercise that exist only in another language, so that a screen reader pronounces them right. */
-import type { Lang } from '../../../availability/notation/language.ts';
+
 import { filled } from '../../../course/exercise/bind.ts';
 import type { Values } from '../../../course/exercise/exercise.ts';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
+import type { Lang } from '../../../i18n/language.ts';
 
 /** Where the texts of an exercise appear. */
 const PLACES = '[data-pane="guide"], .wb-title, .played-paper';

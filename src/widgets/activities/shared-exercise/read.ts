@@ -2,10 +2,10 @@
 import type { PassedProblem } from '../../../course/exercise/passed.ts';
 import type { YamlWarning } from '../../../course/exercise/yaml-warnings.ts';
 import { packFile } from '../../../course/files/packed.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 
 /** Without the origin. `text` is that of the exercise file. */

@@ -1,4 +1,4 @@
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
 import type { KeptAttempt } from './kept-attempt.ts';
 

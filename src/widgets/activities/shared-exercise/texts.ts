@@ -1,6 +1,6 @@
 import de from '../../../../content/i18n/shared-exercise.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/shared-exercise.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 
 /** The page's part of the address. */
 export const EXERCISE_PART = 'exercise';

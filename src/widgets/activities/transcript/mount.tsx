@@ -1,8 +1,8 @@
 /** Puts the transcript workbench on the page. Downloaded when the first Run button is pressed. */
 
 import { render } from 'preact';
-import { toLang } from '../../../availability/notation/language.ts';
 import type { Transcript } from '../../../course/script/transcript.ts';
+import { toLang } from '../../../i18n/language.ts';
 import { showTab } from '../../workbench/browser.ts';
 import { focusTerminal, openDock } from '../../workbench/dock.ts';
 import type { WorkbenchView } from '../../workbench/props.ts';

@@ -2,9 +2,9 @@
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { type Answers, type GuessKind, guessKinds, placesOf, type Wager } from './model.ts';
 import { wagerTexts } from './texts.ts';

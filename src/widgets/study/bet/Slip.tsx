@@ -1,8 +1,8 @@
 /** The form: two guesses for each architecture. */
 
 import type { Architecture } from '../../../course/worlds/architectures.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { GuessField } from './GuessField.tsx';
 import { guessKinds, type Slip as SlipState, withGuess } from './model.ts';
 import { wagerTexts } from './texts.ts';

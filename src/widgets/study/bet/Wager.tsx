@@ -1,7 +1,7 @@
 /** The bet on a power cut. It is kept in the learner record, so that later simulations can show it too. */
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
 import { type Answers, guessKinds, type Slip as SlipState } from './model.ts';
 import { Placed } from './Placed.tsx';

@@ -1,6 +1,6 @@
 import de from '../../../../content/i18n/wager.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/wager.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export type WagerText = keyof typeof de;
 

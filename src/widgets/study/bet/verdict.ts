@@ -1,7 +1,7 @@
 /** How far a guess for the dual node was from the measurement, and where the measured value comes from. */
 import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { spanText } from '../../../simulator/story/span-text.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import type { GuessKind } from './model.ts';
 import { wagerTexts } from './texts.ts';
 

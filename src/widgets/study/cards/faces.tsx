@@ -1,7 +1,7 @@
 /** What the two sides of each kind of card show. */
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { valueText } from '../quiz/model.ts';
 import { QuestionLinks } from '../quiz/QuestionLinks.tsx';

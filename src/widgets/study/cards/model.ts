@@ -3,7 +3,7 @@ import { daysBetween, GRADES, type Grade, type Learned, withGrade } from '../../
 import type { Today } from '../../../course/cards/today.ts';
 import { missedCardId, moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { cardTexts } from './texts.ts';
 
 export const KINDS = ['term', 'command', 'figure', 'question'] as const;

@@ -2,9 +2,9 @@
 
 import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
-import { LANGUAGES } from '../../../availability/notation/language.ts';
+import { LANGUAGES } from '../../../i18n/language.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { CopyControls } from './CopyControls.tsx';
 import { offlineTexts } from './texts.ts';
 import { useOffline } from './useOffline.ts';

@@ -1,8 +1,8 @@
 /** What a page does to save, update and remove offline copies. */
 
-import { LANGUAGES } from '../../../availability/notation/language.ts';
+import { LANGUAGES } from '../../../i18n/language.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { requestPersistence } from '../../ui/browser/persist.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { OfflineCopies, type Versions } from './copies.ts';
 import type { Catalog } from './pack.ts';
 

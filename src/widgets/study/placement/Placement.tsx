@@ -2,10 +2,10 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
 import { isNewcomer } from '../../../course/path.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import type { TitledCourse } from '../progress/outline.ts';
 import { quizTexts } from '../quiz/texts.ts';

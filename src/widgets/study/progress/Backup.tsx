@@ -2,9 +2,9 @@
 import { Download, Trash2 } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../course/record/file.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import './backup.css';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';

@@ -1,11 +1,11 @@
 /** Shows what importing a record would change, and asks before anything is written. */
 import { useMemo, useRef } from 'preact/hooks';
-import { LOCALES } from '../../../availability/notation/language.ts';
 import { importChanges } from '../../../course/record/import-changes.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
+import { LOCALES } from '../../../i18n/language.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import type { PendingImport } from './backup-actions.ts';
 import { importTexts } from './import-texts.ts';

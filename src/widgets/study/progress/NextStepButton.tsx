@@ -2,9 +2,9 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Path } from '../../../course/path.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { type LabOrigin, linkAfterActivity } from './next-link.ts';
 import { pathTexts } from './path-texts.ts';

@@ -1,10 +1,10 @@
 /** The progress page: the next step, what is done so far, and the level in each module. */
 import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { keptIds } from '../../../course/assignment/kept-ids.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { EarlierPlacement } from './EarlierPlacement.tsx';
 import { ModuleRow } from './ModuleRow.tsx';

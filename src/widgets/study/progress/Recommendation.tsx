@@ -2,8 +2,8 @@
 import type { JSX } from 'preact';
 import { coursePercent } from '../../../course/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { NextStepButton } from './NextStepButton.tsx';
 import type { TitledCourse } from './outline.ts';
 import './recommendation.css';

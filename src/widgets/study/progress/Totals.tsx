@@ -9,8 +9,8 @@ import { drillTally } from '../../../course/record/drills.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Section } from '../../../course/record/sections.ts';
 import { bestExam } from '../../../course/record/standing.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import type { TitledCourse } from './outline.ts';
 import { progressTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** Apart from the other texts of the progress page, because the landing page loads those. */
 import de from '../../../../content/i18n/import.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/import.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export function importTexts(lang: Lang): Texts<keyof typeof en> {
   return textsFor(lang, { de, en });

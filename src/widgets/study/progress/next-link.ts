@@ -1,8 +1,8 @@
 /** The address and the text of the button that leads to the next step. */
 import { isNewcomer, nextStep, type Path, type Step, stepFrom } from '../../../course/path.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../../../course/record/record.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { pathTexts } from './path-texts.ts';
 
 export interface NextLink {

@@ -2,8 +2,8 @@
 import { labName } from '../../../../labs/name.ts';
 import type { CourseOutline } from '../../../course/advice/outline.ts';
 import type { Path } from '../../../course/path.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { progressTexts } from './texts.ts';
 
 export interface TitledModule {

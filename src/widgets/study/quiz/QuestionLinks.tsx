@@ -1,7 +1,7 @@
 /** Where to go after an answer: the section that teaches it, and the situation in the sandbox. */
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { quizTexts } from './texts.ts';
 
 export function QuestionLinks({ lang, question }: { readonly lang: Lang; readonly question: LocalQuestion }) {

@@ -1,9 +1,9 @@
 /** How the round went, which questions were missed, and where to read about them. */
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
 import type { Score } from '../../../course/record/sections.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';

@@ -1,6 +1,6 @@
 /** The feedback on an order or a match: for each place the learner's choice, the correct entry and the reason. */
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { quizTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** What each kind of entry needs to be drawn. */
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 
 export interface QuestionProps {
   readonly lang: Lang;

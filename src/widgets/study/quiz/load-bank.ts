@@ -2,8 +2,8 @@
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 
 const cache = new Map<string, Promise<readonly BankQuestion[]>>();
 

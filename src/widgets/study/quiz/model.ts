@@ -1,12 +1,12 @@
 /** The answer while it is being given: how it begins and what each touch changes. */
 
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import { narrowNoBreakSpace, noBreakSpace } from '../../../availability/notation/language.ts';
 import type { Answer, Grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import { narrowNoBreakSpace, noBreakSpace } from '../../../i18n/language.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { unitQuestion } from '../../ui/controls/reading-note.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { quizTexts } from './texts.ts';
 
 /** Nothing chosen or typed yet; steps to be ordered lie there in disorder. */

@@ -1,7 +1,7 @@
 /** A text field for a number in some notation: reads while one types, keeps the value in force while it cannot. */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import type { FieldNotation } from './issue-text.ts';
 import { TextField } from './TextField.tsx';
 import { type DraftOptions, useDraft } from './useDraft.ts';

@@ -1,8 +1,8 @@
 /** A share of one as percent: `99,99`, `99.99 %` or `0,9999`. */
 import type { Range } from '../../../availability/issue.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
-import { noBreakSpace } from '../../../availability/notation/language.ts';
 import { formatPercentExactly, percentOf, readPercent } from '../../../availability/notation/percent.ts';
+import { noBreakSpace } from '../../../i18n/language.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 
 interface Props extends NumberFieldProps {

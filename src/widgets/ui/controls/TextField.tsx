@@ -1,7 +1,7 @@
 /** A labelled text input with its explanation: what is wrong stands at the field and belongs to it. */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import './fields.css';
 import { type FieldNotation, issueText } from './issue-text.ts';
 import { sharedTexts } from './texts.ts';

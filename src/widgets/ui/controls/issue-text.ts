@@ -1,7 +1,7 @@
 /** The sentence for an issue, in the reader's language. */
 
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { unitQuestion } from './reading-note.ts';
 import { sharedTexts } from './texts.ts';
 

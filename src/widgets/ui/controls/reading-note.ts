@@ -3,7 +3,6 @@ import de from '../../../../content/i18n/reading.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/reading.en.json' with { type: 'json' };
 import { type Range, rangeIssue } from '../../../availability/issue.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
-import { narrowNoBreakSpace, noBreakSpace, separators } from '../../../availability/notation/language.ts';
 import { quantityReadings } from '../../../availability/notation/quantity.ts';
 import {
   convert,
@@ -12,7 +11,8 @@ import {
   type Quantity,
   type Unit,
 } from '../../../availability/notation/units.ts';
-import { type Lang, textsFor } from '../frame/texts.ts';
+import { narrowNoBreakSpace, noBreakSpace, separators } from '../../../i18n/language.ts';
+import { type Lang, textsFor } from '../../../i18n/texts.ts';
 
 /** Groups digits with spaces, because the separator is what was ambiguous. */
 function format({ value, unit }: Quantity, lang: Lang): string {

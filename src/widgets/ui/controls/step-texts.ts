@@ -1,5 +1,5 @@
 import de from '../../../../content/i18n/explorable.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/explorable.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../frame/texts.ts';
+import { type Lang, textsFor } from '../../../i18n/texts.ts';
 
 export const explorableTexts = (lang: Lang) => textsFor(lang, { de, en });

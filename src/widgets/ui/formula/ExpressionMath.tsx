@@ -2,8 +2,8 @@
 import { type ComponentChild, Fragment } from 'preact';
 import type { Expression, Quantity } from '../../../availability/expression.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { sharedTexts } from '../controls/texts.ts';
-import type { Lang } from '../frame/texts.ts';
 import { bindingOf } from './binding.ts';
 import { binomialTerms } from './chunks.ts';
 import { quantityText } from './quantity-text.ts';

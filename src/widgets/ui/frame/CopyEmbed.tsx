@@ -1,8 +1,8 @@
 import de from '../../../../content/i18n/embed.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/embed.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../../../i18n/texts.ts';
 import { CopyButton } from './CopyButton.tsx';
 import { embedCode } from './embed-code.ts';
-import { type Lang, textsFor } from './texts.ts';
 
 /** Room for the credit below an embedded widget, in pixels. */
 const CREDIT_HEIGHT = 80;

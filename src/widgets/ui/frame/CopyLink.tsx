@@ -2,9 +2,9 @@
 import { useState } from 'preact/hooks';
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
+import type { Lang } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 import { copyText } from './copy-text.ts';
-import type { Lang } from './texts.ts';
-import { textsFor } from './texts.ts';
 
 type Outcome = { kind: 'idle' } | { kind: 'copied' } | { kind: 'shown'; link: string };
 

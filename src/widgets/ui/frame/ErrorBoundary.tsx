@@ -3,8 +3,8 @@ import type { ComponentChildren, FunctionComponent } from 'preact';
 import { Component } from 'preact';
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
-import type { Lang } from './texts.ts';
-import { textsFor } from './texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 
 interface Props {
   readonly lang: Lang;

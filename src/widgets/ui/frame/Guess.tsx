@@ -2,7 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
-import { type Lang, textsFor } from './texts.ts';
+import { type Lang, textsFor } from '../../../i18n/texts.ts';
 
 export interface GuessProps {
   /** Two to four short answers to the widget's question, by id. */

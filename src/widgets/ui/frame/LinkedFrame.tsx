@@ -1,8 +1,8 @@
 /** The frame of a widget whose settings live in the link: notice, reset, link and the settled sentence are the same in all. */
 
 import type { ComponentChildren } from 'preact';
+import type { Texts } from '../../../i18n/texts.ts';
 import { Guess, type GuessProps } from './Guess.tsx';
-import type { Texts } from './texts.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
 import { useSettled } from './useSettled.ts';
 import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';

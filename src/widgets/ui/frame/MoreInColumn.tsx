@@ -7,7 +7,7 @@ import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
 import { MoreControls } from './MoreControls.tsx';
 import './more-in-column.css';
-import { type Lang, textsFor } from './texts.ts';
+import { type Lang, textsFor } from '../../../i18n/texts.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
 
 interface Props {

@@ -1,8 +1,8 @@
 /** The way from a widget to a terminal that begins with what the widget shows. */
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/frame.en.json' with { type: 'json' };
-import type { Lang } from './texts.ts';
-import { textsFor } from './texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 
 export interface TerminalLink {
   readonly href: string;

@@ -11,10 +11,10 @@ import { ErrorBoundary } from './ErrorBoundary.tsx';
 import './frame.css';
 import './compact.css';
 import './staging.css';
+import type { Lang } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
-import type { Lang } from './texts.ts';
-import { textsFor } from './texts.ts';
 import type { Phase } from './useLinkedSettings.ts';
 
 export interface WidgetFrameProps {

@@ -1,7 +1,8 @@
 /** The address of a drill's case. */
+
+import type { Lang } from '../../../i18n/texts.ts';
 import { fragmentTo } from './fragment.ts';
 import { pagePath } from './page-path.ts';
-import type { Lang } from './texts.ts';
 
 /** The drill's part of the address. */
 export const PART = 'drill';

@@ -1,7 +1,7 @@
-import { ROOT_LANGUAGE } from '../../../availability/notation/language.ts';
+import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { formatFragment, parseFragment } from './fragment.ts';
 import { pagePath } from './page-path.ts';
-import type { Lang } from './texts.ts';
 
 interface Embed {
   readonly lang: Lang;

@@ -3,7 +3,7 @@
  * Work that continues from a link is kept by the tab, for as long as the address stays the same.
  */
 
-import { ROOT_LANGUAGE } from '../../../availability/notation/language.ts';
+import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
 import { rememberByTab, rememberedByTab } from '../browser/browser-memory.ts';
 import type { SavedWork } from '../record/ownership.ts';
 import { recordStore } from '../record/store.ts';

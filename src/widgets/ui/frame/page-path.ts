@@ -1,10 +1,5 @@
 /** Addresses of the site's pages. */
-import {
-  type Lang,
-  languageFolder,
-  ROOT_LANGUAGE,
-  splitLanguage,
-} from '../../../availability/notation/language.ts';
+import { type Lang, languageFolder, ROOT_LANGUAGE, splitLanguage } from '../../../i18n/language.ts';
 
 /** Address of a page below the language root: `pagePath('en', 'availability/formula')` is `/en/availability/formula/`. */
 export function pagePath(lang: Lang, slug: string): string {

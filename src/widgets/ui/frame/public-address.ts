@@ -1,5 +1,5 @@
 /** The address at which the audience can reach the course, which may differ from the presenter's. */
-import { ROOT_LANGUAGE } from '../../../availability/notation/language.ts';
+import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
 import { remembered } from '../browser/browser-memory.ts';
 import { pagePath } from './page-path.ts';
 

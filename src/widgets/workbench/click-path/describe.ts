@@ -14,9 +14,9 @@ import { type Field, type Form, isEditable, itemsOf } from '../../../course/clic
 import type { LabelText } from '../../../course/clicks/labels.ts';
 import { DATACENTER, kindOf, MENUS } from '../../../course/clicks/menus.ts';
 import type { Move } from '../../../course/clicks/path.ts';
+import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
-import { type Lang, type Texts, textsFor } from '../../ui/frame/texts.ts';
 import { clusterViewTexts } from '../web-interface/texts.ts';
 import { ARROW, type Crumb, type FieldGroup, type PathStep } from './step.ts';
 

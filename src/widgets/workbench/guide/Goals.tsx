@@ -1,6 +1,6 @@
 /** The checklist of a step or ticket. */
 import { Square, SquareCheck } from 'lucide-preact';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Words } from '../../ui/text/Words.tsx';
 import { workbenchTexts } from '../texts.ts';
 

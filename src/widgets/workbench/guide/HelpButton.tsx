@@ -1,6 +1,7 @@
 /** The one Help button. It names the next kind of help before it gives it. */
+
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { workbenchTexts } from '../texts.ts';
 
 export interface HelpOffer {

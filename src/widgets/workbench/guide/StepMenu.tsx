@@ -1,9 +1,9 @@
 /** Where the learner is among the steps, as a menu and a bar. */
 import { Check, ChevronDown, Circle } from 'lucide-preact';
 import { Fragment } from 'preact';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Menu } from '../../ui/controls/Menu.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { workbenchTexts } from '../texts.ts';
 
 interface MenuStep {

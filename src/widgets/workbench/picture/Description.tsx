@@ -1,7 +1,7 @@
 /** The state of the cluster in words, with a forecast for guests that are down. */
 import { useEffect, useState } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import { Sign } from '../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';

@@ -2,10 +2,10 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { download } from '../../ui/frame/download.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { FaultAction } from './view.ts';
 

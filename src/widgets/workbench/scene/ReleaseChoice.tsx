@@ -1,7 +1,7 @@
 /** Which Proxmox VE runs on the nodes. */
 import { useId } from 'preact/hooks';
+import type { Lang } from '../../../i18n/texts.ts';
 import { RELEASES, releaseLabel, splitRelease } from '../../../simulator/scenarios/releases.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from './page-scenes.ts';
 import { chooseRelease } from './release.ts';
 import { sceneTexts } from './texts.ts';

@@ -4,6 +4,7 @@
  */
 
 import { type Start, scenarioName } from '../../../course/start/start.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import {
   type Bench,
   type BenchProblem,
@@ -14,7 +15,6 @@ import {
 import { type Fields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { TerminalLink } from '../../ui/frame/TryInTerminal.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 
 export interface BenchStart {
   readonly bench: Bench;

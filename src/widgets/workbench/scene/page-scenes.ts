@@ -1,8 +1,8 @@
 /** The scenes of this page by name: widgets that name the same scene get the same one. */
 
 import { effect, signal } from '@preact/signals';
-import type { Lang } from '../../../availability/notation/language.ts';
 import { type Start, toStart } from '../../../course/start/start.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
 import { announced } from '../../ui/frame/announced.ts';

@@ -1,6 +1,7 @@
 /** The keys that a phone's keyboard lacks. */
+
+import type { Texts } from '../../../i18n/texts.ts';
 import type { Key } from '../../../shell/lineeditor/key.ts';
-import type { Texts } from '../../ui/frame/texts.ts';
 import type { TerminalText } from './texts.ts';
 
 const plain = (name: string): Key => ({ name, ctrl: false, alt: false });

@@ -1,7 +1,7 @@
 /** The file that nano has open, as an ordinary text field: for screen readers, phones, and whoever likes it better. */
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Texts } from '../../../i18n/texts.ts';
 import type { EditorView } from '../../../shell/programs/nano/editor-view.ts';
-import type { Texts } from '../../ui/frame/texts.ts';
 import type { TerminalText } from './texts.ts';
 
 interface Props {

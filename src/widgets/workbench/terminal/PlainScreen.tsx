@@ -1,6 +1,6 @@
 /** The terminal as plain HTML: a log and an input field. Works before anything else is loaded, and for everybody. */
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import type { Texts } from '../../ui/frame/texts.ts';
+import type { Texts } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { Desk } from './desk.ts';

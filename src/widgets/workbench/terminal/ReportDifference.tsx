@@ -1,8 +1,8 @@
 /** For whoever knows that the real program answers otherwise: a report for the clipboard. Nothing is sent. */
 import { useId, useState } from 'preact/hooks';
+import type { Texts } from '../../../i18n/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { download } from '../../ui/frame/download.ts';
-import type { Texts } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';

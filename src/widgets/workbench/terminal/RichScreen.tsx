@@ -1,6 +1,6 @@
 /** The full terminal in its place on the page, with a log region that speaks for it. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Texts } from '../../ui/frame/texts.ts';
+import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { Desk } from './desk.ts';
 import type { OutputOptions } from './line-style.ts';

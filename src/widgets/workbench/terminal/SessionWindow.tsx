@@ -2,7 +2,7 @@
 
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-preact';
 import { useCallback, useState } from 'preact/hooks';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { Desk } from './desk.ts';
 import { KeyRow } from './KeyRow.tsx';

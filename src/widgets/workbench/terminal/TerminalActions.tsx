@@ -1,6 +1,7 @@
 /** The terminal's entries in the workbench menu. */
+
+import type { Lang } from '../../../i18n/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
-import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { ReportDifference } from './ReportDifference.tsx';
 import { terminalTexts } from './texts.ts';

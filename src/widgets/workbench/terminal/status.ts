@@ -1,5 +1,5 @@
 /** The one sentence under a terminal: what it waits for, or how the last command ended. */
-import type { Texts } from '../../ui/frame/texts.ts';
+import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { Hint } from './desk.ts';
 import type { SessionView } from './session-view.ts';

@@ -1,7 +1,8 @@
 /** A story drawn to scale: the state of each node, and how long guests were down. The lists beside it say the same in words. */
+
+import type { Texts } from '../../../i18n/texts.ts';
 import { Chart } from '../../ui/chart/Chart.tsx';
 import { Lane } from '../../ui/chart/Lanes.tsx';
-import type { Texts } from '../../ui/frame/texts.ts';
 import { clockText } from '../scene/clock-text.ts';
 import { lanesOf, type Stretch, ticksOf } from './lanes.ts';
 import type { StoryView } from './story-view.ts';

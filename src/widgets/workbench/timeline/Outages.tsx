@@ -1,5 +1,5 @@
 /** What the clients of each guest saw of a fault. */
-import type { Lang, Texts } from '../../ui/frame/texts.ts';
+import type { Lang, Texts } from '../../../i18n/texts.ts';
 import type { ShownOutage, StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 

@@ -1,6 +1,7 @@
 /** The time axis and the lanes of a story's chart. */
+
+import type { Texts } from '../../../i18n/texts.ts';
 import type { Span } from '../../ui/chart/Lanes.tsx';
-import type { Texts } from '../../ui/frame/texts.ts';
 import { HOST_TONES } from '../terminal/host-state.ts';
 import type { ShownOutage, StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';

@@ -1,4 +1,6 @@
 /** The events of a run and its last fault in the reader's words, ready to be drawn. Comes to the page late, with the simulator. */
+
+import type { Lang } from '../../../i18n/texts.ts';
 import { typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
@@ -8,7 +10,6 @@ import { spanText } from '../../../simulator/story/span-text.ts';
 import type { Step, StepKind } from '../../../simulator/story/step.ts';
 import { divideRun, type Story, storiesOf } from '../../../simulator/story/stories.ts';
 import type { Reader } from '../../../simulator/story/telling.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { clockText } from '../scene/clock-text.ts';
 import { type Phase, phasesOf } from './phases.ts';
 import { runEvents } from './run-events.ts';

@@ -1,6 +1,6 @@
 /** The story of a scene's last fault. */
 import { useRef } from 'preact/hooks';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useTelling } from '../scene/useTelling.ts';
 import type { StoryView } from './story-view.ts';

@@ -2,8 +2,8 @@
 
 import { useState } from 'preact/hooks';
 import type { Change } from '../../../course/what-if.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { download } from '../../ui/frame/download.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useTelling } from '../scene/useTelling.ts';
 import type { StoryView } from './story-view.ts';

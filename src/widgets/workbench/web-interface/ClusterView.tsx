@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type TreeView, withTab } from '../../../course/clicks/browser.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { firstPart } from '../../ui/frame/kept-part.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { BrowserTabs } from '../BrowserTabs.tsx';
 import { browserOf } from '../browser.ts';

@@ -1,5 +1,5 @@
 import type { ClickStage } from '../../../course/clicks/make-gesture.ts';
-import type { Lang } from '../../ui/frame/texts.ts';
+import type { Lang } from '../../../i18n/texts.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { clusterViewTexts } from './texts.ts';

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Lang } from '../../../../src/availability/notation/language.ts';
 import {
   formatAvailability,
   formatPercent,
@@ -8,6 +7,7 @@ import {
   readPercent,
 } from '../../../../src/availability/notation/percent.ts';
 import { fromAvailability } from '../../../../src/availability/step.ts';
+import type { Lang } from '../../../../src/i18n/language.ts';
 
 const lang = fc.constantFrom<Lang>('de', 'en');
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

@@ -6,8 +6,8 @@ import {
   significant,
   upToDecimals,
 } from '../../../../src/availability/notation/format-number.ts';
-import type { Lang } from '../../../../src/availability/notation/language.ts';
 import { readNumber } from '../../../../src/availability/notation/read-number.ts';
+import type { Lang } from '../../../../src/i18n/language.ts';
 
 const lang = fc.constantFrom<Lang>('de', 'en');
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { DUAL_NODE_ID } from '../../../../labs/catalog.ts';
 import { loadExercise } from '../../../../labs/index.ts';
-import { judgeLab } from '../../../../src/course/inspect/lab-check/judge.ts';
-import { storedResult } from '../../../../src/course/inspect/lab-check/result.ts';
+import { judgeLab } from '../../../../src/my-cluster/lab-check/judge.ts';
+import { storedResult } from '../../../../src/my-cluster/lab-check/result.ts';
 import { stepPaths } from '../../../../src/site/labs/step-paths.ts';
 import { resultText } from '../../../../src/widgets/activities/lab-check/summary.ts';
 import { labCheckTexts, lookForText } from '../../../../src/widgets/activities/lab-check/texts.ts';
-import { build, collect, exercise } from '../../course/inspect/lab-check/builds.ts';
-import { imported } from '../../course/inspect/support.ts';
+import { build, collect, exercise } from '../../my-cluster/lab-check/builds.ts';
+import { imported } from '../../my-cluster/support.ts';
 
 const text = labCheckTexts('en');
 

@@ -12,12 +12,12 @@ import {
 import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { ownAssignments } from '../../../ui/files/shelf.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import '../assignment.css';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { type Notice, Notices } from '../Notices.tsx';

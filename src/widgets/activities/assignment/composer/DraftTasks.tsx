@@ -3,8 +3,8 @@ import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { AssignedTask } from '../../../../course/assignment/assignment.ts';
 import { type Draft, withMovedTask } from '../../../../course/assignment/draft.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { taskFacts, totalText } from '../texts.ts';
 import { composerTexts } from './texts.ts';
 

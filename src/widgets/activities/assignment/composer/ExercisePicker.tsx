@@ -1,10 +1,10 @@
 /** Chooses one of the trainer's own exercises in this browser. */
 import { useEffect, useState } from 'preact/hooks';
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { ownExercises } from '../../../ui/files/shelf.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { assignmentTexts } from '../texts.ts';
 import { ownExerciseTask } from './new-task.ts';
 import { AddForm } from './pickers.tsx';

@@ -1,10 +1,10 @@
 /** Earlier assignments: pass them on again, see their results, reuse or delete them. */
 import { useState } from 'preact/hooks';
 import type { Assignment } from '../../../../course/assignment/assignment.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { resultsPath } from '../links.ts';
 import { assignmentTexts, timeText, totalText } from '../texts.ts';
 import type { SharedAssignment } from './shared-assignments.ts';

@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { assignmentTexts } from '../texts.ts';
 import { ExercisePicker } from './ExercisePicker.tsx';
 import { chosenTask } from './new-task.ts';

@@ -3,7 +3,7 @@ import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { labMinutes } from '../../../../course/exercise/minutes.ts';
 import { bindPassed, readPassedExercise } from '../../../../course/exercise/passed.ts';
 import { readYaml } from '../../../../course/exercise/read.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/read.ts';
 
 export function readExerciseTask(lang: Lang, file: string): NewTask | string {

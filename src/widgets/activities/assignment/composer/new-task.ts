@@ -1,10 +1,10 @@
 /** Makes a task from a choice or an exercise file. A string is the reason why there is none. */
 import { resolveChoice, type TaskChoice } from '../../../../course/assignment/choice.ts';
 import { courseTitle, type NewTask, type TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { loadBank } from '../../../study/quiz/load-bank.ts';
 import { ownExercises } from '../../../ui/files/shelf.ts';
 import { download } from '../../../ui/frame/download.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { assignmentTexts } from '../texts.ts';
 import { composerTexts } from './texts.ts';
 

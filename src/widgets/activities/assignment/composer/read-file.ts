@@ -3,10 +3,10 @@ import { ASSIGNMENT_LIMITS } from '../../../../course/assignment/assignment.ts';
 import { assignmentDraftFile, type Draft } from '../../../../course/assignment/draft.ts';
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { DRAFT_BYTES_MAX } from '../../../../course/files/draft-file.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { download } from '../../../ui/frame/download.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 
 /** A string is a warning, or the reason why the file cannot be used. */
 export async function readComposerFile(

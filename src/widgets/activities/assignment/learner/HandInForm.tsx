@@ -1,10 +1,10 @@
 /** Asks for the learner's name and saves the hand-in. */
 import { Download } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
-import { LOCALES } from '../../../../availability/notation/language.ts';
 import { NAME_MAX } from '../../../../course/assignment/hand-in.ts';
 import { workKey } from '../../../../course/assignment/kept.ts';
 import { readEntry } from '../../../../course/record/record.ts';
+import { LOCALES } from '../../../../i18n/language.ts';
 import '../../../ui/controls/fields.css';
 import { download } from '../../../ui/frame/download.ts';
 import { recordStore } from '../../../ui/record/store.ts';

@@ -1,7 +1,7 @@
 /** One assignment: its note, its tasks with their status, the next step and the hand-in. */
 import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-preact';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';
 import { assignmentTexts, taskFacts, totalText } from '../texts.ts';
 import { HandInForm } from './HandInForm.tsx';

@@ -1,7 +1,7 @@
 /** Removes an assignment with its work, after asking. */
 import { useState } from 'preact/hooks';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { assignmentTexts } from '../texts.ts';
 
 interface Props {

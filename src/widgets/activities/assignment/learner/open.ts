@@ -3,9 +3,9 @@ import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../../cours
 import { keptAssignment, withAssignment } from '../../../../course/assignment/kept.ts';
 import { unpackFile } from '../../../../course/files/packed.ts';
 import type { FileProblem } from '../../../../course/files/problem.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';
 import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';

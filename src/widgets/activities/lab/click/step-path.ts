@@ -1,7 +1,7 @@
 import { clickPath, type Move } from '../../../../course/clicks/path.ts';
 import type { Step } from '../../../../course/exercise/exercise.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { clickTexts } from './texts.ts';
 
 /** The click path of the step's solution. It leads to the Shell where a page would not answer the step's questions. */

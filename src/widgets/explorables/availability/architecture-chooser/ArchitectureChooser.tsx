@@ -1,10 +1,10 @@
 /** Set recovery targets, hardware and skills to see which architecture fits, and why the others do not. */
 import { assess, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Card } from './Card.tsx';
 import './chooser.css';

@@ -1,10 +1,10 @@
 /** One architecture: its picture, its downtime and data loss against the targets, and what speaks against it. */
 
 import type { Assessment, Needs } from '../../../../course/models/architecture/choose.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { chooserTexts, minutesText, missingText, quantityText } from './texts.ts';
 
 interface Props {

@@ -3,7 +3,6 @@
 import de from '../../../../../content/i18n/architecture-chooser.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/architecture-chooser.en.json' with { type: 'json' };
 import { formatNumber, significant } from '../../../../availability/notation/format-number.ts';
-import { LOCALES } from '../../../../availability/notation/language.ts';
 import {
   type Assessment,
   intervalFor,
@@ -11,7 +10,8 @@ import {
   type Needs,
   recommend,
 } from '../../../../course/models/architecture/choose.ts';
-import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { LOCALES } from '../../../../i18n/language.ts';
+import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 
 export const chooserTexts = (lang: Lang) => textsFor(lang, { de, en });
 

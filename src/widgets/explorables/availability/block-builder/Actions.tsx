@@ -2,9 +2,9 @@
 import { addInParallel, blockLimit } from '../../../../course/models/block-diagram/edit.ts';
 import { isWorking } from '../../../../course/models/block-diagram/failure.ts';
 import { blockCount, findNode, type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { builderTexts } from './texts.ts';
 
 interface Props {

@@ -1,11 +1,11 @@
 /** Baukasten: a service as blocks in series and side by side, with the formula it uses and the block that gains most. */
 import { useState } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './block-builder.css';
 import { moveBeside } from '../../../../course/models/block-diagram/edit.ts';

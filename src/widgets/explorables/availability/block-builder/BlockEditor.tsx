@@ -9,12 +9,12 @@ import {
 } from '../../../../availability/notation/time-unit.ts';
 import { asAvailability, asRepair } from '../../../../course/models/block-diagram/model.ts';
 import { nameLimit } from '../../../../course/models/block-diagram/notation.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { builderTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['s', 'min', 'h', 'd', 'a'];

@@ -17,9 +17,9 @@ import {
   nameOf,
   placeOf,
 } from '../../../../course/models/block-diagram/tree.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { BlockEditor } from './BlockEditor.tsx';
 import { GroupEditor } from './GroupEditor.tsx';
 import { palette, paletteBlock } from './presets.ts';

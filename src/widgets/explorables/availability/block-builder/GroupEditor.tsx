@@ -2,11 +2,11 @@
 import type { Redundant } from '../../../../availability/diagram.ts';
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { Group } from '../../../../course/models/block-diagram/tree.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { builderTexts } from './texts.ts';
 
 interface Props {

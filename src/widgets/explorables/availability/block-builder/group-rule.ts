@@ -1,7 +1,7 @@
 /** What holds in a redundant group, in words: `parallel: 1 von 2 genügt, β = 5 %`. */
 import type { Redundant } from '../../../../availability/diagram.ts';
 import { formatPercent } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { builderTexts } from './texts.ts';
 
 export function groupRule({ required, beta, members }: Redundant, lang: Lang): string {

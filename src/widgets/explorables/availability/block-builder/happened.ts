@@ -3,7 +3,7 @@ import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
 import { findNode, type Group, nameOf, placeOf } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { builderTexts } from './texts.ts';
 
 /** Where the selected node stands, so that a move is heard. */

@@ -1,7 +1,7 @@
 /** Ready-made diagrams: the worked examples of the lesson. */
 import type { Block, Diagram, Rating, Redundant } from '../../../../availability/diagram.ts';
 import { type Group, renumbered } from '../../../../course/models/block-diagram/tree.ts';
-import type { Texts } from '../../../ui/frame/texts.ts';
+import type { Texts } from '../../../../i18n/texts.ts';
 import type { BuilderText } from './texts.ts';
 
 export const palette = ['ups', 'switch', 'server', 'hypervisor', 'guest'] as const;

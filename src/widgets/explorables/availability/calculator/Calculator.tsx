@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { calculate } from '../../../../course/models/calculator.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Controls } from './Controls.tsx';
 import './calculator.css';

@@ -1,9 +1,9 @@
 /** Ready-made settings, as buttons and as steps for a presenter's clicker. */
 import type { JSX } from 'preact';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { type CalculatorState, compared, inputKey, OFFERS, toggleOffer } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets } from './settings.ts';

@@ -2,8 +2,8 @@
 import type { JSX } from 'preact';
 import type { Expression } from '../../../../availability/expression.ts';
 import type { Step } from '../../../../availability/step.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 
 /** The model calls the operating time MTTF. The field and the lesson's formula call it MTBF. */
 function withMtbf(expression: Expression): Expression {

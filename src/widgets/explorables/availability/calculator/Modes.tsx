@@ -13,10 +13,10 @@ import {
   soughtKinds,
   yearLengths,
 } from '../../../../course/models/calculator.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { Fold } from '../../../ui/frame/Fold.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { type CalculatorState, compared } from './comparison.ts';

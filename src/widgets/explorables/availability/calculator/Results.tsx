@@ -1,7 +1,7 @@
 /** The calculator's stage: formula, result, its place among the classes, and what the next class takes. */
 import type { JSX } from 'preact';
 import type { CalculatorResult } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Words } from '../../../ui/text/Words.tsx';
 import { Ruler } from '../nines-ruler/Ruler.tsx';
 import type { CalculatorState } from './comparison.ts';

@@ -13,8 +13,8 @@ import {
   calculate,
 } from '../../../../course/models/calculator.ts';
 import { advise, neededTime } from '../../../../course/models/calculator-advice.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { secondsText } from '../../../ui/text/units.ts';
 import type { CalculatorState } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.ts';

@@ -2,8 +2,8 @@
 import { useMemo } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { type CalculatorState, inputKey } from './comparison.ts';
 import { ANSWERS, betterOffer, startOf } from './guess.ts';

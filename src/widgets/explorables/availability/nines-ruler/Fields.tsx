@@ -1,7 +1,7 @@
 /** The two pictures of the ruler: the period in hours, an hour in seconds. */
 
 import { formatHours } from '../../../../availability/notation/duration.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { CellPicture } from './CellPicture.tsx';
 import type { RulerSettings, RulerView } from './model.ts';

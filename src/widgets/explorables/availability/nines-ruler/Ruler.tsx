@@ -5,8 +5,8 @@ import { downtimeIn, type YearLength } from '../../../../availability/downtime.t
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import './ruler.css';
 import { availabilityAt, placeOf, positionOf, RESULT_ENDS, rulerSteps, SLIDER_ENDS } from './scale.ts';
 import { rulerTexts } from './texts.ts';

@@ -3,8 +3,8 @@ import { slideClasses } from '../../../../availability/classes.ts';
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { significant } from '../../../../availability/notation/format-number.ts';
 import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Fold } from '../../../ui/frame/Fold.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { rulerTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** What the simulated years came to, beside the formula or the talk's figures. */
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { arenaTexts } from '../three-worlds/texts.ts';
 import { WorldsTable } from '../three-worlds/WorldsTable.tsx';
 import { type Expectation, hoursOf, type Simulated, unavailabilityOf } from './model.ts';

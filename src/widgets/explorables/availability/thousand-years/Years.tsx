@@ -2,11 +2,11 @@
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { architectures } from '../../../../course/worlds/architectures.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
 import { arenaTexts } from '../three-worlds/texts.ts';
 import { Bars, Counts } from './Distribution.tsx';

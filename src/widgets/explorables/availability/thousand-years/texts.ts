@@ -1,7 +1,7 @@
 /** The texts of the thousand years. */
 import de from '../../../../../content/i18n/years.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/years.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../ui/frame/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../../../i18n/texts.ts';
 
 export type YearsText = keyof typeof de;
 

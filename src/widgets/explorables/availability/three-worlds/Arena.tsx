@@ -1,6 +1,7 @@
 /** One row of faults comes upon a single node, a ZFS dual node and a Ceph cluster; a client counts what it costs. */
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import { masterSeats, presetNames } from '../../../../course/worlds/timeline.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { usePlacedWager } from '../../../study/bet/usePlacedWager.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
@@ -9,7 +10,6 @@ import { Select } from '../../../ui/controls/Select.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
 import './arena.css';
 import { FaultList } from './FaultList.tsx';

@@ -1,10 +1,10 @@
 /** The row of faults as fields: which one, and when. */
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { faultKinds } from '../../../../course/worlds/timeline.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { faultsMax, momentRange, type PlannedFault } from './settings.ts';
 import { arenaTexts } from './texts.ts';
 

@@ -2,10 +2,10 @@
 import { useState } from 'preact/hooks';
 import { architectures } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { clockText } from '../../../workbench/scene/clock-text.ts';
 import { excerptOf, marksOf, wholeAxis } from './axis.ts';

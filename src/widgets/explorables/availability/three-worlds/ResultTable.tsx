@@ -2,8 +2,8 @@
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { Wager } from '../../../study/bet/model.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { WorldResult } from './result.ts';
 import { arenaTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';

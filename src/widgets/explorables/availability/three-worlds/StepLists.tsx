@@ -1,6 +1,6 @@
 /** What happened in each world, step by step, for those who want to know. */
 import { architectures } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Steps } from '../../../workbench/timeline/Steps.tsx';
 import { arenaTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';

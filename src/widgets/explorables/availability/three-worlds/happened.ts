@@ -1,7 +1,7 @@
 /** What the timeline has led to, in one sentence. */
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import { architectures } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { arenaTexts } from './texts.ts';
 import type { ShownResults } from './useArena.ts';
 

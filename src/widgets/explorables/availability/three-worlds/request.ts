@@ -1,7 +1,7 @@
 /** What the arena asks of its worker, and what comes back. */
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Timeline } from '../../../../course/worlds/timeline.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { WorldResult } from './result.ts';
 
 export interface ArenaRequest {

@@ -1,6 +1,7 @@
 /** What became of each architecture in a timeline, in the reader's words. Made where the simulator is: in the worker, or at build. */
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
 import type { Run } from '../../../../course/worlds/run.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { typedLine } from '../../../../shell/typed-line.ts';
 import { downtimeMs, missingRecords } from '../../../../simulator/experiments/client-view.ts';
 import type { Span } from '../../../../simulator/guests/client-reach.ts';
@@ -9,7 +10,6 @@ import { spanText } from '../../../../simulator/story/span-text.ts';
 import type { Step } from '../../../../simulator/story/step.ts';
 import { storiesOf } from '../../../../simulator/story/stories.ts';
 import { obstacleText, type Reader, stepText, waitText } from '../../../../simulator/story/telling.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { type ShownStep, shownStep } from '../../../workbench/timeline/shown-step.ts';
 import { momentText } from './moment-text.ts';
 import { arenaTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** The texts of the arena. */
 import de from '../../../../../content/i18n/arena.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/arena.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../ui/frame/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../../../i18n/texts.ts';
 
 export type ArenaText = keyof typeof de;
 

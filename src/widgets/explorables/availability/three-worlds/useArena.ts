@@ -1,7 +1,7 @@
 /** The settings of the arena and what they have led to: the first results come with the page, all others from the worker. */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { Architecture } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useJob } from '../../../ui/job/useJob.ts';
 import type { ArenaPart, ArenaRequest } from './request.ts';

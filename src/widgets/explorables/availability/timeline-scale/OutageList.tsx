@@ -7,9 +7,9 @@ import {
   startRange,
   type TimelineSettings,
 } from '../../../../course/models/outage-record/model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { timelineTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['min', 'h', 'd'];

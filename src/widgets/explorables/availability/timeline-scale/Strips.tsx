@@ -8,7 +8,7 @@ import {
   type TimelineSettings,
   type TimelineView,
 } from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { hoursText } from './happened.ts';
 import { Strip } from './Strip.tsx';
 import { timelineTexts } from './texts.ts';

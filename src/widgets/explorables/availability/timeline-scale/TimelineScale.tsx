@@ -1,13 +1,13 @@
 import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
 import { splitLongest } from '../../../../course/models/outage-record/edit.ts';
 import { maximumOutages, recordRange, weigh } from '../../../../course/models/outage-record/model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { TRENDS, trendAfterSplit } from './guess.ts';
 import { happened } from './happened.ts';

@@ -1,7 +1,7 @@
 /** Ceph's placement and write path, or its behaviour when nodes and disks fail. */
 import '../../../workbench/picture/picture.css';
 import '../../../ui/controls/fields.css';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import './ceph-explorer.css';
 import { FailureTest } from './FailureTest.tsx';
 import type { Topic } from './settings.ts';

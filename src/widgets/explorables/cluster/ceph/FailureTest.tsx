@@ -9,6 +9,7 @@ import {
   OUT_SECONDS,
   POOL_SIZE,
 } from '../../../../course/models/architecture/ceph-model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
@@ -17,7 +18,6 @@ import { GuestPill } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { failureAnswerOf } from './guess.ts';
 import { Nodes } from './Nodes.tsx';

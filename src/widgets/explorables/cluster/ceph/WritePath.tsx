@@ -1,12 +1,12 @@
 /** Follows one write from the VM to three OSDs and back. */
 
 import { groupOfObject } from '../../../../course/models/architecture/ceph-model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { GuestPill } from '../../../ui/drawings/Node.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Arrows } from './Arrows.tsx';
 import { writeAnswerOf } from './guess.ts';

@@ -1,7 +1,7 @@
 /** The explorer's texts, and the live sentence that describes a failover. */
 import de from '../../../../../content/i18n/failover.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/failover.en.json' with { type: 'json' };
-import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 import type { Story } from './model.ts';
 import type { Topic } from './settings.ts';
 

@@ -1,8 +1,8 @@
 /** Both nodes with the guest's memory pages. */
 import { MoveRight } from 'lucide-preact';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { COLUMNS, type Moment, type Page, ROWS } from './model.ts';
 import { migrationTexts } from './texts.ts';
 

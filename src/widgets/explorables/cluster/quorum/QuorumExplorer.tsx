@@ -2,8 +2,8 @@
 import { useState } from 'preact/hooks';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import '../../../workbench/picture/picture.css';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing } from './Drawing.tsx';
 import './explorer.css';

@@ -2,13 +2,13 @@
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
 import '../timed.css';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { durationText, withUnit } from '../../../ui/text/units.ts';
 import { Marks } from './Marks.tsx';

@@ -9,10 +9,10 @@ import {
   type Mirrors,
   WRITTEN,
 } from '../../../../course/models/storage/mirrors.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';

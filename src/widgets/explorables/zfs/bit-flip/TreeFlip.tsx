@@ -17,12 +17,12 @@ import {
   type TreeBlock,
   versionOf,
 } from '../../../../course/models/storage/checksum-tree.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { BlockFrame, Moves, Result } from '../parts/parts.tsx';
 import { blockInFocus, isAskedPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';

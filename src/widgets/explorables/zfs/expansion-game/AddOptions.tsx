@@ -1,9 +1,9 @@
 /** The two things about `zpool add` that moving disks does not say. */
 import type { JSX } from 'preact';
 import { type AddMove, VDEV_TYPES } from '../../../../course/models/expansion/move.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { gameTexts } from './texts.ts';
 
 interface Props {

@@ -1,8 +1,8 @@
 /** The command with zpool's answer, and the buttons. They use aria-disabled so that they keep the focus. */
 import type { JSX, Ref } from 'preact';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { EMPTY_DRAFT } from './draft.ts';
 import { type Input, type Scene, testInput } from './scene.ts';
 import { gameTexts } from './texts.ts';

@@ -6,10 +6,10 @@ import { type Game, positionOf, replayGame, withSetup } from '../../../../course
 import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
 import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { WidgetFrame } from '../../../ui/frame/WidgetFrame.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';

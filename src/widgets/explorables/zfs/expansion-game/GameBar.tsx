@@ -3,9 +3,9 @@ import type { JSX } from 'preact';
 import { GAME_VERSIONS, type Game, type Position } from '../../../../course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
 import { EXAMPLE_IDS, EXAMPLES } from '../../../../course/models/expansion/own-pool.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { exampleOf } from './settings.ts';
 import { gameTexts } from './texts.ts';
 

@@ -1,8 +1,8 @@
 /** A level's requirements in words. */
 import type { JSX } from 'preact';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { requirementText } from './feedback.ts';
 import { gameTexts } from './texts.ts';
 

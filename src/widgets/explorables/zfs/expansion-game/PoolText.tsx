@@ -1,8 +1,8 @@
 /** The drawing as a list, and the commands that have run. */
 import type { JSX } from 'preact';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from '../pool-drawing/texts.ts';
 import { gameTexts } from './texts.ts';

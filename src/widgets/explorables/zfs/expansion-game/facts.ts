@@ -3,8 +3,8 @@ import { listedBytes, rewrittenBytes, usableBytes } from '../../../../course/mod
 import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import type { Scene } from './scene.ts';
 import { gameTexts } from './texts.ts';

@@ -3,6 +3,7 @@
 import { searches } from '../../../../course/models/fill-level/metaslab-store.ts';
 import type { FillSettings } from '../../../../course/models/fill-level/model.ts';
 import { fileKindNames } from '../../../../course/models/fill-level/workload.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
@@ -10,7 +11,6 @@ import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { mostDeleted, nextSeed } from './settings.ts';
 import { fillTexts } from './texts.ts';

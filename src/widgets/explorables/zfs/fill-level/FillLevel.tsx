@@ -1,9 +1,9 @@
 /** Füllstand: a pool that fills up, metaslab by metaslab, and what deleting gives back. */
 import { useMemo, useState } from 'preact/hooks';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
 import { Controls } from './Controls.tsx';

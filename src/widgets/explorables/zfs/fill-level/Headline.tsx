@@ -2,8 +2,8 @@
 
 import { formatPercent } from '../../../../availability/notation/percent.ts';
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { fillTexts } from './texts.ts';
 
 export function Headline({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {

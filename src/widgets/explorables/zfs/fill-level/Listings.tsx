@@ -1,8 +1,8 @@
 /** The pool as the two commands tell it. The headings are theirs. */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { nicebytes } from '../../../../simulator/zfs/texts/nicenum.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { fillTexts } from './texts.ts';
 

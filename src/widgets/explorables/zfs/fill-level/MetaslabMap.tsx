@@ -1,7 +1,7 @@
 /** All metaslabs of the vdev: how full each is, what a snapshot holds of it, and how it is searched. */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';

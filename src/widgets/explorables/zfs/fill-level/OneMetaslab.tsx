@@ -1,8 +1,8 @@
 /** One metaslab enlarged: its free stretches in the order of addresses. */
 
 import type { FillView, MetaslabView } from '../../../../course/models/fill-level/model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** What the pool is like now, in one sentence or two. */
 
 import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 

@@ -3,13 +3,13 @@
 import type { ComponentChildren } from 'preact';
 import de from '../../../../../content/i18n/block-parts.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/block-parts.en.json' with { type: 'json' };
+import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 import { ACTIONS_MAX } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Status, type Tone } from '../../../ui/drawings/Sign.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './parts.css';
 

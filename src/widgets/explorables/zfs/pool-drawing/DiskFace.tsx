@@ -1,7 +1,7 @@
 /** One disk, as tall as it is large, with its sectors and the space that its vdev cannot use. */
 import type { JSX } from 'preact';
 import { rowsOf, type Scale } from '../../../../course/models/pool-design/blocks.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { DrawnDisk } from './parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from './texts.ts';
 

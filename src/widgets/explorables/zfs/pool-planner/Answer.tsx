@@ -1,9 +1,10 @@
 /** The list of commands, or why there is none and what a rebuild would be. */
+
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { obstacleText } from './answer-text.ts';

@@ -1,12 +1,12 @@
 import { versions } from '../../../../course/models/pool-design/design.ts';
 import { plannerAdapter } from '../../../../course/models/pool-planner/adapter.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';

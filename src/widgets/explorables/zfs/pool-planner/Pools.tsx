@@ -4,7 +4,7 @@ import { freePlaces } from '../../../../course/models/pool-design/design.ts';
 import { disksAt, fromRows } from '../../../../course/models/pool-design/rows.ts';
 import { type Journey, startSetup } from '../../../../course/models/pool-planner/journey.ts';
 import type { RowProblem } from '../../../../course/models/pool-planner/model.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';

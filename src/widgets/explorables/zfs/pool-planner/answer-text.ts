@@ -3,8 +3,8 @@
 import type { VdevRow } from '../../../../course/models/pool-design/rows.ts';
 import type { Journey } from '../../../../course/models/pool-planner/journey.ts';
 import type { JourneyView } from '../../../../course/models/pool-planner/model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { Obstacle } from '../../../../simulator/zfs/planner/task.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { disksText, sizeText } from '../pool-setup/size-notation.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';

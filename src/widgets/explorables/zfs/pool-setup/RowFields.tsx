@@ -4,10 +4,10 @@ import { type Checked, rangeIssue, refused } from '../../../../availability/issu
 import { catalogue, diskRange } from '../../../../course/models/pool-design/design.ts';
 import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
 import { type DiskRow, requiredDisks, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Select, SelectInput } from '../../../ui/controls/Select.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { readSizes, sizesText, sizeText } from './size-notation.ts';
 import { setupTexts } from './texts.ts';
 import './pool-setup.css';

@@ -4,7 +4,7 @@ import { chooseReading, quantityReadings } from '../../../../availability/notati
 import { convert } from '../../../../availability/notation/units.ts';
 import { catalogue, diskRange } from '../../../../course/models/pool-design/design.ts';
 import { type DiskRow, equalRuns, sizesOf } from '../../../../course/models/pool-design/rows.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 
 const CATALOGUE_SIZES: readonly number[] = Object.values(catalogue);

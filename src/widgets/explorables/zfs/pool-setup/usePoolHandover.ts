@@ -5,9 +5,9 @@ import type {
   SetupProblem,
   SharedPool,
 } from '../../../../course/models/pool-design/handover.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { formatFragment, parseFragment, withPart } from '../../../ui/frame/fragment.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { currentPool, decodePool, encodePool, POOL_PART } from './pool-link.ts';
 import { setupTexts } from './texts.ts';

@@ -13,10 +13,10 @@ import {
   type StripeFailure,
   type StripeRead,
 } from '../../../../course/models/storage/interrupted-write.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
 import './power-cut.css';

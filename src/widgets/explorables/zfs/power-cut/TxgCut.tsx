@@ -1,11 +1,11 @@
 /** Cut the power while ZFS writes a transaction group, and see what the import finds. */
 import '../../../ui/drawings/wires.css';
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Result } from '../parts/parts.tsx';
 import './power-cut.css';

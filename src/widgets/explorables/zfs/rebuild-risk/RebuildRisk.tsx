@@ -17,6 +17,7 @@ import {
   errorChance,
   rebuildOf,
 } from '../../../../course/models/storage/rebuild.ts';
+import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
@@ -24,7 +25,6 @@ import { Choice } from '../../../ui/controls/Choice.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Sign, Status } from '../../../ui/drawings/Sign.tsx';
-import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame } from '../parts/parts.tsx';
 import './rebuild-risk.css';

@@ -4,9 +4,9 @@ import { ashiftRange, catalogue } from '../../../../course/models/pool-design/de
 import { diskCount, KINDS_WITHOUT_DRAID, sizesOf } from '../../../../course/models/pool-design/rows.ts';
 import { type CaseRow, limits, purposes } from '../../../../course/models/remove-check/case.ts';
 import { isAuxiliary } from '../../../../course/models/remove-check/vdevs.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { RowFields } from '../pool-setup/RowFields.tsx';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { removeTexts } from './texts.ts';

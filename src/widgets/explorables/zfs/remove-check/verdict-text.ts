@@ -1,8 +1,8 @@
 /** Yes or no, and the rule behind it, in the reader's language. */
 
 import type { RemoveView, Verdict } from '../../../../course/models/remove-check/model.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { removeTexts } from './texts.ts';
 

@@ -1,6 +1,5 @@
 /** The same data on three fixed partitions and in three datasets that share a pool. */
 
-import { LOCALES } from '../../../../availability/notation/language.ts';
 import {
   DB_RESERVATION,
   FILE_SYSTEMS,
@@ -13,11 +12,12 @@ import {
   TOTAL_BLOCKS,
   VAR_QUOTA,
 } from '../../../../course/models/storage/shared-space.ts';
+import { LOCALES } from '../../../../i18n/language.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane } from '../parts/parts.tsx';
 import './pool-space.css';

@@ -8,11 +8,11 @@ import {
   POSITIONS,
   spaceOf,
 } from '../../../../course/models/storage/shared-blocks.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Status } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { BlockFrame, Moves } from '../parts/parts.tsx';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec, snapshotOutcome } from './settings.ts';

@@ -6,7 +6,7 @@ import {
   POSITIONS,
   SNAPSHOTS_MAX,
 } from '../../../../course/models/storage/shared-blocks.ts';
-import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
+import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 
 export const sharedBlockTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type SharedBlockTexts = ReturnType<typeof sharedBlockTexts>;

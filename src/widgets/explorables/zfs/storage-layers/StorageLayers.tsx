@@ -12,8 +12,8 @@ import {
   type Trace,
   traceFault,
 } from '../../../../course/models/architecture/storage-layers.ts';
+import { type Lang, textsFor } from '../../../../i18n/texts.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { type Lang, textsFor } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { codec, layersOutcome, type Selection } from './settings.ts';
 import './storage-layers.css';

@@ -3,8 +3,8 @@
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Sign } from '../../../ui/drawings/Sign.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { refusalText } from './refusal-text.ts';
 import { type BuilderText, builderTexts } from './texts.ts';
 

@@ -2,10 +2,10 @@
 
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { Problems, VdevProblem } from '../../../../course/models/pool-design/problems.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { overridableText, specText } from '../../../../shell/programs/zpool/spec-text.ts';
 import { Status } from '../../../ui/drawings/Sign.tsx';
 import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { refusalText, replicationSentence } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 

@@ -1,9 +1,9 @@
 /** The sectors of one block on the disks of a vdev, and the same in words. */
 
 import type { BlockFacts } from '../../../../course/models/pool-design/capacity.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { blockSectors } from '../../../../simulator/zfs/block-sectors.ts';
 import type { Geometry } from '../../../../simulator/zfs/layout.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { countText, shareText } from './labels.ts';

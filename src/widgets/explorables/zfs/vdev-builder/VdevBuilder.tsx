@@ -4,12 +4,12 @@ import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts
 import { freePlaces } from '../../../../course/models/pool-design/design.ts';
 import { view } from '../../../../course/models/pool-design/model.ts';
 import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { guarded } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Fold } from '../../../ui/frame/Fold.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/bench-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';

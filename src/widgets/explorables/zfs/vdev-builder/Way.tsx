@@ -1,6 +1,6 @@
 /** The way of the calculation as a list: what is done, how, and what is left. */
 
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import type { WayStep } from './way.ts';
 

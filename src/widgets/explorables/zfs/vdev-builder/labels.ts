@@ -1,8 +1,8 @@
 /** What things are called: vdevs as `zpool status` names them, counts, and sizes in both units. */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
-import { narrowNoBreakSpace } from '../../../../availability/notation/language.ts';
 import { type Design, layoutWord } from '../../../../course/models/pool-design/design.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import { narrowNoBreakSpace } from '../../../../i18n/language.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 

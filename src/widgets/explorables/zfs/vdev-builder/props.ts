@@ -1,5 +1,5 @@
 import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 
 /** What every editor of the pool is given. */

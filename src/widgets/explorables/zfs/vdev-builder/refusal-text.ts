@@ -2,11 +2,11 @@
 
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
 import type { MoveRefusal } from '../../../../simulator/zfs/next-moves.ts';
 import type { ReplicationRefusal } from '../../../../simulator/zfs/replication-level.ts';
 import type { SpecRefusal } from '../../../../simulator/zfs/spec-words.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { builderTexts } from './texts.ts';
 
 export function refusalText(lang: Lang, refusal: SpecRefusal | MoveRefusal): string {

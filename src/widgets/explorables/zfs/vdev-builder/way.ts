@@ -1,7 +1,7 @@
 /** The steps from the disks as sold to what data sets can use, with the calculation beside each. */
 
 import type { Capacity, MeasuredVdev } from '../../../../course/models/pool-design/capacity.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 

@@ -1,9 +1,9 @@
 /** What every part of the picture model works from. */
 
 import { keyOf, type Part } from '../../../../course/models/faults/parts.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { type PictureTexts, pictureTexts } from '../texts.ts';
 import type { Item, Tone } from '../view.ts';
 import { factTexts, partName } from './fact-texts.ts';

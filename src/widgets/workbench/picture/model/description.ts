@@ -2,11 +2,11 @@
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { findPart } from '../../../../course/models/faults/parts.ts';
 import { rackOf } from '../../../../course/models/faults/rack.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { Forecast } from '../../../../shell/forecast.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { guestLabel } from '../../../../simulator/story/outages.ts';
 import { obstacleText, type Reader } from '../../../../simulator/story/telling.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import { clockText } from '../../scene/clock-text.ts';
 import { workbenchTexts } from '../../texts.ts';
 import type { Item, NodeItem } from '../view.ts';

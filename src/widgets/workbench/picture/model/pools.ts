@@ -2,6 +2,7 @@
 
 import { type DrawnPool, keyOf } from '../../../../course/models/faults/parts.ts';
 import { storageOf } from '../../../../course/models/faults/storage.ts';
+import type { Lang } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { bytesText } from '../../../../simulator/os/amounts.ts';
 import { isOn } from '../../../../simulator/zfs/pool/event-daemon.ts';
@@ -11,7 +12,6 @@ import type { Pool, Progress } from '../../../../simulator/zfs/types.ts';
 import { pathName, vdevName } from '../../../../simulator/zfs/vdev-names.ts';
 import type { LeafVdev } from '../../../../simulator/zfs/vdev-types.ts';
 import { poolTree, stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
-import type { Lang } from '../../../ui/frame/texts.ts';
 import type { PoolDisk, PoolItem, PoolView, VdevItem } from '../view.ts';
 import { type Context, createContext } from './context.ts';
 import { diskFault, otherDisks, poolItem, zfsTone } from './disks.ts';

@@ -1,13 +1,13 @@
 /** Facts as sentences. Comes to the page with the simulator. */
 
-import { LOCALES } from '../../../../availability/notation/language.ts';
 import type { Fact } from '../../../../course/models/faults/facts.ts';
+import { LOCALES } from '../../../../i18n/language.ts';
+import type { Lang, TextValues } from '../../../../i18n/texts.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { remembering } from '../../../../simulator/kernel/remembering.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
 import { spanText } from '../../../../simulator/story/span-text.ts';
 import type { Tone } from '../../../ui/drawings/Sign.tsx';
-import type { Lang, TextValues } from '../../../ui/frame/texts.ts';
 import { factTexts } from './fact-texts.ts';
 
 export interface Truth {

@@ -1,14 +1,14 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { gapsOf } from '../../../../../src/course/inspect/report/gaps.ts';
-import { risksOf } from '../../../../../src/course/inspect/risks/risks.ts';
-import { assumedSentences } from '../../../../../src/course/inspect/sentences/assumed-text.ts';
-import { assess, dateText, tableOf } from '../../../../../src/course/inspect/sentences/report-text.ts';
-import { rowText } from '../../../../../src/course/inspect/sentences/row-text.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
+import { gapsOf } from '../../../../../src/my-cluster/report/gaps.ts';
+import { risksOf } from '../../../../../src/my-cluster/risks/risks.ts';
+import { assumedSentences } from '../../../../../src/my-cluster/sentences/assumed-text.ts';
+import { assess, dateText, tableOf } from '../../../../../src/my-cluster/sentences/report-text.ts';
+import { rowText } from '../../../../../src/my-cluster/sentences/row-text.ts';
 import { EXAMPLE } from '../../../../../src/widgets/activities/my-cluster/example.ts';
 import { withGuestNames } from '../../../../../src/widgets/activities/my-cluster/named-guests.ts';
 import { builderFields, plannerFields } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
@@ -17,7 +17,7 @@ import { myClusterTexts } from '../../../../../src/widgets/activities/my-cluster
 import { journeyCodec } from '../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { builderCodec } from '../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
-import { clusterOf, rowsOf } from '../../../course/inspect/support.ts';
+import { clusterOf, rowsOf } from '../../../my-cluster/support.ts';
 
 const text = myClusterTexts('en');
 const cluster = clusterOf(EXAMPLE);

@@ -1,7 +1,7 @@
 import type { QuestionWork } from '../../../../../course/assignment/question-work.ts';
 import type { Attempt } from '../../../../../course/exam/attempt.ts';
 import type { Questions } from '../../../../../course/quiz/round.ts';
-import type { Lang } from '../../../../ui/frame/texts.ts';
+import type { Lang } from '../../../../../i18n/texts.ts';
 import type { ModuleTitles } from '../../../exam/module-names.ts';
 
 /** What a quiz and an exam draw work on. */

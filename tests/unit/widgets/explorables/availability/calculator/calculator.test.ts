@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { assert, describe, expect, it } from 'vitest';
 import { slideClasses } from '../../../../../../src/availability/classes.ts';
 import { readDuration } from '../../../../../../src/availability/notation/duration.ts';
-import { LANGUAGES } from '../../../../../../src/availability/notation/language.ts';
 import { hoursOf, timeUnits } from '../../../../../../src/availability/notation/time-unit.ts';
 import {
   type CalculatorSettings,
@@ -13,6 +12,7 @@ import {
   timeRange,
   yearLengths,
 } from '../../../../../../src/course/models/calculator.ts';
+import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
 import {
   compared,
   inputKey,

@@ -12,13 +12,13 @@ import {
 } from '../../../../../../src/course/models/pool-planner/journey.ts';
 import { journeyView as search, taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
 import { runSync } from '../../../../../../src/course/task.ts';
+import type { Lang } from '../../../../../../src/i18n/texts.ts';
 import {
   happened,
   obstacleText,
 } from '../../../../../../src/widgets/explorables/zfs/pool-planner/answer-text.ts';
 import { journeyCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { beginSearch } from '../../../../../../src/widgets/explorables/zfs/pool-planner/useJourneyView.ts';
-import type { Lang } from '../../../../../../src/widgets/ui/frame/texts.ts';
 
 const journeyView = (journey: Journey) => runSync(search(journey));
 

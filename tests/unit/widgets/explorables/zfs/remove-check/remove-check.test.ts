@@ -13,10 +13,10 @@ import {
 } from '../../../../../../src/course/models/remove-check/case.ts';
 import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
 import { samplePool } from '../../../../../../src/course/models/remove-check/sample-pool.ts';
+import type { Lang } from '../../../../../../src/i18n/texts.ts';
 import { poolRawSpace } from '../../../../../../src/simulator/zfs/space.ts';
 import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { happened } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
-import type { Lang } from '../../../../../../src/widgets/ui/frame/texts.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 

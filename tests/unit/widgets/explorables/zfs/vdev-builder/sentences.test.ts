@@ -7,6 +7,7 @@ import {
   type BuilderPreset,
   presetDesigns,
 } from '../../../../../../src/course/models/pool-design/presets.ts';
+import type { Lang } from '../../../../../../src/i18n/texts.ts';
 import { happened } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/happened.ts';
 import { shareText } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/labels.ts';
 import {
@@ -16,7 +17,6 @@ import {
 } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/refusal-text.ts';
 import { sectorSentence } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/SectorGrid.tsx';
 import { wayOf } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/way.ts';
-import type { Lang } from '../../../../../../src/widgets/ui/frame/texts.ts';
 import { anyDesign } from './designs.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

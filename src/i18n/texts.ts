@@ -1,0 +1,34 @@
+/** Interface texts of the widgets: one JSON file per area and language in `content/i18n`. */
+import { FALLBACK_LANGUAGE, type Lang, type Translated } from './language.ts';
+
+export type { Lang };
+
+export type TextValues = Readonly<Record<string, string | number>>;
+
+/** Gives the text of a key in the chosen language, with `{name}` places filled in. */
+export type Texts<Key extends string> = (key: Key, values?: TextValues) => string;
+
+type Table<Key extends string> = Readonly<Record<Key, string>>;
+
+/** The fallback language has every key. Other languages may lack keys or the whole file. */
+type Area<Key extends string> = Readonly<Record<typeof FALLBACK_LANGUAGE, Table<Key>>> &
+  Partial<Translated<Partial<Table<NoInfer<Key>>>>>;
+
+/** Fills `{name}` places; a place without a value stays as it is, so that the slip is visible. */
+export function fillPlaces(text: string, values?: TextValues): string {
+  if (!values) return text;
+  return text.replace(/\{(\w+)\}/g, (place, name: string) => String(values[name] ?? place));
+}
+
+/** All texts of one area in one language. */
+export function tableFor<Key extends string>(lang: Lang, area: Area<Key>): Table<Key> {
+  return { ...area[FALLBACK_LANGUAGE], ...area[lang] };
+}
+
+/**
+ * The lookup of one area in one language. In the browser, `lang` must be the page's language: the build leaves out
+ * the texts of the others.
+ */
+export function textsFor<Key extends string>(lang: Lang, area: Area<Key>): Texts<Key> {
+  return (key, values) => fillPlaces(area[lang]?.[key] ?? area[FALLBACK_LANGUAGE][key], values);
+}

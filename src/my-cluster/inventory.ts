@@ -1,0 +1,391 @@
+/** The user's cluster with its gaps filled and its names made safe. Share links hold this, never the pasted text. */
+import * as z from 'zod/mini';
+import { integer, list, name } from '../course/start/cluster-schema.ts';
+import { LIMITS, VDEV_CLASSES, VDEV_TYPES } from './limits.ts';
+import { CLUSTER_TOPICS, NODE_TOPICS } from './topics.ts';
+
+export const DISKS_PER_NODE_MAX = 99;
+export const POOLS_MAX = 256;
+export const UNHEALTHY_STATES = [
+  'DEGRADED',
+  'FAULTED',
+  'OFFLINE',
+  'UNAVAIL',
+  'REMOVED',
+  'SUSPENDED',
+] as const;
+export const SCHEDULE = /^[\w */:.,-]{1,100}$/;
+
+const flag = z.optional(z.boolean());
+const address = z.string().check(z.regex(/^[\w.:%-]{1,100}$/));
+
+/** Free text from the paste. It is shown, but never becomes part of a command. */
+const excerpt = z.string().check(z.maxLength(120));
+const mebibytes = integer(0, 2 ** 26);
+
+/** A physical port or a bond, with everything that runs over it, including its VLANs and bridges. */
+const uplink = z.object({
+  name,
+  /** Several for a bond. */
+  ports: list(name, 16),
+  /** Corosync links, by their place in the node's `addresses`. */
+  links: list(integer(0, 7), 8),
+  bridges: list(name, 256),
+  /** The Ceph and external storages that the node reaches through it. */
+  storages: list(name, LIMITS.guests),
+  reachesQdevice: flag,
+});
+
+const node = z.object({
+  name,
+  id: integer(1, 2 ** 32 - 1),
+  votes: integer(0, 1000),
+  addresses: list(address, 8),
+  isAssumed: flag,
+  isOffline: flag,
+  /** It gets no vote from the QDevice, although another node does. */
+  lacksQdevice: flag,
+  /** What the text shows completely for this node. */
+  read: z.optional(list(z.enum(NODE_TOPICS), NODE_TOPICS.length)),
+  /** Major version of Proxmox VE. */
+  version: z.optional(integer(1, 99)),
+  /** Its local resource manager. `stopped`: an old timestamp, or restart or shutdown mode. */
+  lrm: z.optional(z.enum(['active', 'idle', 'maintenance', 'stopped', 'unknown'])),
+  memoryMib: z.optional(mebibytes),
+  usedMemoryMib: z.optional(mebibytes),
+  /** Absent where its network configuration was not read or does not show all corosync links. */
+  uplinks: z.optional(list(uplink, 64)),
+  /** Corosync links without a connection, by their place in `addresses`. */
+  deadLinks: z.optional(list(integer(0, 7), 8)),
+  /** The links to the other node that `corosync-cfgtool` shows as connected. Only in a cluster of two. */
+  connectedLinks: z.optional(integer(0, 8)),
+  /** Ports of bonds and corosync links that have no carrier. */
+  deadPorts: z.optional(list(name, 64)),
+  /** Storages of guests whose uplink the text does not show, such as Ceph without `ceph.conf`. */
+  unplacedStorages: z.optional(list(name, LIMITS.guests)),
+  /** All bridges, including those without a port. */
+  bridges: z.optional(list(name, 256)),
+});
+
+const diskName = z.string().check(z.regex(/^[a-z\d][\w.:-]{0,119}$/i));
+
+const disk = z.object({
+  name: diskName,
+  /** The failed disk that this hot spare has taken over from. */
+  replaces: z.optional(diskName),
+  sizeBytes: z.optional(integer(1, 1e15)),
+  isFailed: flag,
+});
+
+const vdev = z.object({
+  class: z.enum(VDEV_CLASSES),
+  type: z.enum(VDEV_TYPES),
+  disks: list(disk, DISKS_PER_NODE_MAX),
+  draid: z.optional(z.object({ data: integer(1, 255), spares: integer(0, 100) })),
+});
+
+const pool = z.object({
+  name,
+  node: name,
+  vdevs: list(vdev, DISKS_PER_NODE_MAX),
+  usedPercent: z.optional(integer(0, 100)),
+  /** Absent for ONLINE. */
+  state: z.optional(z.enum(UNHEALTHY_STATES)),
+  isResilvering: flag,
+  hasErrors: flag,
+  /** Holds the operating system. */
+  isRoot: flag,
+  /** `copy`: taken from another node. `mirror`: nothing is known about its disks. */
+  assumed: z.optional(z.enum(['copy', 'mirror'])),
+  /** The text does not say which node it is on. */
+  isNodeAssumed: flag,
+});
+
+const storage = z.object({
+  id: name,
+  /** `external`: shared storage outside the cluster, such as NFS, iSCSI or another Ceph cluster. */
+  kind: z.enum(['zfs', 'ceph', 'local', 'external']),
+  type: name,
+  /** The ZFS or Ceph pool. */
+  pool: z.optional(name),
+  /** The nodes that it is restricted to. */
+  nodes: z.optional(list(name, LIMITS.nodes)),
+  /** Server or portal of an external storage. Storages with the same one fail together. */
+  server: z.optional(address),
+  /** The node that is this server. */
+  serverNode: z.optional(name),
+  isDisabled: flag,
+  /** The nodes on which `pvesm status` shows it as inactive. */
+  inactiveOn: z.optional(list(name, LIMITS.nodes)),
+  /** Those on which it shows it as active. */
+  activeOn: z.optional(list(name, LIMITS.nodes)),
+});
+
+const replica = z.object({
+  node: name,
+  schedule: z.string().check(z.regex(SCHEDULE)),
+  isScheduleAssumed: flag,
+  /** Such as `100-0`. */
+  job: z.optional(z.string().check(z.regex(/^\d{3,9}-\d{1,9}$/))),
+  /** Absent where the job's status was not read. `overdue`: no error, but far older than its schedule allows. */
+  state: z.optional(z.enum(['ok', 'disabled', 'failing', 'neverRun', 'overdue'])),
+  /** The job is failing or disabled, and has never succeeded. */
+  isEmpty: flag,
+  /** Of the last replication, at the time of the paste. */
+  ageS: z.optional(integer(0, 2 ** 32)),
+});
+
+/** Something on a guest's own node that it needs. Disks on storages are in `storages` instead. */
+const tie = z.object({
+  /**
+   * `mapping`: a mapped device, which other nodes may have too. `path`: a bind mount or a raw disk. `iso` and `snippet`: a file on a
+   * storage that is not shared. `unreplicated`: a disk with `replicate=0`. `other`: an older link does not say which.
+   */
+  kind: z.enum(['pci', 'usb', 'device', 'mapping', 'path', 'iso', 'snippet', 'unreplicated', 'other']),
+  /** The setting, such as `hostpci0` or `ide2`. */
+  key: z.string().check(z.regex(/^[a-z][\w.]{0,39}$/)),
+  value: excerpt,
+});
+
+const guest = z.object({
+  id: integer(100, 999_999_999),
+  type: z.enum(['vm', 'ct']),
+  name,
+  node: name,
+  isNodeAssumed: flag,
+  memoryMib: integer(16, 2 ** 24),
+  diskGib: integer(1, 2 ** 20),
+  /** The storages of its disks, the system disk's first; empty if unknown. */
+  storages: list(name, 16),
+  isStorageAssumed: flag,
+  replicas: list(replica, LIMITS.nodes),
+  isHa: flag,
+  isStopped: flag,
+  /** A guest list shows it running. Without this or `isStopped`, that is assumed. */
+  isSeenRunning: flag,
+  startsOnBoot: flag,
+  /** Its whole configuration was read and understood. */
+  isConfigRead: flag,
+  ties: z.optional(list(tie, 32)),
+  /** Shared storages that it needs only for an ISO image or a snippet. */
+  fileStorages: z.optional(list(name, 16)),
+  bridges: z.optional(list(name, 32)),
+  /** Such as `backup`. A locked guest does not start. */
+  lock: z.optional(name),
+  /** Present for every HA resource; `isHa` is set unless this is `ignored`. `busy`: being moved. `recovery`: waiting for fencing or for a node. */
+  haState: z.optional(
+    z.enum([
+      'started',
+      'stopped',
+      'disabled',
+      'ignored',
+      'error',
+      'freeze',
+      'queued',
+      'busy',
+      'recovery',
+      'unknown',
+    ]),
+  ),
+  /** `max_relocate 0`: HA tries no other node after a failed start. */
+  isNeverRelocated: flag,
+  /** It is in an HA group or rule that the text does not show. */
+  isGroupUnknown: flag,
+  /** Its HA group or node affinity rule. A rule that avoids nodes is stored as the other nodes. */
+  rule: z.optional(
+    z.object({
+      id: z.optional(name),
+      isGroup: flag,
+      nodes: list(z.object({ name, priority: integer(0, 1000) }), LIMITS.nodes),
+      isStrict: flag,
+    }),
+  ),
+  /** The storages that enabled backup jobs write it to. Empty if there is no job, absent if the text does not show it. */
+  backups: z.optional(list(name, 16)),
+  /** The disks that backups leave out, such as `scsi1`. */
+  unsavedDisks: z.optional(list(z.object({ key: tie.shape.key, isSystem: flag }), 32)),
+});
+
+const guestId = integer(100, 999_999_999);
+
+const ceph = z.object({
+  health: z.optional(z.enum(['OK', 'WARN', 'ERR'])),
+  /** The health messages, such as `1 osds down`. */
+  messages: list(excerpt, 32),
+  /** Such as `noout` or `pauserd`; `full` if an OSD or a pool is. */
+  flags: z.optional(list(name, 32)),
+  /** Empty if unknown. A tiebreaker's `node` is a host outside the cluster. */
+  monitors: list(z.object({ node: name, isDown: flag }), LIMITS.nodes),
+  /** Empty if unknown. An OSD's `node` is absent if the text shows only their number. */
+  osds: list(
+    z.object({
+      id: integer(0, 99_999),
+      node: z.optional(name),
+      class: z.optional(name),
+      isDown: flag,
+      isOut: flag,
+    }),
+    2000,
+  ),
+  /** Empty if unknown. */
+  pools: list(
+    z.object({
+      name,
+      size: integer(1, 32),
+      minSize: integer(1, 32),
+      /** Where its copies are kept apart; absent if its CRUSH rule was not read. `other`: rack, room and the like. */
+      domain: z.optional(z.enum(['host', 'osd', 'other'])),
+      /** The device class that its CRUSH rule takes. */
+      class: z.optional(name),
+      /** `size` then counts chunks, not copies. */
+      isErasure: flag,
+      /** Another pool that its storage needs: erasure-coded data, or the metadata of a CephFS. */
+      needs: z.optional(name),
+    }),
+    POOLS_MAX,
+  ),
+  /** `ceph.conf` gives new pools another size or min_size than 3 and 2. */
+  hasOtherDefaults: flag,
+  /** A monitor is down, even if the text does not say which. */
+  lacksMonitor: flag,
+  /** Some placement groups have fewer copies than they should. */
+  isDegraded: flag,
+  /** Some placement groups serve no I/O. */
+  isInactive: flag,
+});
+
+/** Why a topic or a guest does not count as read, although the text has something on it. */
+const flaw = z.object({
+  /**
+   * `unclear`: a line that was not understood. `failed`: a command. `unreachable`: a node. `cutOff`: the text ends early.
+   * `flat`: a pool has lost its indentation.
+   */
+  kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff', 'flat']),
+  topic: z.optional(z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS])),
+  node: z.optional(name),
+  guest: z.optional(guestId),
+  line: z.optional(integer(1, 2 ** 32)),
+  text: z.optional(excerpt),
+});
+
+/** The name of a cluster whose own is unknown or was replaced. */
+export const UNNAMED_CLUSTER = 'cluster';
+
+export const inventorySchema = z.object({
+  name,
+  nodes: list(node, LIMITS.nodes).check(z.minLength(1)),
+  /** Absent where the text does not show it. */
+  links: z.optional(integer(1, 8)),
+  hasQdevice: flag,
+  qdeviceAddress: z.optional(address),
+  /** The node that has the QDevice's address. */
+  qdeviceNode: z.optional(name),
+  isLms: flag,
+  isQdeviceSilent: flag,
+  tokenMs: z.optional(integer(200, 120_000)),
+  tokenCoefficientMs: z.optional(integer(0, 5000)),
+  twoNode: flag,
+  autoTieBreaker: flag,
+  master: z.optional(name),
+  hasBonds: flag,
+  /** What the text shows completely for the whole cluster. */
+  read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
+  /** Topics that are not in `read`, although the text has some of their output. */
+  partlyRead: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
+  flaws: z.optional(list(flaw, 200)),
+  /** All names were replaced for a share link. */
+  isAnonymised: flag,
+  /** Names that were changed to make them safe. The real cluster does not know them. */
+  renamed: z.optional(list(name, LIMITS.guests)),
+  /** Lines that contradict others, or that were left out. */
+  ambiguousLines: z.optional(list(integer(1, 2 ** 32), 100)),
+  /** The day of the newest timestamp in the text. */
+  date: z.optional(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/))),
+  /** Absent while HA works, or where `ha-manager status` was not read. `noMaster`: there are resources, but no live master. */
+  haFault: z.optional(z.enum(['disarmed', 'noMaster', 'unknown'])),
+  /** From `crs` in `datacenter.cfg`; absent for the default, `basic`. */
+  scheduler: z.optional(z.enum(['static', 'dynamic'])),
+  /** Enabled resource affinity rules. */
+  affinities: z.optional(
+    list(z.object({ id: name, isApart: z.boolean(), guests: list(guestId, LIMITS.guests) }), LIMITS.guests),
+  ),
+  ceph: z.optional(ceph),
+  /** At the time of the paste. */
+  missingVotes: z.optional(integer(1, 100_000)),
+  lacksQuorum: flag,
+  pools: list(pool, POOLS_MAX),
+  /** Those that guests use, those that can hold guest disks, and backup targets. */
+  storages: list(storage, LIMITS.guests),
+  guests: list(guest, LIMITS.guests),
+});
+
+export type Inventory = z.infer<typeof inventorySchema>;
+export type Node = z.infer<typeof node>;
+export type Vdev = z.infer<typeof vdev>;
+export type Pool = z.infer<typeof pool>;
+export type Storage = z.infer<typeof storage>;
+export type Guest = z.infer<typeof guest>;
+export type Uplink = z.infer<typeof uplink>;
+export type Replica = z.infer<typeof replica>;
+export type Tie = z.infer<typeof tie>;
+export type Ceph = z.infer<typeof ceph>;
+export type Flaw = z.infer<typeof flaw>;
+
+export const ASSUMPTION_RANGES = { diskGb: [10, 100_000], bootSeconds: [1, 900] } as const;
+export const STORAGE_GUESSES = ['unknown', 'local', 'replicated', 'ceph'] as const;
+
+/** What the user can edit. */
+export const assumptionsSchema = z.object({
+  /** For disks whose size the text does not show. */
+  diskGb: integer(...ASSUMPTION_RANGES.diskGb),
+  bootSeconds: integer(...ASSUMPTION_RANGES.bootSeconds),
+  links: integer(1, 8),
+  hasQdevice: z.boolean(),
+  /** The corosync link that also carries clients, replication and the QDevice; -1 for a separate LAN. */
+  clientLink: integer(-1, 7),
+  hasSharedSwitch: z.boolean(),
+  /** For nodes whose network configuration the text does not show. */
+  hasBonds: z.boolean(),
+  /** For guests whose storage the text does not show. */
+  storage: z.enum(STORAGE_GUESSES),
+});
+
+export type Assumptions = z.infer<typeof assumptionsSchema>;
+
+export interface Cluster {
+  readonly inventory: Inventory;
+  readonly assumptions: Assumptions;
+}
+
+/** External storage on several servers has a redundancy that the text does not show. */
+export function hasOneServer({ kind, type }: Storage): boolean {
+  return kind === 'external' && !['rbd', 'cephfs', 'glusterfs'].includes(type);
+}
+
+function subnetOf(address: string | undefined): string | undefined {
+  return /^(\d+\.\d+\.\d+)\.\d+$/.exec(address ?? '')?.[1];
+}
+
+export function defaultAssumptions({
+  nodes,
+  links = 1,
+  hasQdevice = false,
+  hasBonds = false,
+  qdeviceAddress,
+}: Inventory): Assumptions {
+  const subnet = subnetOf(qdeviceAddress);
+  const qdeviceLink = subnet
+    ? (nodes[0]?.addresses.findIndex((each) => subnetOf(each) === subnet) ?? -1)
+    : -1;
+  const clientLink = links === 1 ? 0 : qdeviceLink;
+  return {
+    diskGb: 1000,
+    bootSeconds: 40,
+    links,
+    hasQdevice,
+    clientLink,
+    hasSharedSwitch: false,
+    hasBonds,
+    storage: 'unknown',
+  };
+}

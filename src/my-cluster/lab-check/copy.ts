@@ -1,0 +1,57 @@
+/**
+ * The simulated copy on which goals are judged. It has the cluster's configuration and its missing votes, and is
+ * otherwise healthy, so that a half-finished or damaged build can be copied too. `shown.ts` accounts for the difference.
+ */
+import type { Start } from '../../course/start/start.ts';
+import { defaultAssumptions, type Guest, type Inventory, type Storage } from '../inventory.ts';
+import { twinStart } from '../twin/start.ts';
+
+/** With a node missing, HA and replication would move on in the copy. It then has no guests. */
+export function isDisturbed({ nodes, lacksQuorum }: Inventory): boolean {
+  return lacksQuorum === true || nodes.some(({ isOffline }) => isOffline);
+}
+
+/** The storage of the guest's system disk, if that is ZFS. Any other guest is copied without a disk. */
+export function systemStorage({ storages, pools }: Inventory, guest: Guest): Storage | undefined {
+  const storage = storages.find(({ id, kind }) => id === guest.storages[0] && kind === 'zfs');
+  const hasPool = (node: string) => pools.some((pool) => pool.node === node && pool.name === storage?.pool);
+  return [guest, ...guest.replicas].every(({ node }) => hasPool(node)) ? storage : undefined;
+}
+
+const SMALL_GUEST = { memoryMib: 512, diskGib: 4 } as const;
+
+function healthyGuest(inventory: Inventory, guest: Guest): Guest {
+  const { id, type, name, node, isHa } = guest;
+  const storage = systemStorage(inventory, guest);
+  const replicas = storage ? guest.replicas.map(({ node, schedule }) => ({ node, schedule })) : [];
+  return { id, type, name, node, isHa, ...SMALL_GUEST, storages: storage ? [storage.id] : [], replicas };
+}
+
+/** `guestIds`: the guests that the checks name. The others are left out. */
+export function copyStart(inventory: Inventory, guestIds: readonly string[]): Start {
+  const { name, links, hasQdevice, qdeviceAddress, isLms, isQdeviceSilent, twoNode, autoTieBreaker } =
+    inventory;
+  const guests = isDisturbed(inventory)
+    ? []
+    : inventory.guests.filter(({ id }) => guestIds.includes(String(id)));
+  const healthy: Inventory = {
+    ...{ name, links, hasQdevice, qdeviceAddress, isLms, isQdeviceSilent, twoNode, autoTieBreaker },
+    nodes: inventory.nodes.map(({ name, id, votes, addresses, isOffline }) => ({
+      name,
+      id,
+      votes,
+      addresses,
+      isOffline,
+    })),
+    pools: inventory.pools.map(({ name, node, vdevs }) => ({
+      name,
+      node,
+      vdevs: vdevs.map((vdev) => ({ ...vdev, disks: vdev.disks.map(({ name }) => ({ name })) })),
+    })),
+    storages: inventory.storages.flatMap(({ id, kind, type, pool }) =>
+      kind === 'zfs' ? [{ id, kind, type, pool }] : [],
+    ),
+    guests: guests.map((guest) => healthyGuest(inventory, guest)),
+  };
+  return twinStart({ inventory: healthy, assumptions: defaultAssumptions(healthy) });
+}

@@ -1,0 +1,58 @@
+/** The outcome of judging an exercise from pasted output, and the part of it that the learner record keeps. */
+import type { Exercise } from '../../course/exercise/exercise.ts';
+import type { PastedResult } from '../../course/record/sections.ts';
+import type { Blind } from './sight.ts';
+
+export const VERDICTS = ['met', 'unmet', 'unseen', 'byHand'] as const;
+export type Verdict = (typeof VERDICTS)[number];
+
+export interface TaskGoal {
+  /** `step/goal` */
+  readonly key: string;
+  readonly text: string;
+  /** Absent until output has been checked. */
+  readonly verdict?: Verdict | undefined;
+  /** For a goal that is not met. */
+  readonly advice?: readonly string[];
+  /** For a goal that cannot be seen: why, and the commands that show it on the real cluster. */
+  readonly blind?: readonly Blind[];
+  readonly evidence?: readonly string[];
+}
+
+export interface Task {
+  readonly id: string;
+  readonly title: string;
+  readonly task: string;
+  /** The step's last hint, which has its commands. */
+  readonly hint: string | undefined;
+  readonly goals: readonly TaskGoal[];
+}
+
+/** Holds only ids of the exercise, so no name or address from the paste is stored. */
+export function storedResult(tasks: readonly Task[], checkedAt: number): PastedResult {
+  const goals = tasks.flatMap((task) => task.goals);
+  const keysOf = (wanted: Verdict) => goals.filter(({ verdict }) => verdict === wanted).map(({ key }) => key);
+  return {
+    checkedAt,
+    met: keysOf('met'),
+    unmet: keysOf('unmet'),
+    unseen: keysOf('unseen'),
+    byHand: keysOf('byHand'),
+  };
+}
+
+export function withStoredVerdicts(tasks: readonly Task[], result: PastedResult): Task[] {
+  const verdictOf = (key: string) => VERDICTS.find((verdict) => result[verdict].includes(key));
+  return tasks.map((task) => ({
+    ...task,
+    goals: task.goals.map((goal) => ({ ...goal, verdict: verdictOf(goal.key) })),
+  }));
+}
+
+/** The steps of an exercise as tasks that have not been checked. */
+export function tasksOf({ steps }: Exercise): Task[] {
+  return steps.map(({ id, title, task, hints, goals }) => ({
+    ...{ id, title, task, hint: hints.at(-1) },
+    goals: goals.map((goal) => ({ key: `${id}/${goal.id}`, text: goal.text })),
+  }));
+}

@@ -1,0 +1,180 @@
+/**
+ * What the loss of nodes and OSDs does to Ceph's storages. A pool stops when one of its placement groups does, so the
+ * group with the most copies on failed OSDs decides. Recovery begins after ten minutes at best, so it does not count.
+ */
+import { DETECTION_MS, MIN_REPORTERS, REPORT_TIMEOUT_MS } from '../../simulator/ceph/failure-reports.ts';
+import type { Cluster, Inventory, Storage } from '../inventory.ts';
+import {
+  type CephPool,
+  monitorsOf,
+  osdsOf,
+  type PlacedOsd,
+  pastedPoolsOf,
+  poolsOf,
+} from '../twin/ceph-layout.ts';
+import type { StorageImpact } from './types.ts';
+
+export interface CephLoss {
+  /** Failed, fenced or cut off from Ceph. */
+  readonly nodes: readonly string[];
+  readonly osds: readonly number[];
+  /** The nodes keep their disks, because they are only fenced or cut off. */
+  readonly areNodesIntact?: boolean;
+}
+
+/** From best to worst. */
+const STATES = ['works', 'paused', 'unknown', 'stalled', 'lost'] as const;
+type State = (typeof STATES)[number];
+
+/** With one of these flags, clients cannot write even now. */
+const BLOCKING_FLAGS = ['pause', 'pauserd', 'pausewr', 'full'];
+
+const worstOf = (states: readonly State[]): State =>
+  STATES.findLast((state) => states.includes(state)) ?? 'works';
+
+/** Ceph as it is now, and what the failure takes away. */
+function situationOf(inventory: Inventory, loss: CephLoss) {
+  const offline = inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);
+  const osds = osdsOf(inventory).map((osd) => (offline.includes(osd.node) ? { ...osd, isDown: true } : osd));
+  const isLost = ({ id, node }: PlacedOsd) => loss.nodes.includes(node) || loss.osds.includes(id);
+  return {
+    inventory,
+    loss,
+    osds,
+    goneNodes: [...offline, ...loss.nodes],
+    isGone: (osd: PlacedOsd) => osd.isDown === true || isLost(osd),
+    isDestroyed: (osd: PlacedOsd) =>
+      loss.areNodesIntact
+        ? osd.isDown === true || loss.osds.includes(osd.id)
+        : osd.isDown === true || isLost(osd),
+  };
+}
+
+type Situation = ReturnType<typeof situationOf>;
+
+function domainsOf(pool: CephPool, osds: readonly PlacedOsd[]): Set<string | number> {
+  return new Set(osds.map((osd) => (pool.domain === 'osd' ? osd.id : osd.node)));
+}
+
+/** The OSDs that have copies. One that is out keeps its own while it runs and no other host can take them. */
+function holdersOf(pool: CephPool, osds: readonly PlacedOsd[]): PlacedOsd[] {
+  const eligible = osds.filter((osd) => pool.class === undefined || (osd.class ?? pool.class) === pool.class);
+  const inside = eligible.filter(({ isOut }) => !isOut);
+  const used = domainsOf(pool, inside);
+  if (used.size >= pool.size) return inside;
+  const standIns = eligible.filter(
+    (osd) => osd.isOut && !osd.isDown && !used.has(pool.domain === 'osd' ? osd.id : osd.node),
+  );
+  return [...inside, ...standIns];
+}
+
+/** `lacking`: copies that are missing although their OSDs run. */
+function stateWith(situation: Situation, pool: CephPool, holders: readonly PlacedOsd[], lacking = 0): State {
+  const { inventory, loss, isGone, isDestroyed } = situation;
+  const copies = Math.min(pool.size, domainsOf(pool, holders).size) - lacking;
+  const left = (isMissing: (osd: PlacedOsd) => boolean) =>
+    copies - domainsOf(pool, holders.filter(isMissing)).size;
+  const running = holders.filter(({ isDown }) => !isDown);
+  if (left(isDestroyed) < 1 && running.some(isDestroyed)) return 'lost';
+  if (left(isGone) < pool.minSize) return 'stalled';
+  if (running.some(isGone) && inventory.ceph?.flags?.includes('nodown')) return 'stalled';
+  // An OSD that ends on a running node refuses connections, so nobody waits for it.
+  return running.some(({ node }) => loss.nodes.includes(node)) ? 'paused' : 'works';
+}
+
+function poolState(situation: Situation, pool: CephPool): State {
+  const { inventory, osds, isGone } = situation;
+  const holders = holdersOf(pool, osds);
+  const state = stateWith(situation, pool, holders);
+  const isDegraded = inventory.ceph?.isDegraded === true;
+  // Racks, rooms and separate roots are not in the inventory. They say only that no host has two copies.
+  if (pool.domain === 'other' && (isDegraded || domainsOf(pool, holders.filter(isGone)).size > 1))
+    return 'unknown';
+  if (!isDegraded || state === 'stalled' || state === 'lost') return state;
+  // Recovery may still be replacing the copies of an OSD that is out, or updating those of one that is back.
+  const beforeRecovery = holdersOf(
+    pool,
+    osds.map((osd) => (osd.isDown ? { ...osd, isOut: false } : osd)),
+  );
+  const isExplained = osds.some(({ isDown }) => isDown) || domainsOf(pool, holders).size < pool.size;
+  const worst = stateWith(situation, pool, beforeRecovery, isExplained ? 0 : 1);
+  return worst === 'stalled' || worst === 'lost' ? 'unknown' : state;
+}
+
+function monitorState({ inventory, goneNodes }: Situation): State {
+  const monitors = monitorsOf(inventory);
+  const running = monitors.filter(({ node, isDown }) => !isDown && !goneNodes.includes(node));
+  if (inventory.ceph?.monitors.length) return 2 * running.length > monitors.length ? 'works' : 'stalled';
+  if (inventory.ceph?.lacksMonitor && goneNodes.length > 0) return 'unknown';
+  if (2 * running.length > monitors.length) return 'works';
+  return 2 * goneNodes.length >= inventory.nodes.length ? 'stalled' : 'unknown';
+}
+
+/** Whether the defaults would stand in for facts that matter, because something is already broken or configured otherwise. */
+function isUndecided({ inventory, osds }: Situation, storage: Storage): boolean {
+  const { ceph } = inventory;
+  const pools = pastedPoolsOf(inventory, storage);
+  const hasOsds = ceph !== undefined && ceph.osds.length > 0;
+  const hasOneClass = new Set(osds.map((osd) => osd.class)).size === 1;
+  const isKnown =
+    hasOsds &&
+    ceph.osds.every(({ node }) => node !== undefined) &&
+    (hasOneClass || (pools.length > 0 && pools.every(({ domain }) => domain !== undefined)));
+  const isBroken =
+    osds.some(({ isDown, isOut }) => isDown || isOut) ||
+    ceph?.isDegraded === true ||
+    (!hasOsds && (ceph?.health ?? 'OK') !== 'OK');
+  return (isBroken && !isKnown) || (pools.length === 0 && ceph?.hasOtherDefaults === true);
+}
+
+/** Wherever the other OSDs are, too few nodes are left for the groups of an OSD that is down. */
+function lacksNodes({ inventory, goneNodes }: Situation, pool: CephPool): boolean {
+  const down = (inventory.ceph?.osds ?? []).filter(({ isDown, isOut }) => isDown && !isOut);
+  const left = inventory.nodes.filter(
+    ({ name }) => !goneNodes.includes(name) && !down.some(({ node }) => node === name),
+  );
+  return pool.domain !== 'osd' && left.length < pool.minSize;
+}
+
+function storageState(situation: Situation, storage: Storage): State {
+  const { inventory } = situation;
+  const { ceph } = inventory;
+  const needed = poolsOf(inventory, storage);
+  const pools = needed.map((pool): State => {
+    if (!isUndecided(situation, storage)) return poolState(situation, pool);
+    return lacksNodes(situation, pool) ? 'stalled' : 'unknown';
+  });
+  // The text does not say whose data an erasure-coded pool with another name holds.
+  const mayNeedMore = ceph?.pools.some(
+    (pool) =>
+      pool.isErasure &&
+      !ceph.pools.some(({ needs }) => needs === pool.name) &&
+      !['works', 'paused'].includes(poolState(situation, pool)),
+  );
+  return worstOf([
+    ...pools,
+    monitorState(situation),
+    ceph?.flags?.some((flag) => BLOCKING_FLAGS.includes(flag)) ? 'stalled' : 'works',
+    ceph?.isInactive || ceph?.health === 'ERR' || mayNeedMore ? 'unknown' : 'works',
+  ]);
+}
+
+/** Until the monitors mark the silent OSDs down. With too few hosts left to report them, they wait for a timeout. */
+function pauseOf({ osds, isGone }: Situation): number {
+  const reporters = new Set(osds.filter((osd) => !isGone(osd)).map(({ node }) => node));
+  return (reporters.size >= MIN_REPORTERS ? DETECTION_MS : REPORT_TIMEOUT_MS) / 1000;
+}
+
+/** The Ceph storages that do not simply keep working, as the remaining nodes see them. */
+export function cephImpact({ inventory }: Cluster, loss: CephLoss): StorageImpact[] {
+  const storages = inventory.storages.filter(({ kind, isDisabled }) => kind === 'ceph' && !isDisabled);
+  if (storages.length === 0) return [];
+  const situation = situationOf(inventory, loss);
+  const remaining = inventory.nodes.map(({ name }) => name).filter((name) => !loss.nodes.includes(name));
+  return storages.flatMap((storage) => {
+    const state = storageState(situation, storage);
+    if (state === 'works') return [];
+    const nodes = remaining.filter((name) => storage.nodes?.includes(name) ?? true);
+    return { id: storage.id, nodes, state, ...(state === 'paused' && { pauseS: pauseOf(situation) }) };
+  });
+}

@@ -1,0 +1,98 @@
+/** What each failure does to quorum, nodes, networks and storage. Failures that are alike are simulated once. */
+import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Cluster } from '../inventory.ts';
+import { type Cable, cablesOf } from '../twin/cabling.ts';
+import { networkFaults, nodeFaults } from '../twin/faults.ts';
+import { type Aftermath, type LeanCopy, leanCopy, play } from '../twin/lean.ts';
+import { networksOf } from '../twin/networks.ts';
+import { cablesDown } from './failures.ts';
+import { poolImpact } from './pool-impact.ts';
+import { quorumImpact } from './quorum-impact.ts';
+import { storageImpact } from './storage-impact.ts';
+import type { Failure, Impact } from './types.ts';
+
+/** The first node that quorum and HA cannot tell from this one. */
+function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: LeanCopy, name: string): string {
+  const online = inventory.nodes.filter(({ isOffline }) => !isOffline);
+  const breaksTies = assumptions.hasQdevice || inventory.autoTieBreaker;
+  const lowestId = breaksTies ? Math.min(...online.map(({ id }) => id)) : undefined;
+  const kinds = new Map(
+    online.map((node) => [
+      node.name,
+      [
+        node.votes,
+        armed.includes(node.name),
+        node.name === master,
+        node.id === lowestId,
+        node.lacksQdevice,
+        node.deadLinks,
+      ].join(),
+    ]),
+  );
+  return online.find((node) => kinds.get(node.name) === kinds.get(name))?.name ?? name;
+}
+
+/** Plays faults on the copy. Those of one node are played on the first node like it, and the names are swapped back. */
+function playerOf(cluster: Cluster, copy: LeanCopy) {
+  const played = new Map<string, Aftermath>();
+  return (faults: readonly Fault[], node = ''): Aftermath => {
+    const first = firstAlike(cluster, copy, node);
+    const swap = (name: string) => {
+      if (name === node) return first;
+      return name === first ? node : name;
+    };
+    const swapped = faults.map((fault) => ('host' in fault ? { ...fault, host: swap(fault.host) } : fault));
+    const key = JSON.stringify(swapped);
+    const aftermath = played.get(key) ?? play(copy, swapped);
+    played.set(key, aftermath);
+    return {
+      ...aftermath,
+      partitions: aftermath.partitions.map((each) => ({ ...each, nodes: each.nodes.map(swap) })),
+      fenced: aftermath.fenced.map(swap),
+    };
+  };
+}
+
+/** Bridges are named only where the node has others that keep working. */
+function cutOffOf(cables: readonly Cable[], down: readonly Cable[]): Impact['cutOff'] {
+  const servesGuests = ({ isLan, bridges }: Cable) => isLan || bridges.length > 0;
+  const lost = down.filter(servesGuests);
+  return [...new Set(lost.map(({ node }) => node))].map((node) => {
+    const own = cables.filter((cable) => cable.node === node && servesGuests(cable));
+    const ownLost = own.filter((cable) => lost.includes(cable));
+    return ownLost.length === own.length
+      ? { node }
+      : { node, bridges: ownLost.flatMap(({ bridges }) => bridges) };
+  });
+}
+
+/** One impact for each failure, in the same order. */
+export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Generator<Impact> {
+  const { inventory } = cluster;
+  const copy = leanCopy(cluster);
+  const aftermathOf = playerOf(cluster, copy);
+  const present = aftermathOf([]);
+  const cables = cablesOf(cluster);
+  const voting = networksOf(cluster).filter(({ link, hasQdevice }) => link !== undefined || hasQdevice);
+  const online = inventory.nodes.filter(({ isOffline }) => !isOffline).map(({ name }) => name);
+  for (const failure of failures) {
+    const { kind, node = '' } = failure;
+    const down = cablesDown(cables, failure);
+    const faults: Fault[] =
+      kind === 'node' || kind === 'qdevice' ? nodeFaults(cluster, node) : networkFaults(voting, down);
+    const aftermath = aftermathOf(faults, node);
+    const { quorum, withoutQuorum } = quorumImpact(cluster, present, aftermath);
+    const fenced = online.filter((name) => aftermath.fenced.includes(name));
+    const onlineDown = down.filter((cable) => online.includes(cable.node));
+    yield {
+      quorum,
+      withoutQuorum,
+      fenced,
+      wasMaster: kind === 'node' && node === copy.master && node === inventory.master,
+      pools: poolImpact(inventory, failure),
+      cutOff: cutOffOf(cables, onlineDown),
+      storages: storageImpact(cluster, failure, onlineDown, quorum === 'holds' ? fenced : []),
+      failoverS: aftermath.failoverS,
+    };
+  }
+}

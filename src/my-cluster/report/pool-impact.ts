@@ -1,0 +1,35 @@
+/** The state in which a failed disk leaves its ZFS pools. */
+import { toleratedFailures } from '../../simulator/zfs/survival.ts';
+import type { Inventory, Pool, Vdev } from '../inventory.ts';
+import { physicalName } from '../resolve/names.ts';
+import type { Failure, Impact } from './types.ts';
+
+function toleranceOf({ type, disks }: Vdev): number {
+  if (type === 'disk' || type === 'mirror') return toleratedFailures({ type }, disks.length);
+  return Number(type.at(-1));
+}
+
+function stateAfter({ vdevs, state, assumed, isResilvering }: Pool, disk: string | undefined): string {
+  if (state !== undefined && state !== 'DEGRADED') return state;
+  if (assumed === 'mirror') return 'UNKNOWN';
+  const members = vdevs
+    .filter((vdev) => vdev.class !== 'cache' && vdev.class !== 'spare')
+    .map((vdev) => {
+      const lost = vdev.disks.filter(({ name, isFailed }) => isFailed || physicalName(name) === disk).length;
+      return { lost, margin: vdev.class === 'log' ? Infinity : toleranceOf(vdev) - lost };
+    })
+    .filter(({ lost }) => lost > 0);
+  if (members.some(({ margin }) => margin < 0)) return 'SUSPENDED';
+  // Redundancy is missing already, but the text does not show in which vdev.
+  const all = vdevs.flatMap(({ disks }) => disks);
+  const isUnexplained = state === 'DEGRADED' && !all.some(({ replaces }) => replaces !== undefined);
+  const hasHiddenLoss = (isUnexplained || isResilvering) && !all.some(({ isFailed }) => isFailed);
+  if (hasHiddenLoss && members.some(({ margin }) => margin === 0)) return 'UNKNOWN';
+  return members.length > 0 ? 'DEGRADED' : (state ?? 'ONLINE');
+}
+
+export function poolImpact({ pools }: Inventory, failure: Failure): Impact['pools'] {
+  return pools
+    .filter(({ node, name }) => node === failure.node && failure.pools?.includes(name))
+    .map((pool) => ({ name: pool.name, state: stateAfter(pool, failure.disks?.[0]) }));
+}

@@ -1,0 +1,175 @@
+/** What becomes of the guests of nodes that fail or are fenced. */
+import { startToAnswerMs } from '../../simulator/guests/lifecycle.ts';
+import type { Guest } from '../inventory.ts';
+import { isRead } from '../topics.ts';
+import { type Placement, placeGuests } from './placement.ts';
+import { hasData } from './running.ts';
+import { longestGap } from './schedule-gap.ts';
+import { type Setting, storagesIn } from './setting.ts';
+import { type Obstacle, obstacleOn, worstOf } from './start-on.ts';
+import type { Failure, Impact, Outcome } from './types.ts';
+
+/** Two failed starts and a relocation, with HA's default `max_restart` and `max_relocate`. */
+const RELOCATION_S = 60;
+
+interface Recovery {
+  readonly setting: Setting;
+  readonly failure: Failure;
+  readonly impact: Impact;
+  /** By node; absent where the RAM is unknown. */
+  readonly freeMib: Map<string, number>;
+}
+
+function freeMemory({ inventory, running }: Setting): Map<string, number> {
+  const configured = (name: string) =>
+    [...running].reduce((sum, { node, memoryMib }) => sum + (node === name ? memoryMib : 0), 0);
+  return new Map(
+    inventory.nodes.flatMap(({ name, memoryMib, usedMemoryMib }) =>
+      memoryMib === undefined ? [] : [[name, memoryMib - (usedMemoryMib ?? configured(name))]],
+    ),
+  );
+}
+
+function lossOn(setting: Setting, guest: Guest, node: string): { lossS?: number; isStale?: boolean } {
+  if (!storagesIn(setting, guest.storages).some(({ kind }) => kind === 'zfs')) return { lossS: 0 };
+  const replica = guest.replicas.find((each) => each.node === node);
+  if (replica?.state === undefined) return {};
+  if (replica.state !== 'ok') return { lossS: replica.ageS, isStale: true };
+  return { lossS: replica.isScheduleAssumed ? undefined : longestGap(replica.schedule) };
+}
+
+/** With another scheduler, or without the rules and the other resources, HA may pick any candidate. */
+function isTargetKnown({ inventory }: Setting): boolean {
+  return inventory.scheduler === undefined && isRead(inventory, 'haRules') && isRead(inventory, 'haStatus');
+}
+
+/** The node that the guest runs on in the end, or what stops it. */
+function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement: Placement): Outcome {
+  const { target, fallback, candidates } = placement;
+  const obstacles = new Map(candidates.map((node) => [node, obstacleOn(setting, impact, guest, node)]));
+  const badTargets = candidates.filter((node) => obstacles.get(node)?.kind === 'down');
+  const first = target === undefined ? undefined : obstacles.get(target);
+  const isRuleUnknown = guest.isGroupUnknown || setting.unclear.has('haRules');
+  if (isRuleUnknown && (target === undefined || badTargets.length < candidates.length))
+    return { kind: 'unknown', doubt: 'group' };
+  if (target === undefined) return { kind: 'down', reason: 'rule' };
+  if (!isTargetKnown(setting) && badTargets.length > 0 && badTargets.length < candidates.length) {
+    const fits = candidates.some((node) => guest.memoryMib <= (freeMib.get(node) ?? guest.memoryMib));
+    return fits ? { kind: 'unknown', doubt: 'target' } : { kind: 'unknown', doubt: 'memory', node: target };
+  }
+  const isMovable = first?.kind === 'down' && (first.reason === 'noBridge' || first.reason === 'noMemory');
+  const node = isMovable && !guest.isNeverRelocated && fallback !== undefined ? fallback : target;
+  const obstacle = obstacles.get(node);
+  if (obstacle?.kind === 'down') return obstacle;
+  const bootMs = startToAnswerMs(
+    guest.type === 'vm' ? 'qemu' : 'lxc',
+    setting.assumptions.bootSeconds * 1000,
+  );
+  const downtimeS = Math.round(
+    (impact.failoverS ?? 0) + bootMs / 1000 + (node === target ? 0 : RELOCATION_S),
+  );
+  const free = freeMib.get(node) ?? Number.POSITIVE_INFINITY;
+  freeMib.set(node, free - guest.memoryMib);
+  if (guest.memoryMib > free) return { kind: 'unknown', doubt: 'memory', node, downtimeS };
+  if (obstacle) return { ...obstacle, downtimeS };
+  return {
+    kind: 'back',
+    node,
+    downtimeS,
+    ...lossOn(setting, guest, node),
+    ...(badTargets.length > 0 ? { badTargets } : {}),
+  };
+}
+
+/** What keeps HA from acting at all. */
+function haObstacle({ setting, impact }: Recovery, guest: Guest): Obstacle | undefined {
+  const { haFault } = setting.inventory;
+  const { haState = 'started' } = guest;
+  // A guest that is being moved is recovered like any other.
+  const isManaged = haState === 'started' || haState === 'busy';
+  const isUnclear = haFault === 'unknown' || setting.unclear.has('haStatus');
+  return worstOf([
+    impact.quorum === 'lost' && { kind: 'down', reason: 'noQuorum' },
+    (haFault === 'disarmed' || haFault === 'noMaster') && { kind: 'down', reason: 'haOff' },
+    (haState === 'error' || haState === 'freeze') && { kind: 'down', reason: 'haState' },
+    impact.quorum === 'unknown' && { kind: 'unknown', doubt: 'quorum' },
+    (isUnclear || !isManaged || impact.failoverS === undefined) && {
+      kind: 'unknown',
+      doubt: 'ha',
+    },
+  ]);
+}
+
+function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | undefined): Outcome {
+  const { setting, failure, impact } = recovery;
+  const isFenced = failure.kind !== 'node' || failure.node !== guest.node;
+  // Where quorum is unknown, there may be nodes that the text does not show.
+  const showsAllNodes = impact.quorum !== 'unknown';
+  if (setting.inventory.nodes.length === 1 && showsAllNodes) return { kind: 'down', reason: 'noNode' };
+  if (isFenced && impact.quorum === 'unknown') return { kind: 'unknown', doubt: 'quorum' };
+  if (isFenced && impact.quorum === 'lost') return { kind: 'down', reason: 'noQuorum' };
+  if (!guest.isHa) {
+    if (guest.haState !== undefined || setting.listsHaResources) return { kind: 'down', reason: 'notHa' };
+    return impact.quorum === 'lost' ? { kind: 'down', reason: 'noQuorum' } : { kind: 'unknown', doubt: 'ha' };
+  }
+  const obstacle = haObstacle(recovery, guest);
+  if (!placement) return obstacle ?? { kind: 'down', reason: 'noNode' };
+  // A fault of the guest's own remains after quorum or HA is repaired, so it comes first.
+  const outcome = restart(recovery, guest, placement);
+  const isCertain = outcome.kind === 'down' && (showsAllNodes || outcome.reason !== 'rule');
+  // Too little RAM was read, so it says more than a doubt about what is missing from the text.
+  const lacksMemory = outcome.kind === 'unknown' && outcome.doubt === 'memory' && obstacle?.kind !== 'down';
+  return isCertain || lacksMemory ? outcome : (obstacle ?? outcome);
+}
+
+/** Whether it has a disk that exists on its own node alone. */
+export function hasOnlyCopy(setting: Setting, guest: Guest): boolean {
+  const lacksReplica =
+    guest.replicas.length > 0
+      ? !guest.replicas.some(hasData)
+      : isRead(setting.inventory, 'replication') || setting.inventory.nodes.length === 1;
+  return (
+    storagesIn(setting, guest.storages).some(
+      ({ kind }) => kind === 'local' || (kind === 'zfs' && lacksReplica),
+    ) || (guest.ties ?? []).some(({ kind }) => kind === 'unreplicated')
+  );
+}
+
+export function recoverGuests(
+  setting: Setting,
+  failure: Failure,
+  impact: Impact,
+  lostNodes: ReadonlySet<string>,
+): Map<Guest, Outcome> {
+  const { guests, nodes } = setting.inventory;
+  // Without quorum, the nodes that would take over once it is back.
+  const canTakeOver = (name: string) =>
+    impact.quorum === 'holds'
+      ? !lostNodes.has(name) && !impact.withoutQuorum.includes(name)
+      : failure.kind === 'node' && name !== failure.node;
+  const online = nodes.filter(
+    ({ name, isOffline, lrm }) => !isOffline && lrm !== 'maintenance' && canTakeOver(name),
+  );
+  const moving = impact.quorum === 'holds' ? lostNodes : new Set([failure.node ?? '']);
+  const placements =
+    online.length > 0
+      ? placeGuests(
+          guests,
+          setting.rules,
+          moving,
+          online.map(({ name }) => name),
+        )
+      : new Map<Guest, Placement>();
+  const recovery = { setting, failure, impact, freeMib: freeMemory(setting) };
+  const lost = [...new Set([...placements.keys(), ...guests])].filter(
+    ({ node, isStopped, haState }) => lostNodes.has(node) && (!isStopped || haState === 'error'),
+  );
+  return new Map(
+    lost.map((guest) => {
+      const outcome = outcomeOf(recovery, guest, placements.get(guest));
+      const isOnlyCopy =
+        failure.kind === 'node' && failure.node === guest.node && hasOnlyCopy(setting, guest);
+      return [guest, outcome.kind === 'down' && isOnlyCopy ? { ...outcome, isOnlyCopy } : outcome];
+    }),
+  );
+}

@@ -1,0 +1,33 @@
+/** The longest time between two runs of a replication job, which is the most that a failover loses. */
+import { nextEvent, readCalendarEvent } from '../../simulator/replication/calendar.ts';
+
+/** Any fixed day will do. */
+const START_S = Date.UTC(2026, 0, 5) / 1000;
+/** Weekdays repeat within this time. */
+const SPAN_S = 8 * 86_400;
+const RUNS_MAX = 12_000;
+/** The scheduler looks for due jobs once a minute. */
+const GAP_S_MIN = 60;
+
+const gaps = new Map<string, number | undefined>();
+
+function measure(schedule: string): number | undefined {
+  const event = readCalendarEvent(schedule);
+  if ('problem' in event) return undefined;
+  const first = nextEvent(event, START_S);
+  if (first === undefined) return undefined;
+  let longest = GAP_S_MIN;
+  for (let at = first, runs = 0; at < first + SPAN_S && runs < RUNS_MAX; runs++) {
+    const next = nextEvent(event, at + GAP_S_MIN - 1);
+    if (next === undefined) return undefined;
+    longest = Math.max(longest, next - at);
+    at = next;
+  }
+  return longest;
+}
+
+/** In seconds. Undefined for a schedule that does not repeat. */
+export function longestGap(schedule: string): number | undefined {
+  if (!gaps.has(schedule)) gaps.set(schedule, measure(schedule));
+  return gaps.get(schedule);
+}

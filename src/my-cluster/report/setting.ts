@@ -1,0 +1,35 @@
+/** What all rows of a report look up about the cluster. */
+import type { CompiledRules } from '../../simulator/ha/rules/types.ts';
+import type { Cluster, Guest, Node, Storage } from '../inventory.ts';
+import { isRead, type Topic } from '../topics.ts';
+import { compiledRules } from './placement.ts';
+import { runningGuests, storagesById } from './running.ts';
+
+export interface Setting extends Cluster {
+  readonly nodes: ReadonlyMap<string, Node>;
+  readonly storages: ReadonlyMap<string, Storage>;
+  readonly running: ReadonlySet<Guest>;
+  readonly rules: CompiledRules;
+  /** Topics and guests with a line that was not understood. Nothing is assumed about them. */
+  readonly unclear: ReadonlySet<Topic | number | undefined>;
+  /** The text tells of every guest whether it is an HA resource. */
+  readonly listsHaResources: boolean;
+}
+
+export function settingOf(cluster: Cluster): Setting {
+  const { inventory } = cluster;
+  const unclear = (inventory.flaws ?? []).filter(({ kind }) => kind === 'unclear');
+  return {
+    ...cluster,
+    nodes: new Map(inventory.nodes.map((node) => [node.name, node])),
+    storages: storagesById(inventory),
+    running: new Set(runningGuests(inventory)),
+    rules: compiledRules(inventory),
+    unclear: new Set(unclear.map(({ guest, topic }) => guest ?? topic)),
+    listsHaResources: isRead(inventory, 'haResources') || isRead(inventory, 'haStatus'),
+  };
+}
+
+export function storagesIn({ storages }: Setting, ids: readonly string[] = []): Storage[] {
+  return ids.flatMap((id) => storages.get(id) ?? []);
+}

@@ -1,0 +1,97 @@
+/** Gives each node the uplinks and bridges of its network configuration. */
+import { name as nameSchema } from '../../course/start/cluster-schema.ts';
+import type { Node } from '../inventory.ts';
+import type { PastedNetwork } from '../parse/network-facts.ts';
+import type { Paste } from '../parse/paste.ts';
+import { isBridge, wordsOf } from './interface-stack.ts';
+import type { Nodes } from './nodes.ts';
+import { routingOf } from './routes.ts';
+import { isSameAddress } from './subnets.ts';
+import { addressOf, cablingOf, type NetworkFacts } from './uplinks.ts';
+
+const BRIDGES_MAX = 256;
+
+const bridgesOf = ({ interfaces }: PastedNetwork) => [...interfaces.values()].filter(isBridge);
+const isName = (text: string) => nameSchema.safeParse(text).success;
+
+/** Addresses come first, because a file is often pasted below the prompt of another node. */
+function ownerOf(paste: Paste, { list, find }: Nodes, network: PastedNetwork): Node | undefined {
+  const own = routingOf(network).addresses;
+  const [owner, other] = list.filter(({ addresses }) =>
+    addresses.some((text) => {
+      const address = addressOf(paste, text);
+      return address && own.some(({ subnet }) => isSameAddress(subnet, address));
+    }),
+  );
+  if (owner && !other) return owner;
+  if (network.host === undefined) return list.length === 1 ? list[0] : undefined;
+  return list.find(({ name }) => name === find(network.host));
+}
+
+/** Returns the function that finds the node with an address or a host name. */
+export function nodeFinder(paste: Paste, nodes: Nodes): (host: string | undefined) => string | undefined {
+  const known = [
+    ...nodes.list.flatMap(({ name, addresses }) =>
+      [name, ...addresses].map((text) => ({ name, address: addressOf(paste, text) })),
+    ),
+    ...(paste.networks ?? []).flatMap((network) => {
+      const name = ownerOf(paste, nodes, network)?.name;
+      return routingOf(network).addresses.map(({ subnet }) => ({ name, address: subnet }));
+    }),
+  ];
+  return (host = '') => {
+    const wanted = addressOf(paste, host);
+    if (!wanted) return nodes.find(host);
+    const owners = known.filter(({ address }) => address && isSameAddress(address, wanted));
+    const [owner, other] = new Set(owners.flatMap(({ name }) => name ?? []));
+    return other === undefined ? owner : undefined;
+  };
+}
+
+/** A bridge that guests use and that may be defined in a sourced file which the text does not show. */
+function hiddenBridge(paste: Paste, { guests }: NetworkFacts, node: Node, network: PastedNetwork) {
+  const inMainFiles = new Set(
+    (paste.networks ?? []).flatMap(bridgesOf).flatMap(({ name, isSourced }) => (isSourced ? [] : name)),
+  );
+  for (const guest of guests) {
+    const runsHere = guest.node === node.name && !guest.isNodeAssumed && !guest.isStopped;
+    const hidden = guest.bridges?.find(
+      (bridge) =>
+        !network.interfaces.has(bridge) &&
+        (runsHere || (network.sources === 'hidden' && !guest.isStopped && !inMainFiles.has(bridge))),
+    );
+    if (hidden !== undefined) return hidden;
+  }
+  return undefined;
+}
+
+/** Sets the nodes' network fields, and notes for each whether the topic is read. */
+export function addNetworks(paste: Paste, nodes: Nodes, facts: NetworkFacts): void {
+  const latest = new Map((paste.networks ?? []).map((network) => [ownerOf(paste, nodes, network), network]));
+  for (const [node, network] of latest) {
+    if (node === undefined) continue;
+    const host = nodes.find(network.host) === node.name ? network.host : node.name;
+    const bridges = bridgesOf(network).map(({ name }) => name);
+    const { unclear, ...cabling } = cablingOf(paste, facts, node, network);
+    const names = [...bridges, ...(cabling.uplinks ?? []).flatMap(({ name, ports }) => [name, ...ports])];
+    const unusable = names.find((name) => !isName(name)) ?? bridges[BRIDGES_MAX];
+    const missing = unusable ?? hiddenBridge(paste, facts, node, network);
+    if (unusable === undefined) Object.assign(node, cabling);
+    if (missing === undefined && network.unclear === undefined) node.bridges = bridges;
+    const flaw = unclear ?? (missing === undefined ? undefined : { text: `iface ${missing}` });
+    if (flaw) {
+      const [line, text] = [flaw.number ?? network.line, flaw.text.slice(0, 120)];
+      paste.flaws.push({ kind: 'unclear', topic: 'network', host, line, text });
+    } else paste.topics.push({ topic: 'network', host });
+  }
+}
+
+/** Whether any node has a bond of several ports. Nodes whose configuration is not shown probably have one too. */
+export function hasBonds({ networks = [] }: Paste): boolean | undefined {
+  const stanzas = networks.flatMap(({ interfaces }) => [...interfaces.values()]);
+  const isBonded = stanzas.some(
+    (stanza) =>
+      wordsOf(stanza, 'bond-slaves', 'slaves', 'ovs-bonds').length > 1 || stanza.options.has('bond-master'),
+  );
+  return isBonded || undefined;
+}

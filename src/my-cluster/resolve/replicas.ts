@@ -1,0 +1,69 @@
+/** A guest's replicas, and how current they are. */
+import { readCalendarEvent } from '../../simulator/replication/calendar.ts';
+import { type Replica, SCHEDULE } from '../inventory.ts';
+import { addNote } from '../parse/context.ts';
+import type { Paste, PastedJob, PastedSync } from '../parse/paste.ts';
+import { longestGap } from '../report/schedule-gap.ts';
+import { clamp } from './names.ts';
+import type { Nodes } from './nodes.ts';
+
+export const DEFAULT_SCHEDULE = '*/15';
+
+/** Jobs run one after the other, and the commands of a paste do not run at the same moment. */
+const SLACK_S = 15 * 60;
+const DAY_S = 86_400;
+/** For a schedule that the text does not show. */
+const WEEK_S = 7 * DAY_S;
+
+function scheduleOf(paste: Paste, { schedule, isConfigured, line }: PastedJob) {
+  if (schedule === undefined)
+    return { schedule: DEFAULT_SCHEDULE, isScheduleAssumed: !isConfigured || undefined };
+  if (SCHEDULE.test(schedule) && !('problem' in readCalendarEvent(schedule))) return { schedule };
+  addNote(paste, { code: 'badSchedule', line, values: { schedule: schedule.slice(0, 80) } });
+  return { schedule: DEFAULT_SCHEDULE, isScheduleAssumed: true };
+}
+
+/** The nearest clock in the text. The node's own comes first, because nodes can be in different time zones. */
+function clockAt({ clocks }: Paste, { line, host }: PastedSync): number | undefined {
+  const own = clocks.filter((clock) => clock.host === host);
+  const distance = (clock: { line: number }) => Math.abs(clock.line - line);
+  return (own.length > 0 ? own : clocks).toSorted((one, other) => distance(one) - distance(other))[0]
+    ?.seconds;
+}
+
+function stateOf(
+  paste: Paste,
+  { isDisabled, sync }: PastedJob,
+  gapS: number,
+): Pick<Replica, 'state' | 'ageS' | 'isEmpty'> {
+  if (!sync) return { state: isDisabled ? 'disabled' : undefined };
+  const { lastS, nextS, durationS = 0, isFailing } = sync;
+  // NextSync is shown only while it lies ahead.
+  const epochS = sync.isEpoch ? paste.settings.epochS : undefined;
+  const nowS = Math.min(epochS ?? clockAt(paste, sync) ?? Infinity, nextS ?? Infinity);
+  const ageS =
+    lastS === undefined || nowS === Infinity ? undefined : clamp(Math.round(nowS - lastS), 0, 2 ** 32);
+  const isEmpty = lastS === undefined || undefined;
+  if (isDisabled) return { state: 'disabled', ageS, isEmpty };
+  if (isFailing) return { state: 'failing', ageS, isEmpty };
+  if (lastS === undefined) return { state: 'neverRun' };
+  if (ageS === undefined) return {};
+  // Against a wall clock in an unknown time zone, only a very old replica stands out.
+  if (sync.isEpoch && epochS === undefined) return ageS > gapS + DAY_S ? { state: 'overdue', ageS } : {};
+  return { state: ageS > gapS + 2 * durationS + SLACK_S ? 'overdue' : 'ok', ageS };
+}
+
+export function replicasOf(paste: Paste, nodes: Nodes, home: string, jobs: readonly PastedJob[]): Replica[] {
+  const replicas = new Map<string, Replica>();
+  for (const job of jobs) {
+    // After a migration to its target, a job runs in the other direction.
+    const target = nodes.find(job.target);
+    const node = target === home ? nodes.find(job.source) : target;
+    if (node === undefined || node === home) continue;
+    const timing = scheduleOf(paste, job);
+    const gapS = (timing.isScheduleAssumed || !job.sync ? undefined : longestGap(timing.schedule)) ?? WEEK_S;
+    const id = /^\d{3,9}-\d{1,9}$/.test(job.id) ? job.id : undefined;
+    replicas.set(node, { node, job: id, ...timing, ...stateOf(paste, job, gapS) });
+  }
+  return [...replicas.values()];
+}

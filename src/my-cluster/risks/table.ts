@@ -1,0 +1,212 @@
+/** Traces each bad row of the failure table back to its causes. */
+import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
+import type { Guest, Tie } from '../inventory.ts';
+import type { DownReason, Outcome, Row, StorageImpact } from '../report/types.ts';
+import { isRead } from '../topics.ts';
+import { cephStopCauses } from './ceph.ts';
+import type { RiskCode } from './codes.ts';
+import { diskStorages, type Finding, type Lookup } from './finding.ts';
+import { poolLossCause } from './pools.ts';
+import { backupFindings, haFaultFindings, haStateFindings, replicaFindings } from './present.ts';
+import { failoverNodes, hasReplicaOn, missingOn, needsReplica } from './targets.ts';
+import { quorumCauses } from './votes.ts';
+
+interface Case {
+  readonly lookup: Lookup;
+  readonly row: Row;
+  readonly guest: Guest;
+  readonly outcome: Extract<Outcome, { kind: 'down' | 'unknown' }>;
+}
+
+const TIE_CODES: Record<Tie['kind'], RiskCode> = {
+  pci: 'pciDevice',
+  usb: 'usbDevice',
+  device: 'hostDevice',
+  mapping: 'hostDevice',
+  other: 'hostDevice',
+  path: 'hostPath',
+  iso: 'localIso',
+  snippet: 'localSnippet',
+  unreplicated: 'unreplicatedDisk',
+};
+
+function tieCauses({ guest, outcome: { tie } }: Case): Finding[] {
+  const ties = guest.ties ?? (tie ? [tie] : []);
+  return ties.map(({ kind, key }) => ({
+    code: TIE_CODES[kind],
+    guest: guest.id,
+    name: key,
+    // A mapping exists to let other nodes provide the device.
+    severity: kind === 'mapping' ? 'note' : undefined,
+  }));
+}
+
+function diskCauses(lookup: Lookup, guest: Guest, node: string | undefined): Finding[] {
+  const isAssumed = guest.isStorageAssumed;
+  const local = diskStorages(lookup, guest).filter(({ kind }) => kind === 'local');
+  if (local.length > 0)
+    return local.map(({ id }) => ({ code: 'localStorage', guest: guest.id, name: id, isAssumed }));
+  if (!needsReplica(lookup, guest)) return [];
+  if (guest.replicas.length === 0) return [{ code: 'noReplica', guest: guest.id, isAssumed }];
+  if (node !== undefined && !hasReplicaOn(guest, node))
+    return [{ code: 'partialReplica', guest: guest.id, node }];
+  return replicaFindings(guest);
+}
+
+/** Without the HA rules and the replication jobs, nobody can tell that HA may pick a bad node. */
+function targetCauses(lookup: Lookup, guest: Guest, names: readonly string[]): Finding[] {
+  const { inventory } = lookup;
+  if (!guest.rule && !isRead(inventory, 'haRules')) return [];
+  return inventory.nodes
+    .filter(({ name }) => names.includes(name))
+    .flatMap((target) => {
+      const missing = missingOn(lookup, guest, target);
+      if (missing.length > 0 || !isRead(inventory, 'replication')) return missing;
+      return diskCauses(lookup, guest, target.name);
+    });
+}
+
+function isConfined(lookup: Lookup, guest: Guest): boolean {
+  return guest.rule?.isStrict === true && failoverNodes(lookup, guest).length === 0;
+}
+
+function isHome({ row: { failure }, guest }: Case): boolean {
+  return failure.kind === 'node' && failure.node === guest.node;
+}
+
+/** The outcome gives one reason. These are all that were read, so that one fix does not merely reveal the next. */
+function ownCauses(each: Case): Finding[] {
+  const { lookup, guest } = each;
+  const { inventory } = lookup;
+  if (!isHome(each) || inventory.nodes.length === 1) return [];
+  const targets = guest.isHa ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
+  const disks = [...diskCauses(lookup, guest, undefined), ...targetCauses(lookup, guest, targets)].filter(
+    ({ code }) => !guest.isStorageAssumed && (code !== 'noReplica' || isRead(inventory, 'replication')),
+  );
+  const isLocked = guest.lock !== undefined && !LEFTOVER_LOCKS.includes(guest.lock);
+  return [
+    ...disks,
+    ...tieCauses(each),
+    ...(isLocked ? DOWN_CAUSES.locked(each) : []),
+    ...(guest.isHa && isConfined(lookup, guest) ? ruleCauses(each) : []),
+  ];
+}
+
+function ruleCauses({ lookup, guest }: Case): Finding[] {
+  const apart = (lookup.inventory.affinities ?? []).filter(
+    ({ isApart, guests }) => isApart && guests.includes(guest.id),
+  );
+  const names =
+    isConfined(lookup, guest) || apart.length === 0 ? [guest.rule?.id] : apart.map(({ id }) => id);
+  return names.map((name) => ({ code: 'rule', guest: guest.id, name }));
+}
+
+function storageCauses(lookup: Lookup, row: Row, id: string | undefined, guest?: Guest): Finding[] {
+  const { failure } = row;
+  const storage = lookup.storages.get(id ?? '');
+  const place = { name: id, guest: guest?.id };
+  // Without a guest that hangs, such as on a node that is fenced, the lost path does no harm of its own.
+  if (/cable|switch/i.test(failure.kind)) return guest ? [{ code: 'storageNetwork', ...place }] : [];
+  if (storage?.kind === 'ceph') return cephStopCauses(lookup, row, storage.pool);
+  if (storage?.kind !== 'external') return [{ code: 'outage', ...place, node: failure.node }];
+  if (storage.serverNode !== undefined)
+    return [
+      { code: 'servedStorage', ...place, node: storage.serverNode, severity: guest ? undefined : 'note' },
+    ];
+  if (!guest) return [{ code: 'externalStorage', ...place, severity: 'note' }];
+  const stopsAll = row.guests.length >= lookup.inventory.guests.filter(({ isStopped }) => !isStopped).length;
+  return [{ code: 'externalStorage', ...place, severity: stopsAll ? 'critical' : 'warning' }];
+}
+
+function isStopping({ state }: StorageImpact): boolean {
+  return state === 'stalled' || state === 'lost';
+}
+
+function lostPoolCauses({ inventory }: Lookup, { failure, impact }: Row): Finding[] {
+  return impact.pools
+    .filter(({ state }) => !/^(?:ONLINE|DEGRADED|UNKNOWN)$/.test(state))
+    .map(({ name }): Finding => {
+      const pool = inventory.pools.find((each) => each.name === name && each.node === failure.node);
+      return pool ? poolLossCause(pool, failure.disks ?? []) : { code: 'outage', node: failure.node };
+    });
+}
+
+function onSeveralNodes(code: RiskCode): (each: Case) => Finding[] {
+  return ({ lookup, guest }) => [
+    lookup.inventory.nodes.length === 1
+      ? { code: 'singleNode', node: guest.node }
+      : { code, guest: guest.id },
+  ];
+}
+
+const DOWN_CAUSES: Record<DownReason, (each: Case) => Finding[]> = {
+  notHa: onSeveralNodes('notHa'),
+  noNode: (each) =>
+    each.row.impact.quorum === 'lost' ||
+    (each.row.failure.kind === 'node' && each.row.impact.fenced.length > 0)
+      ? quorumCauses(each.lookup, each.row)
+      : onSeveralNodes('noNode')(each),
+  noQuorum: ({ lookup, row }) => quorumCauses(lookup, row),
+  noDisk: ({ lookup, guest, outcome }) => diskCauses(lookup, guest, outcome.node),
+  noStorage: ({ guest, outcome }) => [
+    { code: 'missingStorage', guest: guest.id, node: outcome.node, name: outcome.storage },
+  ],
+  noBridge: ({ guest, outcome }) => [
+    { code: 'missingBridge', guest: guest.id, node: outcome.node, name: outcome.bridge },
+  ],
+  noMemory: ({ guest, outcome }) => [{ code: 'memory', guest: guest.id, node: outcome.node }],
+  rule: ruleCauses,
+  tie: tieCauses,
+  locked: ({ guest }) => [{ code: 'locked', guest: guest.id, name: guest.lock }],
+  haOff: ({ lookup }) => haFaultFindings(lookup),
+  haState: ({ lookup, guest }) => haStateFindings(lookup, guest),
+  noLrm: ({ guest, outcome: { node } }) => [{ code: 'lrmStopped', guest: guest.id, node }],
+  unreachable: ({ guest }) => [{ code: 'clientNetwork', node: guest.node }],
+  poolLost: ({ lookup, row }) => lostPoolCauses(lookup, row),
+  storage: ({ lookup, row, guest, outcome }) =>
+    storageCauses(lookup, row, outcome.storage ?? row.impact.storages.find(isStopping)?.id, guest),
+};
+
+function orOutage(causes: Finding[], guest: Guest, { failure }: Row): Finding[] {
+  return causes.length > 0 ? causes : [{ code: 'outage', guest: guest.id, node: failure.node }];
+}
+
+function guestCauses(lookup: Lookup, row: Row, guest: Guest, outcome: Outcome): Finding[] {
+  if (outcome.kind === 'paused') return [];
+  if (outcome.kind === 'back') {
+    const stale = outcome.isStale ? orOutage(replicaFindings(guest), guest, row) : [];
+    return [...stale, ...targetCauses(lookup, guest, outcome.badTargets ?? [])];
+  }
+  const each = { lookup, row, guest, outcome };
+  if (outcome.kind === 'down') {
+    const unsaved = outcome.isOnlyCopy ? backupFindings(lookup, guest) : [];
+    return [
+      ...orOutage(DOWN_CAUSES[outcome.reason](each), guest, row),
+      ...ownCauses(each),
+      ...unsaved.map((finding): Finding => ({ ...finding, severity: 'critical' })),
+    ];
+  }
+  // These three doubts come from facts that were read. The others only mean that something is missing from the text.
+  if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
+  if (outcome.doubt === 'tie') return [...tieCauses(each), ...ownCauses(each)];
+  const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
+  // A doubt about something else does not make a tie harmless.
+  const ties = guest.isHa && isHome(each) ? tieCauses(each) : [];
+  return [...targetCauses(lookup, guest, targets), ...ties];
+}
+
+export function rowFindings(lookup: Lookup, row: Row): Finding[] {
+  const { failure, impact } = row;
+  const losesQuorum = impact.quorum === 'lost' || (impact.quorum === 'holds' && impact.fenced.length > 0);
+  const findings = [
+    ...(losesQuorum ? quorumCauses(lookup, row) : []),
+    ...lostPoolCauses(lookup, row),
+    ...impact.storages.filter(isStopping).flatMap(({ id }) => storageCauses(lookup, row, id)),
+    ...row.guests.flatMap(({ id, outcome }) => {
+      const guest = lookup.guests.get(id);
+      return guest ? guestCauses(lookup, row, guest, outcome) : [];
+    }),
+  ];
+  // A cause that knows whether it was read, such as the number of links, is not doubted for its row's sake.
+  return findings.map((finding) => ({ ...finding, isAssumed: finding.isAssumed ?? failure.isAssumed }));
+}

@@ -1,0 +1,32 @@
+/** What the sentences of "My cluster" and `quorate inspect` share. The caller supplies the texts in its language. */
+import type table from '../../../content/i18n/my-cluster.de.json';
+import type { Guest } from '../inventory.ts';
+
+export type ClusterTexts = (
+  key: keyof typeof table,
+  values?: Readonly<Record<string, string | number>>,
+) => string;
+
+const NAMES_MAX = 12;
+
+export function nameList(text: ClusterTexts, all: readonly string[], max = NAMES_MAX): string {
+  const names = all.slice(0, max).join(', ');
+  return all.length > max ? text('more', { names, count: all.length - max }) : names;
+}
+
+export function guestLabel({ id, type, name }: Guest): string {
+  return name === `${type}${id}` ? `${type.toUpperCase()}\u00A0${id}` : `${name}\u00A0(${id})`;
+}
+
+/** `managed by HA, stored on vmdata, replicated to node2` */
+export function guestMarks(text: ClusterTexts, { isHa, isStopped, storages, replicas }: Guest): string {
+  const targets = replicas.map(({ node }) => node);
+  return [
+    isStopped && text('stoppedMark'),
+    isHa && text('mark.ha'),
+    storages.length > 0 && text('mark.storages', { names: nameList(text, storages) }),
+    targets.length > 0 && text('mark.replicas', { names: nameList(text, targets, 3) }),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}

@@ -1,0 +1,207 @@
+/** What happens to the guests of one row, or of several merged rows, in words. */
+import type { Tone } from '../../course/tone.ts';
+import type { Guest, Inventory } from '../inventory.ts';
+import type { Outcome, Row } from '../report/types.ts';
+import { type ClusterTexts, guestLabel, nameList } from './names.ts';
+import { timeRangeText, timeText } from './time-text.ts';
+
+export interface Statement {
+  readonly tone: Tone;
+  readonly text: string;
+  readonly guests?: string;
+}
+
+export interface Fate {
+  readonly guest: Guest;
+  readonly outcome: Outcome;
+  /** The guest is on the failure's node. */
+  readonly isOwn: boolean;
+}
+
+const GUEST_NAMES_MAX = 12;
+const EXAMPLES = 3;
+/** With more statements than this, a row leaves out target nodes and devices. */
+const DETAILED_MAX = 8;
+const TONES = { down: 'failed', unknown: 'unknown', back: 'degraded', paused: 'degraded' } as const;
+const WORST_FIRST = Object.keys(TONES);
+
+const guestMaps = new WeakMap<Inventory, ReadonlyMap<number, Guest>>();
+
+export function fatesOf(inventory: Inventory, { guests, failure }: Row): Fate[] {
+  const byId = guestMaps.get(inventory) ?? new Map(inventory.guests.map((guest) => [guest.id, guest]));
+  guestMaps.set(inventory, byId);
+  return guests.flatMap(({ id, outcome }) => {
+    const guest = byId.get(id);
+    return guest ? [{ guest, outcome, isOwn: guest.node === failure.node }] : [];
+  });
+}
+
+/** The guest's pool is lost, but another node has its disks. */
+export function isSavedByReplica({ guest, outcome }: Pick<Fate, 'guest' | 'outcome'>): boolean {
+  return (
+    outcome.kind === 'down' &&
+    outcome.reason === 'poolLost' &&
+    !outcome.isOnlyCopy &&
+    guest.replicas.length > 0
+  );
+}
+
+/** Equal for guests that can share a statement. Times may differ. */
+export function fateKey({ guest, outcome }: Fate, isBrief: boolean): string {
+  if (outcome.kind === 'paused') return outcome.kind;
+  if (outcome.kind === 'back') {
+    const { node, isStale = false, lossS, badTargets = [] } = outcome;
+    const details = isBrief ? '' : `${node} ${badTargets} ${isStale && lossS}`;
+    return `back ${node === guest.node} ${isStale && typeof lossS} ${badTargets.length > 0} ${details}`;
+  }
+  const { node, storage, bridge, tie } = outcome;
+  const cause =
+    outcome.kind === 'down'
+      ? `${outcome.reason} ${outcome.isOnlyCopy ?? false} ${isSavedByReplica({ guest, outcome })}`
+      : `${outcome.doubt} ${typeof outcome.downtimeS}`;
+  return `${outcome.kind} ${cause} ${isBrief ? '' : [node, storage, bridge, tie?.key, tie?.value]}`;
+}
+
+type Group = [Fate, ...Fate[]];
+
+function timeOf(text: ClusterTexts, group: Group): string {
+  return timeRangeText(
+    text,
+    group.flatMap(({ outcome }) => ('downtimeS' in outcome ? (outcome.downtimeS ?? []) : [])),
+  );
+}
+
+function backText(text: ClusterTexts, group: Group, isBrief: boolean): string {
+  const outcomes = group.flatMap(({ outcome }) => (outcome.kind === 'back' ? [outcome] : []));
+  const [{ node = '', isStale = false, lossS = undefined, badTargets = [] } = {}] = outcomes;
+  const moved = isBrief ? 'effect.moved' : 'effect.back';
+  let effect = text(node === group[0].guest.node ? 'effect.stayed' : moved, {
+    node,
+    time: timeOf(text, group),
+  });
+  if (isStale) {
+    const ages = outcomes.map((each) => each.lossS ?? 0);
+    effect =
+      lossS === undefined
+        ? text('effect.staleUnknown', { effect })
+        : text('effect.stale', { effect, age: timeRangeText(text, ages) });
+  }
+  if (badTargets.length === 0) return effect;
+  return text(isBrief ? 'effect.badTarget' : 'effect.badTargets', {
+    effect,
+    names: nameList(text, badTargets, 3),
+  });
+}
+
+/** Adds to an effect what the guests lack, and where. */
+function withCause(text: ClusterTexts, sentence: string, group: Group, isBrief: boolean): string {
+  const outcomes = group.flatMap(({ outcome }) =>
+    outcome.kind === 'down' || outcome.kind === 'unknown' ? [outcome] : [],
+  );
+  const causes = outcomes.flatMap(({ storage, bridge, tie }) => [
+    ...(storage ? [text('effect.storageName', { name: storage })] : []),
+    ...(bridge ? [text('effect.bridgeName', { name: bridge })] : []),
+    ...(tie && tie.kind !== 'other' && !isBrief ? [`${tie.key}: ${tie.value}`] : []),
+  ]);
+  const effect = causes.length > 0 ? `${sentence} (${nameList(text, [...new Set(causes)], 4)})` : sentence;
+  // Guests share a detailed statement only if they have the same target.
+  const node = isBrief ? undefined : outcomes[0]?.node;
+  return node ? text('effect.target', { effect, node }) : effect;
+}
+
+function groupText(text: ClusterTexts, group: Group, isBrief: boolean): string {
+  const { outcome } = group[0];
+  if (outcome.kind === 'paused') return text('effect.paused', { time: timeOf(text, group) });
+  if (outcome.kind === 'back') return backText(text, group, isBrief);
+  if (outcome.kind === 'down') {
+    const effect = withCause(text, text(`down.${outcome.reason}`), group, isBrief);
+    if (outcome.isOnlyCopy) return text('effect.onlyCopy', { effect });
+    return isSavedByReplica(group[0]) ? text('effect.replica', { effect }) : effect;
+  }
+  const doubt = withCause(text, text(`doubt.${outcome.doubt}`), group, isBrief);
+  return outcome.downtimeS === undefined ? doubt : text('doubt.atBest', { doubt, time: timeOf(text, group) });
+}
+
+function groupsOf(fates: readonly Fate[], keyOf: (fate: Fate) => string): Group[] {
+  const groups = new Map<string, Group>();
+  for (const fate of fates) {
+    const key = keyOf(fate);
+    const group = groups.get(key);
+    if (group) group.push(fate);
+    else groups.set(key, [fate]);
+  }
+  const rank = ([{ outcome }]: Group) => WORST_FIRST.indexOf(outcome.kind);
+  return [...groups.values()].sort((a, b) => rank(a) - rank(b));
+}
+
+function namesOf(text: ClusterTexts, group: readonly Fate[]): string {
+  const guests = new Set(group.map(({ guest }) => guest));
+  return nameList(text, [...guests].map(guestLabel), GUEST_NAMES_MAX);
+}
+
+/** `Only on the affected node: erp (100) on atlas; mail (102) on boreas` */
+function ownGuestsText(text: ClusterTexts, group: Group): string {
+  const fates = [...new Map(group.map((fate) => [fate.guest, fate])).values()];
+  const byNode = groupsOf(fates, ({ guest }) => guest.node);
+  const listOf = (groups: readonly (readonly Fate[])[]) =>
+    groups
+      .map((each) => text('guests.on', { names: namesOf(text, each), node: each[0]?.guest.node ?? '' }))
+      .join('; ');
+  if (fates.length <= GUEST_NAMES_MAX) return text('guests.own', { names: listOf(byNode) });
+  return text('guests.ownMany', {
+    count: Math.max(...byNode.map(({ length }) => length)),
+    names: listOf(byNode.slice(0, EXAMPLES).map((each) => each.slice(0, 1))),
+  });
+}
+
+/** Guests with the same fate share a statement. */
+export function guestStatements(text: ClusterTexts, fates: readonly Fate[]): Statement[] {
+  const detailed = groupsOf(fates, (fate) => fateKey(fate, false));
+  const isBrief = detailed.length > DETAILED_MAX;
+  return (isBrief ? groupsOf(fates, (fate) => fateKey(fate, true)) : detailed).map((group) => ({
+    tone: TONES[group[0].outcome.kind],
+    text: groupText(text, group, isBrief),
+    guests: namesOf(text, group),
+  }));
+}
+
+/** For rows of several nodes, of which only one fails. */
+export function mergedGuestStatements(text: ClusterTexts, fates: readonly Fate[]): Statement[] {
+  return groupsOf(fates, (fate) => `${fate.isOwn} ${fateKey(fate, true)}`).map((group) => ({
+    tone: TONES[group[0].outcome.kind],
+    text: groupText(text, group, true),
+    guests: group[0].isOwn
+      ? ownGuestsText(text, group)
+      : text('guests.others', { names: namesOf(text, group) }),
+  }));
+}
+
+/** The worst case among the guests. */
+export function downtimeText(text: ClusterTexts, fates: readonly Fate[], isUncertain: boolean): string {
+  const longest = (kind: 'back' | 'paused') =>
+    fates.reduce(
+      (most, { outcome }) => (outcome.kind === kind ? Math.max(most, outcome.downtimeS) : most),
+      -1,
+    );
+  if (fates.some(({ outcome }) => outcome.kind === 'down')) return text('untilRepair');
+  if (isUncertain) return text('cannotTell');
+  if (longest('back') >= 0) return timeText(text, Math.max(longest('back'), longest('paused')));
+  return longest('paused') >= 0
+    ? text('pauseOnly', { time: timeText(text, longest('paused')) })
+    : text('none');
+}
+
+/** The worst loss among the guests; undefined if none is known to lose data. */
+export function guestLossText(text: ClusterTexts, fates: readonly Fate[]): string | undefined {
+  const onlyCopies = fates.filter(({ outcome }) => outcome.kind === 'down' && outcome.isOnlyCopy);
+  if (onlyCopies.length > 0)
+    return text(
+      onlyCopies.every(({ guest }) => guest.backups?.length) ? 'loss.sinceBackup' : 'loss.onlyCopy',
+    );
+  const worst = fates.reduce(
+    (most, { outcome }) => (outcome.kind === 'back' ? Math.max(most, outcome.lossS ?? Infinity) : most),
+    0,
+  );
+  if (worst === 0) return undefined;
+  return Number.isFinite(worst) ? text('upTo', { time: timeText(text, worst) }) : text('sinceLastSync');
+}

@@ -1,0 +1,15 @@
+import type { SavedRun } from '../../course/saved-run.ts';
+import { DEFAULT_SEED } from '../../course/start/start.ts';
+import type { Cluster } from '../inventory.ts';
+import type { Failure } from '../report/types.ts';
+import { faultsOf } from './faults.ts';
+import { twinStart } from './start.ts';
+
+/** The run in which the failure has just happened. Replaying shifts its times to the end of the setup. */
+export function failureRun(cluster: Cluster, failure: Failure): SavedRun {
+  const entries = faultsOf(cluster, failure).map((fault) => ({
+    atMs: 0,
+    input: { kind: 'hardware.fault', fault } as const,
+  }));
+  return { scenario: twinStart(cluster), seed: DEFAULT_SEED, startMs: 0, entries, endMs: 0 };
+}

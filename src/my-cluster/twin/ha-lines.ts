@@ -1,0 +1,128 @@
+/** The commands that bring HA in the simulated copy into the state that the paste shows. */
+import type { SetupEntry } from '../../course/start/start.ts';
+import type { Guest, Inventory } from '../inventory.ts';
+import { uniqueName } from '../resolve/names.ts';
+
+/** Several rounds of the HA services. */
+const SETTLE = '@ advance 1m';
+const RULE_ID = /^[a-z][\w-]+$/i;
+
+export interface CopiedGuest extends Guest {
+  readonly isRunning: boolean;
+}
+
+export const toolOf = ({ type }: Guest) => (type === 'vm' ? 'qm' : 'pct');
+const sidOf = ({ type, id }: Guest) => `${type}:${id}`;
+
+/** Whether the workload can hand it to HA and wait until HA has started it. */
+export function isStartedByHa({ haFault }: Inventory, { isHa, isRunning }: CopiedGuest): boolean {
+  return isHa === true && isRunning && haFault !== 'noMaster';
+}
+
+/** Adds the resources that the workload has not added. A locked guest fails to start, which leads to `error`. */
+function resourceLines(inventory: Inventory, guest: CopiedGuest): string[] {
+  const { id, node, isHa, haState, isRunning } = guest;
+  const add = `${node}# ha-manager add ${sidOf(guest)}`;
+  if (haState === 'ignored') return [`${add} --state ignored`];
+  if (!isHa || isStartedByHa(inventory, guest)) return [];
+  if (haState === 'error') {
+    const config = `/etc/pve/${guest.type === 'vm' ? 'qemu-server' : 'lxc'}/${id}.conf`;
+    return [`${node}# sed -i '1i lock: rollback' ${config}`, `${add} --max_restart 0 --max_relocate 0`];
+  }
+  const stopped = haState === 'disabled' ? 'disabled' : 'stopped';
+  return [`${add} --state ${isRunning ? 'started' : stopped}`];
+}
+
+/** The guest's rule. A strict one gets the guest's own node too, so that the guest stays where the paste shows it. */
+function allowedNodes({ rule, node }: Guest): Map<string, number> {
+  const nodes = new Map(rule?.nodes.map(({ name, priority }) => [name, priority]));
+  return rule?.isStrict && !nodes.has(node) ? nodes.set(node, 0) : nodes;
+}
+
+/** Rules that HA would ignore are refused by the command, so these lines may fail. */
+function ruleLines({ affinities = [] }: Inventory, managed: readonly Guest[], host: string): SetupEntry[] {
+  const ruled = managed.filter(({ rule }) => rule);
+  const pinned = ruled.filter((guest) => {
+    const nodes = allowedNodes(guest);
+    return nodes.get(guest.node) !== Math.max(...nodes.values());
+  });
+  const optionsOf = (guest: Guest) =>
+    `--nodes ${[...allowedNodes(guest)].map((each) => each.join(':')).join()} --strict ${guest.rule?.isStrict ? 1 : 0}`;
+  const keyOf = (guest: Guest) => `${guest.rule?.id} ${optionsOf(guest)}`;
+  const taken = new Set<string>();
+  const add = (type: string, id: string | undefined, guests: readonly Guest[], options: string) =>
+    `ha-manager rules add ${type} ${uniqueName(id && RULE_ID.test(id) ? id : 'rule', taken)} --resources ${guests.map(sidOf).join()} ${options}`;
+  const nodeRules = [...new Map(ruled.map((guest) => [keyOf(guest), guest]))].map(([key, guest]) =>
+    add(
+      'node-affinity',
+      guest.rule?.id,
+      ruled.filter((each) => keyOf(each) === key),
+      optionsOf(guest),
+    ),
+  );
+  const resourceRules = affinities.flatMap(({ id, isApart, guests }) => {
+    const members = managed.filter((guest) => guests.includes(guest.id));
+    const affinity = `--affinity ${isApart ? 'negative' : 'positive'}`;
+    return members.length > 1 ? add('resource-affinity', id, members, affinity) : [];
+  });
+  return [
+    ...pinned.map((guest) => `${host}# ha-manager set ${sidOf(guest)} --failback 0`),
+    ...[...nodeRules, ...resourceRules].map((line) => ({ line: `${host}# ${line}`, exit: 'any' as const })),
+  ];
+}
+
+/** The failure of the HA master takes longer, so the master sits where the paste shows it. */
+function masterLines({ nodes, master = nodes[0]?.name }: Inventory): string[] {
+  const others = nodes.filter(({ name }) => name !== master);
+  const each = (verb: string) => others.map(({ name }) => `${name}# systemctl ${verb} pve-ha-crm`);
+  return [...each('stop'), '@ advance 30s', ...each('start')];
+}
+
+/** A node's resources are frozen while its LRM is stopped. */
+export function stoppedLrms({ nodes, guests, haFault }: Inventory): string[] {
+  const isFrozen = (name: string) => {
+    const own = guests.filter(({ node, isHa }) => node === name && isHa);
+    return haFault === undefined && own.length > 0 && own.every(({ haState }) => haState === 'freeze');
+  };
+  return nodes
+    .filter(({ name, lrm, isOffline }) => !isOffline && (lrm === 'stopped' || isFrozen(name)))
+    .map(({ name }) => name);
+}
+
+function faultLines(inventory: Inventory, host: string): string[] {
+  const { nodes, haFault } = inventory;
+  return [
+    ...nodes
+      .filter(({ lrm }) => lrm === 'maintenance')
+      .map(({ name }) => `${host}# ha-manager crm-command node-maintenance enable ${name}`),
+    ...stoppedLrms(inventory).map((name) => `${name}# systemctl stop pve-ha-lrm`),
+    ...(haFault === 'disarmed' ? [`${host}# ha-manager crm-command disarm-ha freeze`] : []),
+  ];
+}
+
+export function haLines(inventory: Inventory, guests: readonly CopiedGuest[]): SetupEntry[] {
+  const { nodes, haFault } = inventory;
+  const host = nodes[0]?.name ?? '';
+  const managed = guests.filter(({ isHa }) => isHa);
+  const resources = guests.flatMap((guest) => resourceLines(inventory, guest));
+  if (managed.length === 0) return resources;
+  const rules = ruleLines(inventory, managed, host);
+  const unlock = managed
+    .filter(({ haState }) => haState === 'error')
+    .map((guest) => `${guest.node}# ${toolOf(guest)} unlock ${guest.id}`);
+  if (haFault === 'noMaster')
+    return [
+      ...nodes.map(({ name }) => `${name}# systemctl stop pve-ha-crm`),
+      ...resources,
+      ...unlock,
+      ...rules,
+    ];
+  const settled = (lines: readonly string[]) => (lines.length > 0 ? [...lines, SETTLE] : []);
+  return [
+    ...settled(resources),
+    ...unlock,
+    ...rules,
+    ...masterLines(inventory),
+    ...settled(faultLines(inventory, host)),
+  ];
+}

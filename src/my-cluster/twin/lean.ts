@@ -1,0 +1,187 @@
+/** A copy of the cluster with only what decides quorum, fencing and the time of a failover. */
+
+import { DEFAULT_SEED } from '../../course/start/start.ts';
+import { clusterRooms, type World } from '../../simulator/cluster.ts';
+import type { Fault } from '../../simulator/hardware/types.ts';
+import { createEngine, type Engine } from '../../simulator/kernel/engine.ts';
+import { cloneWorld } from '../../simulator/kernel/simulation.ts';
+import type { Room } from '../../simulator/kernel/types.ts';
+import { startUnit } from '../../simulator/os/units.ts';
+import { consensusMs, DEVICE_SYNC_TIMEOUT_MS, tokenMs } from '../../simulator/quorum/timing.ts';
+import { isQuorate, isRegrouping, shownRing } from '../../simulator/quorum/views.ts';
+import { type ClusterSpec, createWorld } from '../../simulator/scenario.ts';
+import type { Cluster, Guest, Inventory } from '../inventory.ts';
+import { qdeviceName } from '../report/failures.ts';
+import { hardwareOf } from './hardware.ts';
+import { deadCards } from './networks.ts';
+
+export interface LeanCopy {
+  readonly world: World;
+  /** The nodes with a probe: an HA guest without a disk, which arms the watchdog and which any node can start. */
+  readonly armed: readonly string[];
+  readonly master?: string;
+  /** Long enough for corosync and the QDevice to agree on a new membership. */
+  readonly regroupMs: number;
+}
+
+export interface Aftermath {
+  /** The nodes that are on, in groups that hear each other. */
+  readonly partitions: readonly { readonly nodes: readonly string[]; readonly isQuorate: boolean }[];
+  readonly fenced: readonly string[];
+  readonly failoverS?: number;
+}
+
+const CRM = 'pve-ha-crm';
+const FIRST_PROBE = 100;
+/** From power-on until the probes run. */
+const BOOT_MS = 150_000;
+const STEP_MS = 5000;
+/** Two rounds of the HA services, in which an armed node with quorum resets its watchdog. */
+const ROUNDS_MS = 20_000;
+/** Longer than a failover from the HA master's node. */
+const PATIENCE_MS = 330_000;
+
+function isActive({ isHa, isStopped, haState = isStopped ? 'stopped' : 'started' }: Guest): boolean {
+  return isHa === true && ['started', 'busy', 'recovery', 'unknown'].includes(haState);
+}
+
+function haOf({
+  nodes,
+  guests,
+  master,
+  haFault,
+  lacksQuorum,
+}: Inventory): Pick<LeanCopy, 'armed' | 'master'> {
+  if (haFault === 'disarmed' || haFault === 'noMaster' || lacksQuorum) return { armed: [] };
+  const online = nodes.filter(({ isOffline }) => !isOffline);
+  const armed = online
+    .filter(
+      ({ name, lrm }) => lrm === 'active' || guests.some((guest) => guest.node === name && isActive(guest)),
+    )
+    .map(({ name }) => name);
+  const shown = guests.some(({ isHa }) => isHa) ? online.find(({ name }) => name === master) : undefined;
+  return { armed, master: shown?.name ?? armed[0] };
+}
+
+/** Where no node is armed, a stopped probe keeps the master at work. */
+function probeFiles(armed: readonly string[], master: string): Record<string, string> {
+  const homes = armed.length > 0 ? armed : [master];
+  const state = armed.length > 0 ? 'started' : 'stopped';
+  return {
+    ...Object.fromEntries(
+      homes.map((node, at) => [`nodes/${node}/qemu-server/${FIRST_PROBE + at}.conf`, 'memory: 16\n']),
+    ),
+    'ha/resources.cfg': homes.map((_, at) => `vm: ${FIRST_PROBE + at}\n\tstate ${state}\n\n`).join(''),
+  };
+}
+
+function engineOf(world: World, ...more: Room<World>[]): Engine<World> {
+  return createEngine(world, [...clusterRooms.map((make) => make()), ...more]);
+}
+
+/** Only the master's CRM starts at boot, so that it gets the lock. This starts the others. */
+const startManagers: Room<World> = {
+  name: 'managers',
+  resume(ctx) {
+    for (const [host, { units }] of Object.entries(ctx.world.os)) {
+      if (units[CRM]) units[CRM].enabled = true;
+      startUnit(ctx, host, CRM);
+    }
+  },
+};
+
+function runningNodes({ hardware }: World): string[] {
+  return Object.values(hardware.hosts)
+    .filter(({ role, power }) => role === 'pve' && power === 'on')
+    .map(({ name }) => name);
+}
+
+/** The node has its membership, and its watchdog is either closed or was reset in the last rounds. */
+function isCalm(world: World, node: string): boolean {
+  if (isRegrouping(world, node)) return false;
+  const { watchdogs, isResetDue } = world.ha.hosts[node] ?? {};
+  const isFed = ({ fedAtMs }: { fedAtMs: number }) =>
+    isQuorate(world, node) && fedAtMs > world.kernel.nowMs - ROUNDS_MS;
+  return !isResetDue && Object.values(watchdogs ?? {}).every(isFed);
+}
+
+function aftermathOf(world: World, firstEvent: number, sinceMs: number): Aftermath {
+  const events = world.events.slice(firstEvent);
+  const running = runningNodes(world);
+  const rings = new Map<string, string[]>();
+  for (const node of running) {
+    const ring = shownRing(world, node)?.memberIds.join() ?? `alone ${node}`;
+    rings.set(ring, [...(rings.get(ring) ?? []), node]);
+  }
+  const recovery = events.find(({ type }) => type === 'guests.started');
+  return {
+    partitions: [...rings.values()].map((nodes) => ({
+      nodes,
+      isQuorate: nodes.some((node) => isQuorate(world, node)),
+    })),
+    fenced: running.filter((node) =>
+      events.some(({ type, host }) => type === 'ha.watchdog-expired' && host === node),
+    ),
+    failoverS: recovery && Math.round((recovery.atMs - sinceMs) / 1000),
+  };
+}
+
+/** Applies the faults to the copy itself, and runs until membership, fencing and the first recovery are over. */
+function settle({ world, armed, regroupMs }: LeanCopy, faults: readonly Fault[]): Aftermath {
+  const engine = engineOf(world);
+  const [firstEvent, sinceMs] = [world.events.length, world.kernel.nowMs];
+  for (const fault of faults) engine.apply({ kind: 'hardware.fault', fault });
+  engine.runUntil(sinceMs + regroupMs);
+  while (world.kernel.nowMs < sinceMs + 3 * regroupMs + PATIENCE_MS) {
+    if (runningNodes(world).every((node) => isCalm(world, node))) {
+      const { partitions, fenced, failoverS } = aftermathOf(world, firstEvent, sinceMs);
+      const quorate = partitions.flatMap(({ nodes, isQuorate }) => (isQuorate ? nodes : []));
+      const hasLostProbe = armed.some((node) => fenced.includes(node) || !quorate.includes(node));
+      if (failoverS !== undefined || quorate.length === 0 || !hasLostProbe) break;
+    }
+    engine.runUntil(world.kernel.nowMs + STEP_MS);
+  }
+  return aftermathOf(world, firstEvent, sinceMs);
+}
+
+function presentFaults(cluster: Cluster): Fault[] {
+  const { inventory, assumptions } = cluster;
+  const hosts = [
+    ...inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name),
+    ...(assumptions.hasQdevice && inventory.isQdeviceSilent ? [qdeviceName(inventory)] : []),
+  ];
+  return [
+    ...hosts.map((host): Fault => ({ kind: 'power-off', host })),
+    ...deadCards(cluster).map((card): Fault => ({ kind: 'unplug', ...card })),
+  ];
+}
+
+export function leanCopy(cluster: Cluster): LeanCopy {
+  const { armed, master } = haOf(cluster.inventory);
+  const hardware = hardwareOf(cluster);
+  const spec: ClusterSpec = {
+    ...hardware,
+    hosts: hardware.hosts.map((host) => ({
+      ...host,
+      disks: [],
+      memoryBytes: undefined,
+      disabledUnits: host.name === master ? [] : [CRM],
+    })),
+    pveFiles: master === undefined ? undefined : probeFiles(armed, master),
+  };
+  const { cluster: corosync } = hardware;
+  const membershipMs = corosync ? tokenMs(corosync) + consensusMs(corosync) : 0;
+  const regroupMs = membershipMs + ROUNDS_MS + (corosync?.device ? DEVICE_SYNC_TIMEOUT_MS : 0);
+  const world = createWorld({ ...spec, runningForMs: BOOT_MS + membershipMs }, DEFAULT_SEED);
+  engineOf(world, startManagers).runUntil(ROUNDS_MS);
+  const copy = { world, armed, master, regroupMs };
+  const faults = presentFaults(cluster);
+  if (faults.length > 0) settle(copy, faults);
+  return copy;
+}
+
+/** What the faults do to the copy, which stays as it is. Without faults, its present state. */
+export function play(copy: LeanCopy, faults: readonly Fault[]): Aftermath {
+  if (faults.length === 0) return aftermathOf(copy.world, copy.world.events.length, 0);
+  return settle({ ...copy, world: cloneWorld(copy.world, ['events']) }, faults);
+}

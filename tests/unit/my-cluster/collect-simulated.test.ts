@@ -1,0 +1,85 @@
+/** Runs the page's command in the simulated shell. */
+import { describe, expect, it } from 'vitest';
+import { DUAL_NODE } from '../../../src/course/start/presets.ts';
+import { simulationOf } from '../../../src/course/start/simulation.ts';
+import { buildWorld, enliven, typeLine } from '../../../src/course/worlds/start.ts';
+import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
+import type { Inventory } from '../../../src/my-cluster/inventory.ts';
+import { CLUSTER_TOPICS, NODE_TOPICS } from '../../../src/my-cluster/topics.ts';
+import type { ShellWorld } from '../../../src/shell/types.ts';
+import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
+import { imported } from './support.ts';
+
+/** Everything that the terminal shows, including the prompt and the command itself. */
+function collect(base: ShellWorld, lines: readonly string[] = [COLLECT_COMMAND]): string {
+  const engine = enliven(cloneWorld(base, ['events', 'output']));
+  for (const line of lines) typeLine(engine, 'PMX1', line);
+  engine.runUntil(base.kernel.nowMs + 30_000);
+  return engine.world.output
+    .slice(base.output.length)
+    .map(({ text }) => text)
+    .join('');
+}
+
+it.each([
+  ['ZFS', () => simulationOf(DUAL_NODE).world, CLUSTER_TOPICS.filter((topic) => topic !== 'ceph')],
+  ['Ceph', () => buildWorld('ceph', 1), CLUSTER_TOPICS],
+])('shows every topic of a cluster with %s from one node', (_, worldOf, topics) => {
+  const text = collect(worldOf());
+  const { inventory, paste } = imported(text);
+  expect([inventory.flaws, paste.notes]).toEqual([undefined, []]);
+  expect(inventory.read).toEqual(topics);
+  expect(inventory.nodes.map(({ read }) => read)).toEqual(inventory.nodes.map(() => NODE_TOPICS));
+  expect(inventory.guests.map(({ isConfigRead }) => isConfigRead)).toEqual(inventory.guests.map(() => true));
+});
+
+describe('the answers of the API', () => {
+  const PATHS = [
+    ...[
+      'resources',
+      'status',
+      'config/nodes',
+      'ha/status/current',
+      'ha/resources',
+      'ha/rules',
+      'replication',
+    ].map((path) => `/cluster/${path}`),
+    ...['/storage', '/nodes/PMX1/qemu/100/config', '/nodes/PMX1/lxc/101/config'],
+    ...['PMX1', 'PMX2'].flatMap((node) =>
+      ['qemu', 'lxc', 'replication', 'status', 'network'].map((path) => `/nodes/${node}/${path}`),
+    ),
+  ];
+
+  it.each(['json', 'json-pretty', 'yaml'])('say the same as the commands: %s', (format) => {
+    const { world } = simulationOf(DUAL_NODE);
+    const expected = imported(collect(world)).inventory;
+    const lines = PATHS.map((path) => `pvesh get ${path} --output-format ${format}`);
+    const { inventory, paste } = imported(collect(world, [...lines, 'cat /etc/pve/corosync.conf']));
+    expect([inventory.flaws, paste.notes, paste.ignored]).toEqual([undefined, [], []]);
+    expect(inventory.read).toEqual([
+      'corosync',
+      'haResources',
+      'haStatus',
+      'haRules',
+      'storages',
+      'replication',
+    ]);
+    expect(inventory.storages).toEqual(expected.storages.map(({ activeOn: _, ...storage }) => storage));
+    const nodesOf = ({ nodes }: Inventory) =>
+      nodes.map(({ read: _, usedMemoryMib: __, memoryMib, ...node }) => ({
+        ...node,
+        gib: Math.round((memoryMib ?? 0) / 1024),
+        // The API does not show the state of the links.
+        connectedLinks: undefined,
+      }));
+    expect(nodesOf(inventory)).toEqual(nodesOf(expected));
+    const guestsOf = ({ guests }: Inventory) =>
+      guests.map(({ backups: _, replicas, ...guest }) => ({
+        ...guest,
+        replicas: replicas.map(({ ageS: _, ...replica }) => replica),
+      }));
+    expect(guestsOf(inventory)).toEqual(guestsOf(expected));
+    for (const { read } of inventory.nodes)
+      expect(read).toEqual(['guests', 'replicationStatus', 'network', 'memory']);
+  });
+});

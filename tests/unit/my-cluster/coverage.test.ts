@@ -1,0 +1,151 @@
+import { describe, expect, it } from 'vitest';
+import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
+import { conforming } from '../../../src/my-cluster/resolve/conform.ts';
+import { corosyncConf, imported } from './support.ts';
+
+const PAIR = corosyncConf(['elm', 'oak']);
+const POOL = `  pool: tank
+ state: ONLINE
+config:
+\tNAME STATE READ WRITE CKSUM
+\ttank ONLINE 0 0 0
+\t  mirror-0 ONLINE 0 0 0
+\t    sda ONLINE 0 0 0
+\t    sdb ONLINE 0 0 0
+errors: No known data errors
+`;
+
+const run = (command: string, output = '', host = 'elm') => `root@${host}:~# ${command}\n${output}\n`;
+const inventory = (text: string) => imported(PAIR + text).inventory;
+const onNodes = (text: string) => inventory(text).nodes.map(({ read }) => read);
+
+describe('an empty output', () => {
+  it.each([
+    ['cat /etc/pve/replication.cfg', '', 'replication'],
+    ['sudo cat /etc/pve/ha/resources.cfg 2>/dev/null', '', 'haResources'],
+    [
+      'cat /etc/pve/ha/resources.cfg',
+      'cat: /etc/pve/ha/resources.cfg: No such file or directory',
+      'haResources',
+    ],
+    ['cat /etc/pve/jobs.cfg', '\n==== info about disks ====', 'backups'],
+  ])('of %s shows that there is nothing', (command, output, topic) => {
+    expect(inventory(run(command, output))).toMatchObject({ read: ['corosync', topic], flaws: undefined });
+  });
+
+  it.each(['no pools available', '-bash: zpool: command not found', 'The ZFS modules are not loaded.'])(
+    'of zpool shows a node without pools: %s',
+    (output) => expect(onNodes(run('zpool status', output))).toEqual([['pools', 'poolUsage'], []]),
+  );
+
+  it('shows the guests only with both lists', () => {
+    expect(onNodes(run('qm list') + run('pct list') + run('qm list', '', 'oak'))).toEqual([['guests'], []]);
+  });
+
+  it('shows nothing for commands that were only listed or typed ahead', () => {
+    expect(onNodes('root@elm:~# zpool status\npvesr status\nzpool list -v\n')).toEqual([[], []]);
+  });
+
+  it('shows the HA rules only in the file that the version uses', () => {
+    const old = run('pveversion', 'pve-manager/8.4.1/abc (running kernel: 6.8.12-9-pve)');
+    expect(inventory(old + run('cat /etc/pve/ha/rules.cfg')).read).not.toContain('haRules');
+    expect(inventory(old + run('cat /etc/pve/ha/groups.cfg')).read).toContain('haRules');
+    expect(inventory(run('cat /etc/pve/ha/groups.cfg')).read).not.toContain('haRules');
+  });
+});
+
+describe('the pools of a node', () => {
+  it.each(['zpool status tank', 'zpool status -x', 'zpool status | head -20'])(
+    'are not all shown by %s',
+    (command) => {
+      expect(onNodes(run(command, POOL))).toEqual([[], []]);
+    },
+  );
+
+  it('belong to the node that ssh went to', () => {
+    expect(onNodes(run("ssh root@oak 'zpool status -v'", POOL))).toEqual([[], ['pools']]);
+    expect(onNodes(run('ssh -o BatchMode=yes 10.0.0.2 zpool status', POOL))).toEqual([[], ['pools']]);
+    expect(onNodes(run('ssh 192.0.2.7 zpool status', POOL))).toEqual([[], []]);
+  });
+
+  it('are on an assumed node without a prompt', () => {
+    expect(inventory(POOL).pools).toMatchObject([{ node: 'elm', isNodeAssumed: true }]);
+  });
+
+  it.each([
+    ['failed', 'Permission denied the ZFS utilities must be run as root.'],
+    ['unclear', `${POOL}something new`],
+    ['unclear', POOL.replace('sda ONLINE', 'sda SLEEPING')],
+    ['cutOff', POOL.split('\t    sdb')[0]?.replace('mirror-0', 'sdc')],
+  ])('have a flaw: %s', (kind, output) => {
+    const { flaws, nodes } = inventory(run('zpool status', output));
+    expect([flaws, nodes[0]?.read]).toMatchObject([[{ kind, topic: 'pools', node: 'elm' }], []]);
+  });
+
+  it('are mended by a later output on the same node only', () => {
+    const [failed, whole] = [run('zpool status', '^C'), run('zpool status', POOL)];
+    expect(inventory(failed + whole).flaws).toBeUndefined();
+    expect(onNodes(whole + failed)).toEqual([[], []]);
+    expect(onNodes(failed + run('zpool status', POOL, 'oak'))).toEqual([[], ['pools']]);
+  });
+});
+
+describe('corosync.conf', () => {
+  const withOption = (option: string) =>
+    imported(PAIR.replace('provider:', `${option}\nprovider:`)).inventory;
+
+  it.each([
+    PAIR.split('quorum {')[0] ?? '',
+    PAIR.slice(0, -3),
+    PAIR.replace('node {', '...\nnode {'),
+    PAIR.replace('provider: corosync_votequorum', '…'),
+  ])('is not read from an excerpt', (text) => expect(imported(text).inventory.read).toEqual([]));
+
+  it.each([
+    'last_man_standing: 1',
+    'wait_for_all: 1',
+    'expected_votes: 1',
+    'auto_tie_breaker_node: 2',
+    'device {\nheuristics {\nmode: on\n}\n}',
+    'device {\nnet {\ntie_breaker: highest\n}\n}',
+  ])('has a flaw with %j', (option) => {
+    expect(withOption(option)).toMatchObject({ read: [], flaws: [{ kind: 'unclear', topic: 'corosync' }] });
+  });
+
+  it.each(['last_man_standing: 0', 'two_node: 1\nwait_for_all: 1'])('is read with %j', (option) => {
+    expect(withOption(option).read).toEqual(['corosync']);
+  });
+
+  it('may be missing on a node of its own', () => {
+    const missing = run(
+      'cat /etc/pve/corosync.conf',
+      'cat: /etc/pve/corosync.conf: No such file or directory',
+    );
+    const text = missing + run('zpool status', POOL);
+    expect(imported(text).inventory).toMatchObject({ read: ['corosync'], hasQdevice: false });
+    expect(imported(text + run('zpool status', POOL, 'oak')).inventory.read).toEqual([]);
+  });
+});
+
+it('takes the date from the newest timestamp of the present', () => {
+  const status = 'Quorum information\nDate: Mon Mar  2 23:59:58 2026\n';
+  expect(inventory(status).date).toBe('2026-03-02');
+  expect(inventory(status + run('date', 'Tue Mar  3 12:00:01 AM CET 2026')).date).toBe('2026-03-03');
+});
+
+it.each([
+  ['free -m', '65536 30000 1000 50 40000 49152'],
+  ['free', '67108864 1 1 1 1 50331648'],
+  ['free -h', '64Gi 30Gi 1,0Gi 50Mi 40Gi 48Gi'],
+])('reads the RAM from %s', (command, row) => {
+  const { nodes } = inventory(run(command, `total used free shared buff/cache available\nMem: ${row}`));
+  expect(nodes[0]).toMatchObject({ memoryMib: 65536, usedMemoryMib: 16384, read: ['memory'] });
+});
+
+it('leaves out what does not fit the schema, and says so', () => {
+  const whole = inventory(POOL);
+  const pools = whole.pools.map((pool) => ({ ...pool, name: 'a b' }));
+  const result = conforming({ ...whole, tokenMs: 1, pools });
+  expect(inventorySchema.safeParse(result).success).toBe(true);
+  expect([result.tokenMs, result.pools, result.flaws?.length]).toEqual([undefined, [], 1]);
+});

@@ -1,0 +1,89 @@
+import { deflateSync, strToU8 } from 'fflate';
+import { expect, it } from 'vitest';
+import { assess, tableOf } from '../../../src/my-cluster/sentences/report-text.ts';
+import { decodeCluster } from '../../../src/widgets/activities/my-cluster/share-link.ts';
+import { myClusterTexts } from '../../../src/widgets/activities/my-cluster/texts.ts';
+import { fieldsOf, SECOND_RELEASE, THIRD_RELEASE } from '../../released/samples.ts';
+import { rowsOf } from './support.ts';
+
+const text = myClusterTexts('en');
+const ASSUMPTIONS = {
+  diskGb: 1000,
+  bootSeconds: 40,
+  links: 2,
+  hasQdevice: true,
+  clientLink: -1,
+  hasSharedSwitch: false,
+  hasBonds: false,
+  storage: 'unknown',
+};
+
+/** A sound dual node, as version 1 described it. */
+function openVersion1(settings = {}, guest = {}) {
+  const disks = [{ name: 'sda' }, { name: 'sdb' }];
+  const inventory = {
+    name: 'old',
+    nodes: ['a', 'b'].map((name, at) => ({ name, id: at + 1, votes: 1, addresses: [] })),
+    links: 2,
+    hasQdevice: true,
+    pools: ['a', 'b'].map((node) => ({
+      name: 'tank',
+      node,
+      vdevs: [{ class: 'data', type: 'mirror', disks }],
+    })),
+    storages: [{ id: 'vmdata', kind: 'zfs', type: 'zfspool', pool: 'tank' }],
+    guests: [
+      {
+        ...{ id: 100, type: 'vm', name: 'erp', node: 'a', memoryMib: 512, diskGib: 8, storages: ['vmdata'] },
+        ...{ replicas: [{ node: 'b', schedule: '*/5' }], isHa: true, ...guest },
+      },
+    ],
+    ...settings,
+  };
+  const packed = deflateSync(strToU8(JSON.stringify({ inventory, assumptions: ASSUMPTIONS })));
+  return decodeCluster({ v: '1', data: Buffer.from(packed).toString('base64url') });
+}
+
+it('opens the released link with what it showed', () => {
+  const sample = SECOND_RELEASE.find(({ id }) => id === 'my-cluster');
+  const cluster = decodeCluster({ v: '1', data: sample.link.split('data:')[1] });
+  const shown = JSON.stringify(tableOf(text, cluster, rowsOf(cluster), []));
+  for (const pattern of sample.expected.kept.matches) expect(shown).toMatch(new RegExp(pattern));
+});
+
+it('opens the link of 0.3.0 with its names and findings', () => {
+  const sample = THIRD_RELEASE.find(({ id }) => id === 'my-cluster');
+  const cluster = decodeCluster(fieldsOf(sample));
+  const shown = JSON.stringify([cluster.inventory, assess(text, cluster).findings]);
+  const { says, matches } = sample.expected.kept;
+  for (const pattern of [...says, ...matches]) expect(shown).toMatch(new RegExp(pattern, 'i'));
+});
+
+it('never calls a cluster from version 1 ok', () => {
+  const cluster = openVersion1();
+  expect(cluster.assumptions).toEqual(ASSUMPTIONS);
+  expect(assess(text, cluster, rowsOf(cluster)).verdict).toBe('incomplete');
+});
+
+it.each([
+  [{}, { read: ['corosync', 'haResources', 'replication'], flaws: [] }],
+  [{ links: undefined, isHaUnknown: true, isReplicationUnknown: true }, { read: [] }],
+  [{ hasResourceAffinity: true }, { flaws: [{ topic: 'haRules' }] }],
+])('migrates the cluster settings %o', (settings, expected) => {
+  expect(openVersion1(settings).inventory).toMatchObject(expected);
+});
+
+it.each([
+  [{}, { isHa: true, haState: 'started' }],
+  [{ isStopped: true }, { haState: 'stopped' }],
+  [{ constraint: 'device' }, { ties: [{ kind: 'other' }] }],
+  [{ constraint: 'group' }, { isGroupUnknown: true }],
+  [{ replicas: [{ node: 'b', schedule: '*/5', isStale: true }] }, { replicas: [{ state: 'failing' }] }],
+])('migrates the guest settings %o', (guest, expected) => {
+  expect(openVersion1({}, guest).inventory.guests[0]).toMatchObject(expected);
+});
+
+it('refuses a damaged link of version 1', () => {
+  expect(openVersion1({ guests: 7 })).toBeUndefined();
+  expect(openVersion1({ master: 'a; reboot' })).toBeUndefined();
+});

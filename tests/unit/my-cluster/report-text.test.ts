@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { anonymise } from '../../../src/my-cluster/anonymise.ts';
+import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
+import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
+import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { assess, titleText } from '../../../src/my-cluster/sentences/report-text.ts';
+import { verdictText } from '../../../src/my-cluster/sentences/verdict-text.ts';
+import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
+import { inspectTexts } from '../../../tools/inspect/texts.ts';
+import { clusterOf, facts, rowsOf } from './support.ts';
+
+const text = inspectTexts('en');
+const example = clusterOf(EXAMPLE);
+
+describe('the verdict', () => {
+  const finding = (code, severity) => ({ title: text(`risk.${code}`), risk: { code, severity } });
+  const sentence = (findings, gaps = []) => verdictText(text, { findings, gaps, isFinished: true });
+
+  it('names the worst risk', () => {
+    expect(sentence([finding('loneDisk', 'critical'), finding('noBackup', 'warning')])).toBe(
+      'The check found 1 critical risk and 1 warning, above all “A single disk can destroy a pool”.',
+    );
+    expect(sentence([finding('noBackup', 'warning'), finding('evenVotes', 'note')])).toBe(
+      'The check found 1 warning, namely “No backup job”.',
+    );
+  });
+
+  it('names the reservations of an all-clear', () => {
+    expect(sentence([])).not.toContain('but');
+    expect(sentence([finding('evenVotes', 'note'), finding('clientNetwork', 'note')])).toMatch(
+      /but .* unreachable until it is repaired, and the report points out “Even number of votes/,
+    );
+  });
+
+  it('says that it is a what-if when assumptions override the output', () => {
+    expect(assess(text, clusterOf(EXAMPLE, { hasQdevice: false })).summary).toMatch(/^What-if/);
+    expect(assess(text, example).summary).not.toContain('What-if');
+    expect(sentence([], [{ kind: 'whatIf' }])).toMatch(/^What-if.*No single failure/);
+  });
+});
+
+describe('what was not checked', () => {
+  const about = (paste: string, words: string) =>
+    assess(text, clusterOf(paste)).notChecked.filter((each) => each.includes(words));
+
+  it('calls an excerpt incomplete, but not what is absent', () => {
+    const excerpt = 'lrm a (idle)\nlrm b (active)\nservice vm:100 (b, started)';
+    expect(about(excerpt, 'Whether HA is working')).toEqual([expect.stringContaining('is incomplete')]);
+    expect(about(excerpt, 'storage.cfg')).toEqual([expect.not.stringContaining('incomplete')]);
+  });
+
+  it('names lost indentation as the cause', () => {
+    const rows = ['tank', 'mirror-0', 'sda', 'sdb', 'sdc'].map((name) => `${name} ONLINE 0 0 0`);
+    const flat = ['pool: tank', 'state: ONLINE', 'config:', 'NAME STATE READ WRITE CKSUM', ...rows].join(
+      '\n',
+    );
+    expect(about(flat, 'lost its indentation')).toEqual([expect.stringContaining('“tank”')]);
+    expect(about(flat, 'ZFS pools (zpool status)')).toEqual([expect.stringContaining('see above')]);
+    expect(about(flat, 'not understood')).toEqual([]);
+  });
+});
+
+it('tells the collecting command from its output', () => {
+  expect(facts(COLLECT_COMMAND)).toBe('command');
+  expect(facts(`root@a:~# ${COLLECT_COMMAND}\n`)).toBe('command');
+  expect(facts(`${COLLECT_COMMAND}\n==== Quorate: start ====\nhello`)).toBe('unrecognised');
+  expect(facts(' ')).toBe('empty');
+});
+
+it('warns of commands with replaced names, and titles such a report without a name', () => {
+  const shared = { ...example, inventory: anonymise(example.inventory) };
+  const fixOf = (cluster) =>
+    assess(text, cluster, rowsOf(cluster)).findings.find(({ commands }) => commands.length > 0).fix;
+  expect(fixOf(shared)).toContain('were replaced');
+  expect(fixOf(example)).not.toContain('were replaced');
+  expect([titleText(text, example), titleText(text, shared)]).toEqual([
+    'Report for “office”',
+    'Cluster report',
+  ]);
+});
+
+it('raises the note on the storage network only for rows in which a guest hangs', () => {
+  const risk = (cluster, code) => risksOf(cluster, rowsOf(cluster)).find((each) => each.code === code);
+  // With one link, a node that loses its storage is fenced.
+  expect(risk(example, 'storageNetwork')).toBeUndefined();
+  const { rows } = risk(withFix(example, risk(example, 'oneLink')), 'storageNetwork');
+  expect(rows).toContain('cable:boreas:eno1');
+  expect(rows).not.toContain('cable:atlas:eno1');
+}, 60_000);

@@ -1,0 +1,215 @@
+/** Breaks a simulated cluster, and repairs it with the commands that its own report gives. */
+import { expect, it } from 'vitest';
+import { playSetup } from '../../../src/course/start/setup.ts';
+import { simulationOf } from '../../../src/course/start/simulation.ts';
+import type { SetupEntry, Start } from '../../../src/course/start/start.ts';
+import { runSync } from '../../../src/course/task.ts';
+import { type Cluster, inventorySchema } from '../../../src/my-cluster/inventory.ts';
+import type { RiskCode } from '../../../src/my-cluster/risks/codes.ts';
+import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
+import { PLACEHOLDER } from '../../../src/my-cluster/risks/remedies/plan.ts';
+import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
+import { inspectTexts } from '../../../tools/inspect/texts.ts';
+import { collect, type Design, startOf } from './broken-clusters.ts';
+import { clusterOf, rowsOf } from './support.ts';
+
+interface Case {
+  readonly code: RiskCode;
+  readonly shape?: Design['shape'];
+  readonly release?: Start['release'];
+  readonly broken?: readonly string[];
+  /** What the fix asks the admin to do before the commands. */
+  readonly prepared?: readonly string[];
+  /** Only the failure table shows the risk. */
+  readonly isFromTable?: boolean;
+}
+
+const VALUES: Record<string, string> = {
+  '<QDEVICE-ADDRESS>': '192.0.2.20',
+  '<NEW-ADDRESS-OF-PMX1>': '192.0.2.11',
+  '<NEW-ADDRESS-OF-PMX2>': '192.0.2.12',
+  '<NEW-DISK-FOR-sda>': 'ata-SSD960-106',
+  '<NEW-DISK-FOR-sdc>': 'ata-SSD960-106',
+};
+
+const ISO = 'debian-13.1.0-amd64-netinst.iso';
+
+function corosyncEdit(script: string): string[] {
+  return [
+    `PMX1# sed -e '${script}' -e 's/config_version: .*/config_version: 9/' /etc/pve/corosync.conf > /root/edited`,
+    'PMX1# cp /root/edited /etc/pve/corosync.conf',
+  ];
+}
+
+const SETTLE = '@ advance 150s';
+const table = { isFromTable: true };
+const NO_JOB = ['PMX1# pvesr delete 101-0', '@ advance 2m'];
+const NO_JOBS_TO_THIRD = ['PMX1# for id in 101 102 103; do pvesr delete $id-1; done', '@ advance 2m'];
+
+const CASES: readonly Case[] = [
+  { code: 'twoVotes', shape: 'pair', ...table },
+  { code: 'evenVotes', shape: 'fourWithQdevice', broken: ['PMX1# pvecm qdevice remove'] },
+  { code: 'twoNode', shape: 'pair', broken: corosyncEdit('/provider:/a\\  two_node: 1') },
+  {
+    code: 'oddQdevice',
+    shape: 'fourWithQdevice',
+    broken: corosyncEdit('/name: PMX4/,/}/s/votes: 1/votes: 2/'),
+  },
+  { code: 'oneLink', broken: corosyncEdit('/ring1_addr/d; /linknumber: 1/d'), ...table },
+  { code: 'missingVotes', broken: ['zeuge# systemctl stop corosync-qnetd'] },
+  {
+    code: 'noQuorum',
+    shape: 'pair',
+    broken: [
+      'PMX1# ha-manager crm-command disarm-ha freeze',
+      '@ advance 1m',
+      'PMX2# systemctl stop corosync',
+    ],
+  },
+  { code: 'haDisarmed', broken: ['PMX1# ha-manager crm-command disarm-ha freeze'] },
+  {
+    code: 'haNoMaster',
+    broken: ['PMX1# systemctl stop pve-ha-crm', 'PMX2# systemctl stop pve-ha-crm', '@ advance 1m'],
+  },
+  { code: 'lrmStopped', broken: ['PMX1# systemctl stop pve-ha-lrm', '@ advance 1m'] },
+  {
+    code: 'maintenance',
+    broken: ['PMX1# ha-manager crm-command node-maintenance enable PMX2', '@ advance 2m'],
+  },
+  {
+    code: 'haError',
+    broken: [
+      'PMX1# ha-manager set vm:101 --state stopped --max_relocate 0',
+      '@ advance 1m',
+      `PMX1# qm set 101 --cdrom local:iso/${ISO}`,
+      `PMX1# rm /var/lib/vz/template/iso/${ISO}`,
+      'PMX1# ha-manager set vm:101 --state started',
+      '@ advance 2m',
+    ],
+    prepared: ['PMX1# qm set 101 --ide2 none,media=cdrom'],
+  },
+  { code: 'notHa', broken: ['PMX1# ha-manager remove vm:101'], ...table },
+  { code: 'notHa', shape: 'trio', broken: ['PMX1# ha-manager remove vm:101', ...NO_JOB], ...table },
+  { code: 'partialReplica', shape: 'trio', broken: NO_JOB, ...table },
+  {
+    code: 'rule',
+    broken: ['PMX1# ha-manager rules add node-affinity pin --resources vm:101 --nodes PMX1 --strict 1'],
+    ...table,
+  },
+  {
+    code: 'rule',
+    broken: [
+      'PMX1# ha-manager rules add resource-affinity apart --resources vm:101,vm:102 --affinity negative',
+    ],
+    ...table,
+  },
+  {
+    code: 'rule',
+    release: '8.4',
+    broken: [
+      'PMX1# ha-manager groupadd pin --nodes PMX1 --restricted 1',
+      'PMX1# ha-manager set vm:101 --group pin',
+    ],
+    ...table,
+  },
+  { code: 'missingStorage', shape: 'trio', broken: ['PMX1# pvesm set vmdata --nodes PMX1,PMX2'], ...table },
+  ...(['8.4', '9.1'] as const).map(
+    (release): Case => ({
+      code: 'missingStorage',
+      shape: 'trio',
+      release,
+      broken: [...NO_JOBS_TO_THIRD, 'PMX1# pvesm set vmdata --nodes PMX1,PMX2', 'PMX3# zpool destroy tank'],
+      ...table,
+    }),
+  ),
+  { code: 'localIso', broken: [`PMX1# qm set 101 --cdrom local:iso/${ISO}`], ...table },
+  { code: 'locked', broken: ['PMX1# qm set 101 --lock create'], ...table },
+  { code: 'replicaDisabled', broken: ['PMX1# pvesr disable 101-0'] },
+  { code: 'replicaOverdue', broken: ['PMX1# systemctl stop pvescheduler', '@ advance 2h'] },
+  {
+    code: 'replicaNeverRun',
+    broken: [...NO_JOB, 'PMX1# systemctl stop pvescheduler', 'PMX1# pvesr create-local-job 101-0 PMX2'],
+  },
+  {
+    code: 'replicaFailing',
+    broken: ['PMX2# zfs destroy tank/vm-101-disk-0@%', '@ advance 6m'],
+    prepared: ['PMX2# zfs rename tank/vm-101-disk-0 tank/old'],
+  },
+  { code: 'loneDisk', broken: ['PMX1# zpool add -f tank sdc'], ...table },
+  { code: 'noRedundancy', broken: ['PMX1# zpool detach tank sdb'], ...table },
+  { code: 'failedDisk', broken: ['@ fault pull-disk PMX1 sda'] },
+  {
+    code: 'poolDown',
+    broken: ['@ fault pull-disk PMX1 sda', '@ fault pull-disk PMX1 sdb'],
+    prepared: ['@ fault plug-disk PMX1 sda', '@ fault plug-disk PMX1 sdb'],
+  },
+  {
+    code: 'diskErrors',
+    broken: ['@ fault corrupt-disk PMX1 sdb 8 4096', 'PMX1# zpool scrub -w tank'],
+  },
+  { code: 'osdDown', shape: 'ceph', broken: ['PMX3# systemctl stop ceph-osd@2', 'PMX1# ceph osd out 2'] },
+  { code: 'cephMonitors', shape: 'ceph', broken: ['PMX3# pveceph mon destroy PMX3'], ...table },
+  { code: 'cephMinSize', shape: 'ceph', broken: ['PMX1# ceph osd pool set vm_nvme min_size 1'] },
+];
+
+function soundCluster(shape: Design['shape'], release?: Start['release']) {
+  const start = { ...startOf({ shape, vdevs: 'mirror sda sdb', extras: [], faults: [], seed: 1 }), release };
+  const simulation = simulationOf(start);
+  return {
+    play: (setup: readonly SetupEntry[]) =>
+      runSync(playSetup(simulation, { cluster: start.cluster, setup }, undefined)),
+    read: () => clusterOf(collect(simulation.world)),
+  };
+}
+
+/** Every command has to succeed, except that `diff` finds a difference and `pvecm status` may come too early. */
+function scriptOf({ node, line }: { node: string; line: string }): SetupEntry[] {
+  const filled = line.replace(PLACEHOLDER, (placeholder) => VALUES[placeholder] ?? placeholder);
+  const typed = `${node === 'QDevice' ? 'zeuge' : node}# ${filled.replace('apt install', 'apt install -y')}`;
+  if (line === 'pvecm status') return [{ line: typed, exit: 'any' }];
+  if (line.startsWith('diff')) return [{ line: typed, exit: 1 }];
+  return line.includes('qdevice setup')
+    ? [typed, '@ answer "yes/no" yes', '@ answer "password" proxmox']
+    : [typed];
+}
+
+it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.1' as const, ...each })))(
+  'the commands for $code remove it on $shape with $release',
+  ({ code, shape, release, broken = [], prepared = [], isFromTable }) => {
+    const find = (cluster: Cluster) =>
+      risksOf(cluster, isFromTable ? rowsOf(cluster) : []).find((risk) => risk.code === code);
+    const { play, read } = soundCluster(shape, release);
+    play([...broken, '@ advance 40s']);
+    const before = read();
+    const risk = find(before);
+    if (!risk) throw new Error(`The report has no ${code}.`);
+
+    const predicted = withFix(before, risk) ?? before;
+    expect(inventorySchema.safeParse(predicted.inventory).error).toBeUndefined();
+    expect(predicted.inventory.read).toEqual(before.inventory.read);
+    expect(find(predicted)).toBeUndefined();
+
+    const { commands } = riskText(inspectTexts('en'), before, risk);
+    const script = commands.flatMap((command) => [
+      ...(command.condition?.startsWith('Wait') ? [SETTLE] : []),
+      ...scriptOf(command),
+    ]);
+    play([...prepared, ...script, SETTLE]);
+    const after = read();
+    expect(after.inventory.flaws ?? []).toEqual([]);
+    expect(find(after)).toBeUndefined();
+    const present = (cluster: Cluster) => risksOf(cluster).map((each) => each.code);
+    expect(present(after)).toEqual(present(predicted));
+  },
+  60_000,
+);
+
+it.each(['dualNode', 'ceph'] as const)(
+  'a sound %s has only notes',
+  (shape) => {
+    const cluster = soundCluster(shape).read();
+    expect(risksOf(cluster, rowsOf(cluster)).filter(({ severity }) => severity !== 'note')).toEqual([]);
+  },
+  60_000,
+);

@@ -1,0 +1,42 @@
+import { factsOf } from '../../../src/my-cluster/facts.ts';
+import { type Assumptions, type Cluster, defaultAssumptions } from '../../../src/my-cluster/inventory.ts';
+import { parsePaste } from '../../../src/my-cluster/parse/parse.ts';
+import { simulateFailures } from '../../../src/my-cluster/report/simulate.ts';
+import type { Row } from '../../../src/my-cluster/report/types.ts';
+import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
+import { withAssumedStorage } from '../../../src/my-cluster/twin/guests.ts';
+
+/** The facts as `--facts` prints them, or the refusal. */
+export function facts(text: string) {
+  const parsed = parsePaste(text);
+  return parsed.ok ? JSON.parse(JSON.stringify(factsOf(parsed.paste))) : parsed.refusal;
+}
+
+export function imported(text: string) {
+  const result = importCluster(text);
+  if (!result.ok) throw new Error(result.refusal);
+  return result;
+}
+
+export function clusterOf(text: string, assumed: Partial<Assumptions> = {}): Cluster {
+  const { inventory } = imported(text);
+  return withAssumedStorage({ inventory, assumptions: { ...defaultAssumptions(inventory), ...assumed } });
+}
+
+export function rowsOf(cluster: Cluster): Row[] {
+  return [...simulateFailures(cluster)].flatMap((part) => {
+    if (part.kind === 'error') throw new Error(part.message);
+    return part.kind === 'row' ? [part.row] : [];
+  });
+}
+
+export function corosyncConf(names: readonly string[], links = 1): string {
+  const nodes = names.map((name, at) => {
+    const addresses = Array.from(
+      { length: links },
+      (_, link) => `ring${link}_addr: 10.0.${link}.${at + 1}\n`,
+    );
+    return `node {\nname: ${name}\nnodeid: ${at + 1}\nquorum_votes: 1\n${addresses.join('')}}\n`;
+  });
+  return `nodelist {\n${nodes.join('')}}\nquorum {\nprovider: corosync_votequorum\n}\n`;
+}
