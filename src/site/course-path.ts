@@ -1,10 +1,11 @@
 /** The steps of the course with their pages and names. */
-import { FIRST_HOUR_ID } from '../../labs/catalog.ts';
+
 import { PLACEMENT_QUIZ } from '../course/advice/placement.ts';
 import type { Path, Step } from '../course/path.ts';
 import type { Lang } from '../i18n/texts.ts';
 import { pathTexts } from '../widgets/study/progress/path-texts.ts';
 import { COURSE, lessonSlug, quizSlug } from './course-map.ts';
+import { FIRST_HOUR_ID } from './exercises/catalog.ts';
 
 /** @param hasPage Leaves out lessons and quizzes that are only planned. */
 export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Path {

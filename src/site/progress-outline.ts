@@ -1,11 +1,12 @@
 /** The course as the progress widgets need it. */
-import { CATALOG, loadExercise } from '../../labs/index.ts';
-import { loadTickets } from '../../labs/tickets.ts';
+
 import type { ModuleOutline } from '../course/progress.ts';
 import type { Lang } from '../i18n/texts.ts';
 import type { TitledCourse, TitledModule } from '../widgets/study/progress/outline.ts';
 import { COURSE, type CourseModule } from './course-map.ts';
 import { coursePath } from './course-path.ts';
+import { CATALOG, loadExercise } from './exercises/index.ts';
+import { loadTickets } from './exercises/tickets.ts';
 import { LESSON_LABS } from './labs/catalog.ts';
 import { BANK } from './quizzes/bank.ts';
 

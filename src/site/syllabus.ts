@@ -1,11 +1,12 @@
 /** The lessons, labs, tickets and quizzes that an assignment can name. */
-import { DUAL_NODE_ID, FIRST_HOUR_ID } from '../../labs/catalog.ts';
-import { labIds, loadExercise } from '../../labs/index.ts';
-import { loadTickets } from '../../labs/tickets.ts';
+
 import type { Syllabus, TrainerSyllabus } from '../course/assignment/syllabus.ts';
 import type { Lang } from '../i18n/language.ts';
 import { COURSE } from './course-map.ts';
 import { lessonMinutes } from './course-minutes.ts';
+import { DUAL_NODE_ID, FIRST_HOUR_ID } from './exercises/catalog.ts';
+import { labIds, loadExercise } from './exercises/index.ts';
+import { loadTickets } from './exercises/tickets.ts';
 import { LESSON_LABS, lessonLink, minutesOf } from './labs/catalog.ts';
 import { lessonLinks } from './lesson-links.ts';
 import { localBank } from './quizzes/bank.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { parse } from 'node-html-parser';
-import { guideOf } from '../../labs/catalog.ts';
-import { CATALOG } from '../../labs/index.ts';
 import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
+import { guideOf } from '../../src/site/exercises/catalog.ts';
+import { CATALOG } from '../../src/site/exercises/index.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 
 const SLUGS: readonly string[] = [

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { loadExercise } from '../../labs/index.ts';
+import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { expectResultOnScreen, expectStep, finishStep, jumpToStep } from './support/demo.ts';

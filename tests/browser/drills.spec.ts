@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { ticketSummaries } from '../../labs/tickets.ts';
 import { caseNumberOf, parseCase } from '../../src/course/drill/case-number.ts';
 import { namesOf } from '../../src/course/drill/names.ts';
+import { ticketSummaries } from '../../src/site/exercises/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { test } from './support/network.ts';

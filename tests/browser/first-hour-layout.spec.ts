@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { loadExercise } from '../../labs/index.ts';
+import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { expectFewButtons, goOn } from './support/guide.ts';

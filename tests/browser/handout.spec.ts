@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { loadExercise } from '../../labs/index.ts';
+import { loadExercise } from '../../src/site/exercises/index.ts';
 import { courseDocument, deckDocument } from '../../tools/handout/pages.ts';
 import { showDocument } from '../../tools/handout/show-document.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { guideOf } from '../../labs/catalog.ts';
-import { CATALOG } from '../../labs/index.ts';
+import { guideOf } from '../../src/site/exercises/catalog.ts';
+import { CATALOG } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 
 const GUIDES = CATALOG.flatMap((entry) => guideOf(entry) ?? []);

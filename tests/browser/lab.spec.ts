@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { labIds, loadExercise } from '../../labs/index.ts';
+import { labIds, loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { goOn } from './support/guide.ts';

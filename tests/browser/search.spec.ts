@@ -1,7 +1,7 @@
 /** Queries as admins type them, against the index of the built site. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { loadTickets } from '../../labs/tickets.ts';
+import { loadTickets } from '../../src/site/exercises/tickets.ts';
 import { createSearch } from '../../src/site/search/engine.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 

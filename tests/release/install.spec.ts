@@ -80,7 +80,7 @@ test('packed from a git URL and installed, it serves a lesson, exports the site,
   const args = ['--lab', 'lose-ceph-nodes', '--script', script];
   const { stdout } = await quorate(project, 'shell', ...args);
   expect(stdout).toMatch(/Total votes: +2/);
-  expect(stdout).toBe((await run('.', process.execPath, 'tools/shell/run.ts', ...args)).stdout);
+  expect(stdout).toBe((await run('.', process.execPath, 'src/cli/shell/run.ts', ...args)).stdout);
 
   const shell = quorate(project, 'shell');
   shell.child.stdin?.end('pveversion\n:quit\n');

@@ -1,8 +1,5 @@
 /** An assignment of five exercises, and the different hand-ins of a class. */
 import sentences from '../../content/i18n/checks.en.json' with { type: 'json' };
-import { codeOf, compileSource } from '../../labs/files.ts';
-import { CATALOG, loadExercise, loadSetup } from '../../labs/index.ts';
-import { loadTickets } from '../../labs/tickets.ts';
 import { type AssignedTask, assignmentId } from '../../src/course/assignment/assignment.ts';
 import { collectMaterial } from '../../src/course/assignment/grade/collect.ts';
 import type { TaskMaterial } from '../../src/course/assignment/grade/material.ts';
@@ -20,6 +17,9 @@ import { runAtOnce } from '../../src/course/script/run.ts';
 import { parseSolution } from '../../src/course/script/script.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
 import { drawInt } from '../../src/simulator/kernel/random.ts';
+import { codeOf, compileSource } from '../../src/site/exercises/files.ts';
+import { CATALOG, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
+import { loadTickets } from '../../src/site/exercises/tickets.ts';
 
 const LABS = ['LAB-08', 'LAB-11'];
 const DRILLS = ['replication-1', 'red-node-1'];

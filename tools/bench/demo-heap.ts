@@ -1,5 +1,5 @@
 /** The JavaScript heap after the whole live demo has been played in the workbench. */
-import { loadExercise } from '../../labs/index.ts';
+import { loadExercise } from '../../src/site/exercises/index.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 
 export function measureDemoHeap(base: string) {

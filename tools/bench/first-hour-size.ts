@@ -1,9 +1,9 @@
 /** The length of the first hour: its steps, and all words that its text files can show. */
 
 import { readFileSync } from 'node:fs';
-import { FIRST_HOUR_ID } from '../../labs/catalog.ts';
-import { readExercise } from '../../labs/files.ts';
 import { LANGUAGES } from '../../src/i18n/language.ts';
+import { FIRST_HOUR_ID } from '../../src/site/exercises/catalog.ts';
+import { readExercise } from '../../src/site/exercises/files.ts';
 
 function wordsIn(value: unknown): number {
   if (typeof value === 'string') return value.split(/\s+/).length;

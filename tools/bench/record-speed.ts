@@ -1,6 +1,5 @@
 /** How long saving blocks the page when the record holds a completed course, and how large that record is. */
 
-import { labIds, loadExercise, loadSetup } from '../../labs/index.ts';
 import { withGrade } from '../../src/course/cards/schedule.ts';
 import { startAttempt, submitWritten, withAttempt } from '../../src/course/exam/attempt.ts';
 import { drawExam } from '../../src/course/exam/draw.ts';
@@ -15,6 +14,7 @@ import { encodePlainRun } from '../../src/course/saved-run.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
 import type { Start } from '../../src/course/start/start.ts';
 import { COURSE, LESSONS } from '../../src/site/course-map.ts';
+import { labIds, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { quantile, timed } from './measure.ts';

@@ -1,8 +1,8 @@
 /** `npm run bench -- [part …] [--dist DIR] [--beside DIR] [--only TEXT]` prints measurements as JSON. See docs/code/performance.md. */
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { guideOf } from '../../labs/catalog.ts';
-import { CATALOG } from '../../labs/index.ts';
+import { guideOf } from '../../src/site/exercises/catalog.ts';
+import { CATALOG } from '../../src/site/exercises/index.ts';
 import { measureColdLoad } from './cold-load.ts';
 import { measureDeck } from './deck-speed.ts';
 import { measureDemoHeap } from './demo-heap.ts';

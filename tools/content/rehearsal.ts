@@ -1,7 +1,8 @@
 /** How long the presenter speaks on each slide of the deck, against the time the slide is meant to take. */
-import { readExercise } from '../../labs/files.ts';
+
 import { textsIn } from '../../src/course/exercise/compile.ts';
 import type { Lang } from '../../src/i18n/texts.ts';
+import { readExercise } from '../../src/site/exercises/files.ts';
 import { slideSources, webinarSources } from '../../src/site/integrations/slides.ts';
 import { WORDS_PER_MINUTE } from '../../src/site/presenter/speaking-rate.ts';
 import {

@@ -1,22 +1,28 @@
 /** Keeps a copy of each revision of the built-in exercises, and finds exercises that changed without a new one. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readCatalog } from '../../labs/catalog.ts';
-import { codeOf, compileSource, type ExerciseSource, LABS_FOLDER, readExercise } from '../../labs/files.ts';
-import { labName } from '../../labs/name.ts';
+import { bindExercise } from '../../src/course/exercise/bind.ts';
+import { labName } from '../../src/course/exercise/lab-name.ts';
+import { playStep, referencedSetup } from '../../src/course/exercise/play.ts';
+import { fingerprintOf } from '../../src/course/fingerprint.ts';
+import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
+import { loadSimulation } from '../../src/course/start/simulation.ts';
+import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';
+import { readCatalog } from '../../src/site/exercises/catalog.ts';
+import {
+  codeOf,
+  compileSource,
+  type ExerciseSource,
+  LABS_FOLDER,
+  readExercise,
+} from '../../src/site/exercises/files.ts';
 import {
   RELEASED_FOLDER,
   type ReleasedExercise,
   readReleased,
   revisionOf,
   revisionsOf,
-} from '../../labs/revisions.ts';
-import { bindExercise } from '../../src/course/exercise/bind.ts';
-import { playStep, referencedSetup } from '../../src/course/exercise/play.ts';
-import { fingerprintOf } from '../../src/course/fingerprint.ts';
-import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
-import { loadSimulation } from '../../src/course/start/simulation.ts';
-import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';
+} from '../../src/site/exercises/revisions.ts';
 
 const COMMAND = "'npm run exercise -- release'";
 

@@ -1,9 +1,9 @@
 /** What a built-in exercise must fit: the other exercises and the course. */
 
-import { readCatalog } from '../../labs/catalog.ts';
-import { collectTickets } from '../../labs/tickets.ts';
 import { FALLBACK_LANGUAGE, LANGUAGES } from '../../src/i18n/language.ts';
 import { LESSONS } from '../../src/site/course-map.ts';
+import { readCatalog } from '../../src/site/exercises/catalog.ts';
+import { collectTickets } from '../../src/site/exercises/tickets.ts';
 
 /** The catalogue itself refuses an id that is used twice. */
 export async function repositoryProblems(): Promise<readonly string[]> {

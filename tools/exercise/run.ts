@@ -3,13 +3,13 @@
 import { writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { LABS_FOLDER } from '../../labs/files.ts';
-import { exercise } from './command.ts';
+import { exercise } from '../../src/cli/exercise/command.ts';
+import { CHECK_OPTIONS, CHECK_USAGE } from '../../src/cli/exercise/usage.ts';
+import { LABS_FOLDER } from '../../src/site/exercises/files.ts';
 import { generatedFiles } from './generated.ts';
 import { createLab } from './new.ts';
 import { releaseExercises } from './release.ts';
 import { repositoryProblems } from './repository.ts';
-import { CHECK_OPTIONS, CHECK_USAGE } from './usage.ts';
 
 const DEFAULT_LESSON = 'L0.1';
 

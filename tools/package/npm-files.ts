@@ -3,10 +3,10 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
+import { LAB_CLUSTERS } from '../../src/cli/shell/lab-clusters.ts';
+import { PORTABLE_ENV, zipSite } from '../../src/site/integrations/portable.ts';
 import { readSite } from '../../src/site/integrations/site-files.ts';
 import { CATALOG_PATH } from '../../src/widgets/study/offline/pack.ts';
-import { LAB_CLUSTERS } from '../shell/lab-clusters.ts';
-import { PORTABLE_ENV, zipSite } from './portable.ts';
 
 const FOLDER = 'build/npm';
 const OFFLINE_PACK = /^offline\/.*\.bin$/;
@@ -16,7 +16,7 @@ export const PORTABLE_ARCHIVE = `${FOLDER}/site.zip`;
 
 async function bundleCommand(folder: string): Promise<void> {
   await build({
-    input: { quorate: 'tools/cli/run.ts' },
+    input: { quorate: 'src/cli/run.ts' },
     platform: 'node',
     transform: { target: 'node20' },
     plugins: [

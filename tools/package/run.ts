@@ -5,10 +5,10 @@ import { parseArgs } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
 import { LANGUAGES } from '../../src/i18n/language.ts';
 import { COURSE } from '../../src/site/course-map.ts';
+import { siteFor, unzipSite, zipSite } from '../../src/site/integrations/portable.ts';
 import type { SiteFiles } from '../../src/site/integrations/site-files.ts';
 import { buildSettings } from '../../src/site/settings.ts';
 import { buildNpmFiles, PORTABLE_ARCHIVE } from './npm-files.ts';
-import { siteFor, unzipSite, zipSite } from './portable.ts';
 import { namedModules, scormOptions, scormPackage, scormSite } from './scorm.ts';
 
 function writeArchive(kind: string, files: SiteFiles): void {

@@ -8,12 +8,12 @@ import { COURSE, type CourseModule, LESSONS } from '../../src/site/course-map.ts
 import { hostingTexts } from '../../src/site/hosting-texts.ts';
 import { bundleScript } from '../../src/site/integrations/bundle-script.ts';
 import { withPolicy } from '../../src/site/integrations/csp.ts';
+import { escapeMarkup, rewriteSite, withOperatorLinks } from '../../src/site/integrations/portable.ts';
 import { filesOfLanguage, type SiteFiles } from '../../src/site/integrations/site-files.ts';
 import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
 import { BASE_PLACEHOLDER } from '../../src/site/placeholder.ts';
 import { moduleOutline } from '../../src/site/progress-outline.ts';
 import type { HostingSettings } from '../../src/site/settings.ts';
-import { escapeMarkup, rewriteSite, withOperatorLinks } from './portable.ts';
 import { withRelativeLinks } from './relative-links.ts';
 
 const LAUNCH_PAGE = 'launch.html';

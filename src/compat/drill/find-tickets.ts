@@ -1,9 +1,9 @@
 /** Finds the tickets that are written in TypeScript. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { CatalogEntry } from '../../../labs/catalog.ts';
 import { textsIn } from '../../course/exercise/compile.ts';
 import type { Lang } from '../../i18n/language.ts';
+import type { CatalogEntry } from '../../site/exercises/catalog.ts';
 import type { Heading } from './adapter.ts';
 
 /** The name of each file in the folder that exports a ticket. The name is the ticket's id. */

@@ -1,11 +1,11 @@
 /** Plays a guide's exercise, so that the guide shows what its commands really print. */
 import { stripVTControlCharacters } from 'node:util';
-import { loadExercise, loadSetup } from '../../../labs/index.ts';
 import { playStep } from '../../course/exercise/play.ts';
 import { playLine } from '../../course/script/play.ts';
 import { describeFailure } from '../../course/script/run.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
 import type { Lang } from '../../i18n/language.ts';
+import { loadExercise, loadSetup } from '../exercises/index.ts';
 import { type ClickLine, clickLines } from '../sessions/click-lines.ts';
 import { excerpt } from './excerpt.ts';
 

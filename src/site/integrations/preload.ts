@@ -4,8 +4,8 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { type CatalogEntry, labSlug, readCatalog } from '../../../labs/catalog.ts';
 import { splitLanguage } from '../../i18n/language.ts';
+import { type CatalogEntry, labSlug, readCatalog } from '../exercises/catalog.ts';
 import {
   CLICK_RUNTIME,
   DEMO_RUNTIME,

@@ -11,7 +11,7 @@ const WATCHED = [
   { data: 'content/cards.yaml', readers: 'src/site/quizzes/fact-cards.ts' },
   // Glossary terms are marked when a lesson is compiled.
   { data: 'content/{course,glossary}.yaml', readers: 'content/docs/**/*.mdx' },
-  { data: 'labs/**/*.yaml', readers: 'labs/index.ts' },
+  { data: 'labs/**/*.yaml', readers: 'src/site/exercises/index.ts' },
 ];
 
 /** Adds a file's readers to its update. Astro then invalidates them and their importers, and reloads the page. */

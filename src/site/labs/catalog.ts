@@ -1,7 +1,5 @@
 /** Which lab belongs to which lesson, and where both are found. */
 
-import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../../../labs/catalog.ts';
-import { CATALOG, labName, loadExercise } from '../../../labs/index.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { labMinutes } from '../../course/exercise/minutes.ts';
 import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
@@ -10,6 +8,8 @@ import type { LessonLink, StepLessons } from '../../widgets/activities/lab/guide
 import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { COURSE, lessonSlug } from '../course-map.ts';
+import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
+import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
 
 /** In the order of the course. */
 export const LESSON_LABS = COURSE.flatMap((module) =>

@@ -1,5 +1,5 @@
 /** The click paths of an exercise's solution, worked out when the site is built. */
-import { loadSetup } from '../../../labs/index.ts';
+
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { playStep } from '../../course/exercise/play.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
@@ -7,6 +7,7 @@ import type { Lang } from '../../i18n/texts.ts';
 import { stepPath } from '../../widgets/activities/lab/click/step-path.ts';
 import { describePath } from '../../widgets/workbench/click-path/describe.ts';
 import type { PathStep } from '../../widgets/workbench/click-path/step.ts';
+import { loadSetup } from '../exercises/index.ts';
 
 /** By step id. Each path is described on the cluster as the earlier steps leave it. */
 export async function stepPaths({ start, steps }: Exercise, lang: Lang): Promise<Record<string, PathStep[]>> {

@@ -1,9 +1,9 @@
-import { loadSetup } from '../../../labs/index.ts';
 import type { Transcript } from '../../course/script/transcript.ts';
 import { DUAL_NODE } from '../../course/start/presets.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import type { ShellWorld } from '../../shell/types.ts';
+import { loadSetup } from '../exercises/index.ts';
 import { type ClickLine, clickLines } from './click-lines.ts';
 import { DEMO_CLUSTER, demoStep } from './demo-file.ts';
 

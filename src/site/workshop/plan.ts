@@ -2,8 +2,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { loadExercise } from '../../../labs/index.ts';
-import { loadTickets } from '../../../labs/tickets.ts';
 import type { TaskChoice } from '../../course/assignment/choice.ts';
 import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../course/drill/incident.ts';
@@ -11,6 +9,8 @@ import type { Exercise } from '../../course/exercise/exercise.ts';
 import { inLanguage, type Lang } from '../../i18n/language.ts';
 import { contentFile } from '../content-file.ts';
 import { COURSE, type CourseModule } from '../course-map.ts';
+import { loadExercise } from '../exercises/index.ts';
+import { loadTickets } from '../exercises/tickets.ts';
 
 const common = { minutes: z.int().min(1), note: z.enum(['welcome', 'bet', 'pairs']).optional() };
 

@@ -1,10 +1,11 @@
 /** What a solution sheet prints for each step. The answers come from playing the solution, as they do in the lab. */
-import { loadSetup } from '../../../labs/index.ts';
+
 import type { Exercise, Step } from '../../course/exercise/exercise.ts';
 import { playStep } from '../../course/exercise/play.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { describeFailure } from '../../course/script/run.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
+import { loadSetup } from '../exercises/index.ts';
 
 export interface PlayedStep {
   readonly step: Step;

@@ -1,5 +1,5 @@
 /** What settles the bet on a slide when the demo was not shown: on paper, or after a jump. */
-import { loadExercise } from '../../../labs/index.ts';
+
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
@@ -9,6 +9,7 @@ import { architectures } from '../../course/worlds/architectures.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import type { BetRow } from '../../presenter/BetTable.tsx';
 import { spanText } from '../../simulator/story/span-text.ts';
+import { loadExercise } from '../exercises/index.ts';
 import { betAnswer } from './fault-runs.ts';
 
 async function playDemo(): Promise<PowerCut> {

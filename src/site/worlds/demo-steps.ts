@@ -1,6 +1,5 @@
 /** Plays the live demo in the build, typed and clicked, and packs its run before each step and at the end. */
 import { createHash } from 'node:crypto';
-import { loadExercise } from '../../../labs/index.ts';
 import { NEW_BROWSER } from '../../course/clicks/browser.ts';
 import type { ClickStage } from '../../course/clicks/make-gesture.ts';
 import { clickedInstructions } from '../../course/demo/clicked-step.ts';
@@ -16,6 +15,7 @@ import { START_FILE, stepFileName } from '../../widgets/activities/demo/step-fil
 import type { InputMode } from '../../widgets/workbench/input-mode.ts';
 import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
 import { clusterViewTexts } from '../../widgets/workbench/web-interface/texts.ts';
+import { loadExercise } from '../exercises/index.ts';
 
 interface PreparedDemo {
   /** A hash of the files, so that a page never gets those of another build. */

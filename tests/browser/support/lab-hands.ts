@@ -1,8 +1,6 @@
 /** Somebody who does a lab with the keyboard alone: no click, no focus that Tab does not give. */
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import { labSlug } from '../../../labs/catalog.ts';
-import { labName, loadSetup } from '../../../labs/index.ts';
 import type { Exercise, Question, Step } from '../../../src/course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
@@ -12,6 +10,8 @@ import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { toStart } from '../../../src/course/start/start.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
+import { labSlug } from '../../../src/site/exercises/catalog.ts';
+import { labName, loadSetup } from '../../../src/site/exercises/index.ts';
 import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
 import { expectFewButtons } from './guide.ts';
 import { typeOver } from './widgets.ts';

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import manifest from '../../../package.json' with { type: 'json' };
+import { unzipSite } from '../../../src/site/integrations/portable.ts';
 import { findNginx } from '../../../tools/browser/programs.ts';
-import { unzipSite } from '../../../tools/package/portable.ts';
 
 export const portOf = (slot: number) =>
   Number(process.env.QUORATE_PORT ?? 4420) + 4 * Number(process.env.TEST_PARALLEL_INDEX ?? 0) + slot;

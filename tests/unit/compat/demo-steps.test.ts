@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { loadSetup } from '../../../labs/index.ts';
 import { addGuests } from '../../../labs/live-demo/add-guests.ts';
 import { addWitness } from '../../../labs/live-demo/add-witness.ts';
 import { buildCluster } from '../../../labs/live-demo/build-cluster.ts';
@@ -9,6 +8,7 @@ import { shareStorage } from '../../../labs/live-demo/share-storage.ts';
 import { setupOf } from '../../../src/compat/labs/adapter.ts';
 import { fingerprintOf } from '../../../src/course/fingerprint.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { loadSetup } from '../../../src/site/exercises/index.ts';
 
 const startBefore = (demo: string) => ({ cluster: 'empty-pair', setup: [{ demo }] });
 const opening = [...buildCluster, ...addWitness, ...shareStorage, ...addGuests];

@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { guideOf } from '../../../labs/catalog.ts';
-import { CATALOG } from '../../../labs/index.ts';
+import { guideOf } from '../../../src/site/exercises/catalog.ts';
+import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { excerpt } from '../../../src/site/how-to/excerpt.ts';
 import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
 import { playedIn } from './played-in.ts';

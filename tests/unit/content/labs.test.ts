@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isLessonLab } from '../../../labs/catalog.ts';
-import { CATALOG } from '../../../labs/index.ts';
 import { COURSE, lessonSlug } from '../../../src/site/course-map.ts';
+import { isLessonLab } from '../../../src/site/exercises/catalog.ts';
+import { CATALOG } from '../../../src/site/exercises/index.ts';
 
 /** As a lesson names a lab: one in the terminal, or one with questions alone. */
 const hasLab = (text: string | undefined, id: string) =>

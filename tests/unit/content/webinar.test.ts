@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../labs/index.ts';
 import { chosenIndexes, planOfDeck, stepsToPlay } from '../../../src/course/demo/plan.ts';
 import { DemoPlayer } from '../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
@@ -8,6 +7,7 @@ import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
 import { chosenSlides, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { spanText } from '../../../src/simulator/story/span-text.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { deckLengths, slideSources, webinarSources } from '../../../src/site/integrations/slides.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
 import { betRows } from '../../../src/site/worlds/bet-rows.ts';

@@ -1,10 +1,10 @@
 /** Runs with 200 inputs, as people make them: for the length of links, and for what comes of them elsewhere. */
 
-import { isLessonLab } from '../../../labs/catalog.ts';
-import { CATALOG, loadExercise } from '../../../labs/index.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import type { JournalEntry } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
+import { isLessonLab } from '../../../src/site/exercises/catalog.ts';
+import { CATALOG, loadExercise } from '../../../src/site/exercises/index.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
 
 const INPUTS = 200;

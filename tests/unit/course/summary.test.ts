@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { labIds } from '../../../labs/index.ts';
-import { loadTickets } from '../../../labs/tickets.ts';
 import { fingerprintOf } from '../../../src/course/fingerprint.ts';
 import { EMPTY_RECORD, readSection, recordOf } from '../../../src/course/record/record.ts';
 import type { Section } from '../../../src/course/record/sections.ts';
 import { bestExam, completion } from '../../../src/course/record/standing.ts';
 import { SUMMARY_LENGTH, summarize, withSummary } from '../../../src/course/record/summary.ts';
 import { COURSE, LESSONS } from '../../../src/site/course-map.ts';
+import { labIds } from '../../../src/site/exercises/index.ts';
+import { loadTickets } from '../../../src/site/exercises/tickets.ts';
 
 const drillIds = (await loadTickets('en')).flatMap(({ summary }) => summary.drills);
 const lessonIds = LESSONS.map(({ id }) => id);

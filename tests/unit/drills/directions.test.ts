@@ -1,6 +1,5 @@
 /** For every cause, the help in click mode leads to pages that exist and that show the clue. */
 import { describe, expect, it, vi } from 'vitest';
-import { loadTickets } from '../../../labs/tickets.ts';
 import { type Click, contextOf } from '../../../src/course/clicks/action.ts';
 import { NEW_BROWSER, tabOf } from '../../../src/course/clicks/browser.ts';
 import { kindOf } from '../../../src/course/clicks/menus.ts';
@@ -9,6 +8,7 @@ import { isReady } from '../../../src/course/clicks/run.ts';
 import { ticketBaseline } from '../../../src/course/drill/debrief.ts';
 import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { type Command, commandsOf } from '../../../src/course/script/script.ts';
+import { loadTickets } from '../../../src/site/exercises/tickets.ts';
 import { clickDirections, movesFor } from '../../../src/widgets/activities/drill/click-directions.ts';
 import { hintsWith, typedDirections } from '../../../src/widgets/activities/drill/directions.ts';
 import { panelOf, pictureOf, windowOf } from '../../../src/widgets/workbench/web-interface/picture.ts';

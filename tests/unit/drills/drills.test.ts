@@ -1,12 +1,12 @@
 /** What holds for every built-in ticket. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { CATALOG } from '../../../labs/index.ts';
-import { collectTickets, loadTickets } from '../../../labs/tickets.ts';
+import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { LESSONS } from '../../../src/site/course-map.ts';
-import { checkExercise } from '../../../tools/exercise/check.ts';
+import { CATALOG } from '../../../src/site/exercises/index.ts';
+import { collectTickets, loadTickets } from '../../../src/site/exercises/tickets.ts';
 import releasedStarts from '../../released/drill-starts.json' with { type: 'json' };
 import { begin, incidentFor, LOADED, TICKETS } from './play.ts';
 

@@ -1,4 +1,3 @@
-import { loadTickets } from '../../../labs/tickets.ts';
 import { caseNumberOf, parseCase } from '../../../src/course/drill/case-number.ts';
 import { debriefOf } from '../../../src/course/drill/debrief.ts';
 import { type Incident, incidentOf } from '../../../src/course/drill/incident.ts';
@@ -6,6 +5,7 @@ import { fill } from '../../../src/course/exercise/sentence.ts';
 import { playLine } from '../../../src/course/script/play.ts';
 import { parseSolution, type ScriptLine } from '../../../src/course/script/script.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
+import { loadTickets } from '../../../src/site/exercises/tickets.ts';
 
 export const LOADED = await loadTickets('en');
 export const TICKETS = LOADED.map(({ summary }) => summary);

@@ -1,7 +1,7 @@
 /** Learners who leave the way of the solution. */
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../labs/index.ts';
 import { tabOf } from '../../../src/course/clicks/browser.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { taskForClicks } from '../../../src/widgets/activities/lab/click/step-path.ts';
 import { openClickLab } from './click-learner.ts';
 

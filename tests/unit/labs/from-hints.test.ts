@@ -1,10 +1,10 @@
 /** Every lab can be finished with its buttons and the commands of each step's last hint, without touching the clock. */
 
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../labs/index.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
 import { type Command, commandsOf } from '../../../src/course/script/script.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { allLabs, type Learner, clusterLabs as labs, openLab } from './learner.ts';
 import { expectSoundQuestion } from './sound-question.ts';
 

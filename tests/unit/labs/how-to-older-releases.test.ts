@@ -1,10 +1,10 @@
 /** What the guides tell readers of older releases to do instead of the commands in their exercises. */
 import { expect, it } from 'vitest';
-import { loadExercise, loadSetup } from '../../../labs/index.ts';
 import { hasHappened, outagesOf } from '../../../src/course/exercise/facts/since-start.ts';
 import { playStep } from '../../../src/course/exercise/play.ts';
 import { parseSolution } from '../../../src/course/script/script.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 
 const NODES = ['PMX1', 'PMX2'];
 const onEveryNode = (verb: string) =>

@@ -1,9 +1,9 @@
 /** What holds for every built-in exercise, beyond what `exercise check` asks of any file. */
 import { describe, expect, it } from 'vitest';
-import { CATALOG } from '../../../labs/index.ts';
+import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
+import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { typographySlips } from '../../../tools/content/typography.ts';
-import { checkExercise } from '../../../tools/exercise/check.ts';
 
 const written = CATALOG.filter(({ source }) => source);
 

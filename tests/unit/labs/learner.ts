@@ -1,11 +1,11 @@
 /** A lab as its page runs it. Time passes only while the guide's clock runs. */
 
-import { labIds, loadExercise } from '../../../labs/index.ts';
 import type { LabEvent } from '../../../src/course/exercise/credit.ts';
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';
 import type { Command } from '../../../src/course/script/script.ts';
 import { tidySession } from '../../../src/course/script/tidy.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
+import { labIds, loadExercise } from '../../../src/site/exercises/index.ts';
 import { Guide } from '../../../src/widgets/activities/lab/guide.ts';
 import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';

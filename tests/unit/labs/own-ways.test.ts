@@ -1,10 +1,10 @@
 /** What people type who know only a lab's text: other right ways count, near misses do not. */
 
 import { describe, expect, it } from 'vitest';
-import { loadExercise, loadSetup } from '../../../labs/index.ts';
 import { playStep } from '../../../src/course/exercise/play.ts';
 import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 
 /** Plays the solution up to a step, then these lines in it; gives the checks that are not met. */
 async function missingAfter(

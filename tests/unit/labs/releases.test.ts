@@ -1,10 +1,10 @@
 /** Which labs can be done with an older Proxmox VE: those that do not say that they need the newest. */
 import { describe, expect, it } from 'vitest';
-import { loadSetup } from '../../../labs/index.ts';
 import { playStep } from '../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { specOf } from '../../../src/shell/simulation.ts';
 import { hasEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
+import { loadSetup } from '../../../src/site/exercises/index.ts';
 import { clusterLabs } from './learner.ts';
 
 async function isSolvable({ start, steps }, release) {

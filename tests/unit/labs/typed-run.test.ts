@@ -1,6 +1,5 @@
 /** Types each lab's solution, and checks its setup, its questions and its prepared World on that one run. */
 import { describe, expect, test } from 'vitest';
-import { loadExercise, loadSetup } from '../../../labs/index.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { playStep } from '../../../src/course/exercise/play.ts';
 import { packWorld, unpackWorld } from '../../../src/course/start/packed-world.ts';
@@ -11,6 +10,7 @@ import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { definitionOf } from '../../../src/shell/on-demand.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
+import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { allLabs } from './learner.ts';
 import { expectSoundQuestion } from './sound-question.ts';
 

@@ -1,11 +1,11 @@
 /** The ZFS labs: wrong actions tick no goal and get a warning, and the warning's commands lead out again. */
 import { describe, expect, it } from 'vitest';
-import { loadExercise, loadSetup } from '../../../labs/index.ts';
 import { Attempt } from '../../../src/course/exercise/attempt.ts';
 import { runAtOnce } from '../../../src/course/script/run.ts';
 import { parseSolution } from '../../../src/course/script/script.ts';
 import { simulationStage } from '../../../src/course/script/stage.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { openLab } from './learner.ts';
 
 /** A lab at the beginning of a step. */

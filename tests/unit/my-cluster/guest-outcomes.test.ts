@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { assumedSentences } from '../../../src/my-cluster/sentences/assumed-text.ts';
-import { inspectTexts } from '../../../tools/inspect/texts.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
 const NOW = 'Tue Mar  3 10:00:00 2026';

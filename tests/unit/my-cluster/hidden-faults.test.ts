@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
 import { twinStart } from '../../../src/my-cluster/twin/start.ts';
-import { inspectTexts } from '../../../tools/inspect/texts.ts';
 import { prompted } from './ceph-outputs.ts';
 import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
 

@@ -1,5 +1,6 @@
 /** Breaks a simulated cluster, and repairs it with the commands that its own report gives. */
 import { expect, it } from 'vitest';
+import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { playSetup } from '../../../src/course/start/setup.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { SetupEntry, Start } from '../../../src/course/start/start.ts';
@@ -10,7 +11,6 @@ import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { PLACEHOLDER } from '../../../src/my-cluster/risks/remedies/plan.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
-import { inspectTexts } from '../../../tools/inspect/texts.ts';
 import { collect, type Design, startOf } from './broken-clusters.ts';
 import { clusterOf, rowsOf } from './support.ts';
 

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import {
   type Cluster,
@@ -19,7 +20,6 @@ import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { commandBlocks } from '../../../src/my-cluster/sentences/report-text.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
 import { CLUSTER_TOPICS } from '../../../src/my-cluster/topics.ts';
-import { inspectTexts } from '../../../tools/inspect/texts.ts';
 import { clusterOf, rowsOf } from './support.ts';
 
 const text = inspectTexts('en');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../labs/index.ts';
 import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { liveScript, recordedScript } from '../../../src/presenter/demo/script.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
 
 const { steps } = await loadExercise('live-demo', 'en');
 

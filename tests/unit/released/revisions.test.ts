@@ -1,10 +1,10 @@
 /** A released exercise changes only with a new revision, and its earlier revisions stay playable. */
 import { describe, expect, it } from 'vitest';
-import { CATALOG } from '../../../labs/index.ts';
-import { readReleased, revisionOf } from '../../../labs/revisions.ts';
 import { assignmentId, readAssignment, writeAssignment } from '../../../src/course/assignment/assignment.ts';
 import { pickRevision, revisionIn, revisionOfPart } from '../../../src/course/exercise/revision.ts';
 import { validateExercise } from '../../../src/course/exercise/validate.ts';
+import { CATALOG } from '../../../src/site/exercises/index.ts';
+import { readReleased, revisionOf } from '../../../src/site/exercises/revisions.ts';
 import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
 import { revisionProblem, writtenSources } from '../../../tools/exercise/release.ts';
 import { grade, labTask, recorder } from '../course/assignment/grading.ts';

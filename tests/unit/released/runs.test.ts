@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { loadTickets } from '../../../labs/tickets.ts';
 import { parseCase } from '../../../src/course/drill/case-number.ts';
 import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isOf } from '../../../src/simulator/story/readings.ts';
+import { loadTickets } from '../../../src/site/exercises/tickets.ts';
 import { decodeBenchStart, startWithBench } from '../../../src/widgets/workbench/scene/bench-link.ts';
 import {
   fieldsOf,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadExercise } from '../../../labs/index.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
 import runs from '../../released/unfinished-labs.json' with { type: 'json' };
 import { openLab } from '../labs/learner.ts';
 

@@ -1,7 +1,7 @@
 /** The transcript of a script: what authors and other tests read. */
 import { describe, expect, it } from 'vitest';
+import { playScript } from '../../../src/cli/shell/script.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
-import { playScript } from '../../../tools/shell/script.ts';
 
 const SCRIPT = `// a comment
 PMX1# hostname

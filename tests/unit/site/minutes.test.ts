@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../labs/index.ts';
 import { labMinutes } from '../../../src/course/exercise/minutes.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { readingMinutes } from '../../../src/site/reading-minutes.ts';
 
 const words = (count) => `${'word '.repeat(count)}\n\n`;

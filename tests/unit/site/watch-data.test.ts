@@ -5,7 +5,13 @@ import { watchData } from '../../../src/site/integrations/watch-data.ts';
 
 const BANK = 'src/site/quizzes/bank.ts';
 const LESSON = 'content/docs/en/clustering/quorum.mdx';
-const LOADED = [BANK, LESSON, 'labs/index.ts', 'src/site/course-map.ts', 'src/site/quizzes/fact-cards.ts'];
+const LOADED = [
+  BANK,
+  LESSON,
+  'src/site/exercises/index.ts',
+  'src/site/course-map.ts',
+  'src/site/quizzes/fact-cards.ts',
+];
 
 function updatedBy(file: string) {
   const fileToModulesMap = new Map(LOADED.filter(existsSync).map((path) => [resolve(path), new Set([path])]));
@@ -19,7 +25,7 @@ it.each([
   ['content/cards.yaml', ['src/site/quizzes/fact-cards.ts']],
   ['content/glossary.yaml', [LESSON]],
   ['content/course.yaml', [LESSON, 'src/site/course-map.ts']],
-  ['labs/drills/new-ticket/en.yaml', ['labs/index.ts']],
+  ['labs/drills/new-ticket/en.yaml', ['src/site/exercises/index.ts']],
   ['README.md', undefined],
 ])('an edit of %s updates the modules that read it', (file, readers) => {
   expect(updatedBy(file)).toEqual(readers);

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { tempProject } from './temp-project.ts';
+import { tempProject } from '../support/temp-project.ts';
 
 const EXEMPTIONS = 'tools/check/astro-exemptions.jsonc';
 const NEW = 'src/site/components/New.astro';

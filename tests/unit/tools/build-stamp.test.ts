@@ -2,7 +2,7 @@ import { renameSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { beginBuild, isBuildCurrent } from '../../../tools/start/build-stamp.ts';
-import { tempProject } from './temp-project.ts';
+import { tempProject } from '../support/temp-project.ts';
 
 const FILES = [
   'content/docs/a.mdx',

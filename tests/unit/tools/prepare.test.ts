@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { tempProject } from './temp-project.ts';
+import { tempProject } from '../support/temp-project.ts';
 
 it.each([
   ['ci', 'the checkout', false],

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { runStages } from '../../../tools/test/steps.ts';
 import { reportTimes } from '../../../tools/test/times.ts';
-import { tempProject } from './temp-project.ts';
+import { tempProject } from '../support/temp-project.ts';
 
 function captureLog(): () => string {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});

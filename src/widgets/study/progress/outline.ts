@@ -1,6 +1,7 @@
 /** The course with its titles, and the pages that its steps lead to. */
-import { labName } from '../../../../labs/name.ts';
+
 import type { CourseOutline } from '../../../course/advice/outline.ts';
+import { labName } from '../../../course/exercise/lab-name.ts';
 import type { Path } from '../../../course/path.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { labIds, loadExercise } from '../../../../labs/index.ts';
-import { ticketSummaries } from '../../../../labs/tickets.ts';
 import {
   ASSIGNMENT_LIMITS,
   assignmentId,
@@ -21,6 +19,8 @@ import { BLOCKS, isInBlock, sizeOf } from '../../../../src/course/exam/blueprint
 import { MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../../src/course/quiz/draw.ts';
 import { moduleOfKey } from '../../../../src/course/quiz/key.ts';
 import { COURSE } from '../../../../src/site/course-map.ts';
+import { labIds, loadExercise } from '../../../../src/site/exercises/index.ts';
+import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { assignmentTexts } from '../../../../src/widgets/activities/assignment/texts.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../../labs/index.ts';
 import { stepBaseline } from '../../../../src/course/judge/step-baseline.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openLab } from '../../labs/learner.ts';
 import { cut, grade, gradeClass, itemStates, labTask, play, recorder, statuses } from './grading.ts';
 import { back, OFF, ON, off, own, START_VM } from './own-exercise.ts';

@@ -1,7 +1,5 @@
 /** Grades as the results page does: it loads the material and posts it to the worker's job. */
 import { vi } from 'vitest';
-import { loadSetup } from '../../../../labs/index.ts';
-import { ticketSummaries } from '../../../../labs/tickets.ts';
 import type { Journal, TaskWork } from '../../../../src/course/assignment/hand-in.ts';
 import { journalOf } from '../../../../src/course/assignment/journal.ts';
 import type { TaskResult } from '../../../../src/course/assignment/result.ts';
@@ -12,6 +10,8 @@ import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import type { Start } from '../../../../src/course/start/start.ts';
+import { loadSetup } from '../../../../src/site/exercises/index.ts';
+import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
 import { localBank, retiredBank } from '../../../../src/site/quizzes/bank.ts';
 import { GET as paperLabs } from '../../../../src/site/routes/paper-labs.ts';
 import { loadIncident } from '../../../../src/widgets/activities/drill/load-incident.ts';

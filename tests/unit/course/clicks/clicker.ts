@@ -1,7 +1,6 @@
 /** A cluster with a browser, and the round trip that every dialog must pass. */
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { loadSetup } from '../../../../labs/index.ts';
 import {
   type Action,
   type Click,
@@ -28,6 +27,7 @@ import type { Start } from '../../../../src/course/start/start.ts';
 import { runAsync } from '../../../../src/course/task.ts';
 import { latestRequest, requestError } from '../../../../src/shell/requests.ts';
 import { shellDefinition } from '../../../../src/shell/simulation.ts';
+import { loadSetup } from '../../../../src/site/exercises/index.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 
 export async function openClicker(start: Start, setup = '', lang: 'de' | 'en' = 'en') {

@@ -1,6 +1,5 @@
 /** The whole demo, played by clicking. */
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../../labs/index.ts';
 import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/clicks/browser.ts';
 import { kindOf } from '../../../../src/course/clicks/menus.ts';
 import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
@@ -11,6 +10,7 @@ import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { maskPasswords } from '../../../../src/presenter/link/mirror-browser.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 

@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import { loadExercise } from '../../../../labs/index.ts';
 import { contextOf } from '../../../../src/course/clicks/action.ts';
 import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/clicks/browser.ts';
 import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
@@ -9,6 +8,7 @@ import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { latestRequest } from '../../../../src/shell/requests.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 import { rowText } from '../../../../src/widgets/workbench/web-interface/highlight.ts';

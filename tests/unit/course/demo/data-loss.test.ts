@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../../labs/index.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
 import { longestIntervalMs } from '../../../../src/course/exercise/facts/replication-interval.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { betAnswer } from '../../../../src/site/worlds/fault-runs.ts';
 import { clusterView } from '../../../../src/widgets/workbench/picture/model/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';

@@ -1,6 +1,5 @@
 /** The whole demo, played once for each seed as a page would play it. */
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../../labs/index.ts';
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
@@ -9,6 +8,7 @@ import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { spanText } from '../../../../src/simulator/story/span-text.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { firstChunk, isHighlighted } from '../../../../src/widgets/workbench/terminal/line-style.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';

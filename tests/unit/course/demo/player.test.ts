@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../../labs/index.ts';
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { hasDeviceVote, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 
 const liveDemo = await loadExercise('live-demo');
 /** How the player works is tried on the first part: from two empty nodes to three votes. */

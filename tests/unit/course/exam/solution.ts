@@ -1,8 +1,9 @@
 /** The tasks of the practical part for a seed, and their solutions. */
-import { compileSource, readExercise } from '../../../../labs/files.ts';
+
 import { assignmentOf } from '../../../../src/course/exam/tasks.ts';
 import { bindExercise } from '../../../../src/course/exercise/bind.ts';
 import type { Step } from '../../../../src/course/exercise/exercise.ts';
+import { compileSource, readExercise } from '../../../../src/site/exercises/files.ts';
 
 export const compiledExam = compileSource(readExercise('labs/exam'), 'en');
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import de from '../../../../content/i18n/checks.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
-import { CATALOG, loadExercise } from '../../../../labs/index.ts';
 import { Attempt } from '../../../../src/course/exercise/attempt.ts';
 import { bindExercise } from '../../../../src/course/exercise/bind.ts';
 import { leavesOf, predicateOf, readCheck } from '../../../../src/course/exercise/check.ts';
@@ -14,6 +13,7 @@ import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
+import { CATALOG, loadExercise } from '../../../../src/site/exercises/index.ts';
 import releasedSteps from '../../../released/lab-steps.json' with { type: 'json' };
 
 const ZFS = 'zpool create t sda; pvesm add zfspool vmdata --pool t';

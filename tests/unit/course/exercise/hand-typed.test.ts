@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { CATALOG } from '../../../../labs/index.ts';
 import {
   rewriteId,
   rewriteWords,
@@ -8,6 +7,7 @@ import {
 } from '../../../../src/course/exercise/make/write-file.ts';
 import { readPassedExercise } from '../../../../src/course/exercise/passed.ts';
 import { readYaml } from '../../../../src/course/exercise/read.ts';
+import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { docExample } from '../../support/doc-examples.ts';
 
 const EXAMPLE = docExample('docs/authoring/exercises.md', 'keep-running.exercise.yaml');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { readExercise } from '../../../../labs/files.ts';
 import { otherJobs } from '../../../../src/course/drill/other-jobs.ts';
 import { bindPassed, passedIncident, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
 import { faultWords } from '../../../../src/course/script/directives.ts';
 import { runAsync, runSync } from '../../../../src/course/task.ts';
 import { specOf } from '../../../../src/shell/on-demand.ts';
+import { readExercise } from '../../../../src/site/exercises/files.ts';
 import { foreignTexts } from '../../../../src/widgets/activities/shared-exercise/foreign-texts.ts';
 import { exerciseProblemText } from '../../../../src/widgets/activities/shared-exercise/read.ts';
 import { trySetup } from '../../../../src/widgets/activities/shared-exercise/try-setup.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { loadSetup } from '../../../../labs/index.ts';
 import { answersOn, isQuorate, memberCount } from '../../../../src/course/exercise/facts/cluster.ts';
 import { parseStart } from '../../../../src/course/start/schema.ts';
 import { loadSimulation, simulationOf } from '../../../../src/course/start/simulation.ts';
@@ -10,6 +9,7 @@ import { faultPresets } from '../../../../src/course/worlds/timeline.ts';
 import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { storiesOf } from '../../../../src/simulator/story/stories.ts';
+import { loadSetup } from '../../../../src/site/exercises/index.ts';
 import { sessionStart } from '../../../../src/site/sessions/session-start.ts';
 import { ownNames, SEVEN_NODES } from './own-names.ts';
 

@@ -1,10 +1,10 @@
 /** These labs depend on objects that the World holds in several places. JSON loses that; a checkpoint must not. */
 
 import { expect, test } from 'vitest';
-import { loadExercise } from '../../../../labs/index.ts';
 import { playStep } from '../../../../src/course/exercise/play.ts';
 import { shellDefinition, startSimulation } from '../../../../src/shell/simulation.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 
 test.each(['L1.2', 'L5.2'])(
   '%s continues identically from a copy of its World',

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { playScript } from '../../../../src/cli/shell/script.ts';
 import {
   raidAfter,
   raidzAfter,
@@ -8,7 +9,6 @@ import {
 } from '../../../../src/course/models/storage/interrupted-write.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { STRIPE_PRESETS } from '../../../../src/widgets/explorables/zfs/power-cut/settings.ts';
-import { playScript } from '../../../../tools/shell/script.ts';
 
 const failures = STRIPE_STEPS.flatMap((_, step) =>
   [undefined, 0, 1, 2, 3].flatMap((failedDisk) =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { playScript } from '../../../../src/cli/shell/script.ts';
 import {
   applyToPool,
   type BlockAction,
@@ -13,7 +14,6 @@ import {
   POOL_PRESETS,
   SNAPSHOT_PRESETS,
 } from '../../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
-import { playScript } from '../../../../tools/shell/script.ts';
 
 const poolAfter = (...actions: BlockAction[]) => actions.reduce(applyToPool, NEW_POOL);
 const { changed, twice, full, clone, send } = SNAPSHOT_PRESETS;

@@ -1,7 +1,5 @@
 /** Builds the dual node in the simulator, and collects its output as a learner would. */
-import { DUAL_NODE_ID } from '../../../../labs/catalog.ts';
-import { compileSource } from '../../../../labs/files.ts';
-import { CATALOG } from '../../../../labs/index.ts';
+
 import { bindExercise } from '../../../../src/course/exercise/bind.ts';
 import { playStep } from '../../../../src/course/exercise/play.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
@@ -12,6 +10,9 @@ import { COLLECT_COMMAND } from '../../../../src/my-cluster/collect-command.ts';
 import { COURSE_NAMES, valuesOf } from '../../../../src/my-cluster/lab-check/names.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
+import { DUAL_NODE_ID } from '../../../../src/site/exercises/catalog.ts';
+import { compileSource } from '../../../../src/site/exercises/files.ts';
+import { CATALOG } from '../../../../src/site/exercises/index.ts';
 
 export const exercise = compileSource(CATALOG.find(({ id }) => id === DUAL_NODE_ID).source, 'en');
 const lab = bindExercise(exercise, {}, valuesOf(COURSE_NAMES));

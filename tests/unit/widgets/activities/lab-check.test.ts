@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { DUAL_NODE_ID } from '../../../../labs/catalog.ts';
-import { loadExercise } from '../../../../labs/index.ts';
 import { judgeLab } from '../../../../src/my-cluster/lab-check/judge.ts';
 import { storedResult } from '../../../../src/my-cluster/lab-check/result.ts';
+import { DUAL_NODE_ID } from '../../../../src/site/exercises/catalog.ts';
+import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { stepPaths } from '../../../../src/site/labs/step-paths.ts';
 import { resultText } from '../../../../src/widgets/activities/lab-check/summary.ts';
 import { labCheckTexts, lookForText } from '../../../../src/widgets/activities/lab-check/texts.ts';

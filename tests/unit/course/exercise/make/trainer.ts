@@ -1,6 +1,5 @@
 /** A trainer at the workbench: works on a cluster, sets marks and records the exercise. */
 import en from '../../../../../content/i18n/checks.en.json' with { type: 'json' };
-import { loadSetup } from '../../../../../labs/index.ts';
 import { readCheck } from '../../../../../src/course/exercise/check.ts';
 import { checkFile } from '../../../../../src/course/exercise/make/check-file.ts';
 import { recordExercise } from '../../../../../src/course/exercise/make/record.ts';
@@ -10,6 +9,7 @@ import { parseFault } from '../../../../../src/course/script/directives.ts';
 import { buildStart } from '../../../../../src/course/start/build.ts';
 import { runAsync } from '../../../../../src/course/task.ts';
 import { shellDefinition } from '../../../../../src/shell/simulation.ts';
+import { loadSetup } from '../../../../../src/site/exercises/index.ts';
 
 const tools = { loadSetup, build: (start) => buildStart(start, { define: shellDefinition, loadSetup }) };
 

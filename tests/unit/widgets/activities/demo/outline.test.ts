@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../../../labs/index.ts';
 import { chosenIndexes } from '../../../../../src/course/demo/plan.ts';
+import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { ASLEEP } from '../../../../../src/widgets/activities/demo/model.ts';
 import {
   openingFields,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../../../labs/index.ts';
 import { tabOf } from '../../../../../src/course/clicks/browser.ts';
 import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
+import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import '../../../../../src/widgets/activities/demo/clicked-form.tsx';
 import { initialForm } from '../../../../../src/widgets/activities/demo/demo-form.ts';
 import { shownIndex, showsResult } from '../../../../../src/widgets/activities/demo/model.ts';

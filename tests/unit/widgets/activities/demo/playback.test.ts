@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../../../labs/index.ts';
+import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { isLoading, shownIndex } from '../../../../../src/widgets/activities/demo/model.ts';
 import { Performer } from '../../../../../src/widgets/activities/demo/performer.ts';
 import { Playback } from '../../../../../src/widgets/activities/demo/playback.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { loadExercise } from '../../../../../labs/index.ts';
 import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
+import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { preparedDemo } from '../../../../../src/site/worlds/demo-steps.ts';
 import '../../../../../src/widgets/activities/demo/clicked-form.tsx';
 import { planOfVersion, VERSIONS, type Version } from '../../../../../src/widgets/activities/demo/opening.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadExercise } from '../../../../../labs/index.ts';
 import { labStatus, withLabEvent } from '../../../../../src/course/exercise/credit.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../../src/course/record/record.ts';
+import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 
 const lab = await loadExercise('LAB-02');

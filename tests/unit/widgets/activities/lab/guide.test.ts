@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadExercise } from '../../../../../labs/index.ts';
 import { memberCount } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { runAtOnce } from '../../../../../src/course/script/run.ts';
+import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 

@@ -1,10 +1,10 @@
 /** The interactive terminal: real time drives virtual time, lines go to the session of the node in hand. */
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
-import { carryOut, ensureSession, parseDirective } from '../../src/course/script/directives.ts';
-import { completeLine } from '../../src/shell/lineeditor/completion.ts';
-import type { ShellWorld } from '../../src/shell/types.ts';
-import type { Simulation } from '../../src/simulator/kernel/simulation.ts';
+import { carryOut, ensureSession, parseDirective } from '../../course/script/directives.ts';
+import { completeLine } from '../../shell/lineeditor/completion.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import type { Simulation } from '../../simulator/kernel/simulation.ts';
 
 const TICK_MS = 50;
 

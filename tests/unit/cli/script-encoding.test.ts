@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { playScript } from '../../../src/cli/shell/script.ts';
 import { decodeFile } from '../../../src/course/decode-file.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
-import { playScript } from '../../../tools/shell/script.ts';
 
 const SCRIPT = '// remark\nPMX1# echo Größe\n@ advance 1s\nPMX2# hostname\n';
 const windows = SCRIPT.replaceAll('\n', '\r\n');

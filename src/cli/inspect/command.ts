@@ -2,15 +2,15 @@
 
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeFile } from '../../src/course/decode-file.ts';
-import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../src/i18n/language.ts';
-import { factsOf } from '../../src/my-cluster/facts.ts';
-import { type Assumptions, assumptionsSchema, defaultAssumptions } from '../../src/my-cluster/inventory.ts';
-import { LIMITS } from '../../src/my-cluster/limits.ts';
-import { parsePaste } from '../../src/my-cluster/parse/parse.ts';
-import { importCluster } from '../../src/my-cluster/resolve/resolve.ts';
-import { refusalText } from '../../src/my-cluster/sentences/input-text.ts';
-import type { ClusterTexts } from '../../src/my-cluster/sentences/names.ts';
+import { decodeFile } from '../../course/decode-file.ts';
+import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../i18n/language.ts';
+import { factsOf } from '../../my-cluster/facts.ts';
+import { type Assumptions, assumptionsSchema, defaultAssumptions } from '../../my-cluster/inventory.ts';
+import { LIMITS } from '../../my-cluster/limits.ts';
+import { parsePaste } from '../../my-cluster/parse/parse.ts';
+import { importCluster } from '../../my-cluster/resolve/resolve.ts';
+import { refusalText } from '../../my-cluster/sentences/input-text.ts';
+import type { ClusterTexts } from '../../my-cluster/sentences/names.ts';
 import { jsonLines } from './json.ts';
 import { reportLines } from './report.ts';
 import { inspectTexts } from './texts.ts';

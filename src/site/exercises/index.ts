@@ -1,13 +1,13 @@
 /** The built-in exercises, for the build, the tools and the tests. Pages load them through `workbench/exercises.ts`. */
 
-import { adaptLab } from '../src/compat/labs/adapter.ts';
-import { bindExercise } from '../src/course/exercise/bind.ts';
-import type { Exercise, Values } from '../src/course/exercise/exercise.ts';
-import { referencedId, referencedRevision, referencedSetup } from '../src/course/exercise/play.ts';
-import { pickRevision } from '../src/course/exercise/revision.ts';
-import { suggestion } from '../src/course/exercise/suggestion.ts';
-import type { SetupLoader } from '../src/course/start/setup.ts';
-import { FALLBACK_LANGUAGE, type Lang } from '../src/i18n/language.ts';
+import { adaptLab } from '../../compat/labs/adapter.ts';
+import { bindExercise } from '../../course/exercise/bind.ts';
+import type { Exercise, Values } from '../../course/exercise/exercise.ts';
+import { referencedId, referencedRevision, referencedSetup } from '../../course/exercise/play.ts';
+import { pickRevision } from '../../course/exercise/revision.ts';
+import { suggestion } from '../../course/exercise/suggestion.ts';
+import type { SetupLoader } from '../../course/start/setup.ts';
+import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
 import { readCatalog } from './catalog.ts';
 import { codeOf, compileSource } from './files.ts';
 
@@ -28,7 +28,7 @@ export async function loadExercise(
   const source = revisions && pickRevision(revisions, revision)?.source;
   if (revisions && !source) throw new RangeError(`The lab '${id}' has no revision ${revision}.`);
   if (source) return bindExercise(compileSource(source, lang), await codeOf(source), values);
-  return adaptLab((await import(`./${folder}/lab.ts`)).lab, lang, lesson);
+  return adaptLab((await import(`../../../labs/${folder}/lab.ts`)).lab, lang, lesson);
 }
 
 /** Every revision of the labs without a cluster. */
@@ -46,4 +46,4 @@ export const loadSetup: SetupLoader = async (reference) =>
     reference,
   );
 
-export { labName } from './name.ts';
+export { labName } from '../../course/exercise/lab-name.ts';

@@ -1,13 +1,13 @@
 /** The report as JSON. Rows are not merged, and each lists every running guest. */
 
-import type { Lang } from '../../src/i18n/texts.ts';
-import type { Cluster, Guest } from '../../src/my-cluster/inventory.ts';
-import { runningGuests } from '../../src/my-cluster/report/running.ts';
-import type { Outcome, Row } from '../../src/my-cluster/report/types.ts';
-import { assumedSentences } from '../../src/my-cluster/sentences/assumed-text.ts';
-import { assess, isoDay } from '../../src/my-cluster/sentences/report-text.ts';
-import { rowText } from '../../src/my-cluster/sentences/row-text.ts';
-import { withAssumedStorage } from '../../src/my-cluster/twin/guests.ts';
+import type { Lang } from '../../i18n/texts.ts';
+import type { Cluster, Guest } from '../../my-cluster/inventory.ts';
+import { runningGuests } from '../../my-cluster/report/running.ts';
+import type { Outcome, Row } from '../../my-cluster/report/types.ts';
+import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
+import { assess, isoDay } from '../../my-cluster/sentences/report-text.ts';
+import { rowText } from '../../my-cluster/sentences/row-text.ts';
+import { withAssumedStorage } from '../../my-cluster/twin/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { inspectTexts, sitePath } from './texts.ts';
 

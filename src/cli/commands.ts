@@ -1,7 +1,7 @@
 /** The subcommands of `quorate`. Help and dispatch come from this table; each command is loaded when it runs. */
-import { CHECK_OPTIONS, CHECK_USAGE } from '../exercise/usage.ts';
-import { INSPECT_OPTIONS, INSPECT_USAGE } from '../inspect/usage.ts';
-import { SHELL_OPTIONS, SHELL_USAGE } from '../shell/usage.ts';
+import { CHECK_OPTIONS, CHECK_USAGE } from './exercise/usage.ts';
+import { INSPECT_OPTIONS, INSPECT_USAGE } from './inspect/usage.ts';
+import { SHELL_OPTIONS, SHELL_USAGE } from './shell/usage.ts';
 
 export interface Command {
   readonly usage: string;
@@ -34,18 +34,18 @@ ${SITE_OPTIONS}`,
     usage: SHELL_USAGE,
     summary: 'Open a shell on the simulated cluster.',
     options: SHELL_OPTIONS,
-    load: async () => (await import('../shell/command.ts')).runShell,
+    load: async () => (await import('./shell/command.ts')).runShell,
   },
   exercise: {
     usage: CHECK_USAGE,
     summary: 'Validate exercise files and play their solutions.',
     options: CHECK_OPTIONS,
-    load: async () => (await import('../exercise/command.ts')).exercise,
+    load: async () => (await import('./exercise/command.ts')).exercise,
   },
   inspect: {
     usage: INSPECT_USAGE,
     summary: 'Read the output of your own cluster and report what each failure would do.',
     options: INSPECT_OPTIONS,
-    load: async () => (await import('../inspect/command.ts')).inspect,
+    load: async () => (await import('./inspect/command.ts')).inspect,
   },
 };

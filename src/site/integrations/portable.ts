@@ -3,11 +3,11 @@
  * and the SCORM packages are all made from it without another build.
  */
 import { unzipSync, zipSync } from 'fflate';
-import { withPolicy } from '../../src/site/integrations/csp.ts';
-import type { SiteFiles } from '../../src/site/integrations/site-files.ts';
-import { offlinePacks } from '../../src/site/offline/write-packs.ts';
-import { BASE_PLACEHOLDER } from '../../src/site/placeholder.ts';
-import type { HostingSettings } from '../../src/site/settings.ts';
+import { offlinePacks } from '../offline/write-packs.ts';
+import { BASE_PLACEHOLDER } from '../placeholder.ts';
+import type { HostingSettings } from '../settings.ts';
+import { withPolicy } from './csp.ts';
+import type { SiteFiles } from './site-files.ts';
 
 /** Environment of the portable build. The links only have to be set, so that the footer has them. */
 export const PORTABLE_ENV = { BASE: BASE_PLACEHOLDER, SITE: '', LEGAL_NOTICE_URL: '/', PRIVACY_URL: '/' };

@@ -1,8 +1,8 @@
 /** Plays a script and prints a transcript: for authors and tests. */
 
-import { parseScriptLine, playLine } from '../../src/course/script/play.ts';
-import type { ShellWorld } from '../../src/shell/types.ts';
-import type { Simulation } from '../../src/simulator/kernel/simulation.ts';
+import { parseScriptLine, playLine } from '../../course/script/play.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import type { Simulation } from '../../simulator/kernel/simulation.ts';
 
 /** The transcript of a whole script: each line of it, and below it what was shown. */
 export function playScript(simulation: Simulation<ShellWorld>, script: string, firstHost: string): string {

@@ -2,9 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { COMMANDS } from '../../../src/cli/commands.ts';
+import { main } from '../../../src/cli/main.ts';
 import { filesBelow } from '../../../tools/check/files.ts';
-import { COMMANDS } from '../../../tools/cli/commands.ts';
-import { main } from '../../../tools/cli/main.ts';
 
 async function run(...args: string[]) {
   const spies = [vi.spyOn(console, 'log'), vi.spyOn(console, 'error')].map((spy) =>
@@ -58,8 +58,8 @@ it('bundles no code that needs more than Node 20 and tools/cli/node-20.ts', () =
     'src/course',
     'src/availability',
     'labs',
-    'tools/cli',
-    'tools/shell',
+    'src/cli',
+    'src/cli/shell',
   ];
   expect(filesBelow(folders, /\.ts$/).filter((file) => newer.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

@@ -2,11 +2,11 @@
 
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { findTypeScriptLabs } from '../src/compat/labs/find.ts';
-import type { ExerciseFile } from '../src/course/exercise/schema.ts';
-import { FIRST_HOUR_ID } from '../src/course/progress.ts';
+import { findTypeScriptLabs } from '../../compat/labs/find.ts';
+import { labName } from '../../course/exercise/lab-name.ts';
+import type { ExerciseFile } from '../../course/exercise/schema.ts';
+import { FIRST_HOUR_ID } from '../../course/progress.ts';
 import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
-import { labName } from './name.ts';
 import { type Revision, readReleased, revisionsOf } from './revisions.ts';
 
 export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson'> {

@@ -1,11 +1,11 @@
 /** The tickets of the incident drills, found in `labs/drills/`, in the order of their positions. */
 import { join } from 'node:path';
-import { adaptTicket, type TicketModule } from '../src/compat/drill/adapter.ts';
-import { findTypeScriptTickets, headingOf } from '../src/compat/drill/find-tickets.ts';
-import { CAUSES_MAX, TICKETS_MAX } from '../src/course/drill/case-number.ts';
-import type { Ticket } from '../src/course/drill/incident.ts';
-import { drillIdsOf, type TicketSummary } from '../src/course/drill/tickets.ts';
-import type { Lang } from '../src/i18n/language.ts';
+import { adaptTicket, type TicketModule } from '../../compat/drill/adapter.ts';
+import { findTypeScriptTickets, headingOf } from '../../compat/drill/find-tickets.ts';
+import { CAUSES_MAX, TICKETS_MAX } from '../../course/drill/case-number.ts';
+import type { Ticket } from '../../course/drill/incident.ts';
+import { drillIdsOf, type TicketSummary } from '../../course/drill/tickets.ts';
+import type { Lang } from '../../i18n/language.ts';
 import type { CatalogEntry } from './catalog.ts';
 import { codeOf, compileSource, LABS_FOLDER } from './files.ts';
 import { CATALOG } from './index.ts';
@@ -62,7 +62,7 @@ export async function collectTickets(
 export async function loadTickets(lang: Lang): Promise<readonly LoadedTicket[]> {
   const modules = new Map<string, TicketModule>();
   for (const id of findTypeScriptTickets(join(LABS_FOLDER, 'drills')))
-    modules.set(id, await import(`./drills/${id}.ts`));
+    modules.set(id, await import(`../../../labs/drills/${id}.ts`));
   return collectTickets(CATALOG, modules, lang);
 }
 

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeFile } from '../../src/course/decode-file.ts';
-import type { Start } from '../../src/course/start/start.ts';
-import { startSimulation } from '../../src/shell/simulation.ts';
+import { decodeFile } from '../../course/decode-file.ts';
+import type { Start } from '../../course/start/start.ts';
+import { startSimulation } from '../../shell/simulation.ts';
 import { converse } from './conversation.ts';
 import { playScript } from './script.ts';
 

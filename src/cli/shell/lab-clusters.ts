@@ -1,6 +1,7 @@
 /** The npm package has no `labs/`, so its build replaces this module with the value. */
-import { CATALOG, loadExercise } from '../../labs/index.ts';
-import type { Start } from '../../src/course/start/start.ts';
+
+import type { Start } from '../../course/start/start.ts';
+import { CATALOG, loadExercise } from '../../site/exercises/index.ts';
 
 /** By folder: the cluster of each lab and of the demo, or null for a lab on paper. */
 export const LAB_CLUSTERS: Readonly<Record<string, Start['cluster'] | null>> = Object.fromEntries(

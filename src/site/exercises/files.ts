@@ -1,19 +1,19 @@
 /** Reads an exercise from disk: a single file, or a folder with `exercise.yaml` and one file for each language. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import de from '../content/i18n/checks.de.json' with { type: 'json' };
-import en from '../content/i18n/checks.en.json' with { type: 'json' };
-import { decodeFile } from '../src/course/decode-file.ts';
-import { type CompiledExercise, compileExercise } from '../src/course/exercise/compile.ts';
-import type { ExerciseCode } from '../src/course/exercise/exercise.ts';
-import { lintExercise } from '../src/course/exercise/lint.ts';
-import type { Problem } from '../src/course/exercise/problem.ts';
-import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../src/course/exercise/read.ts';
-import type { ExerciseFile } from '../src/course/exercise/schema.ts';
-import { validateExercise } from '../src/course/exercise/validate.ts';
-import { WARNING_MESSAGES } from '../src/course/exercise/yaml-warnings.ts';
-import { isObject } from '../src/course/record/sections.ts';
-import { inLanguage, type Lang } from '../src/i18n/language.ts';
+import de from '../../../content/i18n/checks.de.json' with { type: 'json' };
+import en from '../../../content/i18n/checks.en.json' with { type: 'json' };
+import { decodeFile } from '../../course/decode-file.ts';
+import { type CompiledExercise, compileExercise } from '../../course/exercise/compile.ts';
+import type { ExerciseCode } from '../../course/exercise/exercise.ts';
+import { lintExercise } from '../../course/exercise/lint.ts';
+import type { Problem } from '../../course/exercise/problem.ts';
+import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../../course/exercise/read.ts';
+import type { ExerciseFile } from '../../course/exercise/schema.ts';
+import { validateExercise } from '../../course/exercise/validate.ts';
+import { WARNING_MESSAGES } from '../../course/exercise/yaml-warnings.ts';
+import { isObject } from '../../course/record/sections.ts';
+import { inLanguage, type Lang } from '../../i18n/language.ts';
 import { loadCode } from './code.ts';
 
 export const LABS_FOLDER = 'labs';

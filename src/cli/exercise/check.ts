@@ -1,10 +1,16 @@
 /** Validates an exercise and plays it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { codeOf, compileSource, type ExerciseSource, MAIN_FILE, readExercise } from '../../labs/files.ts';
-import { playExercise } from '../../src/course/exercise/make/check-file.ts';
-import { type Problem, problemOf } from '../../src/course/exercise/problem.ts';
-import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';
+import { playExercise } from '../../course/exercise/make/check-file.ts';
+import { type Problem, problemOf } from '../../course/exercise/problem.ts';
+import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
+import {
+  codeOf,
+  compileSource,
+  type ExerciseSource,
+  MAIN_FILE,
+  readExercise,
+} from '../../site/exercises/files.ts';
 
 const DEPTH_MAX = 3;
 

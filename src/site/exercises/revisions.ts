@@ -1,9 +1,9 @@
 /** The released revisions of the built-in exercises. Assignments and attempts are played and graded by these. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ExerciseFile } from '../src/course/exercise/schema.ts';
-import { fingerprintOf } from '../src/course/fingerprint.ts';
-import { isObject } from '../src/course/record/sections.ts';
+import type { ExerciseFile } from '../../course/exercise/schema.ts';
+import { fingerprintOf } from '../../course/fingerprint.ts';
+import { isObject } from '../../course/record/sections.ts';
 import { type ExerciseSource, LABS_FOLDER } from './files.ts';
 
 export const RELEASED_FOLDER = join(LABS_FOLDER, 'released');

@@ -1,11 +1,11 @@
 /** The report as plain text, with the page's own sentences. */
 
-import type { Lang } from '../../src/i18n/texts.ts';
-import type { Cluster } from '../../src/my-cluster/inventory.ts';
-import type { Paste } from '../../src/my-cluster/parse/paste.ts';
-import { assumedSentences } from '../../src/my-cluster/sentences/assumed-text.ts';
-import { poolText, rangeText } from '../../src/my-cluster/sentences/input-text.ts';
-import { type ClusterTexts, guestLabel, guestMarks } from '../../src/my-cluster/sentences/names.ts';
+import type { Lang } from '../../i18n/texts.ts';
+import type { Cluster } from '../../my-cluster/inventory.ts';
+import type { Paste } from '../../my-cluster/parse/paste.ts';
+import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
+import { poolText, rangeText } from '../../my-cluster/sentences/input-text.ts';
+import { type ClusterTexts, guestLabel, guestMarks } from '../../my-cluster/sentences/names.ts';
 import {
   assess,
   commandBlocks,
@@ -15,8 +15,8 @@ import {
   type TableRow,
   tableOf,
   titleText,
-} from '../../src/my-cluster/sentences/report-text.ts';
-import { withAssumedStorage } from '../../src/my-cluster/twin/guests.ts';
+} from '../../my-cluster/sentences/report-text.ts';
+import { withAssumedStorage } from '../../my-cluster/twin/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { inspectTexts, sitePath } from './texts.ts';
 
