@@ -1,5 +1,5 @@
 /** Plays the demo on a cluster of its own, so that the presenter knows that it runs on this machine. */
-import { NEW_BROWSER } from '../course/clicks/browser.ts';
+
 import { chosenIndexes, type DemoPlan, stepsToPlay } from '../course/demo/plan.ts';
 import { type ClickedForm, DemoPlayer } from '../course/demo/player.ts';
 import { typedCommands } from '../course/demo/typed-commands.ts';
@@ -7,6 +7,7 @@ import type { Step } from '../course/exercise/exercise.ts';
 import { DEMO_ID } from '../course/exercise/play.ts';
 import { type Stage, simulationStage } from '../course/script/stage.ts';
 import { simulationOf } from '../course/start/simulation.ts';
+import { NEW_BROWSER } from '../course/web-interface/browser.ts';
 import type { Lang } from '../i18n/texts.ts';
 import type { OutputChunk } from '../shell/types.ts';
 import { stepNumber } from '../widgets/activities/demo/model.ts';

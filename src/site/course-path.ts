@@ -1,7 +1,7 @@
 /** The steps of the course with their pages and names. */
 
 import { PLACEMENT_QUIZ } from '../course/advice/placement.ts';
-import type { Path, Step } from '../course/path.ts';
+import type { Path, Step } from '../course/record/next-step.ts';
 import type { Lang } from '../i18n/texts.ts';
 import { pathTexts } from '../widgets/study/progress/path-texts.ts';
 import { COURSE, lessonSlug, quizSlug } from './course-map.ts';

@@ -1,6 +1,6 @@
 /** The course as the progress widgets need it. */
 
-import type { ModuleOutline } from '../course/progress.ts';
+import type { ModuleOutline } from '../course/record/progress.ts';
 import type { Lang } from '../i18n/texts.ts';
 import type { TitledCourse, TitledModule } from '../widgets/study/progress/outline.ts';
 import { COURSE, type CourseModule } from './course-map.ts';

@@ -1,6 +1,6 @@
 /** The entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there is only one. */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
-import { type CheckRequest, checkFiles } from '../course/exercise/make/check-file.ts';
+import { type CheckRequest, checkFiles } from '../course/maker/check-file.ts';
 import type { Cluster } from '../my-cluster/inventory.ts';
 import { judgeLab, type LabRequest } from '../my-cluster/lab-check/judge.ts';
 import { simulateFailures } from '../my-cluster/report/simulate.ts';

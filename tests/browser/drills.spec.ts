@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { caseNumberOf, parseCase } from '../../src/course/drill/case-number.ts';
-import { namesOf } from '../../src/course/drill/names.ts';
+import { namesOf } from '../../src/course/exercise/ticket-names.ts';
 import { ticketSummaries } from '../../src/site/exercises/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';

@@ -1,10 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { fingerprintOf } from '../../src/course/fingerprint.ts';
-import { outcomeOf } from '../../src/course/outcome.ts';
-import { checkEntries } from '../../src/course/replay.ts';
-import { decodeRun, encodeRun } from '../../src/course/saved-run.ts';
+import { fingerprintOf } from '../../src/course/base/fingerprint.ts';
+import { outcomeOf } from '../../src/course/run/outcome.ts';
+import { checkEntries } from '../../src/course/run/replay.ts';
+import { decodeRun, encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
-import { ownRun } from '../unit/course/long-runs.ts';
+import { ownRun } from '../unit/course/run/long-runs.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 import { type Network, test } from './support/network.ts';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { encodeRun } from '../../src/course/saved-run.ts';
+import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import type { Start } from '../../src/course/start/start.ts';
 import { SEVEN_NODES } from '../unit/course/start/own-names.ts';

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { encodeRun } from '../../src/course/saved-run.ts';
+import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';

@@ -1,7 +1,7 @@
 /** WebKitGTK shares its engine with Safari. */
 import { expect } from '@playwright/test';
-import { outcomeOf } from '../../src/course/outcome.ts';
-import { encodeRun } from '../../src/course/saved-run.ts';
+import { outcomeOf } from '../../src/course/run/outcome.ts';
+import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import { simulationOf } from '../../src/course/start/simulation.ts';
 import { DEFAULT_SEED } from '../../src/course/start/start.ts';

@@ -1,6 +1,6 @@
 /** Links at and past every limit, for `link-speed.ts`. */
 
-import { encodePlainRun, encodeRun, type UncheckedRun } from '../../src/course/saved-run.ts';
+import { encodePlainRun, encodeRun, type UncheckedRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import type { Start } from '../../src/course/start/start.ts';
 import { defaultAssumptions, type Inventory } from '../../src/my-cluster/inventory.ts';

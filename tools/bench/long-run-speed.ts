@@ -2,7 +2,7 @@
 import type { Browser } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
-import { encodeRun } from '../../src/course/saved-run.ts';
+import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import type { Input } from '../../src/simulator/kernel/types.ts';
 import { LAPTOP, withBrowser } from './browser.ts';

@@ -10,7 +10,7 @@ import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import type { Section, Values } from '../../src/course/record/sections.ts';
-import { encodePlainRun } from '../../src/course/saved-run.ts';
+import { encodePlainRun } from '../../src/course/run/saved-run.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
 import type { Start } from '../../src/course/start/start.ts';
 import { COURSE, LESSONS } from '../../src/site/course-map.ts';

@@ -1,8 +1,9 @@
 /** How the time to replay a saved run grows with its length. */
-import { replayRun } from '../../src/course/replay.ts';
+
+import { runSync } from '../../src/course/base/task.ts';
+import { replayRun } from '../../src/course/run/replay.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import { simulationOf } from '../../src/course/start/simulation.ts';
-import { runSync } from '../../src/course/task.ts';
 import type { JournalEntry } from '../../src/simulator/kernel/simulation.ts';
 import { computed } from './measure.ts';
 

@@ -1,10 +1,10 @@
 /** Keeps a copy of each revision of the built-in exercises, and finds exercises that changed without a new one. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fingerprintOf } from '../../src/course/base/fingerprint.ts';
 import { bindExercise } from '../../src/course/exercise/bind.ts';
 import { labName } from '../../src/course/exercise/lab-name.ts';
 import { playStep, referencedSetup } from '../../src/course/exercise/play.ts';
-import { fingerprintOf } from '../../src/course/fingerprint.ts';
 import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
 import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';

@@ -1,7 +1,7 @@
 /** The files of a SCORM 1.2 package in one language, for the course or for one module. */
 
 import manifest from '../../package.json' with { type: 'json' };
-import { PASS_PERCENT } from '../../src/course/progress.ts';
+import { PASS_PERCENT } from '../../src/course/record/progress.ts';
 import { languageFolder, splitLanguage } from '../../src/i18n/language.ts';
 import type { Lang } from '../../src/i18n/texts.ts';
 import { COURSE, type CourseModule, LESSONS } from '../../src/site/course-map.ts';

@@ -1,8 +1,8 @@
 /** Validates an exercise and plays it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { playExercise } from '../../course/exercise/make/check-file.ts';
 import { type Problem, problemOf } from '../../course/exercise/problem.ts';
+import { playExercise } from '../../course/maker/check-file.ts';
 import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
 import {
   codeOf,

@@ -2,7 +2,7 @@
 
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeFile } from '../../course/decode-file.ts';
+import { decodeFile } from '../../course/files/decode-file.ts';
 import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../i18n/language.ts';
 import { factsOf } from '../../my-cluster/facts.ts';
 import { type Assumptions, assumptionsSchema, defaultAssumptions } from '../../my-cluster/inventory.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeFile } from '../../course/decode-file.ts';
+import { decodeFile } from '../../course/files/decode-file.ts';
 import type { Start } from '../../course/start/start.ts';
 import { startSimulation } from '../../shell/simulation.ts';
 import { converse } from './conversation.ts';

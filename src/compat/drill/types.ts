@@ -1,6 +1,7 @@
 /** A ticket as version 0.2 had it: a `Ticket` exported by `labs/drills/<name>.ts`. */
-import type { Names } from '../../course/drill/names.ts';
+
 import type { Layout, NodeRole } from '../../course/exercise/drill-schema.ts';
+import type { Names } from '../../course/exercise/ticket-names.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { SimEvent } from '../../simulator/kernel/types.ts';
 import type { BothLanguages } from '../labs/screenplay.ts';

@@ -1,10 +1,10 @@
 /** Collects what a learner has shown from all sections of the record. Reading a lesson shows nothing. */
 import { readAttempts } from '../exam/attempt.ts';
 import type { TASKS } from '../exam/tasks.ts';
-import { helpVerdict } from '../exercise/help.ts';
 import { idOfKey } from '../quiz/key.ts';
 import { parseRound } from '../quiz/saved-round.ts';
 import { drillResult } from '../record/drills.ts';
+import { helpVerdict } from '../record/help.ts';
 import { type LearnerRecord, readEntry, readSection, writtenAt } from '../record/record.ts';
 import type { DrillResult } from '../record/sections.ts';
 import type { CourseOutline } from './outline.ts';

@@ -1,5 +1,5 @@
 /** A level per module, from the evidence in its lessons. */
-import type { ModuleOutline } from '../progress.ts';
+import type { ModuleOutline } from '../record/progress.ts';
 import type { Evidence } from './evidence.ts';
 
 export type Level = 'unassessed' | 'weak' | 'fair' | 'good';

@@ -1,5 +1,5 @@
 /** What the advice needs to know of the course. Everything that can be assessed names a lesson. */
-import type { ModuleOutline } from '../progress.ts';
+import type { ModuleOutline } from '../record/progress.ts';
 
 /** The id of a lesson, by the id of what belongs to it. */
 type Lessons = Readonly<Record<string, string>>;

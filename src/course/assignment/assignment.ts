@@ -1,9 +1,9 @@
 /** A fixed set of tasks, as a trainer passes it around. */
 import * as z from 'zod/mini';
+import { fingerprintOf } from '../base/fingerprint.ts';
 import { OLDEST_REVISION } from '../exercise/revision.ts';
 import type { FileProblem } from '../files/problem.ts';
 import { composed, type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
-import { fingerprintOf } from '../fingerprint.ts';
 import { parseStart } from '../start/schema.ts';
 import type { Start } from '../start/start.ts';
 

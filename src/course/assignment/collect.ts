@@ -1,10 +1,11 @@
 /** Makes a hand-in from the work on one assignment. Nothing else of the record gets into it. */
+
+import type { Task } from '../base/task.ts';
+import { readAnswers } from '../quiz/question-work.ts';
 import { type LearnerRecord, readEntry } from '../record/record.ts';
-import type { Task } from '../task.ts';
 import { type AssignedTask, type Assignment, assignmentId } from './assignment.ts';
 import type { HandIn, TaskWork } from './hand-in.ts';
 import { workKey } from './kept.ts';
-import { readAnswers } from './question-work.ts';
 import { runWorkOf } from './run-work.ts';
 
 export interface Collected {

@@ -1,8 +1,8 @@
 /** An assignment while the trainer puts it together. */
 import * as z from 'zod/mini';
+import { parseJson } from '../base/json.ts';
 import { draftFile } from '../files/draft-file.ts';
 import type { FileProblem } from '../files/problem.ts';
-import { parseJson } from '../parse-json.ts';
 import {
   ASSIGNMENT_FILE,
   ASSIGNMENT_LIMITS,

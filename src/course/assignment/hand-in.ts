@@ -1,10 +1,10 @@
 /** A learner's work on one assignment. It holds inputs and answers, and neither a Start nor a grade. */
 import * as z from 'zod/mini';
-import { HELP_KINDS } from '../exercise/help.ts';
 import type { FileProblem } from '../files/problem.ts';
 import { type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
 import { answerSchema } from '../quiz/saved-round.ts';
-import { RUN_LIMITS } from '../run-limits.ts';
+import { HELP_KINDS } from '../record/help.ts';
+import { RUN_LIMITS } from '../run/limits.ts';
 import { ASSIGNMENT_LIMITS, taskId } from './assignment.ts';
 
 export const HAND_IN_FILE: FileFormat = { format: 'quorate-hand-in', version: 1, bytesMax: 5_000_000 };

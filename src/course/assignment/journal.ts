@@ -1,5 +1,5 @@
 /** A run without its Start, as a hand-in holds it, and the way back. */
-import type { UncheckedRun } from '../saved-run.ts';
+import type { UncheckedRun } from '../run/saved-run.ts';
 import { DEFAULT_SEED, type Start } from '../start/start.ts';
 import type { Journal } from './hand-in.ts';
 

@@ -1,8 +1,8 @@
 /** Reads a file that a trainer has dropped on the results page: a hand-in or an assignment. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { fingerprintOf } from '../base/fingerprint.ts';
 import type { FileProblem } from '../files/problem.ts';
 import { composed } from '../files/versioned.ts';
-import { fingerprintOf } from '../fingerprint.ts';
 import { type Assignment, assignmentId, readAssignment } from './assignment.ts';
 import { type HandIn, readHandIn } from './hand-in.ts';
 

@@ -1,8 +1,8 @@
 /** What grading says about one learner's work on one task. Texts are in the language that the grader was given. */
 import type { Debrief } from '../drill/debrief.ts';
 import type { Warning } from '../exercise/attempt.ts';
-import type { Help } from '../exercise/help.ts';
 import type { Judgement } from '../judge/judge.ts';
+import type { Help } from '../record/help.ts';
 
 /** A goal, or a question. */
 export interface GradedItem {

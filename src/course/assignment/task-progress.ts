@@ -1,8 +1,9 @@
 /** How far a learner is with a task. */
+
+import { readQuestionWork } from '../quiz/question-work.ts';
 import { type LearnerRecord, readEntry } from '../record/record.ts';
 import type { AssignedTask } from './assignment.ts';
 import { workKey } from './kept.ts';
-import { readQuestionWork } from './question-work.ts';
 import { failureKey, runStatusOf } from './run-work.ts';
 
 export type TaskProgress = 'new' | 'started' | 'done';

@@ -1,16 +1,23 @@
 /** Plays a step of a demo by clicking. Import it lazily: it brings all dialogs along. */
 import { latestRequest } from '../../shell/requests.ts';
 import type { ShellWorld } from '../../shell/types.ts';
-import { findAction } from '../clicks/actions/index.ts';
-import { type Browser, controlOf, type Gesture, NEW_BROWSER, tabOf, withTab } from '../clicks/browser.ts';
-import { type ClickStage, makeGesture } from '../clicks/make-gesture.ts';
-import { kindOf } from '../clicks/menus.ts';
-import { clickPath, type Move } from '../clicks/path.ts';
-import { readDialog } from '../clicks/press.ts';
-import { runClicks } from '../clicks/run.ts';
-import type { ShellReason } from '../clicks/shell-reasons.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { RunOptions } from '../script/run.ts';
+import { findAction } from '../web-interface/actions/index.ts';
+import {
+  type Browser,
+  controlOf,
+  type Gesture,
+  NEW_BROWSER,
+  tabOf,
+  withTab,
+} from '../web-interface/browser.ts';
+import { type ClickStage, makeGesture } from '../web-interface/make-gesture.ts';
+import { kindOf } from '../web-interface/menus.ts';
+import { clickPath, type Move } from '../web-interface/path.ts';
+import { readDialog } from '../web-interface/press.ts';
+import { runClicks } from '../web-interface/run.ts';
+import type { ShellReason } from '../web-interface/shell-reasons.ts';
 import { type Cue, type CuedRun, type Instructions, withTyping } from './instruction.ts';
 import { typedCommands } from './typed-commands.ts';
 

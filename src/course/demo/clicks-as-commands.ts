@@ -2,7 +2,7 @@
 import type { ShellWorld } from '../../shell/types.ts';
 import type { JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
-import type { Task } from '../task.ts';
+import type { Task } from '../base/task.ts';
 
 /** How often to look for a question while a clicked command runs, and to pause otherwise. */
 const ASKING_SLICE_MS = 100;

@@ -1,8 +1,9 @@
 /** What a player asks of the page that shows it. */
-import type { ShellReason } from '../clicks/shell-reasons.ts';
+
 import type { Step } from '../exercise/exercise.ts';
 import { type Failure, type Pause, runScript, type Wait } from '../script/run.ts';
 import type { Stage } from '../script/stage.ts';
+import type { ShellReason } from '../web-interface/shell-reasons.ts';
 
 /** Something for the audience to see. No virtual time passes meanwhile. */
 export type Cue =

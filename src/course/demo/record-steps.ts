@@ -2,7 +2,7 @@
 import type { SessionState, ShellWorld } from '../../shell/types.ts';
 import { cloneWorld, type JournalEntry, type Simulation } from '../../simulator/kernel/simulation.ts';
 import { isMilestone } from '../../simulator/story/milestones.ts';
-import type { Task } from '../task.ts';
+import type { Task } from '../base/task.ts';
 import { replayRecording, stepOutcome } from './check-recording.ts';
 import { clicksAsCommands, isAtPrompt, type Run } from './clicks-as-commands.ts';
 import { LOOK_MS } from './player.ts';

@@ -5,7 +5,7 @@ import { haStatus } from '../../simulator/ha/live/status.ts';
 import { quorumView } from '../../simulator/quorum/views.ts';
 import { localJobs } from '../../simulator/replication/due.ts';
 import { isOf } from '../../simulator/story/readings.ts';
-import { fingerprintOf } from '../fingerprint.ts';
+import { fingerprintOf } from '../base/fingerprint.ts';
 
 /** Ceph's health, and whether each pool's latest scrub or resilver has ended. */
 function storageProgress({ events }: Readonly<ShellWorld>): readonly string[] {

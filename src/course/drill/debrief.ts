@@ -1,15 +1,15 @@
 /** The debrief of a drill: the judge's verdict, what is left to do, downtime, data loss and the clues that were found. */
 import { shellDefinition } from '../../shell/on-demand.ts';
 import { importedPools } from '../../simulator/zfs/pool-state.ts';
+import { runSync } from '../base/task.ts';
 import type { Goal, World } from '../exercise/exercise.ts';
 import { isDiskLost, lossesOf, outagesOf, takeoverMs } from '../exercise/facts/since-start.ts';
 import { Baseline, type RunState } from '../judge/baseline.ts';
 import { type Judgement, judge } from '../judge/judge.ts';
+import { DATA_LOSS } from '../judge/standard-harms.ts';
 import { buildStart } from '../start/build.ts';
-import { runSync } from '../task.ts';
 import { type ClueResult, clueResults } from './clues.ts';
 import type { Incident } from './incident.ts';
-import { DATA_LOSS } from './standard-harms.ts';
 
 export interface Debrief extends Judgement {
   /** All goals are met. */

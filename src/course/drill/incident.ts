@@ -4,9 +4,9 @@ import { bindExercise, bindGoals, filled, finder, scopeOf } from '../exercise/bi
 import type { CompiledExercise } from '../exercise/compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step } from '../exercise/exercise.ts';
 import { at, type Path } from '../exercise/problem.ts';
+import { standardHarms } from '../judge/standard-harms.ts';
 import { type Command, commandsOf, parseSolution, type ScriptLine } from '../script/script.ts';
 import { type Setting, settingOf } from './layout.ts';
-import { standardHarms } from './standard-harms.ts';
 
 /** An exercise with a layout and variants, in one language. */
 export interface Ticket {

@@ -3,9 +3,9 @@ import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
 import { LAB, labCluster, labNode, QDEVICE_VERSION } from '../../simulator/scenarios/lab-world.ts';
 import type { Layout, NodeRole } from '../exercise/drill-schema.ts';
 import { fill } from '../exercise/sentence.ts';
+import { type Names, namesOf } from '../exercise/ticket-names.ts';
 import { scriptEntries } from '../script/script.ts';
 import type { GuestSpec, Start } from '../start/start.ts';
-import { type Names, namesOf } from './names.ts';
 
 const DAY_MS = 86_400_000;
 

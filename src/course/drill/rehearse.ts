@@ -2,19 +2,19 @@
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { checksOf } from '../exercise/lint.ts';
+import { ticketChecks } from '../exercise/lint-ticket.ts';
 import { unknownGuests, unknownHosts, unknownParts } from '../exercise/names.ts';
 import { type Path, type Problem, problemOf } from '../exercise/problem.ts';
 import { solve } from '../exercise/rehearse.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';
 import { suggestion } from '../exercise/suggestion.ts';
+import { DATA_LOSS, SETTLE_MS } from '../judge/standard-harms.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { simulationOf } from '../start/simulation.ts';
 import { clueResults } from './clues.ts';
 import { dataErrorsOf, lostWrites } from './debrief.ts';
 import { type Incident, incidentOf, type Ticket } from './incident.ts';
 import { WARM_UP } from './layout.ts';
-import { ticketChecks } from './lint.ts';
-import { DATA_LOSS, SETTLE_MS } from './standard-harms.ts';
 
 type Run = Simulation<ShellWorld>;
 

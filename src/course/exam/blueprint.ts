@@ -1,7 +1,8 @@
 /** The size of the exam, what its written part asks, and when that is passed. */
-import { PASS_PERCENT } from '../progress.ts';
+
 import { moduleOfKey } from '../quiz/key.ts';
 import type { Level, Topic } from '../quiz/local-bank.ts';
+import { PASS_PERCENT } from '../record/progress.ts';
 import type { Score } from '../record/sections.ts';
 
 export const WRITTEN_MINUTES = 60;

@@ -1,6 +1,6 @@
 /** Grades the practical part on the state of the cluster. How the learner got there makes no difference. */
 import type { Step, World } from '../exercise/exercise.ts';
-import { type Failover, failoversOf } from './failovers.ts';
+import { type Failover, failoversOf } from '../exercise/facts/failovers.ts';
 import { isNear, likelyMistake } from './mistakes.ts';
 import { type Assignment, type PracticalResult, REPORTS, type Reports } from './tasks.ts';
 

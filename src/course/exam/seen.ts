@@ -1,6 +1,7 @@
 /** The questions that a learner has already been asked, anywhere in the course. */
-import { readAnswers } from '../assignment/question-work.ts';
+
 import { missedCardId } from '../quiz/key.ts';
+import { readAnswers } from '../quiz/question-work.ts';
 import { parseRound } from '../quiz/saved-round.ts';
 import { type LearnerRecord, listEntries, readEntry } from '../record/record.ts';
 import { fits, isObject } from '../record/sections.ts';

@@ -1,8 +1,8 @@
 /** What a learner has done in a lab themselves. It is kept in the record and never in a link, so a link earns nothing. */
 
 import type { Answer } from '../quiz/grade.ts';
+import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from '../record/help.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
-import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from './help.ts';
 
 export type LabEvent =
   | { readonly kind: HelpKind | 'predicted' | 'continued' }

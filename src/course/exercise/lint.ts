@@ -1,8 +1,8 @@
 /** Finds what the schema cannot: missing and stray texts, and fields that do not fit together. */
 import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
-import { lintTicket, ticketChecks } from '../drill/lint.ts';
 import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { textsIn } from './compile.ts';
+import { lintTicket, ticketChecks } from './lint-ticket.ts';
 import type { Path, Problem } from './problem.ts';
 import type { ExerciseFile, QuestionFile, StepFile } from './schema.ts';
 import { suggestion } from './suggestion.ts';

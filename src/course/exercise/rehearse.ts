@@ -3,12 +3,12 @@ import { shellDefinition } from '../../shell/simulation.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { clusterGuests } from '../../simulator/guests/config.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import { runAsync } from '../base/task.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { describeFailure, runAtOnce } from '../script/run.ts';
 import { SCRIPT_MS_MAX, ScriptError, totalWait } from '../script/script.ts';
 import { buildStart } from '../start/build.ts';
 import type { Start } from '../start/start.ts';
-import { runAsync } from '../task.ts';
 import type { Exercise, Question, Step, Values, World } from './exercise.ts';
 import { checksOf } from './lint.ts';
 import {

@@ -1,11 +1,11 @@
 /** Checks saved progress against a replay of its run: a step only counts if its goals are reached there. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import type { SavedRun } from '../saved-run.ts';
+import type { Task } from '../base/task.ts';
+import type { SavedRun } from '../run/saved-run.ts';
 import { commandsOf } from '../script/script.ts';
 import { type StageMark, simulationStage } from '../script/stage.ts';
 import { hasSetup, toStart } from '../start/start.ts';
-import type { Task } from '../task.ts';
 import { Attempt, type History } from './attempt.ts';
 import type { Exercise } from './exercise.ts';
 import type { Progress } from './progress.ts';

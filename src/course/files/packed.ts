@@ -1,6 +1,6 @@
 /** The text of a file as one field of a link. */
 import { Gunzip, gzipSync, strFromU8, strToU8 } from 'fflate';
-import { fromBase64Url, toBase64Url } from '../packing/base64-url.ts';
+import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import type { FileProblem } from './problem.ts';
 
 /** Mail and chat programs may cut longer links. */

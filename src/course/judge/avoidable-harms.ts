@@ -1,13 +1,14 @@
 /** Finds the harm that work has done and that the sample solution avoids. */
-import { DATA_LOSS } from '../drill/standard-harms.ts';
+
+import type { Task } from '../base/task.ts';
 import { readCheck } from '../exercise/check.ts';
 import type { World } from '../exercise/exercise.ts';
 import { sentenceOf } from '../exercise/sentence.ts';
-import type { Task } from '../task.ts';
 import type { Baseline, RunState } from './baseline.ts';
 import type { PossibleHarm } from './harm.ts';
 import { guestLosses, guestsOf, lostFiles, wholeDiskLoss } from './losses.ts';
 import { lostRedundancy } from './redundancy.ts';
+import { DATA_LOSS } from './standard-harms.ts';
 
 const FILES_LISTED_MAX = 5;
 

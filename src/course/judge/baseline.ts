@@ -2,14 +2,14 @@
 import { definitionOf } from '../../shell/on-demand.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { type JournalEntry, Simulation } from '../../simulator/kernel/simulation.ts';
-import { SETTLE_MS } from '../drill/standard-harms.ts';
+import type { Task } from '../base/task.ts';
 import type { Step, World } from '../exercise/exercise.ts';
 import { playSetup } from '../exercise/play.ts';
 import type { Wording } from '../exercise/sentence.ts';
-import { replayRun } from '../replay.ts';
+import { replayRun } from '../run/replay.ts';
 import { runInSlices } from '../script/run.ts';
-import type { Task } from '../task.ts';
 import type { PossibleHarm } from './harm.ts';
+import { SETTLE_MS } from './standard-harms.ts';
 
 const SLICE_MS = 10_000;
 

@@ -1,5 +1,5 @@
 /** The one verdict on work in a cluster. The learner's page, the exam and the trainer's results all get it here. */
-import type { Task } from '../task.ts';
+import type { Task } from '../base/task.ts';
 import { harmsOfFinished, harmsOfUnfinished } from './avoidable-harms.ts';
 import type { Baseline, RunState } from './baseline.ts';
 

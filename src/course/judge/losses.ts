@@ -4,12 +4,12 @@ import { attachedDisks, systemVolume } from '../../simulator/guests/disks.ts';
 import { isAnswering } from '../../simulator/guests/heartbeat.ts';
 import { lastWriteMs } from '../../simulator/storage/guest-writes.ts';
 import { findVolume } from '../../simulator/storage/volumes.ts';
-import { DATA_LOSS } from '../drill/standard-harms.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { World } from '../exercise/exercise.ts';
 import { hasBlankDisk, isDiskLost, nodesOf } from '../exercise/facts/since-start.ts';
 import { fill, guestName, type Wording } from '../exercise/sentence.ts';
 import type { PossibleHarm } from './harm.ts';
+import { DATA_LOSS } from './standard-harms.ts';
 
 /** Guests and the operating system change their own files. */
 const MANAGED_DATASET = /\/(ROOT\/|(subvol|basevol)-\d+-)/;

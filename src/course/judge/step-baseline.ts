@@ -1,6 +1,5 @@
 /** The baseline of an exercise with steps. It has no layout, so its harms follow from the cluster at its start. */
 import { isOf } from '../../simulator/story/readings.ts';
-import { harmsTo } from '../drill/standard-harms.ts';
 import { bindGoals } from '../exercise/bind.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { Exercise, World } from '../exercise/exercise.ts';
@@ -9,6 +8,7 @@ import type { Wording } from '../exercise/sentence.ts';
 import { Baseline } from './baseline.ts';
 import type { PossibleHarm } from './harm.ts';
 import { guestsOf } from './losses.ts';
+import { harmsTo } from './standard-harms.ts';
 
 /** Whether a crash loses writes depends on its second, so a sample solution that was lucky sets no standard. */
 function hasCrashed(world: World, vmid: string): boolean {

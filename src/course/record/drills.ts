@@ -1,5 +1,5 @@
 /** The results of drills and the help taken for them. Help outlasts an attempt: a cause that was shown stays known. */
-import { type Help, type HelpKind, helpVerdict, NO_HELP, withHelp } from '../exercise/help.ts';
+import { type Help, type HelpKind, helpVerdict, NO_HELP, withHelp } from './help.ts';
 import { type LearnerRecord, readEntry, withEntry } from './record.ts';
 import type { DrillResult } from './sections.ts';
 

@@ -1,8 +1,9 @@
 /** Reads an exported record, also after an editor has saved it in another encoding. */
-import { decodeFile } from '../decode-file.ts';
+
+import { parseJson } from '../base/json.ts';
+import { decodeFile } from '../files/decode-file.ts';
 import type { FileKind } from '../files/problem.ts';
 import { namedKind, withoutFence } from '../files/versioned.ts';
-import { parseJson } from '../parse-json.ts';
 import { type ParsedRecord, parseRecord } from './format.ts';
 import { listEntries } from './record.ts';
 import { isObject } from './sections.ts';

@@ -1,5 +1,5 @@
 /** The record as text, in storage and in an exported file. */
-import { parseJson } from '../parse-json.ts';
+import { parseJson } from '../base/json.ts';
 import { type Entry, type LearnerRecord, recordOf } from './record.ts';
 import { isCount, isObject, isStorable } from './sections.ts';
 

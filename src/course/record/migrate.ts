@@ -1,5 +1,5 @@
 /** Reads the storage keys of the first release into a record. */
-import { parseJson } from '../parse-json.ts';
+import { parseJson } from '../base/json.ts';
 import { type LearnerRecord, recordOf } from './record.ts';
 import { isCount, isObject, isStorable, type Section } from './sections.ts';
 

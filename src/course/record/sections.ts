@@ -1,5 +1,5 @@
 /** The sections of the learner record and what their entries hold. Checked by hand: every page loads this file. */
-import type { Help } from '../exercise/help.ts';
+import type { Help } from './help.ts';
 
 export interface Score {
   readonly right: number;

@@ -1,6 +1,7 @@
 /** The results in a record, short enough for a learning management system to store. */
+
+import { parseJson } from '../base/json.ts';
 import { packFile, unpackFile } from '../files/packed.ts';
-import { parseJson } from '../parse-json.ts';
 import { drillResult } from './drills.ts';
 import { type LearnerRecord, readEntry, readSection, recordOf, withImported } from './record.ts';
 import { isObject, isStorable, type Section } from './sections.ts';

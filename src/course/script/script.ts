@@ -1,7 +1,7 @@
 /** The lines of a script and their parser. Setups, solutions, transcripts and `npm run shell` share this syntax. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
-import { parseJson } from '../parse-json.ts';
+import { parseJson } from '../base/json.ts';
 import type { SetupLine } from '../start/start.ts';
 import { type Directive, parseDirective } from './directives.ts';
 

@@ -4,7 +4,7 @@ import type { ShellWorld } from '../../shell/types.ts';
 import { type Definition, Simulation } from '../../simulator/kernel/simulation.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { atRelease } from '../../simulator/scenarios/releases.ts';
-import type { Task } from '../task.ts';
+import type { Task } from '../base/task.ts';
 import { hideSetup } from './hide-setup.ts';
 import { parseStart } from './schema.ts';
 import { playSetup, type SetupLoader } from './setup.ts';

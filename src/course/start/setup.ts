@@ -1,9 +1,9 @@
 /** Plays the workload and the setup of a Start, and checks that each part succeeds. */
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import { type Task, waitFor } from '../base/task.ts';
 import { describeFailure, runScript, type Timing, timeToPass } from '../script/run.ts';
 import { parseSetup, ScriptError, type ScriptLine } from '../script/script.ts';
-import { type Task, waitFor } from '../task.ts';
 import type { SetupLine, Start, StepsReference } from './start.ts';
 import { workloadPlan } from './workload.ts';
 

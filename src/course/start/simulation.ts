@@ -2,7 +2,7 @@
 import { shellDefinition } from '../../shell/simulation.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { runAsync, runSync } from '../task.ts';
+import { runAsync, runSync } from '../base/task.ts';
 import { type BuildTools, buildStart } from './build.ts';
 import type { Start } from './start.ts';
 

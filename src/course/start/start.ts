@@ -3,7 +3,7 @@ import type { PveRelease } from '../../simulator/os/pve-releases.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { splitName } from '../../simulator/scenarios/bench-name.ts';
 import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
-import { fingerprintOf } from '../fingerprint.ts';
+import { fingerprintOf } from '../base/fingerprint.ts';
 
 export const DEFAULT_SEED = 1;
 

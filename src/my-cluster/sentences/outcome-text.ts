@@ -1,5 +1,5 @@
 /** What happens to the guests of one row, or of several merged rows, in words. */
-import type { Tone } from '../../course/tone.ts';
+import type { Tone } from '../../course/base/tone.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
 import { type ClusterTexts, guestLabel, nameList } from './names.ts';

@@ -1,4 +1,4 @@
-import type { SavedRun } from '../../course/saved-run.ts';
+import type { SavedRun } from '../../course/run/saved-run.ts';
 import { DEFAULT_SEED } from '../../course/start/start.ts';
 import type { Cluster } from '../inventory.ts';
 import type { Failure } from '../report/types.ts';

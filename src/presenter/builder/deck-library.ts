@@ -1,5 +1,5 @@
 /** Adds decks to this browser. No deck ever replaces another. */
-import { fingerprintOf } from '../../course/fingerprint.ts';
+import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import { LIMITS, type OwnDeck } from '../own/deck.ts';
 import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
 import { type ListedDeck, listDecks } from '../own/storage.ts';

@@ -1,6 +1,6 @@
 /** Reads an own exercise for the picker. It brings the YAML reader and the schema, so it is loaded on demand. */
 import { labMinutes } from '../../course/exercise/minutes.ts';
-import { bindPassed, readPassedExercise } from '../../course/exercise/passed.ts';
+import { bindPassed, readPassedExercise } from '../../course/maker/shared-file.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import type { ExerciseOffer } from './context.ts';
 

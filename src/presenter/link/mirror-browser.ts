@@ -1,6 +1,6 @@
 /** Shows the same web interface in all windows of a talk: its tabs, its dialogs and the demo's pointer. */
 import { batch } from '@preact/signals';
-import type { Browser } from '../../course/clicks/browser.ts';
+import type { Browser } from '../../course/web-interface/browser.ts';
 import { browserOf } from '../../widgets/workbench/browser.ts';
 import type { ClusterScene } from '../../widgets/workbench/scene/page-scenes.ts';
 import type { Lead } from './lead.ts';

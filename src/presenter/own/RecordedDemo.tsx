@@ -1,7 +1,7 @@
 /** A recorded demo in the same player as the course's live demo. */
 import { useMemo } from 'preact/hooks';
+import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import { planOfRecording, playableSteps } from '../../course/demo/recording.ts';
-import { fingerprintOf } from '../../course/fingerprint.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import Demo from '../../widgets/activities/demo/Demo.tsx';
 import type { SlideOf } from './deck.ts';

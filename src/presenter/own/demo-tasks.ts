@@ -1,4 +1,6 @@
 /** Records and checks demos. It needs the whole simulator, so pages import it on demand. */
+
+import type { Task } from '../../course/base/task.ts';
 import {
   type ChangedStep,
   checkRecording,
@@ -6,10 +8,9 @@ import {
   replayRecording,
 } from '../../course/demo/check-recording.ts';
 import { recordSteps } from '../../course/demo/record-steps.ts';
-import { checkEntries } from '../../course/replay.ts';
-import { readRun } from '../../course/saved-run.ts';
+import { checkEntries } from '../../course/run/replay.ts';
+import { readRun } from '../../course/run/saved-run.ts';
 import { type Start, toStart } from '../../course/start/start.ts';
-import type { Task } from '../../course/task.ts';
 import '../../shell/programs/index.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { buildCluster, openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';

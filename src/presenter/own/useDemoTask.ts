@@ -1,6 +1,6 @@
 /** Runs work on the simulator in slices, with progress and cancel. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type Task, waitFor } from '../../course/task.ts';
+import { type Task, waitFor } from '../../course/base/task.ts';
 import { download } from '../../widgets/ui/frame/download.ts';
 import { messageOf } from '../../widgets/workbench/scene/notice.ts';
 import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';

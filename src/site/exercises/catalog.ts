@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { findTypeScriptLabs } from '../../compat/labs/find.ts';
 import { labName } from '../../course/exercise/lab-name.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { FIRST_HOUR_ID } from '../../course/progress.ts';
+import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
 import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
 import { type Revision, readReleased, revisionsOf } from './revisions.ts';
 

@@ -1,8 +1,8 @@
 /** The released revisions of the built-in exercises. Assignments and attempts are played and graded by these. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { fingerprintOf } from '../../course/fingerprint.ts';
 import { isObject } from '../../course/record/sections.ts';
 import { type ExerciseSource, LABS_FOLDER } from './files.ts';
 

@@ -102,14 +102,14 @@ const ICONS =
 /** What widgets need to hand a cluster to a workbench, or to run a task. */
 const STARTS = [
   'src/course/start/start.ts',
-  'src/course/task.ts',
+  'src/course/base/task.ts',
   'src/shell/lineeditor/paste-problems.ts',
   'src/widgets/workbench/scene/notice.ts',
   'src/widgets/workbench/scene/task-runner.ts',
   'src/widgets/workbench/scene/bench-link.ts',
 ];
 const SCHEMAS = 'node_modules/zod/mini/index.js';
-const SAVED_RUNS = ['src/course/saved-run.ts', 'src/shell/session/inputs.ts'];
+const SAVED_RUNS = ['src/course/run/saved-run.ts', 'src/shell/session/inputs.ts'];
 const SHELL_WORDS = ['lexer', 'braces', 'fields', 'patterns'].map((name) => `src/shell/language/${name}.ts`);
 const ZFS_BASICS = [
   'features',
@@ -142,8 +142,8 @@ const DECK_BUILDER = 'src/presenter/builder/Builder.tsx';
 const LAB = 'src/widgets/activities/lab/Lab.tsx';
 const PAPER_LAB = 'src/widgets/activities/lab/PaperLab.tsx';
 const CLICK_PATHS = [
-  'src/course/clicks/path.ts',
-  'src/course/clicks/run.ts',
+  'src/course/web-interface/path.ts',
+  'src/course/web-interface/run.ts',
   'src/widgets/workbench/click-path/describe.ts',
 ];
 

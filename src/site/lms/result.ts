@@ -1,5 +1,10 @@
 /** The status and the score that a learner record earns in an LMS. */
-import { completionOf, isQuizPassed, type ModuleOutline, PASS_PERCENT } from '../../course/progress.ts';
+import {
+  completionOf,
+  isQuizPassed,
+  type ModuleOutline,
+  PASS_PERCENT,
+} from '../../course/record/progress.ts';
 import type { LearnerRecord } from '../../course/record/record.ts';
 import { bestExam, completion } from '../../course/record/standing.ts';
 

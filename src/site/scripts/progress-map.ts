@@ -1,5 +1,5 @@
 /** Shows how much is done: of the course in the header, and of each module in the course map. */
-import { completionOf, coursePercent, type ModuleOutline } from '../../course/progress.ts';
+import { completionOf, coursePercent, type ModuleOutline } from '../../course/record/progress.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 
 function showPercent(parent: HTMLElement, percent: number): void {

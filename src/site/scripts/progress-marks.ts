@@ -1,5 +1,5 @@
 /** Marks the links to lessons that were read or can be skipped, and to a finished first hour. */
-import { FIRST_HOUR_ID, placedLessons } from '../../course/progress.ts';
+import { FIRST_HOUR_ID, placedLessons } from '../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../course/record/record.ts';
 
 function mark(selector: string, isMarked: (lesson: string) => boolean): void {

@@ -1,5 +1,5 @@
 /** Run buttons. A transcript's step runs on that transcript's own cluster, a single command in the page's terminal. */
-import type { Transcript } from '../../course/script/transcript.ts';
+import type { Transcript } from '../../course/run/transcript.ts';
 import { download } from '../../widgets/ui/frame/download.ts';
 import { sendToTerminal } from '../../widgets/workbench/inbox.ts';
 

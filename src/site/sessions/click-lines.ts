@@ -1,6 +1,7 @@
 /** The click path of a lesson's command: one line for each visit to the web interface. */
-import { clickPath } from '../../course/clicks/path.ts';
+
 import type { Command } from '../../course/script/script.ts';
+import { clickPath } from '../../course/web-interface/path.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { describeMove } from '../../widgets/workbench/click-path/describe.ts';

@@ -1,4 +1,4 @@
-import type { Transcript } from '../../course/script/transcript.ts';
+import type { Transcript } from '../../course/run/transcript.ts';
 import { DUAL_NODE } from '../../course/start/presets.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
 import type { Lang } from '../../i18n/texts.ts';

@@ -1,7 +1,7 @@
 /** Plays what a lesson shows on the simulator, while the page is built. */
 import { stripVTControlCharacters } from 'node:util';
+import { inputsSince, type TranscriptStep } from '../../course/run/transcript.ts';
 import { parseScriptLine, playLine, type ScriptLine } from '../../course/script/play.ts';
-import { inputsSince, type TranscriptStep } from '../../course/script/transcript.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import { openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';

@@ -1,7 +1,5 @@
 /** Plays the live demo in the build, typed and clicked, and packs its run before each step and at the end. */
 import { createHash } from 'node:crypto';
-import { NEW_BROWSER } from '../../course/clicks/browser.ts';
-import type { ClickStage } from '../../course/clicks/make-gesture.ts';
 import { clickedInstructions } from '../../course/demo/clicked-step.ts';
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { type PreparedStep, packStep, unpackStep } from '../../course/demo/prepared-step.ts';
@@ -10,6 +8,8 @@ import { DEMO_ID } from '../../course/exercise/play.ts';
 import { simulationStage } from '../../course/script/stage.ts';
 import { packWorld } from '../../course/start/packed-world.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
+import { NEW_BROWSER } from '../../course/web-interface/browser.ts';
+import type { ClickStage } from '../../course/web-interface/make-gesture.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { START_FILE, stepFileName } from '../../widgets/activities/demo/step-files.ts';
 import type { InputMode } from '../../widgets/workbench/input-mode.ts';

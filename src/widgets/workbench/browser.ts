@@ -1,6 +1,6 @@
 /** The browser of a scene. It is small, so that the workbench and the guides can use it before the web interface has loaded. */
 import { type Signal, signal } from '@preact/signals';
-import { type Browser, NEW_BROWSER } from '../../course/clicks/browser.ts';
+import { type Browser, NEW_BROWSER } from '../../course/web-interface/browser.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
 /** Points at the element with this `data-control`: a frame for "Show me where", a pointer for the demo. */

@@ -1,5 +1,5 @@
 /** Stops the clock of a forgotten page, whose run would become slow to open and too long to grade. */
-import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../course/run-limits.ts';
+import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../course/run/limits.ts';
 import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 

@@ -1,6 +1,6 @@
 /** Opens, resumes, saves and links the run of a scene: for labs, drills, the demo, the exam and free work. */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { HelpKind } from '../../course/exercise/help.ts';
+import type { HelpKind } from '../../course/record/help.ts';
 import { isSameStart } from '../../course/start/start.ts';
 import { linkWith, onAddressChange, partInAddress } from '../ui/frame/address.ts';
 import type { Fields } from '../ui/frame/fragment.ts';

@@ -8,20 +8,20 @@ import {
   withAttempt,
 } from '../../../src/course/exam/attempt.ts';
 import { drawExam } from '../../../src/course/exam/draw.ts';
-import { failoversOf } from '../../../src/course/exam/failovers.ts';
 import { drawIncident } from '../../../src/course/exam/incidents.ts';
 import { assignmentOf, practicalStart, TASKS } from '../../../src/course/exam/tasks.ts';
+import { failoversOf } from '../../../src/course/exercise/facts/failovers.ts';
 import { byKey } from '../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 import { formatRecord } from '../../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../../src/course/record/record.ts';
-import { encodeRun } from '../../../src/course/saved-run.ts';
+import { encodeRun } from '../../../src/course/run/saved-run.ts';
 import { runAtOnce } from '../../../src/course/script/run.ts';
 import { commandsOf, parseSolution } from '../../../src/course/script/script.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { localBank } from '../../../src/site/quizzes/bank.ts';
 import { solutionsBefore, tasksOf } from '../../unit/course/exam/solution.ts';
-import { incidentFor, TICKETS } from '../../unit/drills/play.ts';
+import { incidentFor, TICKETS } from '../../unit/labs/drills/play.ts';
 
 const SEED = 4;
 

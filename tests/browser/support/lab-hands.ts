@@ -4,7 +4,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { Exercise, Question, Step } from '../../../src/course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
-import { decodeRun, type SavedRun } from '../../../src/course/saved-run.ts';
+import { decodeRun, type SavedRun } from '../../../src/course/run/saved-run.ts';
 import type { Command } from '../../../src/course/script/script.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { toStart } from '../../../src/course/start/start.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { playScript } from '../../../src/cli/shell/script.ts';
-import { decodeFile } from '../../../src/course/decode-file.ts';
+import { decodeFile } from '../../../src/course/files/decode-file.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 
 const SCRIPT = '// remark\nPMX1# echo Größe\n@ advance 1s\nPMX2# hostname\n';

@@ -6,7 +6,7 @@ import { areHome, isBack } from '../../../labs/live-demo/homecoming.ts';
 import { loseNode } from '../../../labs/live-demo/lose-node.ts';
 import { shareStorage } from '../../../labs/live-demo/share-storage.ts';
 import { setupOf } from '../../../src/compat/labs/adapter.ts';
-import { fingerprintOf } from '../../../src/course/fingerprint.ts';
+import { fingerprintOf } from '../../../src/course/base/fingerprint.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { loadSetup } from '../../../src/site/exercises/index.ts';
 

@@ -7,7 +7,7 @@ const ALLOWED = new Map([
   // The real hostnamectl prints this symbol, which has no emoji form.
   ['src/shell/programs/system/hostnamectl.ts', '\u{1f5b3}'],
   // An entry of the Windows-1252 table. It is only shown where a user's own file contains it.
-  ['src/course/decode-file.ts', '\u2122'],
+  ['src/course/files/decode-file.ts', '\u2122'],
 ]);
 
 const ESCAPE = /(?:\\u\{?|&#x|(?<=content: ")\\)([\da-f]{4,5})\b/gi;

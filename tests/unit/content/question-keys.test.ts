@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fingerprintOf } from '../../../src/course/fingerprint.ts';
+import { fingerprintOf } from '../../../src/course/base/fingerprint.ts';
 import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
 
 /** What a stored position or number refers to. Explanations may change freely. */

@@ -1,6 +1,6 @@
 /** Learners who leave the way of the solution. */
 import { describe, expect, it } from 'vitest';
-import { tabOf } from '../../../src/course/clicks/browser.ts';
+import { tabOf } from '../../../src/course/web-interface/browser.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { taskForClicks } from '../../../src/widgets/activities/lab/click/step-path.ts';
 import { openClickLab } from './click-learner.ts';

@@ -1,12 +1,12 @@
 /** A learner in Click mode, who can follow "Show me where" to the letter. */
 import { expect } from 'vitest';
-import type { Click } from '../../../src/course/clicks/action.ts';
-import { controlOf, type Gesture } from '../../../src/course/clicks/browser.ts';
-import { makeGesture } from '../../../src/course/clicks/make-gesture.ts';
-import { nextGesture } from '../../../src/course/clicks/next-gesture.ts';
-import { withAnswers } from '../../../src/course/clicks/press.ts';
 import type { LabEvent } from '../../../src/course/exercise/credit.ts';
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';
+import type { Click } from '../../../src/course/web-interface/action.ts';
+import { controlOf, type Gesture } from '../../../src/course/web-interface/browser.ts';
+import { makeGesture } from '../../../src/course/web-interface/make-gesture.ts';
+import { nextGesture } from '../../../src/course/web-interface/next-gesture.ts';
+import { withAnswers } from '../../../src/course/web-interface/press.ts';
 import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-guide.ts';
 import { faultControl, WAIT_CONTROL } from '../../../src/widgets/activities/lab/controls.ts';
 import { browserOf } from '../../../src/widgets/workbench/browser.ts';

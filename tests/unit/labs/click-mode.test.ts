@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { tabOf } from '../../../src/course/clicks/browser.ts';
 import { labStatus, withLabEvent } from '../../../src/course/exercise/credit.ts';
 import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
+import { tabOf } from '../../../src/course/web-interface/browser.ts';
 import { hintsOf } from '../../../src/widgets/activities/lab/click/ClickMode.tsx';
 import { openClickLab } from './click-learner.ts';
 

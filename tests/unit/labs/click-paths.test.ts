@@ -1,10 +1,10 @@
 /** Every lab can be solved by the click paths of its solutions. `shell-steps.txt` lists what needs the Shell, and why. */
 import { describe, expect, it } from 'vitest';
-import { ACTIONS } from '../../../src/course/clicks/actions/index.ts';
-import { clickPath } from '../../../src/course/clicks/path.ts';
 import type { Exercise, Step } from '../../../src/course/exercise/exercise.ts';
 import { DEMO_ID, playStep } from '../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
+import { ACTIONS } from '../../../src/course/web-interface/actions/index.ts';
+import { clickPath } from '../../../src/course/web-interface/path.ts';
 import { specOf } from '../../../src/shell/simulation.ts';
 import { hasEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';

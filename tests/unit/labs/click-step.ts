@@ -1,17 +1,17 @@
 /** Plays a step by its click path, and checks each gesture against what the web interface shows at that moment. */
 import { expect } from 'vitest';
-import { contextOf, isAtLeast } from '../../../src/course/clicks/action.ts';
-import { findAction } from '../../../src/course/clicks/actions/index.ts';
-import { type Gesture, NEW_BROWSER, tabOf } from '../../../src/course/clicks/browser.ts';
-import { isEditable } from '../../../src/course/clicks/form.ts';
-import type { ClickStage } from '../../../src/course/clicks/make-gesture.ts';
-import { kindOf, MENUS } from '../../../src/course/clicks/menus.ts';
-import type { Move } from '../../../src/course/clicks/path.ts';
-import { readDialog } from '../../../src/course/clicks/press.ts';
-import { runClicks } from '../../../src/course/clicks/run.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { playSetup } from '../../../src/course/exercise/play.ts';
 import { describeFailure, timeToPass } from '../../../src/course/script/run.ts';
+import { contextOf, isAtLeast } from '../../../src/course/web-interface/action.ts';
+import { findAction } from '../../../src/course/web-interface/actions/index.ts';
+import { type Gesture, NEW_BROWSER, tabOf } from '../../../src/course/web-interface/browser.ts';
+import { isEditable } from '../../../src/course/web-interface/form.ts';
+import type { ClickStage } from '../../../src/course/web-interface/make-gesture.ts';
+import { kindOf, MENUS } from '../../../src/course/web-interface/menus.ts';
+import type { Move } from '../../../src/course/web-interface/path.ts';
+import { readDialog } from '../../../src/course/web-interface/press.ts';
+import { runClicks } from '../../../src/course/web-interface/run.ts';
 import { latestRequest, requestError } from '../../../src/shell/requests.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';

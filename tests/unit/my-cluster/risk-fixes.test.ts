@@ -1,10 +1,10 @@
 /** Breaks a simulated cluster, and repairs it with the commands that its own report gives. */
 import { expect, it } from 'vitest';
 import { inspectTexts } from '../../../src/cli/inspect/texts.ts';
+import { runSync } from '../../../src/course/base/task.ts';
 import { playSetup } from '../../../src/course/start/setup.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { SetupEntry, Start } from '../../../src/course/start/start.ts';
-import { runSync } from '../../../src/course/task.ts';
 import { type Cluster, inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import type { RiskCode } from '../../../src/my-cluster/risks/codes.ts';
 import { withFix } from '../../../src/my-cluster/risks/fixed.ts';

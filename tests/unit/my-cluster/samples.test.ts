@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { decodeFile } from '../../../src/course/decode-file.ts';
+import { decodeFile } from '../../../src/course/files/decode-file.ts';
 import { clusterOf, facts, rowsOf } from './support.ts';
 
 const FOLDER = process.env.PASTE_SAMPLES ?? '';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeFile } from '../../../src/course/decode-file.ts';
+import { decodeFile } from '../../../src/course/files/decode-file.ts';
 import {
   newSlideId,
   totalSeconds,

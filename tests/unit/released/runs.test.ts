@@ -15,7 +15,7 @@ import {
   SECOND_RELEASE,
   samplesOf,
 } from '../../released/samples.ts';
-import { openRun } from '../course/open-run.ts';
+import { openRun } from '../course/run/open-run.ts';
 
 async function worldOf(sample: Sample): Promise<ShellWorld> {
   const fields = fieldsOf(sample);

@@ -9,7 +9,7 @@ import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { collectTickets } from '../../../src/site/exercises/tickets.ts';
 import * as space from '../../released/ticket-space.ts';
 import * as thirdVote from '../../released/ticket-third-vote.ts';
-import { begin, incidentFor, TICKETS } from '../drills/play.ts';
+import { begin, incidentFor, TICKETS } from '../labs/drills/play.ts';
 
 const modules = new Map([
   ['space', space],

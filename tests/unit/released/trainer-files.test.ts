@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
+import { runSync } from '../../../src/course/base/task.ts';
 import { checkRecording } from '../../../src/course/demo/check-recording.ts';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import type { FileProblem } from '../../../src/course/files/problem.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { runSync } from '../../../src/course/task.ts';
 import { parseDeck } from '../../../src/presenter/own/deck.ts';
 import { readTrainerFile, THIRD_RELEASE } from '../../released/samples.ts';
 

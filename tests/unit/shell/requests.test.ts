@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { taskLog, tasksOfNode } from '../../../src/shell/api/tasks.ts';
 import { requestOutput, requestText } from '../../../src/shell/requests.ts';
-import { openClicker } from '../course/clicks/clicker.ts';
+import { openClicker } from '../course/web-interface/clicker.ts';
 
 async function open(cluster = 'pair', setup = '') {
   const clicker = await openClicker({ cluster }, setup);

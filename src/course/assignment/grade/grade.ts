@@ -1,17 +1,18 @@
 /** Grades hand-ins. It trusts the material, and takes nothing from a hand-in but inputs and answers. */
+
+import { runAsync, type Task, waitFor } from '../../base/task.ts';
 import { type Incident, incidentOf, type Ticket } from '../../drill/incident.ts';
 import { bindExercise } from '../../exercise/bind.ts';
 import { type CompiledExercise, compileExercise } from '../../exercise/compile.ts';
 import type { Exercise, ExerciseCode, Step } from '../../exercise/exercise.ts';
-import { bindPassed, passedIncident } from '../../exercise/passed.ts';
 import { referencedId, referencedSetup } from '../../exercise/play.ts';
 import type { Wording } from '../../exercise/sentence.ts';
 import type { Baseline } from '../../judge/baseline.ts';
 import { stepBaseline } from '../../judge/step-baseline.ts';
+import { bindPassed, passedIncident } from '../../maker/shared-file.ts';
 import type { SetupLoader } from '../../start/setup.ts';
 import { loadSimulation } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
-import { runAsync, type Task, waitFor } from '../../task.ts';
 import type { TaskWork } from '../hand-in.ts';
 import { gradeDraw, gradePaper } from './answers.ts';
 import {

@@ -2,10 +2,10 @@
 import { totalWork } from '../../../shell/limits.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
-import { checkEntries, replayRun } from '../../replay.ts';
-import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../run-limits.ts';
+import type { Task } from '../../base/task.ts';
+import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../run/limits.ts';
+import { checkEntries, replayRun } from '../../run/replay.ts';
 import type { Start } from '../../start/start.ts';
-import type { Task } from '../../task.ts';
 import type { Journal } from '../hand-in.ts';
 import { runOf } from '../journal.ts';
 import type { GradingNote } from '../result.ts';

@@ -1,14 +1,15 @@
 /** Grades the tasks that have a cluster: replays their journals and asks the judge. */
+
+import type { Task } from '../../base/task.ts';
 import { debriefOf, ticketBaseline } from '../../drill/debrief.ts';
 import type { Incident, Ticket } from '../../drill/incident.ts';
 import { bindGoals, filled, scopeOf } from '../../exercise/bind.ts';
 import type { Exercise, Goal } from '../../exercise/exercise.ts';
-import { actionsOf } from '../../exercise/make/marks.ts';
 import { type Baseline, copyOf, type RunState, runFrom } from '../../judge/baseline.ts';
 import { type Judgement, judge, type Work } from '../../judge/judge.ts';
-import { outcomeOf } from '../../outcome.ts';
+import { actionsOf } from '../../maker/marks.ts';
+import { outcomeOf } from '../../run/outcome.ts';
 import type { Start } from '../../start/start.ts';
-import type { Task } from '../../task.ts';
 import type { Journal, TaskWork } from '../hand-in.ts';
 import type { GradingNote } from '../result.ts';
 import { drillInputs, stepInputs } from './allowed-inputs.ts';

@@ -1,7 +1,7 @@
 /** Finds the setup of a step in a journal. The page applies it as the step begins, so it is among the learner's inputs. */
 import type { JournalEntry } from '../../../simulator/kernel/simulation.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { fingerprintOf } from '../../fingerprint.ts';
+import { fingerprintOf } from '../../base/fingerprint.ts';
 import type { StageMark } from '../../script/stage.ts';
 
 const isHousekeeping = (entry: JournalEntry | undefined) =>

@@ -7,7 +7,7 @@ import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
 import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanAnswer, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
-import type { Task } from '../../task.ts';
+import type { Task } from '../../base/task.ts';
 import { freePlaces } from '../pool-design/design.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
 import { topLevelsOf } from '../pool-design/problems.ts';

@@ -1,7 +1,7 @@
 /** Runs a template's situation on the simulator. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
-import { encodeRun } from '../../saved-run.ts';
+import { encodeRun } from '../../run/saved-run.ts';
 import { parseScriptLine, playLine } from '../../script/play.ts';
 import { simulationOf } from '../../start/simulation.ts';
 import { DEFAULT_SEED, type Start } from '../../start/start.ts';

@@ -3,9 +3,9 @@
 import { useMemo } from 'preact/hooks';
 import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/click-path.en.json' with { type: 'json' };
-import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
 import { stepMoves } from '../../../course/demo/clicked-step.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import { type Lang, textsFor } from '../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';

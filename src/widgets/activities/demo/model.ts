@@ -1,12 +1,12 @@
 /** What the demo shows for a state of its player. */
 
-import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
 import type { HandBack, PlayerMemory, PlayerState } from '../../../course/demo/player.ts';
 import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { Failure } from '../../../course/script/run.ts';
+import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import { inLanguage } from '../../../i18n/language.ts';
 import type { Lang, Texts } from '../../../i18n/texts.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';

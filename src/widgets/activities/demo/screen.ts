@@ -1,11 +1,11 @@
 /** Shows what the player does, in the terminal and the web interface, and says how long each thing takes. */
 import { type Signal, signal } from '@preact/signals';
-import { NEW_BROWSER } from '../../../course/clicks/browser.ts';
-import type { ShellReason } from '../../../course/clicks/shell-reasons.ts';
 import type { Cue } from '../../../course/demo/instruction.ts';
 import type { ClickedForm } from '../../../course/demo/player.ts';
 import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import { NEW_BROWSER } from '../../../course/web-interface/browser.ts';
+import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { download } from '../../ui/frame/download.ts';
 import { browserOf, type SceneBrowser, showTab } from '../../workbench/browser.ts';

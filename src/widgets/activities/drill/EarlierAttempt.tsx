@@ -1,7 +1,7 @@
 /** An attempt that cannot continue, because its fault is no longer the drill's. It can still be read and replayed. */
 import { useMemo } from 'preact/hooks';
 import { journalOf } from '../../../course/assignment/journal.ts';
-import { decodeRun } from '../../../course/saved-run.ts';
+import { decodeRun } from '../../../course/run/saved-run.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { type Fields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -1,11 +1,12 @@
 /** The hints, clues and solution of an incident as pages and buttons, derived from their commands. */
-import { clickPath, type Move } from '../../../course/clicks/path.ts';
-import { isAnswering } from '../../../course/clicks/press.ts';
+
 import { ticketBaseline } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { runFrom } from '../../../course/judge/baseline.ts';
 import { runAtOnce } from '../../../course/script/run.ts';
 import type { Command } from '../../../course/script/script.ts';
+import { clickPath, type Move } from '../../../course/web-interface/path.ts';
+import { isAnswering } from '../../../course/web-interface/press.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { describeMove } from '../../workbench/click-path/describe.ts';

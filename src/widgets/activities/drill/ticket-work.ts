@@ -2,10 +2,10 @@
 import { batch, signal } from '@preact/signals';
 import { type Debrief, debriefOf, isFixed } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
-import { type Help, type HelpKind, readHelp, writeHelp } from '../../../course/exercise/help.ts';
 import { drillHelp, withDrillHelp, withDrillResult } from '../../../course/record/drills.ts';
+import { type Help, type HelpKind, readHelp, writeHelp } from '../../../course/record/help.ts';
 import type { DrillResult } from '../../../course/record/sections.ts';
-import { decodeRun } from '../../../course/saved-run.ts';
+import { decodeRun } from '../../../course/run/saved-run.ts';
 import { isSameStart, toStart } from '../../../course/start/start.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { RecordStore } from '../../ui/record/store.ts';

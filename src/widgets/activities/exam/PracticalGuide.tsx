@@ -1,11 +1,11 @@
 /** The guide of the practical build: one task at a time, in any order, and last the measurements. */
 import { useMemo, useState } from 'preact/hooks';
 import { type Attempt, submitPractical } from '../../../course/exam/attempt.ts';
-import { type Failover, failoversOf } from '../../../course/exam/failovers.ts';
 import { nextOpenTask } from '../../../course/exam/next-task.ts';
 import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam/practical.ts';
 import { assignmentOf, REPORTS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
+import { type Failover, failoversOf } from '../../../course/exercise/facts/failovers.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { recordStore } from '../../ui/record/store.ts';

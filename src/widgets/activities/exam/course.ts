@@ -1,5 +1,5 @@
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Path } from '../../../course/path.ts';
+import type { Path } from '../../../course/record/next-step.ts';
 import type { LessonLinks } from '../drill/Reading.tsx';
 import type { ModuleTitles } from './module-names.ts';
 

@@ -1,6 +1,6 @@
 /** The exam names its questions by the modules of the course. */
 import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
-import { PASS_PERCENT } from '../../../course/progress.ts';
+import { PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { examTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** Says at the end of a lab whether it counts, and where to go on. */
 
 import { labStatus } from '../../../course/exercise/credit.ts';
-import { HELP_KINDS, type Help } from '../../../course/exercise/help.ts';
+import { HELP_KINDS, type Help } from '../../../course/record/help.ts';
 import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';

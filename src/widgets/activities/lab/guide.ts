@@ -1,11 +1,11 @@
 /** Leads through a lab on the page's cluster: tracks the goals, and holds each step's result until the learner goes on. */
 
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
+import { type Task, withDownloads } from '../../../course/base/task.ts';
 import { Attempt, type History } from '../../../course/exercise/attempt.ts';
 import type { LabEvent } from '../../../course/exercise/credit.ts';
 import type { Exercise, Step } from '../../../course/exercise/exercise.ts';
 import { isOff } from '../../../course/exercise/facts/cluster.ts';
-import type { HelpKind } from '../../../course/exercise/help.ts';
 import {
   NO_PROGRESS,
   type Progress,
@@ -15,10 +15,10 @@ import {
 import { verifyProgress } from '../../../course/exercise/verify.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { SavedRun } from '../../../course/saved-run.ts';
+import type { HelpKind } from '../../../course/record/help.ts';
+import type { SavedRun } from '../../../course/run/saved-run.ts';
 import type { Failure } from '../../../course/script/run.ts';
 import { commandsOf } from '../../../course/script/script.ts';
-import { type Task, withDownloads } from '../../../course/task.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { download } from '../../ui/frame/download.ts';

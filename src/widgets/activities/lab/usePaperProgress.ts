@@ -3,7 +3,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { HelpKind } from '../../../course/exercise/help.ts';
 import {
   NO_PROGRESS,
   type Progress,
@@ -13,6 +12,7 @@ import {
 } from '../../../course/exercise/progress.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import type { HelpKind } from '../../../course/record/help.ts';
 import { firstPart, keepPart, pageWork } from '../../ui/frame/kept-part.ts';
 import { Ownership } from '../../ui/record/ownership.ts';
 import { recordStore } from '../../ui/record/store.ts';

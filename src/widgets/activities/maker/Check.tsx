@@ -1,6 +1,6 @@
 /** Checks exercise files in the worker, and explains what it finds. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { CheckRequest, CheckResult } from '../../../course/exercise/make/check-file.ts';
+import type { CheckRequest, CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { download } from '../../ui/frame/download.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';

@@ -1,6 +1,6 @@
 /** The checks that changed in each step, to choose its goals from. */
-import type { Offer } from '../../../course/exercise/make/goals.ts';
-import type { RecordedExercise } from '../../../course/exercise/make/record.ts';
+import type { Offer } from '../../../course/maker/goals.ts';
+import type { RecordedExercise } from '../../../course/maker/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { Words } from '../../ui/text/Words.tsx';

@@ -1,7 +1,7 @@
 /** Adds exercise files to the list once they have passed the check, and opens an exported draft. */
 import { useState } from 'preact/hooks';
-import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
 import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
+import type { CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';

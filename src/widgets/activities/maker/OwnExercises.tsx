@@ -1,7 +1,7 @@
 /** The exercises that this browser keeps: share, edit, delete or import one. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
+import type { CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';

@@ -1,7 +1,7 @@
 /** The stages at the workbench: prepare the cluster and mark the start, then solve the task. */
 import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';
-import { type Action, actionsOf, busyHost, type Mark } from '../../../course/exercise/make/marks.ts';
+import { type Action, actionsOf, busyHost, type Mark } from '../../../course/maker/marks.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';

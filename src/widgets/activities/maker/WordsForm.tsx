@@ -1,7 +1,7 @@
 /** The title of an exercise, and the task and hints of each step. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
-import type { StepWords, Words } from '../../../course/exercise/make/write-file.ts';
+import type { StepWords, Words } from '../../../course/maker/write-file.ts';
 import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/texts.ts';
 import { makerTexts } from './texts.ts';

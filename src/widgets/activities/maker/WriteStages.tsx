@@ -1,8 +1,8 @@
 /** The stages after the recording: goals, texts, the check and sharing. */
 import { useMemo, useState } from 'preact/hooks';
-import type { CheckResult } from '../../../course/exercise/make/check-file.ts';
-import type { RecordedExercise } from '../../../course/exercise/make/record.ts';
-import type { Words } from '../../../course/exercise/make/write-file.ts';
+import type { CheckResult } from '../../../course/maker/check-file.ts';
+import type { RecordedExercise } from '../../../course/maker/record.ts';
+import type { Words } from '../../../course/maker/write-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Choice } from '../../ui/controls/Choice.tsx';

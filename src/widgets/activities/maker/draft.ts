@@ -1,7 +1,7 @@
 /** The exercise that is being made. Its run is stored beside it, apart from the learner record. */
 import * as z from 'zod/mini';
+import { parseJson } from '../../../course/base/json.ts';
 import { draftFile } from '../../../course/files/draft-file.ts';
-import { parseJson } from '../../../course/parse-json.ts';
 import { readStored, storeOrReport } from '../../ui/frame/unsaved.ts';
 
 const DRAFT_KEY = 'quorate.presenter.maker';

@@ -1,16 +1,12 @@
 /** Records an exercise on the page. It needs the whole simulator, so it is imported on demand. */
 
+import type { Task } from '../../../course/base/task.ts';
 import type { Run } from '../../../course/demo/clicks-as-commands.ts';
 import { readCheck, type WrittenCheck } from '../../../course/exercise/check.ts';
-import type { Mark } from '../../../course/exercise/make/marks.ts';
-import {
-  type RecordedExercise,
-  type RecordProblem,
-  recordExercise,
-} from '../../../course/exercise/make/record.ts';
 import { sentenceOf } from '../../../course/exercise/sentence.ts';
+import type { Mark } from '../../../course/maker/marks.ts';
+import { type RecordedExercise, type RecordProblem, recordExercise } from '../../../course/maker/record.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Task } from '../../../course/task.ts';
 import '../../../shell/programs/index.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { loadSetup } from '../../workbench/exercises.ts';

@@ -1,6 +1,6 @@
 /** Keeps the draft in step with its run: opens and saves both, and drops the marks that an undo has taken away. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { marksWithin } from '../../../course/exercise/make/marks.ts';
+import { marksWithin } from '../../../course/maker/marks.ts';
 import { partInAddress, writePart } from '../../ui/frame/address.ts';
 import { RUN_FIELD } from '../../workbench/scene/linked-run.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';

@@ -1,7 +1,7 @@
 /** The paste box, its file input, and the command that collects everything. */
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
-import { decodeFile } from '../../../course/decode-file.ts';
+import { decodeFile } from '../../../course/files/decode-file.ts';
 import { COLLECT_COMMAND } from '../../../my-cluster/collect-command.ts';
 import { LIMITS } from '../../../my-cluster/limits.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';

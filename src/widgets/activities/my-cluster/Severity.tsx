@@ -1,6 +1,6 @@
 /** The verdict and the severity of a risk, each as colour, sign and word. */
 
-import type { Tone } from '../../../course/tone.ts';
+import type { Tone } from '../../../course/base/tone.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/names.ts';
 import type { Assessment } from '../../../my-cluster/sentences/report-text.ts';
 import { Sign } from '../../ui/drawings/Sign.tsx';

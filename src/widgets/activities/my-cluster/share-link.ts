@@ -1,8 +1,8 @@
 /** A cluster in a link: the inventory and the assumptions as compressed JSON. */
 import { inflateSync, strFromU8 } from 'fflate';
 import * as z from 'zod/mini';
+import { fromBase64Url } from '../../../course/files/base64-url.ts';
 import { packFile, unpackFile } from '../../../course/files/packed.ts';
-import { fromBase64Url } from '../../../course/packing/base64-url.ts';
 import { anonymise } from '../../../my-cluster/anonymise.ts';
 import { assumptionsSchema, type Cluster, inventorySchema } from '../../../my-cluster/inventory.ts';
 import { migrateClusterLink } from '../../../my-cluster/migrate-link.ts';

@@ -3,7 +3,7 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
 import { isAttempt } from '../../../course/assignment/table.ts';
-import { PASS_PERCENT } from '../../../course/progress.ts';
+import { PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { Status } from '../../ui/drawings/Sign.tsx';
 import { Words } from '../../ui/text/Words.tsx';

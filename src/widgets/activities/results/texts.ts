@@ -4,7 +4,7 @@ import en from '../../../../content/i18n/results.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { Verdict } from '../../../course/assignment/grade/material.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import { HELP_KINDS, type Help, helpVerdict } from '../../../course/exercise/help.ts';
+import { HELP_KINDS, type Help, helpVerdict } from '../../../course/record/help.ts';
 import { LOCALES } from '../../../i18n/language.ts';
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 

@@ -1,8 +1,8 @@
 /** Plays an exercise from a file in the way that its kind asks for, or says why it cannot be played. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { bindPassed, passedIncident } from '../../../course/exercise/passed.ts';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
+import { bindPassed, passedIncident } from '../../../course/maker/shared-file.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';

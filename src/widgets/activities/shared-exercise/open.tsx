@@ -1,11 +1,11 @@
 /** Everything that the page of a shared exercise needs once it has a link or a file. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { type PassedProblem, readPassedExercise } from '../../../course/exercise/passed.ts';
+import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { BYTES_MAX } from '../../../course/exercise/read.ts';
 import { packFile, unpackFile } from '../../../course/files/packed.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
-import { fingerprintOf } from '../../../course/fingerprint.ts';
+import { type PassedProblem, readPassedExercise } from '../../../course/maker/shared-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';

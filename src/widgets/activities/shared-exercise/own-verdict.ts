@@ -2,10 +2,10 @@
 import type { Verdict } from '../../../course/assignment/grade/material.ts';
 import { gradeSteps } from '../../../course/assignment/grade/replayed.ts';
 import { runWorkOf } from '../../../course/assignment/run-work.ts';
+import { type Task, waitFor } from '../../../course/base/task.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { stepBaseline } from '../../../course/judge/step-baseline.ts';
 import type { Start } from '../../../course/start/start.ts';
-import { type Task, waitFor } from '../../../course/task.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';

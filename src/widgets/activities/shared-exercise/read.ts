@@ -1,7 +1,8 @@
 /** Links to a passed-around exercise, and the messages about one that cannot be used. */
-import type { PassedProblem } from '../../../course/exercise/passed.ts';
+
 import type { YamlWarning } from '../../../course/exercise/yaml-warnings.ts';
 import { packFile } from '../../../course/files/packed.ts';
+import type { PassedProblem } from '../../../course/maker/shared-file.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';

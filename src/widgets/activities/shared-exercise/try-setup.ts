@@ -1,6 +1,7 @@
 /** Builds the Start of an exercise from a file before its workbench opens. The scene then finds it in the cache. */
+
+import type { Task } from '../../../course/base/task.ts';
 import { ScriptError } from '../../../course/script/script.ts';
-import type { Task } from '../../../course/task.ts';
 import { messageOf } from '../../workbench/scene/notice.ts';
 
 export const SETUP_SECONDS_MAX = 60;

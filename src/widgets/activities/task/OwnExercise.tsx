@@ -1,7 +1,7 @@
 /** A task whose exercise the assignment itself holds. Only such a task downloads the YAML reader and the schema. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { readPassedExercise } from '../../../course/exercise/passed.ts';
+import { readPassedExercise } from '../../../course/maker/shared-file.ts';
 import { PlayedFile } from '../shared-exercise/PlayedFile.tsx';
 import { exerciseProblemText } from '../shared-exercise/read.ts';
 import type { Setting } from '../shared-exercise/setting.ts';

@@ -1,7 +1,7 @@
 /** Puts the transcript workbench on the page. Downloaded when the first Run button is pressed. */
 
 import { render } from 'preact';
-import type { Transcript } from '../../../course/script/transcript.ts';
+import type { Transcript } from '../../../course/run/transcript.ts';
 import { toLang } from '../../../i18n/language.ts';
 import { showTab } from '../../workbench/browser.ts';
 import { focusTerminal, openDock } from '../../workbench/dock.ts';

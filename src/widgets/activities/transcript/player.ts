@@ -1,6 +1,6 @@
 /** Runs one step of a transcript on a scene, after bringing the cluster to the state before that step. */
 import { signal } from '@preact/signals';
-import type { Transcript } from '../../../course/script/transcript.ts';
+import type { Transcript } from '../../../course/run/transcript.ts';
 import { isSameStart } from '../../../course/start/start.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';

@@ -11,7 +11,7 @@ import {
 import type { Evidence } from '../../../course/advice/evidence.ts';
 import { moduleLevel } from '../../../course/advice/levels.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
-import { completionOf, isQuizPassed, placedLessons } from '../../../course/progress.ts';
+import { completionOf, isQuizPassed, placedLessons } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { basisOf } from './basis.ts';

@@ -1,6 +1,6 @@
 /** How much of the course is done, and the button that leads to the next step. */
 import type { JSX } from 'preact';
-import { coursePercent } from '../../../course/progress.ts';
+import { coursePercent } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -1,5 +1,5 @@
 /** The address and the text of the button that leads to the next step. */
-import { isNewcomer, nextStep, type Path, type Step, stepFrom } from '../../../course/path.ts';
+import { isNewcomer, nextStep, type Path, type Step, stepFrom } from '../../../course/record/next-step.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';

@@ -1,6 +1,6 @@
 /** The shape that accompanies each state's colour. */
 import type { ComponentChildren } from 'preact';
-import type { Tone } from '../../../course/tone.ts';
+import type { Tone } from '../../../course/base/tone.ts';
 import './drawing.css';
 
 export type { Tone };

@@ -1,4 +1,4 @@
-import { decodeFile } from '../../../course/decode-file.ts';
+import { decodeFile } from '../../../course/files/decode-file.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
 
 /** The text of a chosen file, in any usual encoding. An oversized file is refused unread. */

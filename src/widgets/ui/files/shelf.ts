@@ -1,5 +1,5 @@
 /** A trainer's documents of one kind in this browser. Each has its own key, so that damage to one spares the others. */
-import { parseJson } from '../../../course/parse-json.ts';
+import { parseJson } from '../../../course/base/json.ts';
 import { readStored, removeStored, storeOrReport } from '../frame/unsaved.ts';
 
 export class Shelf {

@@ -2,7 +2,7 @@
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { tabOf } from '../../../course/clicks/browser.ts';
+import { tabOf } from '../../../course/web-interface/browser.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { ErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { browserOf } from '../browser.ts';

@@ -8,12 +8,12 @@ import {
   type Context,
   contextOf,
   fillForm,
-} from '../../../course/clicks/action.ts';
-import { findAction } from '../../../course/clicks/actions/index.ts';
-import { type Field, type Form, isEditable, itemsOf } from '../../../course/clicks/form.ts';
-import type { LabelText } from '../../../course/clicks/labels.ts';
-import { DATACENTER, kindOf, MENUS } from '../../../course/clicks/menus.ts';
-import type { Move } from '../../../course/clicks/path.ts';
+} from '../../../course/web-interface/action.ts';
+import { findAction } from '../../../course/web-interface/actions/index.ts';
+import { type Field, type Form, isEditable, itemsOf } from '../../../course/web-interface/form.ts';
+import type { LabelText } from '../../../course/web-interface/labels.ts';
+import { DATACENTER, kindOf, MENUS } from '../../../course/web-interface/menus.ts';
+import type { Move } from '../../../course/web-interface/path.ts';
 import { type Lang, type Texts, textsFor } from '../../../i18n/texts.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';

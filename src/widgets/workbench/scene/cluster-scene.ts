@@ -1,10 +1,10 @@
 /** The runtime of a scene with a cluster and terminals. Pages import it lazily. */
 
-import { outcomeOf } from '../../../course/outcome.ts';
-import { encodeRun, readRun } from '../../../course/saved-run.ts';
+import { type Task, withDownloads } from '../../../course/base/task.ts';
+import { outcomeOf } from '../../../course/run/outcome.ts';
+import { encodeRun, readRun } from '../../../course/run/saved-run.ts';
 import { buildStart } from '../../../course/start/build.ts';
 import type { Start, StepsReference } from '../../../course/start/start.ts';
-import { type Task, withDownloads } from '../../../course/task.ts';
 import { FALLBACK_LANGUAGE, type Lang } from '../../../i18n/language.ts';
 import { totalWork } from '../../../shell/limits.ts';
 import { definitionOf, shellDefinition } from '../../../shell/on-demand.ts';

@@ -1,5 +1,5 @@
 /** A scene's notice as a sentence in the reader's language. */
-import { RUN_LIMITS, type RunLimit } from '../../../course/run-limits.ts';
+import { RUN_LIMITS, type RunLimit } from '../../../course/run/limits.ts';
 import type { Texts } from '../../../i18n/texts.ts';
 import { clockText } from './clock-text.ts';
 import type { DamagedLink, Notice } from './notice.ts';

@@ -1,6 +1,6 @@
 /** What a scene has to tell its reader besides the picture, as data: each widget says it in the reader's language. */
-import type { ReplayStop } from '../../../course/replay.ts';
-import type { SavedRunProblem } from '../../../course/saved-run.ts';
+import type { ReplayStop } from '../../../course/run/replay.ts';
+import type { SavedRunProblem } from '../../../course/run/saved-run.ts';
 
 /** Why a link could not be used. The `bench-` ones: what of the disks or commands that it brings cannot be. */
 export type DamagedLink = SavedRunProblem | 'other-scene' | 'bench-version' | 'bench-disks' | 'bench-lines';

@@ -1,7 +1,8 @@
 /** The World that the build has put into a page for the page's own Start (`site/worlds/PreparedWorld.astro`). */
+
+import { type Task, waitFor } from '../../../course/base/task.ts';
 import { unpackWorld } from '../../../course/start/packed-world.ts';
 import { isSameStart, type Start } from '../../../course/start/start.ts';
-import { type Task, waitFor } from '../../../course/task.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 
 /** A lesson keeps its HTML small, so its demo gets the World from a file. */

@@ -1,4 +1,4 @@
-import { encodePlainRun } from '../../../course/saved-run.ts';
+import { encodePlainRun } from '../../../course/run/saved-run.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 /** A longer run is compressed after all, so that it cannot fill the browser's storage. */

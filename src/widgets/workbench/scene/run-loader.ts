@@ -1,9 +1,9 @@
 /** Prepares the next run of a scene: a fresh one, a given one, or the one in a link. Does not touch the current run. */
 
-import { checkEntries, type ReplayStop, replayRun } from '../../../course/replay.ts';
-import type { SavedRun } from '../../../course/saved-run.ts';
+import type { Task } from '../../../course/base/task.ts';
+import { checkEntries, type ReplayStop, replayRun } from '../../../course/run/replay.ts';
+import type { SavedRun } from '../../../course/run/saved-run.ts';
 import { hasSetup, type Start, scenarioName, toStart } from '../../../course/start/start.ts';
-import type { Task } from '../../../course/task.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
 import { splitName } from '../../../simulator/scenarios/bench-name.ts';

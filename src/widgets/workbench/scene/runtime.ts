@@ -1,7 +1,8 @@
 /** What a scene downloads when it wakes: the simulator and the link codec. Types only. */
-import type { encodeRun, readRun } from '../../../course/saved-run.ts';
+
+import type { Task } from '../../../course/base/task.ts';
+import type { encodeRun, readRun } from '../../../course/run/saved-run.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Task } from '../../../course/task.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { Input, KernelWorld } from '../../../simulator/kernel/types.ts';
 import type { Happenings } from './pace.ts';

@@ -1,9 +1,9 @@
 /** One running cluster of a page, shared by every widget that names it: starts, opens and saves its runs. */
 import { batch, type ReadonlySignal } from '@preact/signals';
-import { fingerprintOf } from '../../../course/fingerprint.ts';
-import type { SavedRun } from '../../../course/saved-run.ts';
+import { fingerprintOf } from '../../../course/base/fingerprint.ts';
+import { type Task, waitFor } from '../../../course/base/task.ts';
+import type { SavedRun } from '../../../course/run/saved-run.ts';
 import { DEFAULT_SEED, isSameStart, type Start, scenarioName, toStart } from '../../../course/start/start.ts';
-import { type Task, waitFor } from '../../../course/task.ts';
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
 import { followRun, type ShownRun } from './follow-run.ts';
 import { type DamagedLink, messageOf, type Notice } from './notice.ts';

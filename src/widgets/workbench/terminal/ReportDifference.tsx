@@ -20,7 +20,7 @@ export function ReportDifference({ text, scene, view, link }: Props) {
   const [expected, setExpected] = useState('');
   const report = async () => {
     await scene.wake();
-    const { reportText } = await download(() => import('../../../course/difference-report.ts'));
+    const { reportText } = await download(() => import('../../../course/run/difference-report.ts'));
     const { run, world } = scene;
     if (!run || !world) return expected;
     const version = world.os[view.host]?.packages['pve-manager'] ?? '';

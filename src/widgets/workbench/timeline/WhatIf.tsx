@@ -1,6 +1,6 @@
 /** What would have been otherwise: another run under the present one, drawn to the same scale. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { Change } from '../../../course/what-if.ts';
+import type { Change } from '../../../course/run/what-if.ts';
 import type { Lang, Texts } from '../../../i18n/texts.ts';
 import { Lanes } from './Lanes.tsx';
 import { sameLength, stretchOf } from './lanes.ts';

@@ -1,10 +1,10 @@
 /** A second run beside the scene's, which follows its clock. Comes to the page late, with the simulator. */
 
-import { replayRun } from '../../../course/replay.ts';
-import type { SavedRun } from '../../../course/saved-run.ts';
+import type { Task } from '../../../course/base/task.ts';
+import { replayRun } from '../../../course/run/replay.ts';
+import type { SavedRun } from '../../../course/run/saved-run.ts';
+import { type Change, changeRun, hasPowerCut, LATER_MS } from '../../../course/run/what-if.ts';
 import { toStart } from '../../../course/start/start.ts';
-import type { Task } from '../../../course/task.ts';
-import { type Change, changeRun, hasPowerCut, LATER_MS } from '../../../course/what-if.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import { qnetdView } from '../../../simulator/quorum/views.ts';

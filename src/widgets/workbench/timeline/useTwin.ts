@@ -1,7 +1,7 @@
 /** The other run beside a scene's: chosen, shown at the same time, and gone on with. */
 
 import { useState } from 'preact/hooks';
-import type { Change } from '../../../course/what-if.ts';
+import type { Change } from '../../../course/run/what-if.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';

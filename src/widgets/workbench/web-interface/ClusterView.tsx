@@ -1,7 +1,7 @@
 /** The web interface on its own in a lesson, on the cluster of a scene. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { type TreeView, withTab } from '../../../course/clicks/browser.ts';
+import { type TreeView, withTab } from '../../../course/web-interface/browser.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { guarded } from '../../ui/frame/ErrorBoundary.tsx';
 import { firstPart } from '../../ui/frame/kept-part.ts';

@@ -2,9 +2,9 @@
 import { batch } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/clicks/browser.ts';
-import { makeGesture } from '../../../course/clicks/make-gesture.ts';
-import { isAnswering } from '../../../course/clicks/press.ts';
+import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/web-interface/browser.ts';
+import { makeGesture } from '../../../course/web-interface/make-gesture.ts';
+import { isAnswering } from '../../../course/web-interface/press.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { latestRequest, requestError } from '../../../shell/requests.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';

@@ -1,6 +1,6 @@
-import { type Context, isEnabled } from '../../../course/clicks/action.ts';
-import type { Gesture } from '../../../course/clicks/browser.ts';
-import type { Label } from '../../../course/clicks/labels.ts';
+import { type Context, isEnabled } from '../../../course/web-interface/action.ts';
+import type { Gesture } from '../../../course/web-interface/browser.ts';
+import type { Label } from '../../../course/web-interface/labels.ts';
 import type { Tool } from './panel.ts';
 
 /** A tool as it is drawn. */

@@ -1,4 +1,4 @@
-import type { ClickStage } from '../../../course/clicks/make-gesture.ts';
+import type { ClickStage } from '../../../course/web-interface/make-gesture.ts';
 import type { Lang } from '../../../i18n/texts.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';

@@ -1,7 +1,7 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { Gesture, TreeView } from '../../../course/clicks/browser.ts';
-import type { LabelText } from '../../../course/clicks/labels.ts';
+import type { Gesture, TreeView } from '../../../course/web-interface/browser.ts';
+import type { LabelText } from '../../../course/web-interface/labels.ts';
 
 /** What every control of the interface needs. */
 export interface Controls {

@@ -1,7 +1,7 @@
 /** What panels are made of: pages with tiles and tables, and buttons with what they lead to. */
-import type { Action, Context } from '../../../course/clicks/action.ts';
-import type { Label } from '../../../course/clicks/labels.ts';
-import type { PageId, ResourceKind } from '../../../course/clicks/menus.ts';
+import type { Action, Context } from '../../../course/web-interface/action.ts';
+import type { Label } from '../../../course/web-interface/labels.ts';
+import type { PageId, ResourceKind } from '../../../course/web-interface/menus.ts';
 import type { Mark } from './marks.ts';
 
 /** A button that is there for the look of the real interface, and says that it is not simulated. */

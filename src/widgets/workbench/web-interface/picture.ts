@@ -1,7 +1,13 @@
 /** What one node's web interface shows, as plain data. */
-import { type Context, contextOf, isAtLeast, type Viewer } from '../../../course/clicks/action.ts';
-import type { NodeTab, TreeView } from '../../../course/clicks/browser.ts';
-import { DATACENTER, kindOf, MENUS, type MenuEntry, type PageId } from '../../../course/clicks/menus.ts';
+import { type Context, contextOf, isAtLeast, type Viewer } from '../../../course/web-interface/action.ts';
+import type { NodeTab, TreeView } from '../../../course/web-interface/browser.ts';
+import {
+  DATACENTER,
+  kindOf,
+  MENUS,
+  type MenuEntry,
+  type PageId,
+} from '../../../course/web-interface/menus.ts';
 import { clusterStatus } from '../../../shell/api/cluster-status.ts';
 import { proxyFailure } from '../../../shell/api/proxy.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';

@@ -1,6 +1,6 @@
 /** How Proxmox VE words a task: `VM 100 - Start`. */
-import { isAtLeast, type Viewer } from '../../../course/clicks/action.ts';
-import type { Label } from '../../../course/clicks/labels.ts';
+import { isAtLeast, type Viewer } from '../../../course/web-interface/action.ts';
+import type { Label } from '../../../course/web-interface/labels.ts';
 import type { TaskRow } from '../../../shell/api/tasks.ts';
 
 /** Most types are one of these subjects and one of the verbs, in either order. */

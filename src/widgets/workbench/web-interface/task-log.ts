@@ -1,5 +1,5 @@
 /** The task list, the cluster log and the task viewer. */
-import type { Viewer } from '../../../course/clicks/action.ts';
+import type { Viewer } from '../../../course/web-interface/action.ts';
 import { proxyFailure } from '../../../shell/api/proxy.ts';
 import { clusterTasks, type TaskRow, tasksOfNode } from '../../../shell/api/tasks.ts';
 import type { ShellWorld } from '../../../shell/types.ts';

@@ -15,7 +15,7 @@ import menusDe from '../../../../content/i18n/proxmox-ve-menus.de.json' with { t
 import menusEn from '../../../../content/i18n/proxmox-ve-menus.en.json' with { type: 'json' };
 import storageDe from '../../../../content/i18n/proxmox-ve-storage.de.json' with { type: 'json' };
 import storageEn from '../../../../content/i18n/proxmox-ve-storage.en.json' with { type: 'json' };
-import type { LabelText } from '../../../course/clicks/labels.ts';
+import type { LabelText } from '../../../course/web-interface/labels.ts';
 import { type Lang, textsFor } from '../../../i18n/texts.ts';
 
 const area = {

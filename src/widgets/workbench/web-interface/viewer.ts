@@ -1,4 +1,4 @@
-import type { Viewer } from '../../../course/clicks/action.ts';
+import type { Viewer } from '../../../course/web-interface/action.ts';
 import { breakDown, logStamp, timezoneOf } from '../../../simulator/os/wall-clock.ts';
 
 export type { Viewer };

@@ -1,7 +1,7 @@
 import { effect, untracked } from '@preact/signals';
-import { withTab } from '../../../course/clicks/browser.ts';
-import type { LabelText } from '../../../course/clicks/labels.ts';
-import { withAnswers } from '../../../course/clicks/press.ts';
+import { withTab } from '../../../course/web-interface/browser.ts';
+import type { LabelText } from '../../../course/web-interface/labels.ts';
+import { withAnswers } from '../../../course/web-interface/press.ts';
 import { findRequest } from '../../../shell/requests.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';

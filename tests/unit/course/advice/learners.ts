@@ -8,11 +8,11 @@ import {
   gradePlacement,
   withPlacementAnswer,
 } from '../../../../src/course/advice/placement.ts';
-import { NO_HELP } from '../../../../src/course/exercise/help.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
+import { NO_HELP } from '../../../../src/course/record/help.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 import { COURSE, PLACEMENT_QUESTIONS } from '../../../../src/site/course-map.ts';
 import { courseOutline } from '../../../../src/site/progress-outline.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextStep } from '../../../../src/course/path.ts';
-import { coursePercent } from '../../../../src/course/progress.ts';
+import { nextStep } from '../../../../src/course/record/next-step.ts';
+import { coursePercent } from '../../../../src/course/record/progress.ts';
 import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { linkAfterActivity, nextLink } from '../../../../src/widgets/study/progress/next-link.ts';

@@ -9,21 +9,21 @@ import {
   workKey,
 } from '../../../../src/course/assignment/kept.ts';
 import { keptIds } from '../../../../src/course/assignment/kept-ids.ts';
+import { progressOf } from '../../../../src/course/assignment/task-progress.ts';
+import { runAsync } from '../../../../src/course/base/task.ts';
+import { seenQuestions } from '../../../../src/course/exam/seen.ts';
+import { labStatus } from '../../../../src/course/exercise/credit.ts';
 import {
   readQuestionWork,
   withFirstAnswer,
   writeQuestionWork,
-} from '../../../../src/course/assignment/question-work.ts';
-import { progressOf } from '../../../../src/course/assignment/task-progress.ts';
-import { seenQuestions } from '../../../../src/course/exam/seen.ts';
-import { labStatus } from '../../../../src/course/exercise/credit.ts';
+} from '../../../../src/course/quiz/question-work.ts';
 import { readRecordFile } from '../../../../src/course/record/file.ts';
 import { formatRecord } from '../../../../src/course/record/format.ts';
 import { importChanges } from '../../../../src/course/record/import-changes.ts';
 import { EMPTY_RECORD, readSection, withEntry, withImported } from '../../../../src/course/record/record.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
-import { encodeRun } from '../../../../src/course/saved-run.ts';
-import { runAsync } from '../../../../src/course/task.ts';
+import { encodeRun } from '../../../../src/course/run/saved-run.ts';
 
 const KEYS = ['M2-Q1', 'M2-Q2'];
 const assignment = {

@@ -1,6 +1,6 @@
 /** Exercise files on a pair of nodes, and steps for them. */
 import { expect } from 'vitest';
-import { bindPassed, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
+import { bindPassed, readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
 
 export function own(steps: readonly object[], fields: object = {}) {
   const textsOf = ({ id, questions = [], guards = [] }) => ({

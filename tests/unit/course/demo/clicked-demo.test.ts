@@ -1,12 +1,12 @@
 /** The whole demo, played by clicking. */
 import { describe, expect, it } from 'vitest';
-import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/clicks/browser.ts';
-import { kindOf } from '../../../../src/course/clicks/menus.ts';
 import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
 import type { Instruction } from '../../../../src/course/demo/instruction.ts';
 import { DemoPlayer, LOOK_MS } from '../../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
+import { kindOf } from '../../../../src/course/web-interface/menus.ts';
 import { maskPasswords } from '../../../../src/presenter/link/mirror-browser.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';

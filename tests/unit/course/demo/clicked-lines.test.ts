@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
-import { contextOf } from '../../../../src/course/clicks/action.ts';
-import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/clicks/browser.ts';
-import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
 import { clickedInstructions, viewAfter } from '../../../../src/course/demo/clicked-step.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { typedCommands } from '../../../../src/course/demo/typed-commands.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';
+import { contextOf } from '../../../../src/course/web-interface/action.ts';
+import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
+import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
 import { latestRequest } from '../../../../src/shell/requests.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';

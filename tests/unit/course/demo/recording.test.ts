@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runSync } from '../../../../src/course/base/task.ts';
 import { checkRecording, replayRecording } from '../../../../src/course/demo/check-recording.ts';
 import { highlightPattern, markableLines } from '../../../../src/course/demo/highlight.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
@@ -7,7 +8,6 @@ import { commandOf, playableSteps } from '../../../../src/course/demo/recording.
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { runSync } from '../../../../src/course/task.ts';
 import { changedText } from '../../../../src/presenter/own/changed-text.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 

@@ -1,7 +1,7 @@
 /** What someone could try on an incident without looking for its cause. */
 import type { Incident } from '../../../../src/course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, type Job } from '../../../../src/course/drill/remote-hands.ts';
-import { begin } from '../../drills/play.ts';
+import { begin } from '../../labs/drills/play.ts';
 
 type Run = ReturnType<typeof begin>;
 

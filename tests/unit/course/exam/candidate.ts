@@ -1,9 +1,9 @@
 /** A candidate in the practical part, who has the terminal, the power switches and the clock. */
 import { expect } from 'vitest';
 import en from '../../../../content/i18n/exam.en.json' with { type: 'json' };
-import { failoversOf } from '../../../../src/course/exam/failovers.ts';
 import { checkTasks, gradePractical } from '../../../../src/course/exam/practical.ts';
 import { assignmentOf, isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
+import { failoversOf } from '../../../../src/course/exercise/facts/failovers.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
 import { simulationStage } from '../../../../src/course/script/stage.ts';

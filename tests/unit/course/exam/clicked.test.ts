@@ -1,9 +1,9 @@
 /** The practical part can be worked by clicking, and is graded as when it is typed. */
 import { expect, it } from 'vitest';
-import { clickPath } from '../../../../src/course/clicks/path.ts';
 import { checkTasks } from '../../../../src/course/exam/practical.ts';
 import { practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
-import { openClicker } from '../clicks/clicker.ts';
+import { clickPath } from '../../../../src/course/web-interface/path.ts';
+import { openClicker } from '../web-interface/clicker.ts';
 import { tasksOf } from './solution.ts';
 
 it.each([1, 2])('has all tasks met after their click paths, with seed %i', async (seed) => {

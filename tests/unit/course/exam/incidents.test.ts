@@ -30,7 +30,7 @@ import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/recor
 import { bestExam } from '../../../../src/course/record/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
-import { incidentFor, TICKETS } from '../../drills/play.ts';
+import { incidentFor, TICKETS } from '../../labs/drills/play.ts';
 import { BLIND_STRATEGIES, playBlindly } from './blind.ts';
 
 const DRILLS = TICKETS.flatMap(({ drills }) => drills);

@@ -1,12 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  rewriteId,
-  rewriteWords,
-  type StepWords,
-  wordsOf,
-} from '../../../../src/course/exercise/make/write-file.ts';
-import { readPassedExercise } from '../../../../src/course/exercise/passed.ts';
 import { readYaml } from '../../../../src/course/exercise/read.ts';
+import { readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
+import { rewriteId, rewriteWords, type StepWords, wordsOf } from '../../../../src/course/maker/write-file.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { docExample } from '../../support/doc-examples.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { runAsync, runSync } from '../../../../src/course/base/task.ts';
 import { otherJobs } from '../../../../src/course/drill/other-jobs.ts';
-import { bindPassed, passedIncident, readPassedExercise } from '../../../../src/course/exercise/passed.ts';
+import { bindPassed, passedIncident, readPassedExercise } from '../../../../src/course/maker/shared-file.ts';
 import { faultWords } from '../../../../src/course/script/directives.ts';
-import { runAsync, runSync } from '../../../../src/course/task.ts';
 import { specOf } from '../../../../src/shell/on-demand.ts';
 import { readExercise } from '../../../../src/site/exercises/files.ts';
 import { foreignTexts } from '../../../../src/widgets/activities/shared-exercise/foreign-texts.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseJson } from '../../../../src/course/parse-json.ts';
+import { parseJson } from '../../../../src/course/base/json.ts';
 import type { Answer } from '../../../../src/course/quiz/grade.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';

@@ -1,13 +1,14 @@
 /** Derives single slips from a step's solution, as it is typed and as it is clicked. */
-import { COPIED, contextOf, fillForm } from '../../../../src/course/clicks/action.ts';
-import { findAction } from '../../../../src/course/clicks/actions/index.ts';
-import { type Field, isEditable, itemsOf } from '../../../../src/course/clicks/form.ts';
-import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
-import type { Move } from '../../../../src/course/clicks/path.ts';
-import { isReady } from '../../../../src/course/clicks/run.ts';
+
 import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
 import { faultWords, parseFault } from '../../../../src/course/script/directives.ts';
 import { type Command, commandsOf, type ScriptLine } from '../../../../src/course/script/script.ts';
+import { COPIED, contextOf, fillForm } from '../../../../src/course/web-interface/action.ts';
+import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
+import { type Field, isEditable, itemsOf } from '../../../../src/course/web-interface/form.ts';
+import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
+import type { Move } from '../../../../src/course/web-interface/path.ts';
+import { isReady } from '../../../../src/course/web-interface/run.ts';
 import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
 import { copyOf, play, typed } from './play.ts';
 

@@ -1,10 +1,11 @@
 /** Plays moves on a copy of a World. */
-import { NEW_BROWSER } from '../../../../src/course/clicks/browser.ts';
-import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
-import type { Move } from '../../../../src/course/clicks/path.ts';
-import { runClicks } from '../../../../src/course/clicks/run.ts';
+
 import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
 import type { ScriptLine } from '../../../../src/course/script/script.ts';
+import { NEW_BROWSER } from '../../../../src/course/web-interface/browser.ts';
+import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
+import type { Move } from '../../../../src/course/web-interface/path.ts';
+import { runClicks } from '../../../../src/course/web-interface/run.ts';
 import { definitionOf } from '../../../../src/shell/simulation.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';

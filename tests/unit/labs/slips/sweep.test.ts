@@ -1,9 +1,9 @@
 /** No slip may pass its own step and then block a later one, because resetting that step would not undo it. */
 import { describe, expect, it } from 'vitest';
-import type { ClickStage } from '../../../../src/course/clicks/make-gesture.ts';
 import type { Exercise, Step, World } from '../../../../src/course/exercise/exercise.ts';
 import { playSetup } from '../../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
+import type { ClickStage } from '../../../../src/course/web-interface/make-gesture.ts';
 import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
 import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
 import { clusterLabs } from '../learner.ts';

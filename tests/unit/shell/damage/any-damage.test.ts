@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { kindOf } from '../../../../src/course/clicks/menus.ts';
-import { isAnswering } from '../../../../src/course/clicks/press.ts';
 import { ensureSession } from '../../../../src/course/script/directives.ts';
+import { kindOf } from '../../../../src/course/web-interface/menus.ts';
+import { isAnswering } from '../../../../src/course/web-interface/press.ts';
 import { shellDefinition } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { Simulation } from '../../../../src/simulator/kernel/simulation.ts';

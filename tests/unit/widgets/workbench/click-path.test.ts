@@ -1,9 +1,9 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { clickPath } from '../../../../src/course/clicks/path.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
+import { clickPath } from '../../../../src/course/web-interface/path.ts';
 import { ClickPath } from '../../../../src/widgets/workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../../../src/widgets/workbench/click-path/describe.ts';
 

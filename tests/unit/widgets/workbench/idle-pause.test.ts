@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { replayJournal } from '../../../../src/course/assignment/grade/replay-journal.ts';
 import { journalOf } from '../../../../src/course/assignment/journal.ts';
+import { runSync } from '../../../../src/course/base/task.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { runSync } from '../../../../src/course/task.ts';
 import { expectWait, IDLE_MS, pauseWhenIdle } from '../../../../src/widgets/workbench/idle-pause.ts';
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
 

@@ -1,8 +1,8 @@
 /** Reads an exercise file as a task. It needs YAML and the checks, so it is downloaded on demand. */
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { labMinutes } from '../../../../course/exercise/minutes.ts';
-import { bindPassed, readPassedExercise } from '../../../../course/exercise/passed.ts';
 import { readYaml } from '../../../../course/exercise/read.ts';
+import { bindPassed, readPassedExercise } from '../../../../course/maker/shared-file.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/read.ts';
 

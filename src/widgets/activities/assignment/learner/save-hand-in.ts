@@ -1,9 +1,9 @@
 /** Saves the hand-in as a file. It unpacks runs, so it is downloaded on demand. */
 import { collectHandIn } from '../../../../course/assignment/collect.ts';
 import { HAND_IN_FILE, readHandIn, writeHandIn } from '../../../../course/assignment/hand-in.ts';
+import { runAsync } from '../../../../course/base/task.ts';
 import { fileNameOf } from '../../../../course/files/file-name.ts';
 import type { FileProblem } from '../../../../course/files/problem.ts';
-import { runAsync } from '../../../../course/task.ts';
 import { saveJsonFile } from '../../../ui/browser/save-file.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';

@@ -1,11 +1,11 @@
 /** Follows the moves of a lab's step: what is in front, "Show me where" and "Do it for me". */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
-import { tabOf } from '../../../../course/clicks/browser.ts';
-import { makeGesture } from '../../../../course/clicks/make-gesture.ts';
-import { nextGesture } from '../../../../course/clicks/next-gesture.ts';
-import type { Move } from '../../../../course/clicks/path.ts';
-import { isAnswering } from '../../../../course/clicks/press.ts';
 import type { Step } from '../../../../course/exercise/exercise.ts';
+import { tabOf } from '../../../../course/web-interface/browser.ts';
+import { makeGesture } from '../../../../course/web-interface/make-gesture.ts';
+import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
+import type { Move } from '../../../../course/web-interface/path.ts';
+import { isAnswering } from '../../../../course/web-interface/press.ts';
 import { browserOf, showTab } from '../../../workbench/browser.ts';
 import type { InputMode } from '../../../workbench/input-mode.ts';
 import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.ts';

@@ -1,15 +1,16 @@
 /** Says in one sentence what to do next, and which control takes it. */
-import { type Click, contextOf } from '../../../../course/clicks/action.ts';
-import { findAction } from '../../../../course/clicks/actions/index.ts';
-import { controlOf, type Gesture, tabOf } from '../../../../course/clicks/browser.ts';
-import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
-import { nextGesture } from '../../../../course/clicks/next-gesture.ts';
-import type { Move } from '../../../../course/clicks/path.ts';
-import { isAnswering, readDialog } from '../../../../course/clicks/press.ts';
-import { isReady } from '../../../../course/clicks/run.ts';
+
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { faultWords } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';
+import { type Click, contextOf } from '../../../../course/web-interface/action.ts';
+import { findAction } from '../../../../course/web-interface/actions/index.ts';
+import { controlOf, type Gesture, tabOf } from '../../../../course/web-interface/browser.ts';
+import type { ClickStage } from '../../../../course/web-interface/make-gesture.ts';
+import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
+import type { Move } from '../../../../course/web-interface/path.ts';
+import { isAnswering, readDialog } from '../../../../course/web-interface/press.ts';
+import { isReady } from '../../../../course/web-interface/run.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
 import { describeValue, resourceLabel, rowLabel } from '../../../workbench/click-path/describe.ts';

@@ -1,12 +1,13 @@
 /** Works out which moves of a step are still to be made, from what the learner has done since it began. */
-import { type Click, contextOf, fillForm } from '../../../../course/clicks/action.ts';
-import { findAction } from '../../../../course/clicks/actions/index.ts';
-import { statementsOf } from '../../../../course/clicks/command-line.ts';
-import { itemsOf } from '../../../../course/clicks/form.ts';
-import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
-import { clickPath, type Move } from '../../../../course/clicks/path.ts';
+
 import { faultWords } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';
+import { type Click, contextOf, fillForm } from '../../../../course/web-interface/action.ts';
+import { findAction } from '../../../../course/web-interface/actions/index.ts';
+import { statementsOf } from '../../../../course/web-interface/command-line.ts';
+import { itemsOf } from '../../../../course/web-interface/form.ts';
+import type { ClickStage } from '../../../../course/web-interface/make-gesture.ts';
+import { clickPath, type Move } from '../../../../course/web-interface/path.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Input } from '../../../../simulator/kernel/types.ts';
 

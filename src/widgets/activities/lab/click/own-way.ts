@@ -1,9 +1,9 @@
 /** Adapts a move to a choice of the learner that is as good as the solution's. */
-import type { Click } from '../../../../course/clicks/action.ts';
-import { tabOf } from '../../../../course/clicks/browser.ts';
-import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
-import type { Move } from '../../../../course/clicks/path.ts';
-import { readDialog } from '../../../../course/clicks/press.ts';
+import type { Click } from '../../../../course/web-interface/action.ts';
+import { tabOf } from '../../../../course/web-interface/browser.ts';
+import type { ClickStage } from '../../../../course/web-interface/make-gesture.ts';
+import type { Move } from '../../../../course/web-interface/path.ts';
+import { readDialog } from '../../../../course/web-interface/press.ts';
 
 /** No later click depends on these, so any valid value does, unless the task names one. */
 const FREE_FIELDS = ['clustername', 'comment', 'description'];

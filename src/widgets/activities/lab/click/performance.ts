@@ -1,11 +1,12 @@
 /** "Do it for me": plays moves in the learner's own run, at a pace that can be followed. */
-import { controlOf } from '../../../../course/clicks/browser.ts';
-import type { ClickStage } from '../../../../course/clicks/make-gesture.ts';
-import type { Move } from '../../../../course/clicks/path.ts';
-import { type ClickPause, runClicks } from '../../../../course/clicks/run.ts';
+
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { type Failure, type Pause, timeToPass, type Wait } from '../../../../course/script/run.ts';
 import type { Condition } from '../../../../course/script/script.ts';
+import { controlOf } from '../../../../course/web-interface/browser.ts';
+import type { ClickStage } from '../../../../course/web-interface/make-gesture.ts';
+import type { Move } from '../../../../course/web-interface/path.ts';
+import { type ClickPause, runClicks } from '../../../../course/web-interface/run.ts';
 import type { Fault } from '../../../../simulator/hardware/types.ts';
 import { browserOf } from '../../../workbench/browser.ts';
 import { TICK_MS } from '../../../workbench/scene/page-clock.ts';

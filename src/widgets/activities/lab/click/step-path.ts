@@ -1,5 +1,5 @@
-import { clickPath, type Move } from '../../../../course/clicks/path.ts';
 import type { Step } from '../../../../course/exercise/exercise.ts';
+import { clickPath, type Move } from '../../../../course/web-interface/path.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { clickTexts } from './texts.ts';

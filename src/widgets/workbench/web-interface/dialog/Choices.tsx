@@ -1,6 +1,6 @@
 /** The fields that offer options: drop-downs, radio buttons and grids. */
 import { useState } from 'preact/hooks';
-import { itemsOf, type Option } from '../../../../course/clicks/form.ts';
+import { itemsOf, type Option } from '../../../../course/web-interface/form.ts';
 import type { ControlProps } from './control-props.ts';
 
 function optionLabel({ label, isNotSimulated }: Option, notSimulated: string): string {

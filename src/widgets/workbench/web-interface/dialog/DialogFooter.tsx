@@ -1,8 +1,8 @@
 /** A dialog's buttons, and the command that they will run. */
 import { useState } from 'preact/hooks';
-import type { Gesture, OpenDialog } from '../../../../course/clicks/browser.ts';
-import type { Form } from '../../../../course/clicks/form.ts';
-import type { LabelText } from '../../../../course/clicks/labels.ts';
+import type { Gesture, OpenDialog } from '../../../../course/web-interface/browser.ts';
+import type { Form } from '../../../../course/web-interface/form.ts';
+import type { LabelText } from '../../../../course/web-interface/labels.ts';
 import { requestText } from '../../../../shell/requests.ts';
 import type { Request } from '../../../../shell/types.ts';
 import { copyText } from '../../../ui/frame/copy-text.ts';

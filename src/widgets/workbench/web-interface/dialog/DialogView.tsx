@@ -1,11 +1,11 @@
 /** Draws any action's dialog from its form. */
 import { CircleAlert, Info, TriangleAlert } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import type { FilledForm } from '../../../../course/clicks/action.ts';
-import { controlOf, type Gesture, type OpenDialog } from '../../../../course/clicks/browser.ts';
-import { type Field, type Form, isEditable, type Note } from '../../../../course/clicks/form.ts';
-import type { LabelText } from '../../../../course/clicks/labels.ts';
-import type { ShownDialog } from '../../../../course/clicks/press.ts';
+import type { FilledForm } from '../../../../course/web-interface/action.ts';
+import { controlOf, type Gesture, type OpenDialog } from '../../../../course/web-interface/browser.ts';
+import { type Field, type Form, isEditable, type Note } from '../../../../course/web-interface/form.ts';
+import type { LabelText } from '../../../../course/web-interface/labels.ts';
+import type { ShownDialog } from '../../../../course/web-interface/press.ts';
 import { DialogFooter } from './DialogFooter.tsx';
 import './dialog.css';
 import { FieldView } from './FieldView.tsx';

@@ -1,9 +1,9 @@
 /** One field of a dialog, with its label and its message. */
 import { CircleAlert, Trash2 } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { controlOf } from '../../../../course/clicks/browser.ts';
-import type { Field } from '../../../../course/clicks/form.ts';
-import type { LabelText } from '../../../../course/clicks/labels.ts';
+import { controlOf } from '../../../../course/web-interface/browser.ts';
+import type { Field } from '../../../../course/web-interface/form.ts';
+import type { LabelText } from '../../../../course/web-interface/labels.ts';
 import { Grid, MultiSelect, Radios, Select } from './Choices.tsx';
 import type { ControlProps } from './control-props.ts';
 

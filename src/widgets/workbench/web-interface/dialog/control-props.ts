@@ -1,4 +1,4 @@
-import type { Field } from '../../../../course/clicks/form.ts';
+import type { Field } from '../../../../course/web-interface/form.ts';
 
 export interface ControlProps<Kind extends Field['kind'] = Field['kind']> {
   readonly field: Field & { readonly kind: Kind };

@@ -1,8 +1,8 @@
 /** The menu of the selected resource. A group is folded at first if none of its entries is simulated. */
 import { ChevronDown } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { controlOf } from '../../../../course/clicks/browser.ts';
-import type { PageId, ResourceKind } from '../../../../course/clicks/menus.ts';
+import { controlOf } from '../../../../course/web-interface/browser.ts';
+import type { PageId, ResourceKind } from '../../../../course/web-interface/menus.ts';
 import { isSelected, useTabStops } from '../../../ui/frame/useTabStops.ts';
 import { notSimulated, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';

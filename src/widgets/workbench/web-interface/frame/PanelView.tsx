@@ -1,7 +1,7 @@
 /** The selected resource: its title bar, its menu and the open page. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
-import { kindOf } from '../../../../course/clicks/menus.ts';
+import { kindOf } from '../../../../course/web-interface/menus.ts';
 import { Parts } from '../parts/Parts.tsx';
 import type { Panel } from '../picture.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';

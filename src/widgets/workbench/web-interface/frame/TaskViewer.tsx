@@ -1,6 +1,6 @@
 /** The content of the task viewer: the live log and the status. */
 import { useState } from 'preact/hooks';
-import type { Context } from '../../../../course/clicks/action.ts';
+import type { Context } from '../../../../course/web-interface/action.ts';
 import { notSimulated } from '../controls.ts';
 import { CellView } from '../parts/CellView.tsx';
 import { Parts } from '../parts/Parts.tsx';

@@ -1,4 +1,4 @@
-import type { Context } from '../../../../course/clicks/action.ts';
+import type { Context } from '../../../../course/web-interface/action.ts';
 import { notSimulated } from '../controls.ts';
 import { headerButtons } from '../picture.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';

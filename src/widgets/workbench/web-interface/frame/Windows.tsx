@@ -1,7 +1,7 @@
 /** The open windows of a tab, from the bottom: an action's dialog, the task viewer, an error. */
-import { contextOf, fillForm } from '../../../../course/clicks/action.ts';
-import { findAction } from '../../../../course/clicks/actions/index.ts';
-import type { NodeTab, OpenDialog } from '../../../../course/clicks/browser.ts';
+import { contextOf, fillForm } from '../../../../course/web-interface/action.ts';
+import { findAction } from '../../../../course/web-interface/actions/index.ts';
+import type { NodeTab, OpenDialog } from '../../../../course/web-interface/browser.ts';
 import { useControls } from '../controls.ts';
 import { DialogView } from '../dialog/DialogView.tsx';
 import { Window } from '../dialog/Window.tsx';

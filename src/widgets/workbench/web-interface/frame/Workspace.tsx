@@ -1,9 +1,9 @@
 /** The header, the tree, the selected resource's panel and the log. A narrow interface shows one of them at a time. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { contextOf } from '../../../../course/clicks/action.ts';
-import type { NodeTab } from '../../../../course/clicks/browser.ts';
-import { DATACENTER } from '../../../../course/clicks/menus.ts';
+import { contextOf } from '../../../../course/web-interface/action.ts';
+import type { NodeTab } from '../../../../course/web-interface/browser.ts';
+import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import { useIsShown } from '../../../ui/frame/useIsShown.ts';
 import { Switcher } from '../../Switcher.tsx';
 import { useControls } from '../controls.ts';

@@ -1,6 +1,6 @@
 /** For pages and windows that need a large part of the simulator: they are downloaded when they are first opened. */
 import { signal } from '@preact/signals';
-import type { Context } from '../../../../course/clicks/action.ts';
+import type { Context } from '../../../../course/web-interface/action.ts';
 import { download } from '../../../ui/frame/download.ts';
 import type { Part, WindowContent } from '../panel.ts';
 

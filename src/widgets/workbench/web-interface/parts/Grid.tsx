@@ -1,7 +1,7 @@
 /** A grid with one selected row. The grid itself has the focus, so that rows can come and go. */
 import { ChevronDown } from 'lucide-preact';
 import { useId } from 'preact/hooks';
-import { controlOf } from '../../../../course/clicks/browser.ts';
+import { controlOf } from '../../../../course/web-interface/browser.ts';
 import { useControls } from '../controls.ts';
 import { useHighlight } from '../highlight.ts';
 import { Icon } from '../Icon.tsx';

@@ -1,6 +1,6 @@
 /** The parts of a page or a window. */
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Context } from '../../../../course/clicks/action.ts';
+import type { Context } from '../../../../course/web-interface/action.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
 import { HighlightContext, useHighlight } from '../highlight.ts';

@@ -1,4 +1,4 @@
-import { controlOf } from '../../../../course/clicks/browser.ts';
+import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { Button } from '../buttons.ts';
 import { notSimulated, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';

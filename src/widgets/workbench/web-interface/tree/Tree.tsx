@@ -1,8 +1,8 @@
 /** The resource tree. It has the focus itself and names its selected entry, so that entries can come and go. */
 import { ChevronDown } from 'lucide-preact';
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
-import { controlOf } from '../../../../course/clicks/browser.ts';
-import { DATACENTER } from '../../../../course/clicks/menus.ts';
+import { controlOf } from '../../../../course/web-interface/browser.ts';
+import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { ITEM_ICONS } from '../icons.ts';

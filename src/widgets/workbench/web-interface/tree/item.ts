@@ -1,5 +1,5 @@
 /** An entry of the resource tree, whichever view it stands in. */
-import type { LabelText } from '../../../../course/clicks/labels.ts';
+import type { LabelText } from '../../../../course/web-interface/labels.ts';
 import type { GuestResourceRow, ResourceRow, StorageResourceRow } from '../../../../shell/api/resources.ts';
 import type { Mark } from '../marks.ts';
 

@@ -1,6 +1,6 @@
 /** The views of the resource tree: what stands in each, and below what. */
-import type { TreeView } from '../../../../course/clicks/browser.ts';
-import { DATACENTER } from '../../../../course/clicks/menus.ts';
+import type { TreeView } from '../../../../course/web-interface/browser.ts';
+import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
 import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
 import type { ClusterViewTexts } from '../texts.ts';

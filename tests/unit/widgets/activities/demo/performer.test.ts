@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { tabOf } from '../../../../../src/course/clicks/browser.ts';
-import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
+import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
+import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import '../../../../../src/widgets/activities/demo/clicked-form.tsx';
 import { initialForm } from '../../../../../src/widgets/activities/demo/demo-form.ts';

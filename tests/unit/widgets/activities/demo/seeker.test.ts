@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
+import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { preparedDemo } from '../../../../../src/site/worlds/demo-steps.ts';
 import '../../../../../src/widgets/activities/demo/clicked-form.tsx';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tabOf } from '../../../../../src/course/clicks/browser.ts';
+import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
 import { nextHelp, stepMoves } from '../../../../../src/widgets/activities/lab/next-move.ts';
 import { openClickLab } from '../../../labs/click-learner.ts';
 import { openLab } from '../../../labs/learner.ts';

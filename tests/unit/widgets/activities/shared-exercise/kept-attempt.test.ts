@@ -1,10 +1,10 @@
 /** What the page of a task keeps is what the grader needs. */
 import { describe, expect, it } from 'vitest';
 import { runStatusOf, runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
-import { NO_HELP } from '../../../../../src/course/exercise/help.ts';
-import { bindPassed, readPassedExercise } from '../../../../../src/course/exercise/passed.ts';
+import { runSync } from '../../../../../src/course/base/task.ts';
+import { bindPassed, readPassedExercise } from '../../../../../src/course/maker/shared-file.ts';
+import { NO_HELP } from '../../../../../src/course/record/help.ts';
 import { runAtOnce } from '../../../../../src/course/script/run.ts';
-import { runSync } from '../../../../../src/course/task.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { TicketWork } from '../../../../../src/widgets/activities/drill/ticket-work.ts';
 import {

@@ -1,7 +1,7 @@
 /** The page of a task without a browser. */
 import { runWorkOf } from '../../../../../src/course/assignment/run-work.ts';
+import { runSync } from '../../../../../src/course/base/task.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
-import { runSync } from '../../../../../src/course/task.ts';
 import {
   KeptAttempt,
   StepsStore,

@@ -1,8 +1,8 @@
 /** However the learner gets there, grading agrees with what the page of the task shows. */
 import { describe, expect, it } from 'vitest';
 import { runStatusOf } from '../../../../../src/course/assignment/run-work.ts';
+import { runAsync } from '../../../../../src/course/base/task.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
-import { runAsync } from '../../../../../src/course/task.ts';
 import { ownVerdict } from '../../../../../src/widgets/activities/shared-exercise/own-verdict.ts';
 import { grade } from '../../../course/assignment/grading.ts';
 import { back, OFF, off, own } from '../../../course/assignment/own-exercise.ts';

@@ -1,9 +1,9 @@
 /** The picture, the web interface, the replication arrow and the downtime agree about a node that is cut off. */
 import { describe, expect, it } from 'vitest';
-import { isAnswering } from '../../../../../src/course/clicks/press.ts';
 import { parseFault } from '../../../../../src/course/script/directives.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
+import { isAnswering } from '../../../../../src/course/web-interface/press.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 
 function open(cluster: string) {

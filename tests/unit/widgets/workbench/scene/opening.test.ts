@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { replayRun } from '../../../../../src/course/replay.ts';
-import { encodeRun, type UncheckedRun } from '../../../../../src/course/saved-run.ts';
+import { replayRun } from '../../../../../src/course/run/replay.ts';
+import { encodeRun, type UncheckedRun } from '../../../../../src/course/run/saved-run.ts';
 import { NotLoaded } from '../../../../../src/simulator/kernel/not-loaded.ts';
 import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 import type { Room } from '../../../../../src/simulator/kernel/types.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { outcomeOf } from '../../../../../src/course/outcome.ts';
-import { decodeRun } from '../../../../../src/course/saved-run.ts';
+import { outcomeOf } from '../../../../../src/course/run/outcome.ts';
+import { decodeRun } from '../../../../../src/course/run/saved-run.ts';
 import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 

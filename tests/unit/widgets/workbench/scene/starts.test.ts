@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { answersOn } from '../../../../../src/course/exercise/facts/cluster.ts';
-import { outcomeOf } from '../../../../../src/course/outcome.ts';
-import { decodeRun, encodeRun } from '../../../../../src/course/saved-run.ts';
+import { outcomeOf } from '../../../../../src/course/run/outcome.ts';
+import { decodeRun, encodeRun } from '../../../../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import type { Start } from '../../../../../src/course/start/start.ts';
 import { createTwin } from '../../../../../src/widgets/workbench/timeline/twin.ts';
-import { openRun } from '../../../course/open-run.ts';
+import { openRun } from '../../../course/run/open-run.ts';
 import { SEVEN_NODES } from '../../../course/start/own-names.ts';
 import { type ClusterScene, openScene } from './open-scene.ts';
 

@@ -1,5 +1,5 @@
-import { fingerprintOf } from '../../../../../src/course/fingerprint.ts';
-import { encodeRun, readRun } from '../../../../../src/course/saved-run.ts';
+import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
+import { encodeRun, readRun } from '../../../../../src/course/run/saved-run.ts';
 import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 import type { SceneRuntime } from '../../../../../src/widgets/workbench/scene/runtime.ts';
 import { Scene, type SceneConfig } from '../../../../../src/widgets/workbench/scene/scene.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SavedRun } from '../../../../../src/course/saved-run.ts';
+import type { SavedRun } from '../../../../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import type { Input } from '../../../../../src/simulator/kernel/types.ts';
 import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';

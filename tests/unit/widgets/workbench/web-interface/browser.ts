@@ -1,6 +1,6 @@
 /** A cluster with its terminals, and what a node's web interface shows of it. */
-import { NEW_BROWSER, tabOf } from '../../../../../src/course/clicks/browser.ts';
-import { kindOf } from '../../../../../src/course/clicks/menus.ts';
+import { NEW_BROWSER, tabOf } from '../../../../../src/course/web-interface/browser.ts';
+import { kindOf } from '../../../../../src/course/web-interface/menus.ts';
 import type { PresetName } from '../../../../../src/simulator/scenarios/presets.ts';
 import {
   existingPart,

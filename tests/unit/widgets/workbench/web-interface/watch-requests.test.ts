@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { tabOf } from '../../../../../src/course/clicks/browser.ts';
-import { makeGesture } from '../../../../../src/course/clicks/make-gesture.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
+import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
+import { makeGesture } from '../../../../../src/course/web-interface/make-gesture.ts';
 import { clickStageOf } from '../../../../../src/widgets/workbench/web-interface/click-stage.ts';
 import { watchRequests } from '../../../../../src/widgets/workbench/web-interface/watch-requests.ts';
 import { openScene } from '../scene/open-scene.ts';

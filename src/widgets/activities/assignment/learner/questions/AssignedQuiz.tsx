@@ -1,8 +1,8 @@
 /** The quiz of an assignment: each question once, with feedback at once. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { withFirstAnswer } from '../../../../../course/assignment/question-work.ts';
-import { PASS_PERCENT } from '../../../../../course/progress.ts';
 import { fits } from '../../../../../course/quiz/grade.ts';
+import { withFirstAnswer } from '../../../../../course/quiz/question-work.ts';
+import { PASS_PERCENT } from '../../../../../course/record/progress.ts';
 import { QuestionForm } from '../../../../study/quiz/QuestionForm.tsx';
 import { quizTexts } from '../../../../study/quiz/texts.ts';
 import { Button } from '../../../../ui/controls/Button.tsx';

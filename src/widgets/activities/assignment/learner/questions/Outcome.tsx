@@ -1,8 +1,8 @@
 /** The score of a finished quiz or exam draw, and its questions with their explanations. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { scoreWritten } from '../../../../../course/exam/blueprint.ts';
-import { PASS_PERCENT } from '../../../../../course/progress.ts';
 import { isRightAnswer } from '../../../../../course/quiz/grade.ts';
+import { PASS_PERCENT } from '../../../../../course/record/progress.ts';
 import '../../../exam/exam.css';
 import { AnswerReview } from '../../../../study/quiz/AnswerReview.tsx';
 import { WrittenResult } from '../../../exam/WrittenResult.tsx';

@@ -1,7 +1,7 @@
 /** Connects a quiz or an exam draw to its questions and to the learner record. */
 import type { TaskOf } from '../../../../../course/assignment/assignment.ts';
 import { workKey } from '../../../../../course/assignment/kept.ts';
-import { readQuestionWork, writeQuestionWork } from '../../../../../course/assignment/question-work.ts';
+import { readQuestionWork, writeQuestionWork } from '../../../../../course/quiz/question-work.ts';
 import { readEntry, withEntry } from '../../../../../course/record/record.ts';
 import { WithQuestions } from '../../../../study/quiz/WithQuestions.tsx';
 import { recordStore } from '../../../../ui/record/store.ts';

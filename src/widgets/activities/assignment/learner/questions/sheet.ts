@@ -1,5 +1,5 @@
-import type { QuestionWork } from '../../../../../course/assignment/question-work.ts';
 import type { Attempt } from '../../../../../course/exam/attempt.ts';
+import type { QuestionWork } from '../../../../../course/quiz/question-work.ts';
 import type { Questions } from '../../../../../course/quiz/round.ts';
 import type { Lang } from '../../../../../i18n/texts.ts';
 import type { ModuleTitles } from '../../../exam/module-names.ts';

@@ -1,5 +1,8 @@
-import type { Viewer } from '../../../../../course/clicks/action.ts';
-import { answeringCluster, configuredCluster } from '../../../../../course/clicks/actions/ceph/state.ts';
+import type { Viewer } from '../../../../../course/web-interface/action.ts';
+import {
+  answeringCluster,
+  configuredCluster,
+} from '../../../../../course/web-interface/actions/ceph/state.ts';
 import { healthChecks, healthWord } from '../../../../../simulator/ceph/health.ts';
 import type { HealthCheck } from '../../../../../simulator/ceph/types.ts';
 import type { Mark } from '../../marks.ts';

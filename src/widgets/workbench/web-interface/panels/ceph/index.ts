@@ -1,10 +1,10 @@
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { configureCeph } from '../../../../../course/clicks/actions/ceph/setup.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import { configureCeph } from '../../../../../course/web-interface/actions/ceph/setup.ts';
 import {
   answeringCluster,
   configuredCluster,
   isCephInstalled,
-} from '../../../../../course/clicks/actions/ceph/state.ts';
+} from '../../../../../course/web-interface/actions/ceph/state.ts';
 import { cephConfigText } from '../../../../../simulator/ceph/config.ts';
 import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
 import type { Area, Message, Part } from '../../panel.ts';

@@ -1,5 +1,5 @@
 /** Node > Ceph: Monitor, OSD and Pools. */
-import type { Context } from '../../../../../course/clicks/action.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
 import {
   createOsd,
   destroyOsd,
@@ -8,9 +8,9 @@ import {
   markOsdOut,
   startOsd,
   stopOsd,
-} from '../../../../../course/clicks/actions/ceph/osds.ts';
-import { createCephPool, editCephPool } from '../../../../../course/clicks/actions/ceph/pools.ts';
-import { createManager, createMonitor } from '../../../../../course/clicks/actions/ceph/setup.ts';
+} from '../../../../../course/web-interface/actions/ceph/osds.ts';
+import { createCephPool, editCephPool } from '../../../../../course/web-interface/actions/ceph/pools.ts';
+import { createManager, createMonitor } from '../../../../../course/web-interface/actions/ceph/setup.ts';
 import { heardHosts } from '../../../../../simulator/ceph/reach.ts';
 import { usedBytes, usedBytesByOsd } from '../../../../../simulator/ceph/space.ts';
 import type { CephCluster, Osd } from '../../../../../simulator/ceph/types.ts';

@@ -1,6 +1,6 @@
 /** The status page of Ceph: health, OSDs, placement groups and services. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { answeringCluster } from '../../../../../course/clicks/actions/ceph/state.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import { answeringCluster } from '../../../../../course/web-interface/actions/ceph/state.ts';
 import { groupStates } from '../../../../../simulator/ceph/groups.ts';
 import { healthChecks } from '../../../../../simulator/ceph/health.ts';
 import { heardHosts } from '../../../../../simulator/ceph/reach.ts';

@@ -1,6 +1,6 @@
 /** Datacenter > Cluster: its name and version, and its nodes with their links. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { CLUSTER_ACTIONS } from '../../../../../course/clicks/actions/cluster/index.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import { CLUSTER_ACTIONS } from '../../../../../course/web-interface/actions/cluster/index.ts';
 import { configuredNodes, corosyncConfig } from '../../../../../shell/api/cluster-config.ts';
 import { type Area, factsTable, type Part } from '../../panel.ts';
 import { NOTHING } from '../../values.ts';

@@ -1,17 +1,17 @@
 /** Hardware of a VM, Resources of a container, and the Options of both. */
-import { type Context, isEnabled } from '../../../../../course/clicks/action.ts';
-import { DEVICES, deviceName } from '../../../../../course/clicks/actions/guests/devices.ts';
-import { selectedFile, selectedId } from '../../../../../course/clicks/actions/guests/guest.ts';
+import { type Context, isEnabled } from '../../../../../course/web-interface/action.ts';
+import { DEVICES, deviceName } from '../../../../../course/web-interface/actions/guests/devices.ts';
+import { selectedFile, selectedId } from '../../../../../course/web-interface/actions/guests/guest.ts';
 import {
   detachDisk,
   editSetting,
   isDiskRow,
   moveDisk,
   removeDevice,
-} from '../../../../../course/clicks/actions/guests/settings.ts';
-import { CONTROLLERS } from '../../../../../course/clicks/actions/guests/vm-tabs.ts';
-import { itemsOf } from '../../../../../course/clicks/form.ts';
-import type { Label, LabelText } from '../../../../../course/clicks/labels.ts';
+} from '../../../../../course/web-interface/actions/guests/settings.ts';
+import { CONTROLLERS } from '../../../../../course/web-interface/actions/guests/vm-tabs.ts';
+import { itemsOf } from '../../../../../course/web-interface/form.ts';
+import type { Label, LabelText } from '../../../../../course/web-interface/labels.ts';
 import { type GuestConfig, guestCores, guestMemoryBytes } from '../../../../../simulator/guests/config.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
 import type { Part, Row, Tool } from '../../panel.ts';

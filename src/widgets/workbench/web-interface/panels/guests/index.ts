@@ -1,8 +1,8 @@
 /** VMs and containers. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { createCt } from '../../../../../course/clicks/actions/guests/create-ct.ts';
-import { createVm } from '../../../../../course/clicks/actions/guests/create-vm.ts';
-import { selectedId } from '../../../../../course/clicks/actions/guests/guest.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import { createCt } from '../../../../../course/web-interface/actions/guests/create-ct.ts';
+import { createVm } from '../../../../../course/web-interface/actions/guests/create-vm.ts';
+import { selectedId } from '../../../../../course/web-interface/actions/guests/guest.ts';
 import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
 import type { Area, Part } from '../../panel.ts';
 import { taskTable } from '../../task-log.ts';

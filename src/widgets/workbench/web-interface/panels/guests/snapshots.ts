@@ -1,11 +1,11 @@
 /** A guest's snapshots as a tree that ends in its present state. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { selectedFile } from '../../../../../course/clicks/actions/guests/guest.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import { selectedFile } from '../../../../../course/web-interface/actions/guests/guest.ts';
 import {
   removeSnapshot,
   rollBack,
   takeSnapshot,
-} from '../../../../../course/clicks/actions/guests/snapshots.ts';
+} from '../../../../../course/web-interface/actions/guests/snapshots.ts';
 import { clockText, dateText, wallTime } from '../../../../../simulator/os/wall-clock.ts';
 import type { Part, Row } from '../../panel.ts';
 

@@ -1,8 +1,8 @@
 /** A guest's Summary. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { selectedFile, selectedGuest } from '../../../../../course/clicks/actions/guests/guest.ts';
-import { isPaused } from '../../../../../course/clicks/actions/guests/power.ts';
-import { editNotes } from '../../../../../course/clicks/actions/guests/settings.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import { selectedFile, selectedGuest } from '../../../../../course/web-interface/actions/guests/guest.ts';
+import { isPaused } from '../../../../../course/web-interface/actions/guests/power.ts';
+import { editNotes } from '../../../../../course/web-interface/actions/guests/settings.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
 import { factsTable, type Part } from '../../panel.ts';
 import { markOf } from '../../tree/item.ts';

@@ -1,4 +1,4 @@
-import { showJobLog } from '../../../../../course/clicks/actions/replication.ts';
+import { showJobLog } from '../../../../../course/web-interface/actions/replication.ts';
 import type { Area } from '../../panel.ts';
 import { groupParts, ruleParts } from './placement.ts';
 import { datacenterJobs, jobLog, nodeJobs } from './replication.ts';

@@ -1,7 +1,11 @@
 /** Where HA resources may run: the affinity rules of Proxmox VE 9, and the groups of 7 and 8. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { createGroup, editGroup, removeGroup } from '../../../../../course/clicks/actions/ha/groups.ts';
-import { NODE_RULE, RESOURCE_RULE } from '../../../../../course/clicks/actions/ha/rules.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import {
+  createGroup,
+  editGroup,
+  removeGroup,
+} from '../../../../../course/web-interface/actions/ha/groups.ts';
+import { NODE_RULE, RESOURCE_RULE } from '../../../../../course/web-interface/actions/ha/rules.ts';
 import { type HaRuleRow, haGroupRows, haRuleRows } from '../../../../../shell/api/ha-rules.ts';
 import { RULES, readText } from '../../../../../simulator/ha/live/files.ts';
 import { compileRules } from '../../../../../simulator/ha/rules/compile.ts';

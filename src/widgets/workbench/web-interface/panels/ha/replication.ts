@@ -1,12 +1,12 @@
 /** Replication of the datacenter, a node or a guest: the jobs, and on a node how each is going. */
-import type { Context } from '../../../../../course/clicks/action.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
 import {
   addJob,
   editJob,
   removeJob,
   scheduleJob,
   showJobLog,
-} from '../../../../../course/clicks/actions/replication.ts';
+} from '../../../../../course/web-interface/actions/replication.ts';
 import { configuredNodes } from '../../../../../shell/api/cluster-config.ts';
 import {
   type ReplicationJobRow,

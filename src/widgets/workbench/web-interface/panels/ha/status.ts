@@ -1,12 +1,12 @@
 /** Datacenter > HA: what the manager knows, and its resources. */
 
-import { type Context, isAtLeast } from '../../../../../course/clicks/action.ts';
-import { guestsOf, sidOf } from '../../../../../course/clicks/actions/ha/fields.ts';
+import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
+import { guestsOf, sidOf } from '../../../../../course/web-interface/actions/ha/fields.ts';
 import {
   addResource,
   editResource,
   removeResource,
-} from '../../../../../course/clicks/actions/ha/resources.ts';
+} from '../../../../../course/web-interface/actions/ha/resources.ts';
 import { type HaStatusRow, haResourceRows, haStatusRows } from '../../../../../shell/api/ha.ts';
 import { isSet } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Part, Table } from '../../panel.ts';

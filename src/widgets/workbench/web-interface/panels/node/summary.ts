@@ -1,5 +1,5 @@
 /** A node's Summary. */
-import { type Context, isAtLeast } from '../../../../../course/clicks/action.ts';
+import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
 import { nodeStatus } from '../../../../../shell/api/node-status.ts';
 import { type Cell, factsTable, type Part } from '../../panel.ts';
 import { cpuText, shareText, uptimeText } from '../../values.ts';

@@ -1,11 +1,11 @@
 /** A node's System menu: services, network, hosts and time. */
-import type { Context } from '../../../../../course/clicks/action.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
 import {
   restartService,
   showServiceLog,
   startService,
   stopService,
-} from '../../../../../course/clicks/actions/node/services.ts';
+} from '../../../../../course/web-interface/actions/node/services.ts';
 import { networkRows, serviceRows } from '../../../../../shell/api/node-settings.ts';
 import { clockText, dateText, timezoneOf, wallTime } from '../../../../../simulator/os/wall-clock.ts';
 import { factsTable, type Part } from '../../panel.ts';

@@ -1,4 +1,4 @@
-import type { Context } from '../../../../../course/clicks/action.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
 import { poolsOf } from '../../../../../shell/api/pools.ts';
 import type { ResourceRow } from '../../../../../shell/api/resources.ts';
 import { type Area, factsTable } from '../../panel.ts';

@@ -1,5 +1,5 @@
 /** Datacenter > Summary: Health, Guests, Resources, Nodes. */
-import type { Context } from '../../../../../course/clicks/action.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
 import { type ClusterStatusRow, clusterStatus } from '../../../../../shell/api/cluster-status.ts';
 import type { GuestResourceRow, NodeResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
 import type { Part, Table, Tile, Tiles } from '../../panel.ts';

@@ -1,6 +1,10 @@
 /** Node > Disks, and the S.M.A.R.T. window. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { initializeDisk, showSmart, wipeDisk } from '../../../../../course/clicks/actions/storage/disks.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import {
+  initializeDisk,
+  showSmart,
+  wipeDisk,
+} from '../../../../../course/web-interface/actions/storage/disks.ts';
 import { type DiskRow, diskRows, partitionRows } from '../../../../../shell/api/disks.ts';
 import { attributesText, smartDisk } from '../../../../../shell/programs/block/smart-text.ts';
 import { cephClusterOf } from '../../../../../simulator/ceph/config.ts';

@@ -1,5 +1,5 @@
 /** The window with a pool's status and devices. */
-import type { Context } from '../../../../../course/clicks/action.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
 import { zfsPoolDetail } from '../../../../../shell/api/zfs-pool-detail.ts';
 import { factsTable, type Table, type WindowContent } from '../../panel.ts';
 import { healthCell } from './pool-health.ts';

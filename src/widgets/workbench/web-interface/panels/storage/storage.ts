@@ -1,16 +1,16 @@
 /** Datacenter > Storage, and a storage as one node has it. */
-import type { Context } from '../../../../../course/clicks/action.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
 import {
   contentName,
   storageTypeName,
   storageTypes,
-} from '../../../../../course/clicks/actions/storage/storage-form.ts';
+} from '../../../../../course/web-interface/actions/storage/storage-form.ts';
 import {
   ADD_STORAGE,
   editStorage,
   removeStorage,
-} from '../../../../../course/clicks/actions/storage/storages.ts';
-import type { PageId } from '../../../../../course/clicks/menus.ts';
+} from '../../../../../course/web-interface/actions/storage/storages.ts';
+import type { PageId } from '../../../../../course/web-interface/menus.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
 import { storagesOf } from '../../../../../simulator/storage/config.ts';
 import { isShared } from '../../../../../simulator/storage/plugins.ts';

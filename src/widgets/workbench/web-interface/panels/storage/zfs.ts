@@ -1,7 +1,7 @@
 /** Node > Disks > ZFS, and a pool's Detail window. */
-import type { Context } from '../../../../../course/clicks/action.ts';
-import { createPool } from '../../../../../course/clicks/actions/storage/create-pool.ts';
-import { destroyPool, showPool } from '../../../../../course/clicks/actions/storage/pools.ts';
+import type { Context } from '../../../../../course/web-interface/action.ts';
+import { createPool } from '../../../../../course/web-interface/actions/storage/create-pool.ts';
+import { destroyPool, showPool } from '../../../../../course/web-interface/actions/storage/pools.ts';
 import { zfsPoolRows } from '../../../../../shell/api/zfs-pools.ts';
 import { bytesText } from '../../../../../simulator/os/amounts.ts';
 import type { Part } from '../../panel.ts';

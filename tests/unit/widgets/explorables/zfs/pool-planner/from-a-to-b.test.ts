@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runSync } from '../../../../../../src/course/base/task.ts';
 import { catalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
 import { diskCount } from '../../../../../../src/course/models/pool-design/rows.ts';
@@ -11,7 +12,6 @@ import {
   puzzles,
 } from '../../../../../../src/course/models/pool-planner/journey.ts';
 import { journeyView as search, taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
-import { runSync } from '../../../../../../src/course/task.ts';
 import type { Lang } from '../../../../../../src/i18n/texts.ts';
 import {
   happened,

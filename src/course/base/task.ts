@@ -1,0 +1,49 @@
+/** Long work that can be interrupted. The caller decides whether it runs at once or in time slices. */
+import { NotLoaded } from '../../simulator/kernel/not-loaded.ts';
+
+export { runSync } from '../../simulator/kernel/run-sync.ts';
+
+/** Yields its progress (0 to 1) wherever it may be paused, or a promise that must settle before it continues. */
+export type Task<T> = Generator<number | Promise<unknown>, T, void>;
+
+/** Waits for a promise inside a task. */
+export function* waitFor<T>(promise: Promise<T>): Task<T> {
+  let result = (): T => {
+    throw new Error('A task was resumed before its promise had settled.');
+  };
+  yield promise.then(
+    (value) => {
+      result = () => value;
+    },
+    (error: unknown) => {
+      result = () => {
+        throw error;
+      };
+    },
+  );
+  return result();
+}
+
+/** Carries out a download; a page adds its error message and retry here. */
+export type Downloader = (load: () => Promise<unknown>) => Promise<unknown>;
+
+/** Starts the task again each time it needs code that is not loaded, once that code has arrived. */
+export function* withDownloads<T>(start: () => Task<T>, download: Downloader): Task<T> {
+  for (;;) {
+    try {
+      return yield* start();
+    } catch (error) {
+      if (!(error instanceof NotLoaded)) throw error;
+      yield* waitFor(download(error.load));
+    }
+  }
+}
+
+/** Runs a task without pausing, except for its promises. */
+export async function runAsync<T>(task: Task<T>): Promise<T> {
+  for (;;) {
+    const step = task.next();
+    if (step.done) return step.value;
+    if (typeof step.value !== 'number') await step.value;
+  }
+}

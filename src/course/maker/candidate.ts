@@ -1,0 +1,56 @@
+/** A check that may have changed between two Worlds, and the names that its arguments are taken from. */
+import { clusterGuests } from '../../simulator/guests/config.ts';
+import type { World } from '../exercise/exercise.ts';
+import { isUp } from '../exercise/facts/cluster.ts';
+
+export interface Candidate {
+  readonly name: string;
+  readonly args: Readonly<Record<string, unknown>>;
+  /** The results that make a sensible goal: "runs on PMX2" does, "does not run on PMX1" does not. */
+  readonly as: 'true' | 'false' | 'both';
+  /** What it is about, and then the subjects whose change already implies it. Each subject gets one goal. */
+  readonly subjects: readonly string[];
+}
+
+export function candidate(
+  name: string,
+  args: Candidate['args'],
+  as: Candidate['as'],
+  ...subjects: readonly string[]
+): Candidate {
+  return { name, args, as, subjects };
+}
+
+export interface Survey {
+  readonly before: World;
+  readonly after: World;
+  readonly hosts: readonly string[];
+  /** Up in both Worlds. On any other host, nearly everything changes with the power. */
+  readonly steadyHosts: readonly string[];
+  /** Those of them that are Proxmox VE nodes. */
+  readonly steadyNodes: readonly string[];
+  readonly nodes: readonly string[];
+  /** Such as `vm:100`. */
+  readonly guests: readonly string[];
+  /** The exercise's scripts. What they name is more likely to be its point. */
+  readonly script: string;
+  readonly words: ReadonlySet<string>;
+}
+
+export const distinct = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
+
+export function surveyOf(before: World, after: World, script: string): Survey {
+  const hosts = Object.keys(after.hardware.hosts);
+  const isNode = (host: string) => after.hardware.hosts[host]?.role === 'pve';
+  const steadyHosts = hosts.filter((host) => isUp(before, host) && isUp(after, host));
+  const guests = [before, after]
+    .flatMap((world) => hosts.flatMap((host) => clusterGuests(world, host)))
+    .map(({ type, vmid }) => `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`);
+  return {
+    ...{ before, after, hosts, steadyHosts, script },
+    nodes: hosts.filter(isNode),
+    steadyNodes: steadyHosts.filter(isNode),
+    guests: distinct(guests).toSorted((one, other) => one.slice(3).localeCompare(other.slice(3))),
+    words: new Set(script.split(/[\s'"<>|;&=@]+/).filter(Boolean)),
+  };
+}

@@ -1,0 +1,72 @@
+/** Plays an exercise to find its problems: for `exercise check`, and for the worker of the page that makes exercises. */
+import type { Lang } from '../../i18n/language.ts';
+import { rehearseTicket } from '../drill/rehearse.ts';
+import { bindExercise } from '../exercise/bind.ts';
+import { type CompiledExercise, compileExercise } from '../exercise/compile.ts';
+import type { ExerciseCode } from '../exercise/exercise.ts';
+import { type Problem, problemOf } from '../exercise/problem.ts';
+import { readYaml } from '../exercise/read.ts';
+import { rehearse } from '../exercise/rehearse.ts';
+import type { ExerciseFile } from '../exercise/schema.ts';
+import type { Wording } from '../exercise/sentence.ts';
+import { type PassedProblem, readPassedExercise } from './shared-file.ts';
+
+export interface CheckRequest extends Wording {
+  /** The texts of exercise files. */
+  readonly files: readonly string[];
+}
+
+export interface PlayProblem {
+  readonly cause: 'setup' | 'solution' | 'too-easy' | 'other';
+  /** From 1, if the problem lies in a step. */
+  readonly step: number | undefined;
+  readonly line: number;
+  /** As `exercise check` prints it. */
+  readonly message: string;
+}
+
+/** A file has passed if `problems` is empty. */
+export type CheckResult = { readonly refusal: PassedProblem } | { readonly problems: readonly PlayProblem[] };
+
+export async function playExercise(
+  file: ExerciseFile,
+  compiled: CompiledExercise,
+  code: ExerciseCode = {},
+): Promise<readonly Problem[]> {
+  try {
+    if (file.variants) return rehearseTicket({ compiled, code }, file);
+    return await rehearse(bindExercise(compiled, code), file, code.values?.(compiled.lang));
+  } catch (error) {
+    return [problemOf(error, [])];
+  }
+}
+
+function causeOf({ path: [top, , field], isTooEasy }: Problem): PlayProblem['cause'] {
+  if (isTooEasy) return 'too-easy';
+  if (top === 'start') return 'setup';
+  return field === 'solution' ? 'solution' : 'other';
+}
+
+export async function checkFile(
+  text: string,
+  lang: Lang,
+  sentences: Wording['sentences'],
+): Promise<CheckResult> {
+  const read = readPassedExercise(text);
+  if ('problem' in read) return { refusal: read };
+  const problems = await playExercise(read.file, compileExercise(read.file, lang, { sentences }));
+  const { lineOf } = readYaml(text);
+  return {
+    problems: problems.map((problem) => ({
+      cause: causeOf(problem),
+      step: problem.path[0] === 'steps' ? Number(problem.path[1]) + 1 : undefined,
+      line: lineOf(problem.path, problem.row),
+      message: problem.message,
+    })),
+  };
+}
+
+/** One result for each file, in their order. */
+export async function* checkFiles({ files, lang, sentences }: CheckRequest): AsyncGenerator<CheckResult> {
+  for (const text of files) yield await checkFile(text, lang, sentences);
+}

@@ -1,0 +1,71 @@
+/** Lines that were added to or removed from files, as checks that are tried as goals. */
+import { locateGuest } from '../../simulator/guests/config.ts';
+import { printable } from '../../simulator/os/content-text.ts';
+import { normalise } from '../../simulator/os/paths.ts';
+import { isMounted } from '../../simulator/pmxcfs/cluster-link.ts';
+import { guestOfPath } from '../../simulator/pmxcfs/guests.ts';
+import { fileContent } from '../exercise/checks/hosts.ts';
+import { type Candidate, candidate, distinct, type Survey } from './candidate.ts';
+
+const CLUSTER_MOUNT = '/etc/pve/';
+const LINES_MAX = 3;
+const LINE_LENGTH_MAX = 120;
+/** The settings that dialogs and `qm set` change without the path being typed. */
+const SETTINGS =
+  /^(nodes\/[^/]+\/(qemu-server|lxc)\/\d+\.conf|(datacenter|storage|replication|ha\/\w+)\.cfg)$/;
+/** Another solution, or the same one at another time, would write these differently. */
+const VOLATILE =
+  /uuid|vmgenid|^meta:|snaptime|^lock:|^parent:|config_version|([\da-f]{2}:){5}|\d\d:\d\d:\d\d|\d{9}|`/i;
+
+function linesOf(content: string | undefined): readonly string[] {
+  const lines = printable(content ?? '')
+    .split('\n')
+    .map((line) => line.trim());
+  return distinct(lines).filter(
+    (line) => /[\p{L}\d]/u.test(line) && line.length <= LINE_LENGTH_MAX && !VOLATILE.test(line),
+  );
+}
+
+function* changesOf({ before, after, words }: Survey, host: string, path: string, isExpected: boolean) {
+  const [was, is] = [before, after].map((world) => fileContent(world, host, path));
+  if (was === is) return;
+  // All nodes share the files of the cluster.
+  const subject = `file ${path.startsWith(CLUSTER_MOUNT) ? '' : host} ${path}`;
+  // Otherwise a file that appears or vanishes only shows that `/etc/pve` was not mounted, or that a guest has moved.
+  if (!isExpected && (was === undefined || is === undefined)) return;
+  yield candidate('file-exists', { host, path }, 'both', subject);
+  if (is === undefined) return;
+  const isTyped = (line: string) => Number(line.split(/[\s=]+/).some((word) => words.has(word)));
+  const added = linesOf(is)
+    .filter((line) => !was?.includes(line))
+    .toSorted((one, other) => isTyped(other) - isTyped(one));
+  const removed = linesOf(was).filter((line) => !is.includes(line));
+  for (const text of added.slice(0, LINES_MAX))
+    yield candidate('file-contains', { host, path, text }, 'true', `${subject} ${text}`);
+  for (const text of removed.slice(0, added.length > 0 ? 0 : LINES_MAX))
+    yield candidate('file-contains', { host, path, text }, 'false', `${subject} ${text}`);
+}
+
+/** Any word of the scripts may be a path, from any directory that they change to. */
+export function* namedFileCandidates(survey: Survey): Generator<Candidate> {
+  const { script, words, steadyHosts } = survey;
+  const visited = [...script.matchAll(/\bcd '?(\/[^\s';&]*)/g)].map(([, directory = '']) => directory);
+  const paths = distinct(['/root', ...visited]).flatMap((directory) =>
+    [...words].map((word) => normalise(word, directory)),
+  );
+  for (const host of steadyHosts)
+    for (const path of distinct(paths)) yield* changesOf(survey, host, path, true);
+}
+
+function isNewGuest({ before }: Survey, host: string, path: string): boolean {
+  const vmid = guestOfPath(path)?.vmid;
+  return vmid !== undefined && isMounted(before, host) && !locateGuest(before, vmid);
+}
+
+export function* settingCandidates(survey: Survey): Generator<Candidate> {
+  const [host] = survey.steadyNodes;
+  if (host === undefined) return;
+  for (const path of Object.keys(survey.after.pmxcfs.hosts[host]?.database.entries ?? {}))
+    if (SETTINGS.test(path))
+      yield* changesOf(survey, host, CLUSTER_MOUNT + path, isNewGuest(survey, host, path));
+}

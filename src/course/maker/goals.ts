@@ -1,0 +1,85 @@
+/** Finds the checks that changed between two Worlds, and chooses those that are worth offering as goals. */
+import { predicateOf, readCheck, type WrittenCheck } from '../exercise/check.ts';
+import type { World } from '../exercise/exercise.ts';
+import { type Candidate, type Survey, surveyOf } from './candidate.ts';
+import {
+  guestCandidates,
+  guestDiskCandidates,
+  linkCandidates,
+  lostVoteCandidates,
+  managementCandidates,
+  powerCandidates,
+  quorumCandidates,
+  serviceCandidates,
+  voteCandidates,
+} from './cluster-candidates.ts';
+import { namedFileCandidates, settingCandidates } from './file-candidates.ts';
+import {
+  cephCandidates,
+  datasetCandidates,
+  poolCandidates,
+  storageCandidates,
+} from './storage-candidates.ts';
+
+const OFFERS_MAX = 12;
+
+/** A check that is false in the first World and true in the second. */
+export interface Change {
+  readonly check: WrittenCheck;
+  readonly subjects: Candidate['subjects'];
+  readonly isMet: (world: World) => boolean;
+}
+
+export interface Offer {
+  readonly check: WrittenCheck;
+  /** `waiting`: it comes true without the solution as well. `passing`: it is false again soon after the solution. */
+  readonly caveat?: 'waiting' | 'passing' | undefined;
+}
+
+/** What users notice comes first, then what the scripts have touched, and side effects come last. */
+function* candidatesOf(survey: Survey): Generator<Candidate> {
+  yield* quorumCandidates(survey);
+  yield* guestCandidates(survey);
+  yield* voteCandidates(survey);
+  yield* guestDiskCandidates(survey);
+  yield* cephCandidates(survey);
+  yield* poolCandidates(survey);
+  yield* managementCandidates(survey);
+  yield* linkCandidates(survey);
+  yield* powerCandidates(survey);
+  yield* serviceCandidates(survey, true);
+  yield* lostVoteCandidates(survey);
+  yield* datasetCandidates(survey);
+  yield* storageCandidates(survey);
+  yield* namedFileCandidates(survey);
+  yield* settingCandidates(survey);
+  yield* serviceCandidates(survey, false);
+}
+
+/** `script` holds the exercise's scripts. The most telling change comes first. */
+export function changesBetween(before: World, after: World, script: string): readonly Change[] {
+  return [...candidatesOf(surveyOf(before, after, script))].flatMap(({ name, args, as, subjects }) => {
+    const holds = predicateOf(readCheck({ [name]: args }), {});
+    const result = holds(after);
+    if (holds(before) === result || (as !== 'both' && as !== String(result))) return [];
+    const check = result ? { [name]: args } : { not: { [name]: args } };
+    return [{ check, subjects, isMet: (world: World) => holds(world) === result }];
+  });
+}
+
+/** One goal for each subject. Those with a caveat come last, and hide no other. */
+export function offersOf(
+  changes: readonly Change[],
+  caveatOf: (change: Change) => Offer['caveat'],
+): readonly Offer[] {
+  const taken = new Set<string | undefined>();
+  const offers: Offer[] = [];
+  for (const change of changes.toSorted(
+    (one, other) => Number(!!caveatOf(one)) - Number(!!caveatOf(other)),
+  )) {
+    if (change.subjects.some((subject) => taken.has(subject))) continue;
+    taken.add(change.subjects[0]);
+    offers.push({ check: change.check, caveat: caveatOf(change) });
+  }
+  return offers.slice(0, OFFERS_MAX);
+}

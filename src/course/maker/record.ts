@@ -1,0 +1,213 @@
+/** Turns a run and its marks into the scripts of an exercise, and finds the goals that each step could have. */
+import type { ShellWorld } from '../../shell/types.ts';
+import { cloneWorld, type Simulation } from '../../simulator/kernel/simulation.ts';
+import type { Task } from '../base/task.ts';
+import type { Run } from '../demo/clicks-as-commands.ts';
+import { type Draft, draftRun, markEntry, type RecordingProblem } from '../demo/record-steps.ts';
+import type { World } from '../exercise/exercise.ts';
+import { runScript, timeToPass } from '../script/run.ts';
+import { parseSolution, scriptEntries } from '../script/script.ts';
+import { playSetup, type SetupLoader } from '../start/setup.ts';
+import type { Start } from '../start/start.ts';
+import { type Change, changesBetween, type Offer, offersOf } from './goals.ts';
+import type { Mark } from './marks.ts';
+import { type Part, type Style, type Unwritable, whyUnwritable, writeScript } from './write-script.ts';
+
+type Cluster = Simulation<ShellWorld>;
+type Bare = Pick<Start, 'cluster' | 'release' | 'seed' | 'workload'>;
+
+const MINUTE_MS = 60_000;
+const DEFAULT_TIMEOUT_MINUTES = 5;
+const TIMEOUT_MINUTES_MAX = 60;
+/** The trainer may stop before the cluster has reacted, so it is watched for this long afterwards. */
+const SETTLE_MS = 4 * MINUTE_MS;
+const POLL_MS = 2000;
+
+/** From the script that reads best to the one that is closest to the recording. */
+const STYLES: readonly Style[] = [
+  { waits: 'trimmed', overlaps: false },
+  { waits: 'end', overlaps: false },
+  { waits: 'whole', overlaps: false },
+  { waits: 'whole', overlaps: true },
+];
+
+export interface RecordTools {
+  readonly build: (start: Start) => Task<Cluster>;
+  readonly loadSetup: SetupLoader;
+}
+
+export interface RecordedExercise {
+  readonly start: Bare & { readonly setup?: string };
+  readonly steps: readonly {
+    readonly solution: string;
+    /** Only if a command needs longer than the default allows. */
+    readonly timeout: string | undefined;
+    readonly offers: readonly Offer[];
+  }[];
+  /** A script ends in another state than the recording did. The offers are those of the scripts. */
+  readonly differs: boolean;
+}
+
+/** `step` is 0 for the setup. `unplayable`: every script that was tried has failed. */
+export type RecordProblem =
+  | { readonly problem: RecordingProblem }
+  | ((Unwritable | { readonly problem: 'unplayable' }) & { readonly step: number });
+
+const copyOf = ({ world }: Cluster): World => cloneWorld(world, ['events', 'output']);
+
+/** The run with its marks as entries, after the inputs of its own setup: a file cannot refer to a lab or the demo. */
+function* markedRun(
+  bare: Bare,
+  start: Start,
+  run: Run,
+  marks: readonly Mark[],
+  tools: RecordTools,
+): Task<Run> {
+  const simulation = yield* tools.build(bare);
+  yield* playSetup(simulation, { ...start, workload: undefined }, tools.loadSetup);
+  const { startMs, nowMs } = simulation;
+  const own = marks.flatMap(({ position, afterMs }, index) => [
+    ...run.entries
+      .slice(marks[index - 1]?.position ?? 0, position)
+      .map(({ atMs, input }) => ({ atMs: atMs - run.startMs + nowMs, input })),
+    markEntry(nowMs + afterMs),
+  ]);
+  const entries = [markEntry(startMs), ...simulation.journal.entries, ...own];
+  return { entries, startMs, endMs: entries.at(-1)?.atMs ?? nowMs };
+}
+
+function partsOf(drafts: readonly Draft[]): readonly Part[] {
+  const marks = drafts.flatMap(({ mark }, index) => (mark ? [{ ...mark, index }] : []));
+  return marks.flatMap(({ world: before, gap: lead, index }, at) => {
+    const next = marks[at + 1];
+    const inputs = drafts.slice(index, next?.index).flatMap((draft) => draft.inputs);
+    return next ? [{ before, after: next.world, lead, inputs }] : [];
+  });
+}
+
+/** Returns the longest time that one command took; undefined if the script fails. */
+function* play(script: string, cluster: Cluster): Task<number | undefined> {
+  const run = runScript(parseSolution(script), cluster, { isStrict: true });
+  let [commandMs, longestMs] = [0, 0];
+  for (let next = run.next(); ; next = run.next()) {
+    if (next.done) return next.value ? undefined : longestMs;
+    if (next.value.kind === 'typing') commandMs = 0;
+    else {
+      const ms = timeToPass(next.value, cluster.world, 'polled');
+      cluster.apply({ kind: 'advance', ms });
+      if (next.value.for === 'prompt') commandMs += ms;
+      longestMs = Math.max(longestMs, commandMs);
+    }
+    yield 0;
+  }
+}
+
+interface Played {
+  readonly script: string;
+  readonly cluster: Cluster;
+  readonly longestMs: number;
+}
+
+/** The first script that leads to the state of the recording, as far as any check can tell, or else the last that runs. */
+function* fitScript(
+  part: Part,
+  isSetup: boolean,
+  attempt: (script: string) => Task<Played | undefined>,
+): Task<(Played & { readonly differs?: true }) | undefined> {
+  let closest: Played | undefined;
+  for (const script of new Set(STYLES.map((style) => writeScript(part, style, isSetup)))) {
+    const played = yield* attempt(script);
+    if (!played) continue;
+    const changes = changesBetween(played.cluster.world, part.after, script);
+    // A reboot counts from the end of the setup, which the recording does not know.
+    if (changes.every(({ check }) => 'rebooted' in check)) return played;
+    closest = played;
+  }
+  return closest && { ...closest, differs: true };
+}
+
+function* waitOn(cluster: Cluster, ms: number, look: (world: World) => void = () => {}): Task<World> {
+  const waiting = cluster.fork();
+  for (let waitedMs = 0; waitedMs < ms; waitedMs += POLL_MS) {
+    waiting.apply({ kind: 'advance', ms: POLL_MS });
+    look(waiting.world);
+    yield 0;
+  }
+  return waiting.world;
+}
+
+function* findOffers(
+  before: Cluster,
+  after: Cluster,
+  script: string,
+  timeoutMs: number,
+): Task<readonly Offer[]> {
+  const first = copyOf(before);
+  const later = yield* waitOn(after, SETTLE_MS);
+  const lasting = changesBetween(first, later, script);
+  const passing = changesBetween(first, after.world, script).filter(({ isMet }) => !isMet(later));
+  const changes = [...lasting, ...passing];
+  const byWaiting = new Set<Change>();
+  yield* waitOn(before, timeoutMs, (world) => {
+    for (const change of changes) if (change.isMet(world)) byWaiting.add(change);
+  });
+  return offersOf(changes, (change) => {
+    if (byWaiting.has(change)) return 'waiting';
+    return passing.includes(change) ? 'passing' : undefined;
+  });
+}
+
+function* buildSetup(bare: Bare, script: string, { build }: RecordTools): Task<Played | undefined> {
+  try {
+    const setup = script === '' ? [] : scriptEntries(script.trimEnd());
+    return { script, cluster: yield* build({ ...bare, setup }), longestMs: 0 };
+  } catch {
+    // The next style may succeed where a command of this one has failed.
+    return undefined;
+  }
+}
+
+/** The first mark is the start of the exercise, and each further one ends a step. */
+export function* recordExercise(
+  start: Start,
+  run: Run,
+  marks: readonly Mark[],
+  tools: RecordTools,
+): Task<RecordedExercise | RecordProblem> {
+  const { cluster, release, seed, workload } = start;
+  const bare = { cluster, release, seed, workload };
+  const drafts = yield* draftRun(() => tools.build(bare), yield* markedRun(bare, start, run, marks, tools));
+  if (typeof drafts === 'string') return { problem: drafts };
+  const parts = partsOf(drafts);
+  for (const [step, part] of parts.entries()) {
+    const unwritable = whyUnwritable(part, step === 0);
+    if (unwritable) return { ...unwritable, step };
+  }
+  const [preparation, ...solutions] = parts;
+  if (!preparation || solutions.length === 0) return { problem: 'empty' };
+  const setup = yield* fitScript(preparation, true, (script) => buildSetup(bare, script, tools));
+  if (!setup) return { problem: 'unplayable', step: 0 };
+
+  const steps: RecordedExercise['steps'][number][] = [];
+  let before = setup.cluster;
+  let differs = setup.differs === true;
+  for (const [index, part] of solutions.entries()) {
+    const played = yield* fitScript(part, false, function* (script) {
+      const fork = before.fork();
+      const longestMs = yield* play(script, fork);
+      return longestMs === undefined ? undefined : { script, cluster: fork, longestMs };
+    });
+    if (!played) return { problem: 'unplayable', step: index + 1 };
+    const needed = Math.min(TIMEOUT_MINUTES_MAX, Math.ceil((2 * played.longestMs) / MINUTE_MS));
+    const minutes = Math.max(DEFAULT_TIMEOUT_MINUTES, needed);
+    const scripts = setup.script + played.script;
+    steps.push({
+      solution: played.script,
+      timeout: minutes > DEFAULT_TIMEOUT_MINUTES ? `${minutes}m` : undefined,
+      offers: yield* findOffers(before, played.cluster, scripts, minutes * MINUTE_MS),
+    });
+    before = played.cluster;
+    differs ||= played.differs === true;
+  }
+  return { start: { ...bare, ...(setup.script === '' ? {} : { setup: setup.script }) }, steps, differs };
+}

@@ -1,0 +1,116 @@
+/** An exercise file that people pass around: one text in YAML or JSON, without code. */
+import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
+import { fingerprintOf } from '../base/fingerprint.ts';
+import { parseJson } from '../base/json.ts';
+import { type Incident, incidentOf } from '../drill/incident.ts';
+import { bindExercise } from '../exercise/bind.ts';
+import { compileExercise } from '../exercise/compile.ts';
+import type { Exercise } from '../exercise/exercise.ts';
+import { lintExercise } from '../exercise/lint.ts';
+import { type Problem, problemOf } from '../exercise/problem.ts';
+import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../exercise/read.ts';
+import type { ExerciseFile } from '../exercise/schema.ts';
+import type { Wording } from '../exercise/sentence.ts';
+import { validateExercise } from '../exercise/validate.ts';
+import { FILE_KINDS, type FileProblem } from '../files/problem.ts';
+import { namedKind } from '../files/versioned.ts';
+import { isObject } from '../record/sections.ts';
+import { SCRIPT_MS_MAX, totalWait } from '../script/script.ts';
+
+const VERSION = 1;
+
+export interface ExerciseProblem {
+  readonly problem: 'exercise';
+  /** What has refused the file: the YAML reader, the schema, the rules between fields and texts, or a script's parser. */
+  readonly cause: 'syntax' | 'field' | 'rule' | 'script';
+  /** In English, as `exercise check` prints it. */
+  readonly message: string;
+  readonly line: number;
+  /** A path such as `steps.0.goals`. */
+  readonly field: string;
+}
+
+export type PassedProblem = FileProblem | ExerciseProblem | { readonly problem: 'demo' };
+
+/** The cause and the names of a ticket follow from its content, so that the learner and the grader get the same case. */
+function caseOf({ id, layout, variants = [] }: ExerciseFile): readonly [cause: number, seed: number] {
+  const digits = [...fingerprintOf({ id, layout, variants })];
+  const number = digits.reduce((sum, digit) => (sum * 31 + digit.charCodeAt(0)) % 1_000_003, 0);
+  return [number % variants.length, 1 + (number % 9973)];
+}
+
+/** The case of a ticket with variants; undefined for any other exercise. */
+export function passedIncident(
+  file: ExerciseFile,
+  lang: Lang,
+  sentences: Wording['sentences'],
+): Incident | undefined {
+  if (!file.variants) return undefined;
+  return incidentOf({ compiled: compileExercise(file, lang, { sentences }), code: {} }, ...caseOf(file));
+}
+
+/** `sentences`: all of `content/i18n/checks.<lang>.json`. A file that `readPassedExercise` has accepted never throws. */
+export function bindPassed(file: ExerciseFile, lang: Lang, sentences: Wording['sentences']): Exercise {
+  return (
+    passedIncident(file, lang, sentences)?.exercise ??
+    bindExercise(compileExercise(file, lang, { sentences }))
+  );
+}
+
+function kindProblem(text: string): FileProblem | undefined {
+  const found = namedKind(text);
+  if (found === FILE_KINDS['quorate-exercise']) return undefined;
+  return found ? { problem: 'other-kind', found } : { problem: 'foreign' };
+}
+
+function readData(text: string): YamlFile | PassedProblem {
+  try {
+    return readYaml(text);
+  } catch (error) {
+    const isBrokenJson = /^\s*\{\s*"/.test(text) && parseJson(text.trim()) === null;
+    if (isBrokenJson || !(error instanceof YamlError)) return kindProblem(text) ?? { problem: 'damaged' };
+    const { message, line } = error;
+    return kindProblem(text) ?? { problem: 'exercise', cause: 'syntax', message, line, field: '' };
+  }
+}
+
+/** A page plays the scripts of a step in one go, so an endless one would freeze it. */
+function longWait({ steps }: Exercise): Problem | undefined {
+  for (const [index, step] of steps.entries())
+    for (const field of ['setup', 'solution'] as const)
+      if (totalWait(step[field] ?? []) > SCRIPT_MS_MAX)
+        return { path: ['steps', index, field], message: `A ${field} may wait for at most 24 hours.` };
+  return undefined;
+}
+
+function scriptProblem(file: ExerciseFile): Problem | undefined {
+  try {
+    return longWait(bindPassed(file, FALLBACK_LANGUAGE, {}));
+  } catch (error) {
+    return problemOf(error, []);
+  }
+}
+
+/** Finds what is wrong without playing the exercise, and names the first problem. */
+export function readPassedExercise(text: string): { readonly file: ExerciseFile } | PassedProblem {
+  if (text.length > BYTES_MAX) return { problem: 'too-large', bytesMax: BYTES_MAX };
+  if (text.trim() === '') return { problem: 'empty' };
+  const yaml = readData(text);
+  if ('problem' in yaml) return yaml;
+  const { format, version } = isObject(yaml.data) ? yaml.data : {};
+  const otherKind = kindProblem(typeof format === 'string' ? `format: ${format}` : text);
+  if (otherKind) return otherKind;
+  if (Number(version) > VERSION) return { problem: 'newer' };
+  const refuse = (cause: ExerciseProblem['cause'], { path, row, message }: Problem): ExerciseProblem => ({
+    ...{ problem: 'exercise', cause, message },
+    ...{ line: yaml.lineOf(path, row), field: path.join('.') },
+  });
+  const valid = validateExercise(yaml.data);
+  if ('problems' in valid)
+    return valid.problems[0] ? refuse('field', valid.problems[0]) : { problem: 'damaged' };
+  if (valid.file.kind === 'demo') return { problem: 'demo' };
+  const [misfit] = lintExercise(valid.file, false);
+  if (misfit) return refuse('rule', misfit);
+  const unreadable = scriptProblem(valid.file);
+  return unreadable ? refuse('script', unreadable) : valid;
+}

@@ -1,0 +1,155 @@
+/** Writes a recorded exercise as a file, and changes the texts or the id of an existing one. */
+import { Document, isMap, visit } from 'yaml';
+import type { Lang } from '../../i18n/language.ts';
+import { parseJson } from '../base/json.ts';
+import type { WrittenCheck } from '../exercise/check.ts';
+import { textsIn } from '../exercise/compile.ts';
+import { readYaml } from '../exercise/read.ts';
+import type { ExerciseFile } from '../exercise/schema.ts';
+import { isObject } from '../record/sections.ts';
+import { editYaml } from './edit-yaml.ts';
+import type { RecordedExercise } from './record.ts';
+
+const ID_LENGTH_MAX = 50;
+const UMLAUTS: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue', ß: 'ss' };
+
+export interface StepWords {
+  readonly title: string;
+  readonly task: string;
+  /** One in each line. */
+  readonly hints: string;
+}
+
+/** What the trainer writes. */
+export interface Words {
+  readonly title: string;
+  readonly steps: readonly StepWords[];
+}
+
+export interface Choices {
+  readonly id: string;
+  readonly kind: 'lab' | 'drill';
+  readonly lang: Lang;
+  readonly words: Words;
+  /** By step. */
+  readonly goals: readonly (readonly WrittenCheck[])[];
+}
+
+/** An id from a title, or from another id, that is not among `taken`. */
+export function freeId(title: string, taken: readonly string[]): string {
+  const slug = title
+    .toLowerCase()
+    .replace(/[äöüß]/g, (letter) => UMLAUTS[letter] ?? letter)
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .replace(/[^a-z\d]+/g, '-')
+    .replace(/^[^a-z]+/, '')
+    .slice(0, ID_LENGTH_MAX)
+    .replace(/-$/, '');
+  const base = slug === '' ? 'exercise' : slug;
+  let id = base;
+  for (let number = 2; taken.includes(id); number++) id = `${base}-${number}`;
+  return id;
+}
+
+function stringify(data: unknown): string {
+  const document = new Document(data, { aliasDuplicateObjects: false });
+  visit(document, {
+    Pair(_, { key, value }) {
+      if (String(key) !== 'goals') return;
+      visit(value as Parameters<typeof visit>[0], {
+        Pair: (__, goal) => {
+          if (isMap(goal.value)) goal.value.flow = true;
+        },
+      });
+    },
+  });
+  return document.toString({ lineWidth: 0, blockQuote: 'literal' });
+}
+
+function stepTexts({ title, task, hints }: StepWords, exerciseTitle: string) {
+  const lines = hints
+    .split('\n')
+    .map((hint) => hint.trim())
+    .filter(Boolean);
+  return {
+    title: title.trim() || exerciseTitle,
+    task: task.trim(),
+    hints: lines.length > 0 ? lines : undefined,
+  };
+}
+
+const fieldsOf = (value: unknown) => (isObject(value) ? value : {});
+
+/** Texts that the form does not show, and those of other languages, stay. */
+function withWords(
+  data: Readonly<Record<string, unknown>>,
+  ids: readonly string[],
+  lang: string,
+  words: Words,
+) {
+  const { texts, ...logic } = data;
+  const own = fieldsOf(fieldsOf(texts)[lang]);
+  const title = words.title.trim();
+  const steps = words.steps.map((step, index) => {
+    const id = ids[index] ?? '';
+    const before = fieldsOf(fieldsOf(own.steps)[id]);
+    const { hints } = before;
+    // The form cannot tell a hint of two lines from two hints.
+    const keepsHints =
+      Array.isArray(hints) && hints.map((hint) => String(hint).trim()).join('\n') === step.hints;
+    return [id, { ...before, ...stepTexts(step, title), ...(keepsHints && { hints }) }];
+  });
+  const hasBraces = !logic.variants && /\{\w+\}/.test(JSON.stringify(words));
+  return {
+    ...logic,
+    ...(hasBraces ? { literalBraces: true } : {}),
+    texts: { ...fieldsOf(texts), [lang]: { ...own, title, steps: Object.fromEntries(steps) } },
+  };
+}
+
+export function writeExercise(
+  { start, steps }: RecordedExercise,
+  { id, kind, lang, words, goals }: Choices,
+): string {
+  const written = steps.map(({ solution, timeout }, index) => ({
+    id: `step-${index + 1}`,
+    timeout,
+    solution,
+    goals: goals[index]?.map((check, at) => ({ id: `goal-${at + 1}`, ...check })),
+  }));
+  const data = { format: 'quorate-exercise', version: 1, id, kind, start, steps: written };
+  const ids = written.map((step) => step.id);
+  return stringify(withWords(data, ids, lang, { ...words, steps: words.steps.slice(0, steps.length) }));
+}
+
+export function wordsOf(file: ExerciseFile, lang: Lang): Words {
+  const { title = '', steps = {} } = textsIn(file, lang);
+  return {
+    title,
+    steps: file.steps.map(({ id }) => {
+      const own = steps[id] ?? {};
+      // The only step has no heading of its own, and follows when the title is changed.
+      const heading = file.steps.length === 1 && own.title === title ? '' : own.title;
+      return { title: heading ?? '', task: own.task ?? '', hints: (own.hints ?? []).join('\n') };
+    }),
+  };
+}
+
+/** A file in JSON has no comments, and becomes ordinary YAML. */
+function rewrite(text: string, change: (data: Readonly<Record<string, unknown>>) => object): string {
+  const { data, document } = readYaml(text);
+  const changed = change(fieldsOf(data));
+  return parseJson(text.trim()) === null ? editYaml(document, changed) : stringify(changed);
+}
+
+/** `file` is `text` as read. A file in one language keeps it, whatever the page's language is. */
+export function rewriteWords(text: string, file: ExerciseFile, lang: Lang, words: Words): string {
+  const [only, other] = Object.keys(file.texts ?? {});
+  const ids = file.steps.map(({ id }) => id);
+  return rewrite(text, (data) => withWords(data, ids, only && !other ? only : lang, words));
+}
+
+export function rewriteId(text: string, id: string): string {
+  return rewrite(text, (data) => ({ ...data, id }));
+}

@@ -1,0 +1,54 @@
+/** A learner's answers to the quiz or exam draw of an assignment, as the fields of a `runs` entry. */
+import * as z from 'zod/mini';
+import { parseJson } from '../base/json.ts';
+import type { Values } from '../record/sections.ts';
+import { type Answer, fits } from './grade.ts';
+import type { LocalQuestion } from './local-question.ts';
+import { answerSchema } from './saved-round.ts';
+
+export interface QuestionWork {
+  /** By question key. */
+  readonly answers: Readonly<Record<string, Answer>>;
+  /** The position of the question that is shown. */
+  readonly at: number;
+  readonly flagged: readonly string[];
+  /** A quiz has all its answers, or an exam draw was submitted. */
+  readonly isFinished: boolean;
+}
+
+const answersSchema = z.record(z.string(), answerSchema);
+
+export const readAnswers = ({ answers = '' }: Values['runs']) =>
+  answersSchema.safeParse(parseJson(answers)).data ?? {};
+
+/** A field that cannot be read counts as empty. */
+export function readQuestionWork(fields: Values['runs'] = {}): QuestionWork {
+  const { at = '', flagged = '', finished } = fields;
+  return {
+    answers: readAnswers(fields),
+    at: /^\d+$/.test(at) ? Number(at) : 0,
+    flagged: flagged.split(' ').filter(Boolean),
+    isFinished: finished === 'yes',
+  };
+}
+
+export function writeQuestionWork({ answers, at, flagged, isFinished }: QuestionWork): Values['runs'] {
+  return {
+    answers: JSON.stringify(answers),
+    at: String(at),
+    flagged: flagged.join(' '),
+    finished: isFinished ? 'yes' : 'no',
+  };
+}
+
+/** A quiz keeps the first answer, even if another tab gave it. `keys` are the questions that it asks. */
+export function withFirstAnswer(
+  work: QuestionWork,
+  keys: readonly string[],
+  question: LocalQuestion,
+  answer: Answer,
+): QuestionWork {
+  const first = work.answers[question.id];
+  const answers = { ...work.answers, [question.id]: first && fits(question, first) ? first : answer };
+  return { ...work, answers, isFinished: keys.every((one) => one in answers) };
+}

@@ -1,0 +1,119 @@
+/** The one rule for what a learner does next. `docs/using/self-study.md` describes it. */
+import { PASS_PERCENT, placedLessons } from './progress.ts';
+import { type LearnerRecord, readEntry, readSection, writtenAt } from './record.ts';
+import { isObject, type Section } from './sections.ts';
+import { bestExam } from './standing.ts';
+
+export interface Step {
+  readonly kind: 'first-hour' | 'placement' | 'lesson' | 'quiz' | 'drills' | 'exam' | 'done';
+  /** Its id in the learner record. A quiz has its module's slug. */
+  readonly id: string;
+  /** Its page, below the language root. */
+  readonly slug: string;
+  readonly label: string;
+}
+
+export interface Path {
+  readonly firstHour: Step;
+  readonly placement: Step;
+  /** Each module's lessons and then its quiz, in course order. */
+  readonly steps: readonly Step[];
+  readonly drills: Step;
+  readonly exam: Step;
+  readonly done: Step;
+}
+
+const DRILLS_BEFORE_EXAM = 3;
+/** One is not enough, because the first hour itself links to lessons. */
+const RESULTS_TO_LEAVE_FIRST_HOUR = 2;
+const RESULT_SECTIONS: readonly Section[] = ['lessons', 'labs', 'scores', 'drills', 'grades'];
+/** Earlier than any entry. Those from an LMS or the first release have the time 0. */
+const NEVER = -1;
+
+function timeOf(record: LearnerRecord, section: Section, id: string): number {
+  return readEntry(record, section, id) === undefined ? NEVER : writtenAt(record, section, id);
+}
+
+function countResultsSince(record: LearnerRecord, sinceMs: number): number {
+  return RESULT_SECTIONS.flatMap((section) =>
+    [...readSection(record, section).keys()].filter((id) => writtenAt(record, section, id) > sinceMs),
+  ).length;
+}
+
+function firstHourTime(record: LearnerRecord, { firstHour }: Path): number {
+  return timeOf(record, 'runs', `lab:${firstHour.id}`);
+}
+
+/** It is not finished, and the learner has not chosen another start since last working on it. */
+function isFirstHourOpen(record: LearnerRecord, path: Path): boolean {
+  if (readEntry(record, 'labs', path.firstHour.id)) return false;
+  const sinceMs = firstHourTime(record, path);
+  const isPlaced = placedLessons(record).length > 0 && timeOf(record, 'placement', 'result') > sinceMs;
+  const hasBegunReading = timeOf(record, 'lessons', path.steps[0]?.id ?? '') > sinceMs;
+  return !isPlaced && !hasBegunReading && countResultsSince(record, sinceMs) < RESULTS_TO_LEAVE_FIRST_HOUR;
+}
+
+/** A part is running or still to come, or a failed practical part can be repeated. */
+function isExamOpen(record: LearnerRecord, id: string): boolean {
+  const attempt = readEntry(record, 'exams', id);
+  const grade = readEntry(record, 'grades', id);
+  if (!grade || !isObject(attempt) || attempt.clock) return true;
+  return !grade.isPassed && grade.percent >= PASS_PERCENT && attempt.practical !== undefined;
+}
+
+/** The first hour, placement test or exam, if the learner is in the middle of it. */
+function interruptedStep(record: LearnerRecord, path: Path): Step | undefined {
+  const placedAtMs = timeOf(record, 'placement', 'result');
+  const openExams = [...readSection(record, 'exams').keys()].filter((id) => isExamOpen(record, id));
+  const begun = [
+    { step: path.placement, atMs: timeOf(record, 'quizzes', path.placement.id) },
+    ...openExams.map((id) => ({ step: path.exam, atMs: writtenAt(record, 'exams', id) })),
+  ].filter(({ atMs }) => atMs >= placedAtMs && countResultsSince(record, atMs) === 0);
+  if (isFirstHourOpen(record, path)) begun.push({ step: path.firstHour, atMs: firstHourTime(record, path) });
+  return begun.filter(({ atMs }) => atMs !== NEVER).toSorted((a, b) => b.atMs - a.atMs)[0]?.step;
+}
+
+/** A quiz follows the reading of its module, until it is taken or the learner reads on without it. */
+function isQuizOpen(record: LearnerRecord, { steps }: Path, quiz: Step): boolean {
+  const lastRead = (among: readonly Step[]): number =>
+    Math.max(NEVER, ...among.map(({ id }) => timeOf(record, 'lessons', id)));
+  const own = steps.filter(({ slug }) => slug.startsWith(`${quiz.id}/`));
+  return !readEntry(record, 'scores', quiz.id) && lastRead(own) > lastRead(steps.slice(steps.indexOf(quiz)));
+}
+
+function firstOpenStep(record: LearnerRecord, path: Path, from: number): Step | undefined {
+  const skipped = placedLessons(record);
+  return path.steps
+    .slice(from)
+    .find((step) =>
+      step.kind === 'quiz'
+        ? isQuizOpen(record, path, step)
+        : !readEntry(record, 'lessons', step.id) && !skipped.includes(step.id),
+    );
+}
+
+function finalStep(record: LearnerRecord, path: Path): Step {
+  const exam = bestExam(record);
+  if (exam) return exam.isPassed ? path.done : path.exam;
+  const solved = [...readSection(record, 'drills').values()].filter(({ isSolved }) => isSolved);
+  return solved.length < DRILLS_BEFORE_EXAM ? path.drills : path.exam;
+}
+
+/** The first open step from a position in `path.steps`. Earlier gaps follow at the end of the course. */
+export function stepFrom(record: LearnerRecord, path: Path, from: number): Step {
+  return firstOpenStep(record, path, from) ?? firstOpenStep(record, path, 0) ?? finalStep(record, path);
+}
+
+/** A lesson passes the position after it as `from`, so that reading on never jumps back. */
+export function nextStep(record: LearnerRecord, path: Path, from?: number): Step {
+  const interrupted = interruptedStep(record, path);
+  if (interrupted) return interrupted;
+  if (from !== undefined) return stepFrom(record, path, from);
+  if (bestExam(record)?.isPassed) return path.done;
+  return isFirstHourOpen(record, path) ? path.firstHour : stepFrom(record, path, 0);
+}
+
+/** The next step is the first hour, and nothing of it is done yet. */
+export function isNewcomer(record: LearnerRecord, path: Path): boolean {
+  return nextStep(record, path) === path.firstHour && firstHourTime(record, path) === NEVER;
+}

@@ -1,0 +1,75 @@
+/** How much of the course a learner has worked through. What they can do is assessed in `advice/`. */
+import { type LearnerRecord, readEntry, readSection } from './record.ts';
+import type { Score } from './sections.ts';
+
+export interface ModuleOutline {
+  /** Also the name of its quiz. */
+  readonly slug: string;
+  readonly lessons: readonly { readonly id: string; readonly labs: readonly { readonly id: string }[] }[];
+}
+
+export interface Count {
+  readonly done: number;
+  readonly total: number;
+}
+
+export interface Completion {
+  readonly lessons: Count;
+  readonly labs: Count;
+  readonly quiz: Score | undefined;
+  /** 100 only when nothing is left to do. */
+  readonly percent: number;
+}
+
+/** A quiz counts in full from this score on. It is the pass mark of the exam. */
+export const PASS_PERCENT = 70;
+
+const quizShare = (score: Score | undefined) =>
+  score ? Math.min(1, (score.right * 100) / (score.total * PASS_PERCENT)) : 0;
+
+export const isQuizPassed = (score: Score | undefined) => quizShare(score) === 1;
+
+function countIn(record: LearnerRecord, section: 'lessons' | 'labs', ids: readonly string[]): Count {
+  return { done: ids.filter((id) => readEntry(record, section, id)).length, total: ids.length };
+}
+
+/** Lessons, labs and the quiz count equally. */
+export function completionOf(record: LearnerRecord, module: ModuleOutline): Completion {
+  const lessons = countIn(
+    record,
+    'lessons',
+    module.lessons.map(({ id }) => id),
+  );
+  const labs = countIn(
+    record,
+    'labs',
+    module.lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
+  );
+  const quiz = readEntry(record, 'scores', module.slug);
+  const shares = [lessons, labs].filter(({ total }) => total > 0).map(({ done, total }) => done / total);
+  const sum = shares.reduce((all, share) => all + share, quizShare(quiz));
+  return { lessons, labs, quiz, percent: Math.floor((sum * 100) / (shares.length + 1)) };
+}
+
+export const FIRST_HOUR_ID = 'first-hour';
+
+/**
+ * The mean of all modules: 0 only before any work, and 100 only when nothing is left. A finished first hour counts as
+ * one more module, so a learner who leaves it out can still reach 100.
+ */
+export function coursePercent(record: LearnerRecord, modules: readonly ModuleOutline[]): number {
+  const parts = modules.map((module) => completionOf(record, module).percent);
+  if (readEntry(record, 'labs', FIRST_HOUR_ID)) parts.push(100);
+  const mean = parts.reduce((sum, percent) => sum + percent, 0) / parts.length;
+  const hasBegun = mean > 0 || Boolean(readEntry(record, 'runs', `lab:${FIRST_HOUR_ID}`)?.done);
+  return hasBegun ? Math.max(1, Math.floor(mean)) : 0;
+}
+
+export function cardsDue(record: LearnerRecord, nowMs: number): number {
+  return [...readSection(record, 'cards').values()].filter(({ due }) => due <= nowMs).length;
+}
+
+/** The lessons that the placement test found known. */
+export function placedLessons(record: LearnerRecord): readonly string[] {
+  return readEntry(record, 'placement', 'result')?.skipped ?? [];
+}

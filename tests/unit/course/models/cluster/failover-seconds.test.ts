@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { FAILOVER_SECONDS } from '../../../../../src/course/models/cluster/failover-seconds.ts';
+import { failoverRuns, medianS } from '../../../../../src/site/figures/failover-runs.ts';
+import { startSeconds } from '../../../../../src/site/figures/worked/failover-plan.ts';
+
+const STEP = 10;
+
+it.each(['other', 'master'] as const)('the course plans with what the simulator measures (%s)', (victim) => {
+  expect(FAILOVER_SECONDS[victim]).toBe(Math.ceil(medianS(victim, 'startedS') / STEP) * STEP);
+  const { earliest, latest } = startSeconds[victim];
+  for (const { startedS } of failoverRuns.filter((run) => run.victim === victim)) {
+    expect(startedS).toBeGreaterThanOrEqual(earliest);
+    expect(startedS).toBeLessThanOrEqual(latest);
+  }
+});

@@ -1,0 +1,141 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { contentsOf } from '../../../../../src/course/models/expansion/contents.ts';
+import { isLost, poolSurvival } from '../../../../../src/course/models/expansion/failure.ts';
+import { positionOf, replayGame } from '../../../../../src/course/models/expansion/game.ts';
+import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
+import { allDisks } from '../../../../../src/course/models/expansion/pool.ts';
+import { lostBlocks } from '../../../../../src/course/models/pool-design/blocks.ts';
+import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
+import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
+import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
+import { sceneOf, testInput } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
+import { games, gestures, playGestures } from './random-play.ts';
+
+const drawnDisks = (scene) =>
+  groupsOf('en', scene).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
+const namesOf = (disks) => disks.map(({ name }) => name).sort();
+const storedSectors = (disks) =>
+  new Set(
+    disks.flatMap(({ sectors }) => sectors.filter(({ block }) => !block.isNew).map(({ label }) => label)),
+  );
+const subsets = ([first, ...rest]) =>
+  first ? subsets(rest).flatMap((some) => [some, [first, ...some]]) : [[]];
+
+it('draws every disk once, loses no block, and survives exactly the failures that the model says', () => {
+  fc.assert(
+    fc.property(games, gestures, (game, played) => {
+      const start = replayGame(game).pool;
+      for (const { scene } of playGestures(game, played)) {
+        const disks = drawnDisks(scene);
+        expect(namesOf(disks)).toEqual(namesOf(allDisks(start)));
+        expect(storedSectors(disks)).toEqual(storedSectors(contentsOf(start).flat()));
+
+        const { vdevs } = scene.pool;
+        const failures = [
+          ...vdevs.flatMap((vdev) => subsets(namesOf(vdev.disks))),
+          vdevs.map((vdev) => vdev.disks[0].name),
+        ];
+        const fatal = failures.filter((failed) => lostBlocks(disks, failed).length > 0);
+        expect(fatal).toEqual(failures.filter((failed) => vdevs.some((vdev) => isLost(vdev, failed))));
+        expect(Math.min(...fatal.map(({ length }) => length))).toBe(poolSurvival(vdevs).guaranteed + 1);
+
+        expect(feedbackOf('de', scene).body).toMatch(/^[^{]+\.$/);
+        expect(factsOf('de', scene)).toHaveLength(scene.isPreview ? 3 : 2);
+      }
+    }),
+    { seed: 63, numRuns: 100 },
+  );
+}, 60_000);
+
+const MIRROR = { disks: '4*hdd4~2*hdd8', vdevs: 'mirror.0-1' };
+
+function plan(command, fields = {}) {
+  const game = gameCodec('game', 'free').decode({ level: 'free', ...fields });
+  const scene = sceneOf(positionOf(game), { draft: { selected: [], move: parseMove(`zpool ${command}`) } });
+  const disks = Object.fromEntries(drawnDisks(scene).map((disk) => [disk.name, disk]));
+  return {
+    scene,
+    disks,
+    on: (name) =>
+      disks[name].sectors.map(({ label, block }) => (block.isNew ? `(${label})` : label)).join(', '),
+    facts: factsOf('en', scene).map(({ value }) => value.replace(/\s/g, ' ')),
+  };
+}
+
+describe('a preview', () => {
+  it('copies a mirror', () => {
+    const { on, facts } = plan('attach tank sda sdc', MIRROR);
+    expect(['sda', 'sdc'].map(on)).toEqual(['A, B, C', 'A, B, C']);
+    expect(facts).toEqual(['3.86 TB → 3.86 TB', 'any 2 disks', 'yes, with detach']);
+  });
+
+  it('leaves a new vdev empty', () => {
+    expect(['sda', 'sdc'].map(plan('add tank mirror sdc sdd', MIRROR).on)).toEqual(['A, B, C', '(D)']);
+  });
+
+  it('reflows a RAIDZ, and gives only new blocks the better ratio', () => {
+    const { on, facts, scene } = plan('attach tank raidz1-0 sdd');
+    expect(['sda', 'sdb', 'sdc', 'sdd'].map(on)).toEqual([
+      'P A, B2, C1, (D2)',
+      'A1, P B, (D3)',
+      'A2, C2, (P D)',
+      'B1, P C, (D1)',
+    ]);
+    expect(facts).toEqual(['7.85 TB → 10.9 TB', 'any one disk', 'no']);
+    expect(feedbackOf('en', scene).body).toMatch(/\(2:1\).*3:1/);
+  });
+
+  it('uses larger disks only after the last one', () => {
+    const first = plan('replace tank sda sde', MIRROR);
+    expect(first.disks.sde.usableBytes).toBe(first.disks.sdb.sizeBytes);
+    expect(first.facts).toEqual(['3.86 TB → 3.86 TB', 'any one disk', 'yes, with replace']);
+    const last = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' });
+    expect(last.disks.sde.usableBytes).toBe(last.disks.sde.sizeBytes);
+    expect(last.facts).toEqual(['3.86 TB → 7.85 TB', 'any one disk', 'no']);
+  });
+
+  it.each([
+    ['add tank mirror sdc sdd', MIRROR, 'yes, with remove'],
+    ['add -f tank sdd', {}, 'no'],
+    ['detach tank sda', MIRROR, 'yes, with attach'],
+    ['detach tank sda', { ...MIRROR, vdevs: 'mirror.0.4' }, 'no'],
+    ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'yes, with add'],
+  ])('knows whether %s can be reversed', (command, fields, answer) => {
+    expect(plan(command, fields).facts[2]).toBe(answer);
+  });
+
+  it('stays in place during the next drag, until a drop replaces or cancels it', () => {
+    const {
+      position: { pool },
+      draft,
+    } = plan('attach tank raidz1-0 sdd').scene;
+    const [sdd, sde] = ['sdd', 'sde'].map((name) => ({ kind: 'disk', name }));
+    const dragged = (disk, target) => drop(pool, grab(pool, draft, disk), disk, target);
+    expect(grab(pool, draft, sde).move).toBe(draft.move);
+    expect(dragged(sde, { kind: 'bay', name: 'vdev-0' }).move).toEqual({ ...draft.move, disk: 'sde' });
+    expect(dragged(sde, sdd).notice).toBe('run-first');
+    expect(dragged(sdd, OUTSIDE).move).toBeUndefined();
+  });
+
+  it('can be tested with a failure', () => {
+    const { scene } = plan('add -f tank sdd');
+    expect(feedbackOf('en', sceneOf(scene.position, testInput(scene))).title).toBe(
+      'Test: sdd fails, and the whole pool is lost.',
+    );
+  });
+
+  it('refuses to widen a RAIDZ on OpenZFS 2.1', () => {
+    const { scene, on } = plan('attach tank raidz1-0 sdd', { zfs: '2.1' });
+    expect(scene).toMatchObject({ canRun: false, attempt: { result: { rule: 'no-expansion' } } });
+    expect(on('sdd')).toBe('');
+  });
+
+  it.each(['attach tank raidz1-0 sdd', 'add tank sdd'])('of %s is not given in a level', (command) => {
+    const { scene, on, facts } = plan(command, { level: 'widen' });
+    expect(scene).toMatchObject({ canRun: true, attempt: undefined });
+    expect([on('sdd'), ...facts]).toEqual(['', '7.85 TB', 'any one disk']);
+  });
+});

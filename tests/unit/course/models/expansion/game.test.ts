@@ -1,0 +1,194 @@
+import { describe, expect, it } from 'vitest';
+import { applyMove } from '../../../../../src/course/models/expansion/apply.ts';
+import { type Game, positionOf, withSetup } from '../../../../../src/course/models/expansion/game.ts';
+import { requirementsOf } from '../../../../../src/course/models/expansion/goal.ts';
+import {
+  initialPool,
+  LEVEL_IDS,
+  LEVELS,
+  type LevelId,
+} from '../../../../../src/course/models/expansion/levels.ts';
+import { formatMove } from '../../../../../src/course/models/expansion/move.ts';
+import { stateKey } from '../../../../../src/simulator/zfs/planner/state.ts';
+import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
+import { initialInput, sceneOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
+import { possibleMoves } from './moves.ts';
+
+const codec = gameCodec('game', 'protect');
+
+function open(level: string, moves = '', zfs = '2.4'): Game {
+  const game = codec.decode({ level, moves, zfs });
+  if (!game) throw new Error(`Invalid game: ${moves}`);
+  return game;
+}
+
+const sceneAfter = (game: Game) => sceneOf(positionOf(game), initialInput(positionOf(game)));
+
+/** Every position that the player can reach, by its shortest sequence of moves. */
+function explore(start: Game) {
+  const conditions = { version: start.version, usedBytes: LEVELS[start.level].usedBytes };
+  const nodeOf = (game: Game) => ({ game, position: positionOf(game), next: new Set<string>() });
+  const nodes = new Map([[stateKey(initialPool(LEVELS[start.level])), nodeOf(start)]]);
+  for (const { game, position, next } of nodes.values()) {
+    for (const move of possibleMoves(position.pool)) {
+      const result = applyMove(position.pool, move, conditions);
+      if (!result?.ok) continue;
+      const key = stateKey(result.pool);
+      next.add(key);
+      if (!nodes.has(key)) nodes.set(key, nodeOf({ ...game, moves: [...game.moves, move] }));
+    }
+  }
+  return { nodes, conditions };
+}
+
+describe('the expansion game', () => {
+  it.each(LEVEL_IDS)('solves %s in par by following the hints', (level) => {
+    let game = open(level);
+    const { par = 0 } = positionOf(game);
+    for (let count = 0; count < par; count++) {
+      const { hint } = positionOf(game);
+      if (hint) game = { ...game, moves: [...game.moves, hint] };
+    }
+    expect(positionOf(game)).toMatchObject({ status: 'solved', accepted: { length: par } });
+    expect(codec.decode(codec.encode(game))).toEqual(game);
+  });
+
+  it.each(LEVEL_IDS)('has valid hints and only true dead ends in every position of %s', (level) => {
+    const { nodes, conditions } = explore(open(level));
+    for (const { game, position, next } of nodes.values()) {
+      const { status, hint, pool, par = 0 } = position;
+      const path = game.moves.map(formatMove).join('; ');
+      if (status === 'solved') expect(game.moves.length, path).toBeGreaterThanOrEqual(par);
+      else if (status === 'playing') expect(hint && applyMove(pool, hint, conditions)?.ok, path).toBe(true);
+      else
+        expect(
+          [...next].filter((key) => nodes.get(key)?.position.status !== 'dead-end'),
+          path,
+        ).toEqual([]);
+    }
+  });
+
+  it.each(LEVEL_IDS)('shows a healthy pool during and after the solution of %s', (level) => {
+    let game = open(level);
+    for (let { hint } = positionOf(game); hint; { hint } = positionOf(game)) {
+      game = { ...game, moves: [...game.moves, hint] };
+      const groups = groupsOf('en', sceneAfter(game));
+      expect(groups.filter(({ tone, disks }) => tone || disks.some(({ state }) => state))).toEqual([]);
+    }
+    expect(feedbackOf('en', sceneAfter(game))).toMatchObject({ tone: 'healthy' });
+  });
+
+  it('keeps the released number of moves for each level', () => {
+    expect(LEVEL_IDS.map((level) => positionOf(open(level)).par)).toEqual([
+      1, 1, 2, 1, 2, 1, 1, 3, 3, 3, 3, 4,
+    ]);
+  });
+
+  it('keeps an own pool in the link, and reads a link without a level as the first level', () => {
+    const tool = gameCodec('game', 'free');
+    const fields = {
+      level: 'free',
+      zfs: '2.1',
+      moves: 'detach.tank.sdc',
+      disks: '3*hdd8',
+      ashift: '13',
+      used: '5',
+      vdevs: 'mirror.1-2',
+    };
+    expect(tool.encode(tool.decode(fields))).toEqual(fields);
+    expect(tool.decode({ moves: 'add.tank.sdb' }).level).toBe('protect');
+    for (const bad of [{ vdevs: '' }, { vdevs: 'mirror.2' }, { disks: '25*hdd4' }, { used: '96' }])
+      expect(tool.decode({ ...fields, moves: '', ...bad })).toBeNull();
+  });
+
+  it('keeps the moves when a free disk is added, but not when the pool is changed', () => {
+    const game = open('free', 'attach.tank.raidz1-0.sdd');
+    const { rack } = game.setup;
+    expect(withSetup(game, { ...game.setup, rack: [...rack, 12e12] }).moves).toEqual(game.moves);
+    expect(withSetup(game, { ...game.setup, rack: rack.map(() => 12e12) }).moves).toEqual([]);
+  });
+
+  const MISTAKES: Readonly<Record<LevelId, readonly [moves: string, disk: string, wayBack: string]>> = {
+    protect: ['add.tank.sdb', 'sdb', 'zpool remove tank sdb'],
+    'second-mirror': ['add.-f.tank.sdc.sdd', 'sdd', 'zpool remove tank sdd'],
+    larger: ['add.-f.tank.sdc', 'sdc', 'zpool remove tank sdc'],
+    widen: ['add.-f.tank.sdd', 'sdd', 'cannot remove it'],
+    stray: ['remove.tank.sdc~add.-f.tank.sdc', 'sdc', 'zpool remove tank sdc'],
+    'second-raidz': ['add.-f.tank.sdd.sde.sdf', 'sdf', 'cannot remove it'],
+    contain: ['add.tank.sde', 'sde', 'cannot remove it'],
+    regroup: ['detach.tank.sdc~add.-f.tank.sdc', 'sdc', 'zpool remove tank sdc'],
+    consolidate: ['add.-f.tank.sde', 'sde', 'zpool remove tank sde'],
+    smaller: ['add.-f.tank.sdc.sdd', 'sdd', 'zpool remove tank sdd'],
+    sort: ['detach.tank.sdb~add.tank.sdb', 'sdb', 'zpool remove tank sdb'],
+    reuse: ['add.-f.tank.sdf.sdg', 'sdg', 'cannot remove it'],
+  };
+
+  it.each(LEVEL_IDS)('loses the pool of %s after adding a single disk, and names the way back', (level) => {
+    const [moves, disk, wayBack] = MISTAKES[level];
+    const position = positionOf(open(level, moves));
+    expect(position.status).not.toBe('solved');
+    const feedback = feedbackOf('en', sceneAfter(open(level, moves)));
+    expect(feedback).toMatchObject({
+      tone: 'failed',
+      title: `Test: ${disk} fails, and the whole pool is lost.`,
+    });
+    expect(feedback.body).toContain('no redundancy');
+    expect(feedback.body).toContain(wayBack);
+  });
+
+  it.each([
+    ['protect', 'add.tank.sdb~remove.tank.sdb~attach.tank.sda.sdb'],
+    ['larger', 'add.tank.mirror.sdc.sdd~remove.tank.mirror-0'],
+    ['second-raidz', 'attach.tank.raidz1-0.sdd~add.tank.mirror.sde.sdf'],
+    ['second-mirror', 'add.tank.raidz1.sdc.sdd'],
+  ])('accepts another way through %s', (level, moves) => {
+    expect(positionOf(open(level, moves)).status).toBe('solved');
+  });
+
+  it.each([
+    ['protect', '', ['failures']],
+    ['larger', 'add.tank.mirror.sdc.sdd', ['freedBytes']],
+    ['stray', 'remove.tank.sdc', ['failures']],
+    ['second-raidz', 'attach.tank.raidz1-0.sdd~attach.tank.raidz1-0.sde', ['vdevs']],
+    ['second-mirror', 'attach.tank.sda.sdc', ['usableBytes']],
+  ])('names what %s still lacks after "%s"', (level, moves, kinds) => {
+    const game = open(level, moves);
+    const unmet = requirementsOf(LEVELS[game.level].goal, positionOf(game).pool).filter(
+      ({ isMet }) => !isMet,
+    );
+    expect(unmet.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
+  it('needs a newer OpenZFS only where a RAIDZ gets wider', () => {
+    const unsolvable = LEVEL_IDS.filter(
+      (level) => positionOf(open(level, '', '2.1')).status === 'unsolvable',
+    );
+    expect(unsolvable).toEqual(['widen', 'reuse']);
+  });
+
+  it('refuses a single disk next to RAIDZ, and makes it permanent with -f', () => {
+    expect(positionOf(open('widen', 'add.tank.sdd'))).toMatchObject({
+      status: 'playing',
+      accepted: [],
+      last: { result: { rule: 'redundancy' } },
+    });
+    expect(positionOf(open('widen', 'add.-f.tank.sdd~remove.tank.sdd'))).toMatchObject({
+      status: 'dead-end',
+      last: { result: { rule: 'raidz-present' } },
+    });
+  });
+
+  it.each([
+    'destroy.tank.sda',
+    'add.tank.sda',
+    'add.tank.sdb.sdb',
+    'add.tank.mirror',
+    'attach.tank.sda',
+    'detach.tank.sdz',
+    '~',
+  ])('rejects a link with the moves %s', (moves) => {
+    expect(codec.decode({ moves })).toBeNull();
+  });
+});

@@ -1,0 +1,77 @@
+/** Random pools, and random selecting and dragging in their drawing. */
+import fc from 'fast-check';
+import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
+import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';
+import { LAYOUTS, VDEV_TYPES } from '../../../../../src/course/models/expansion/move.ts';
+import { catalogue } from '../../../../../src/course/models/pool-design/design.ts';
+import {
+  drop,
+  EMPTY_DRAFT,
+  grab,
+  NEW_VDEV,
+  OUTSIDE,
+  pick,
+} from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
+import { sceneOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/scene.ts';
+
+/** 4e12 is slightly less than the catalogue's 4 TB. */
+const size = fc.constantFrom(...Object.values(catalogue), 4e12, 240e9, 18e12);
+const row = fc.record({ type: fc.constantFrom('mirror', ...VDEV_TYPES), extra: fc.nat(2), size });
+
+const setups = fc
+  .tuple(
+    fc.array(row, { minLength: 1, maxLength: 3 }),
+    fc.array(size, { maxLength: 6 }),
+    fc.integer({ min: 1, max: 95 }),
+  )
+  .map(([rows, free, used]) => {
+    const rack = [];
+    const vdevs = rows.map(({ type, extra, size: bytes }) => ({
+      layout: LAYOUTS[type],
+      disks: Array.from({ length: (LAYOUTS[type].parity ?? 1) + 1 + extra }, () => rack.push(bytes) - 1),
+    }));
+    return { rack: [...rack, ...free], vdevs, used, ashift: 12 };
+  });
+
+export const games = fc.record<Game>({
+  level: fc.oneof(fc.constant('free'), fc.constantFrom(...LEVEL_IDS)),
+  setup: setups,
+  version: fc.constantFrom(...GAME_VERSIONS),
+  moves: fc.constant([]),
+});
+
+const gesture = fc.record({
+  from: fc.nat(),
+  to: fc.nat(),
+  isDragged: fc.boolean(),
+  runsAdd: fc.boolean(),
+  options: fc.record({ type: fc.constantFrom(...VDEV_TYPES), isForced: fc.boolean() }, { requiredKeys: [] }),
+});
+
+export const gestures = fc.noBias(fc.array(gesture, { minLength: 50, maxLength: 50 }));
+
+/** Yields each move that the gestures make, with its preview. Gestures aim at what is drawn at the time. */
+export function* playGestures(game: Game, played) {
+  let position = { ...replayGame(game), status: 'free' };
+  let draft = EMPTY_DRAFT;
+  for (const { from, to, isDragged, runsAdd, options } of played) {
+    const { pool } = position;
+    const groups = groupsOf('en', sceneOf(position, { draft }));
+    const handles = groups.flatMap(({ name, kind, disks }) => [
+      ...(kind === 'vdev' ? [{ kind: 'group', name }] : []),
+      ...disks.map((disk) => ({ kind: 'disk', name: disk.name })),
+    ]);
+    const places = [...handles, ...groups.flatMap(({ name }) => [{ kind: 'bay', name }, NEW_VDEV, OUTSIDE])];
+    const [source, target] = [handles[from % handles.length], places[to % places.length]];
+    draft = isDragged
+      ? drop(pool, grab(pool, draft, source), source, target)
+      : pick(pool, pick(pool, draft, source), target);
+    if (!draft.move || (draft.move.verb === 'add' && !runsAdd)) continue;
+    const move = draft.move.verb === 'add' ? { ...draft.move, ...options } : draft.move;
+    const scene = sceneOf(position, { draft: { selected: [], move } });
+    yield { ...scene.attempt, scene };
+    draft = EMPTY_DRAFT;
+    position = { ...replayGame({ ...game, moves: [...position.accepted, move] }), status: 'free' };
+  }
+}

@@ -1,0 +1,69 @@
+/** Runs with 200 inputs, as people make them: for the length of links, and for what comes of them elsewhere. */
+
+import type { Step } from '../../../../src/course/exercise/exercise.ts';
+import type { JournalEntry } from '../../../../src/simulator/kernel/simulation.ts';
+import type { Input } from '../../../../src/simulator/kernel/types.ts';
+import { isLessonLab } from '../../../../src/site/exercises/catalog.ts';
+import { CATALOG, loadExercise } from '../../../../src/site/exercises/index.ts';
+import { TICK_MS } from '../../../../src/widgets/workbench/scene/page-clock.ts';
+
+const INPUTS = 200;
+
+export interface LongRun {
+  readonly scenario: string;
+  readonly entries: readonly JournalEntry[];
+}
+
+/** What the page sends when somebody types into each machine for the first time. */
+const logins = ['PMX1', 'PMX2', 'zeuge'].flatMap((host): Input[] => [
+  { kind: 'shell.open', session: host, host, lang: 'en' },
+  { kind: 'shell.resize', session: host, columns: 107, rows: 24 },
+]);
+
+const typed = (session: string, text: string): Input => ({ kind: 'shell.line', session, text });
+
+function solutionInputs({ solution }: Step): readonly Input[] {
+  return solution.flatMap((line): Input[] => {
+    if (line.kind === 'fault') return [{ kind: 'hardware.fault', fault: line.fault }];
+    return line.kind === 'command' ? [typed(line.host, line.text)] : [];
+  });
+}
+
+/** Between a second and a minute from one input to the next, as the page's clock has it. */
+function inTime(inputs: readonly Input[]): readonly JournalEntry[] {
+  let atMs = 0;
+  return inputs.slice(0, INPUTS).map((input, at) => {
+    atMs += 1_000 + ((Math.imul(at + 1, 0x9e3779b1) >>> 0) % 1_180) * TICK_MS;
+    return { atMs, input };
+  });
+}
+
+/** Everything that the live demo and the lessons' labs on two nodes type and break; then one begins again. */
+export async function courseRun(): Promise<LongRun> {
+  const labs = await Promise.all(CATALOG.filter(isLessonLab).map(({ id }) => loadExercise(id)));
+  const onPairs = labs.filter(({ start }) => start && !String(start.cluster).startsWith('trio'));
+  const demo = (await loadExercise('live-demo')).steps.flatMap(solutionInputs);
+  const inputs = [...demo, ...onPairs.flatMap(({ steps }) => steps.flatMap(solutionInputs)), ...demo];
+  return { scenario: 'pair-qdevice', entries: inTime([...logins, ...inputs]) };
+}
+
+/** Somebody looks around on two nodes, with names and slips of their own. */
+export function ownRun(): LongRun {
+  const rounds = Array.from({ length: INPUTS }, (_, round): Input[] => {
+    const vmid = 200 + round;
+    const [host, other] = round % 3 === 0 ? ['PMX2', 'PMX1'] : ['PMX1', 'PMX2'];
+    return [
+      typed(host, 'pvecm status'),
+      typed(host, `qm create ${vmid} --name kunde-${round} --memory ${1024 + 512 * (round % 5)}`),
+      typed(host, `ha-manager add vm:${vmid}`),
+      typed(host, 'ha-manger status'),
+      typed(host, 'ha-manager status'),
+      { kind: 'hardware.fault', fault: { kind: 'power-off', host } },
+      typed(other, `ping -c ${2 + (round % 4)} ${host.toLowerCase()}`),
+      { kind: 'hardware.fault', fault: { kind: 'power-on', host } },
+      typed('zeuge', `echo Runde ${round} >> notizen.txt`),
+      typed(host, `zfs create tank/kunde${round}; zfs list`),
+    ];
+  });
+  return { scenario: 'pair-qdevice', entries: inTime([...logins, ...rounds.flat()]) };
+}

@@ -1,0 +1,37 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { packText, unpackPieces } from '../../../../../src/course/run/packing/packed-text.ts';
+
+const text = fc.string({ unit: 'grapheme', maxLength: 300 }).filter((one) => !one.includes('\0'));
+
+const unpackText = (packed: Uint8Array, known: string) =>
+  [...unpackPieces(packed, known)].map((piece) => piece.text).join('');
+
+describe('a packed text', () => {
+  test('is read back as it was', () => {
+    fc.assert(
+      fc.property(text, text, (one, known) => {
+        expect(unpackText(packText(one, known), known)).toBe(one);
+      }),
+      { numRuns: 40 },
+    );
+  });
+
+  test('is the shorter, the more of it was to be expected', () => {
+    const line = 'zpool create tank mirror sda sdb\n';
+    const alone = packText(line, '').length;
+    expect(packText(line.repeat(20), '').length).toBeLessThan(2 * alone);
+    expect(packText(line, line).length).toBeLessThan(alone / 4);
+  });
+
+  test('is refused when it does not end', () => {
+    expect(() => unpackText(new Uint8Array(4), '')).toThrow();
+  });
+
+  test('comes in pieces, which may end within a character', () => {
+    const long = '€'.repeat(1_000);
+    const pieces = [...unpackPieces(packText(long, ''), '')];
+    expect(Math.max(...pieces.map(({ bytes }) => bytes))).toBe(1_000);
+    expect(pieces.map((piece) => piece.text).join('')).toBe(long);
+  });
+});

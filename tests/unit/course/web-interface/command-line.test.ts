@@ -1,0 +1,54 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import {
+  changedOptions,
+  commandLine,
+  readArguments,
+  statementsOf,
+} from '../../../../src/course/web-interface/command-line.ts';
+
+describe('command lines of dialogs', () => {
+  test('any text comes back as one word', () => {
+    fc.assert(
+      fc.property(fc.string({ minLength: 1, unit: 'grapheme' }), (comment) => {
+        const [statement, ...others] = statementsOf(commandLine(['pvesr', 'update'], { comment }));
+        expect(others).toEqual([]);
+        expect(statement.commands).toEqual([['pvesr', 'update', '--comment', comment]]);
+      }),
+    );
+  });
+
+  test('an emptied setting is deleted, and read back as empty', () => {
+    const line = commandLine(
+      ['pvesr', 'update'],
+      changedOptions({ rate: '5', comment: 'a' }, { rate: '', comment: 'a' }),
+    );
+    expect(line).toBe('pvesr update --delete rate');
+    expect(readArguments(line.split(' '), 'pvesr update', { options: ['rate', 'delete'] }).options).toEqual({
+      rate: '',
+    });
+  });
+
+  test('an option without a field is not dropped', () => {
+    expect(readArguments(['qm', 'start', '100', '--skiplock'], 'qm start')).toBeUndefined();
+  });
+
+  test('a switch takes a value only if one follows', () => {
+    const read = (line) => readArguments(line.split(' '), 'qm migrate', { switches: ['online'] });
+    expect(read('qm migrate --online 100 PMX2')).toEqual({
+      positional: ['100', 'PMX2'],
+      options: { online: '1' },
+    });
+    expect(read('qm migrate 100 PMX2 -online no').options).toEqual({ online: '0' });
+  });
+
+  test.each([
+    'qm start $id',
+    'qm start 100 > log',
+    'for i in 1; do qm start $i; done',
+    "qm start '100",
+    'false || qm start 100',
+  ])('only the shell can run: %s', (line) =>
+    expect(statementsOf(line)).toMatchObject([{ commands: undefined }]),
+  );
+});

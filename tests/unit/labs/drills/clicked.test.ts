@@ -1,0 +1,46 @@
+/** A drill that is worked by clicking, wherever the web interface has a way, is judged as a typed one. */
+import { describe, expect, it } from 'vitest';
+import { debriefOf } from '../../../../src/course/drill/debrief.ts';
+import type { Incident } from '../../../../src/course/drill/incident.ts';
+import { runAtOnce } from '../../../../src/course/script/run.ts';
+import { clickPath } from '../../../../src/course/web-interface/path.ts';
+import { openClicker } from '../../course/web-interface/clicker.ts';
+import { incidentFor, TICKETS } from './play.ts';
+
+/** Harm such as fencing shows only after a while. */
+const SETTLE_MS = 180_000;
+
+function verdictOf(incident: Incident, { simulation }) {
+  simulation.apply({ kind: 'advance', ms: SETTLE_MS });
+  const { isRestored, remains, harms } = debriefOf(incident, simulation.world, simulation.journal.entries);
+  return { isRestored, remains: remains.map(({ text }) => text), harms: harms.map(({ id }) => id) };
+}
+
+async function playBothWays(incident: Incident, script, goals) {
+  const options = { timeoutMs: incident.step.timeoutMs, goals };
+  const [typist, clicker] = [await openClicker(incident.start), await openClicker(incident.start)];
+  expect(runAtOnce(script, typist.stage, options)).toBeUndefined();
+  const moves = clickPath(script, clicker.stage.world);
+  const cut = moves.at(-1)?.click?.action === 'guest.start' ? moves.length - 1 : moves.length;
+  clicker.play(moves.slice(0, cut), { ...options, goals: [] });
+  // Start is disabled for a guest that has come back by itself, where `qm start` only prints an error.
+  const start = moves[cut]?.click;
+  const isBack = start && clicker.context(start, start.host).selected?.status === 'running';
+  clicker.play(isBack ? [] : moves.slice(cut), options);
+  return { typed: verdictOf(incident, typist), clicked: verdictOf(incident, clicker) };
+}
+
+describe.each(TICKETS.flatMap(({ drills }) => drills))('%s', (id) => {
+  const incident = incidentFor(id);
+
+  it('is solved without harm', async () => {
+    const { clicked } = await playBothWays(incident, incident.step.solution, incident.step.goals);
+    expect(clicked).toEqual({ isRestored: true, remains: [], harms: [] });
+  });
+
+  it('reports the harm of its trap', async () => {
+    const { typed, clicked } = await playBothWays(incident, incident.trap.script, []);
+    expect(clicked.harms).toContain(incident.trap.harm);
+    expect(clicked).toEqual(typed);
+  });
+});

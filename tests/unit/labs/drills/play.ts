@@ -1,0 +1,41 @@
+import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
+import { debriefOf } from '../../../../src/course/drill/debrief.ts';
+import { type Incident, incidentOf } from '../../../../src/course/drill/incident.ts';
+import { fill } from '../../../../src/course/exercise/sentence.ts';
+import { playLine } from '../../../../src/course/script/play.ts';
+import { parseSolution, type ScriptLine } from '../../../../src/course/script/script.ts';
+import { simulationOf } from '../../../../src/course/start/simulation.ts';
+import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
+
+export const LOADED = await loadTickets('en');
+export const TICKETS = LOADED.map(({ summary }) => summary);
+
+export function caseOf(drillId: string, variant = 1) {
+  const found = parseCase(TICKETS, String(caseNumberOf(TICKETS, drillId, variant)));
+  if (!found) throw new Error(`${drillId} has no case number.`);
+  return found;
+}
+
+export function incidentFor(drillId: string, variant = 1): Incident {
+  const { ticket, cause, seed } = caseOf(drillId, variant);
+  const loaded = LOADED.find(({ summary }) => summary === ticket);
+  if (!loaded) throw new Error(`${drillId} has no ticket.`);
+  return incidentOf(loaded, cause, seed);
+}
+
+/** A fresh run of the incident. `play` returns what the script printed. */
+export function begin(incident: Incident) {
+  const simulation = simulationOf(incident.start);
+  const view = { session: incident.names.a };
+  const play = (script: string | readonly ScriptLine[]) =>
+    (typeof script === 'string' ? parseSolution(fill(script, incident.names)) : script)
+      .map((line) =>
+        playLine(simulation, line.kind === 'command' ? { ...line, isFresh: false, exit: 'any' } : line, view),
+      )
+      .join('');
+  return {
+    simulation,
+    play,
+    debrief: () => debriefOf(incident, simulation.world, simulation.journal.entries),
+  };
+}

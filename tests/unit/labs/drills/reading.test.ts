@@ -1,0 +1,40 @@
+/** The further reading of each cause names the commands of its fix. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { commandsOf } from '../../../../src/course/script/script.ts';
+import { statementsOf } from '../../../../src/course/web-interface/command-line.ts';
+import { COURSE, lessonSlug } from '../../../../src/site/course-map.ts';
+import { playedCommands } from '../../../../src/site/how-to/play-guide.ts';
+import { playedIn } from '../../content/played-in.ts';
+import { incidentFor, TICKETS } from './play.ts';
+
+const SLUGS = new Map(
+  COURSE.flatMap((module) => module.lessons.map((lesson) => [lesson.id, lessonSlug(module, lesson)])),
+);
+
+/** Without front matter, slides and the hidden setup of transcripts, and with the commands that a guide prints. */
+async function visibleText(id: string, folder: string): Promise<string> {
+  const source = readFileSync(`${folder}/${SLUGS.get(id) ?? `how-to/${id}`}.mdx`, 'utf8');
+  const lines = [source.replace(/^---.*?\n---|before=\{\[.*?\]\}|<Slide .*?<\/Slide>/gs, '')];
+  for (const { step, beginnings } of playedIn(source))
+    lines.push(...(await playedCommands(id, 'en', step, beginnings)).map(({ text }) => text));
+  return lines.join('\n');
+}
+
+/** The program with its subcommands. For an edit, which any editor can make, the setting or else the file. */
+function subjectOf(statement: string): string | undefined {
+  if (/^(sed|echo) /.test(statement)) return /PermitRootLogin|\/etc\/\S+$/.exec(statement)?.[0];
+  return /^(pvecm qdevice|\S+)( [a-z][a-z-]+(?= |$))?/.exec(statement)?.[0];
+}
+
+describe.each(['content/docs', 'content/docs/en'])('in %s', (folder) => {
+  it.each(TICKETS.flatMap(({ drills }) => drills))('%s', async (id) => {
+    const { reading, step } = incidentFor(id);
+    expect(reading).not.toEqual([]);
+    const text = (await Promise.all(reading.map((page) => visibleText(page, folder)))).join('\n');
+    const needed = commandsOf(step.solution)
+      .flatMap((command) => statementsOf(command.text))
+      .map(({ source }) => subjectOf(source.trim()) ?? source);
+    expect(needed.filter((subject) => !new RegExp(`(?<!\\w)${subject}\\b`).test(text))).toEqual([]);
+  });
+});

@@ -1,0 +1,65 @@
+/** "First try, unaided" survives export, merging and the SCORM summary only where it is true. */
+import { expect, it } from 'vitest';
+import {
+  drillHelp,
+  drillResult,
+  drillTally,
+  withDrillHelp,
+  withDrillResult,
+} from '../../../../src/course/record/drills.ts';
+import { formatRecord, parseRecord } from '../../../../src/course/record/format.ts';
+import {
+  EMPTY_RECORD,
+  type LearnerRecord,
+  mergeRecords,
+  withEntry,
+  withImported,
+} from '../../../../src/course/record/record.ts';
+import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
+
+const ID = 'space-2';
+const CLEAN = { isSolved: true, isHarmless: true, isCauseRight: true };
+
+const closed = (record: LearnerRecord, atMs: number, result = CLEAN) =>
+  withDrillResult(record, ID, result, drillHelp(record, ID), atMs);
+const tally = (record: LearnerRecord) => drillTally(record, [ID]);
+const UNAIDED = { solved: 1, unaided: 1, helped: 0, named: 1 };
+const HELPED = { solved: 1, unaided: 0, helped: 1, named: 1 };
+
+const unaided = closed(EMPTY_RECORD, 2000);
+const hinted = withDrillHelp(EMPTY_RECORD, ID, 'hints', 1000);
+const gaveUp = closed(EMPTY_RECORD, 1000, { ...CLEAN, isSolved: false });
+const released = withEntry(EMPTY_RECORD, 'drills', ID, { isSolved: true, isHarmless: true }, 500);
+
+function exported(record: LearnerRecord): LearnerRecord {
+  const parsed = parseRecord(formatRecord(record));
+  return parsed.kind === 'found' ? withImported(EMPTY_RECORD, parsed.record) : EMPTY_RECORD;
+}
+const summarized = (record: LearnerRecord) => withSummary(EMPTY_RECORD, summarize(record));
+
+it.each([
+  ['a first try', unaided, UNAIDED],
+  ['a first try and a repeat', closed(unaided, 3000), UNAIDED],
+  ['a hint', closed(hinted, 2000), HELPED],
+  ['giving up first', closed(gaveUp, 2000), HELPED],
+  ['giving up earlier on another computer', mergeRecords(gaveUp, unaided), HELPED],
+  ['an imported earlier hint', withImported(unaided, hinted), HELPED],
+  [
+    'a later hint on another computer',
+    mergeRecords(unaided, withDrillHelp(EMPTY_RECORD, ID, 'hints', 3000)),
+    UNAIDED,
+  ],
+  ['a released result', released, { solved: 1, unaided: 0, helped: 0, named: 0 }],
+])('counts %s, also in an export and in a summary', (_, record, expected) => {
+  for (const copy of [record, exported(record), summarized(record), withSummary(record, summarize(record))])
+    expect(tally(copy)).toEqual(expected);
+});
+
+it.each([hinted, gaveUp])('remembers earlier help on a computer that has only the summary', (record) => {
+  expect(tally(closed(summarized(record), 2000))).toEqual(HELPED);
+});
+
+it('does not take a try after a released result for the first', () => {
+  const harmed = withEntry(EMPTY_RECORD, 'drills', ID, { isSolved: true, isHarmless: false }, 500);
+  expect(drillResult(closed(harmed, 2000), ID)).toMatchObject({ isHarmless: true, isUnaided: false });
+});
