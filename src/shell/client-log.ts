@@ -1,7 +1,7 @@
 /** The exam's record of what a client outside the cluster saw of each guest. It is rendered from state and read-only. */
 import { answeredSpans } from '../simulator/guests/client-reach.ts';
-import { localFileSystem } from '../simulator/os/filesystem.ts';
-import { placeFile } from '../simulator/os/local-space.ts';
+import { localFileSystem } from '../simulator/os/files/filesystem.ts';
+import { placeFile } from '../simulator/os/files/local-space.ts';
 import type { FileSystem } from '../simulator/os/types.ts';
 import { secondsAt } from '../simulator/os/wall-clock.ts';
 import { CLIENT_LOG } from './client-log-place.ts';

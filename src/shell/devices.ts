@@ -1,6 +1,6 @@
 /** `/dev` and `/proc`: files whose content the kernel makes up when they are read. */
 
-import { byteLength, randomContent, zeroContent } from '../simulator/os/content.ts';
+import { byteLength, randomContent, zeroContent } from '../simulator/os/files/content.ts';
 import { release } from '../simulator/os/release.ts';
 import type { DeviceNumber, FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
 import { zfsOf } from '../simulator/zfs/pool-state.ts';

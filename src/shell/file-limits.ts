@@ -1,7 +1,7 @@
 /** Applies the shell's limits to changes of files. */
-import { isBulk, piecesOf } from '../simulator/os/content.ts';
-import { fileCount } from '../simulator/os/directory-index.ts';
-import { localFileSystem } from '../simulator/os/filesystem.ts';
+import { isBulk, piecesOf } from '../simulator/os/files/content.ts';
+import { fileCount } from '../simulator/os/files/directory-index.ts';
+import { localFileSystem } from '../simulator/os/files/filesystem.ts';
 import type { FileSystem } from '../simulator/os/types.ts';
 import { runningPmxcfs } from '../simulator/pmxcfs/cluster-link.ts';
 import { clusterFileSystem } from '../simulator/pmxcfs/filesystem.ts';

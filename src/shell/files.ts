@@ -2,9 +2,9 @@
 
 import { mappedContent, mappedFileSystem } from '../simulator/ceph/mapped-images.ts';
 import { vmFileSystem } from '../simulator/guests/vm-files.ts';
-import { localFileSystem } from '../simulator/os/filesystem.ts';
-import { imageFileSystem } from '../simulator/os/image-file-system.ts';
-import { join, normalise } from '../simulator/os/paths.ts';
+import { imageFileSystem } from '../simulator/os/disks/image-file-system.ts';
+import { localFileSystem } from '../simulator/os/files/filesystem.ts';
+import { join, normalise } from '../simulator/os/files/paths.ts';
 import type { FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
 import { runningPmxcfs } from '../simulator/pmxcfs/cluster-link.ts';
 import { clusterFileSystem } from '../simulator/pmxcfs/filesystem.ts';

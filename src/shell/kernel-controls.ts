@@ -3,11 +3,11 @@
 import { disksOf, plugDisk, pullDisk } from '../simulator/hardware/disks.ts';
 import { NIC_SPEED_MBIT } from '../simulator/hardware/network-card.ts';
 import type { Disk } from '../simulator/hardware/types.ts';
-import { SECTOR } from '../simulator/os/block-devices.ts';
+import { SECTOR } from '../simulator/os/disks/block-devices.ts';
 import type { FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
 import { parameterNames, parameterValue, setParameter } from '../simulator/zfs/parameters.ts';
 import { deviceFileSystem } from './devices.ts';
-import { carrierChanges, type InterfaceView, interfacesOf } from './programs/system/interfaces.ts';
+import { carrierChanges, type InterfaceView, interfacesOf } from './programs/network/interfaces.ts';
 import type { ShellContext } from './types.ts';
 
 const ZFS_PARAMETERS = '/sys/module/zfs/parameters';

@@ -3,9 +3,9 @@ import { mappedContent } from '../simulator/ceph/mapped-images.ts';
 import type { World } from '../simulator/cluster.ts';
 import { guestConfig } from '../simulator/guests/config.ts';
 import { attachedDisks } from '../simulator/guests/disks.ts';
-import { byteLength } from '../simulator/os/content.ts';
-import { ext4Space } from '../simulator/os/disk-file-systems.ts';
-import { treeOfImage } from '../simulator/os/image-files.ts';
+import { ext4Space } from '../simulator/os/disks/disk-file-systems.ts';
+import { treeOfImage } from '../simulator/os/disks/image-files.ts';
+import { byteLength } from '../simulator/os/files/content.ts';
 import { findVolume } from '../simulator/storage/volumes.ts';
 
 interface MountedImage {

@@ -1,6 +1,6 @@
 /** Content as characters, for programs that cannot work on a description of it. */
-import { byteLength, isBulk } from '../simulator/os/content.ts';
-import { expanded } from '../simulator/os/content-text.ts';
+import { byteLength, isBulk } from '../simulator/os/files/content.ts';
+import { expanded } from '../simulator/os/files/content-text.ts';
 import { COST, checkTextLength, LimitExceeded, spend } from './limits.ts';
 
 export function charactersOf(content: string): string {

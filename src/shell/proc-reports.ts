@@ -1,8 +1,8 @@
 import { blockNodes, withChildren } from './block-devices/nodes.ts';
 import { swapsText } from './block-devices/swap.ts';
 import { arcStatisticsText } from './programs/arc/statistics.ts';
-import { swapUsage } from './programs/system/memory.ts';
-import { memoryText } from './programs/system/memory-text.ts';
+import { swapUsage } from './programs/processes/memory.ts';
+import { memoryText } from './programs/processes/memory-text.ts';
 import { processorsText } from './programs/system/processors.ts';
 import type { ShellContext } from './types.ts';
 

@@ -7,7 +7,7 @@ import type { SimEvent } from './kernel/types.ts';
 import { kernelLog } from './os/kernel-log.ts';
 import { osLog } from './os/log.ts';
 import { type LogLine, type LogTable, linesFor, PRIORITY } from './os/log-line.ts';
-import { sshdLog } from './os/sshd-log.ts';
+import { sshdLog } from './os/network/sshd-log.ts';
 import { unitDefinition } from './os/unit-table.ts';
 import { renderPmxcfsLog } from './pmxcfs/log.ts';
 import { quorumLog } from './quorum/log.ts';

@@ -4,10 +4,10 @@ import { puzzleNames, puzzles } from '../../src/course/models/pool-planner/journ
 import { taskOf } from '../../src/course/models/pool-planner/model.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { LAB, labNode } from '../../src/simulator/scenarios/lab-world.ts';
-import type { Layout } from '../../src/simulator/zfs/layout.ts';
 import { planPool } from '../../src/simulator/zfs/planner/plan.ts';
 import type { PlanDisk, PlanTask, WantedVdev } from '../../src/simulator/zfs/planner/task.ts';
-import { poolSpace } from '../../src/simulator/zfs/pool-space.ts';
+import { poolSpace } from '../../src/simulator/zfs/space/pool-space.ts';
+import type { Layout } from '../../src/simulator/zfs/vdev/layout.ts';
 import { quantile, timed } from './measure.ts';
 
 const HOST = 'PMX1';

@@ -2,11 +2,12 @@
  * Replays the two tables of the zfs recordings: each row is a pool that is computed anew and compared. Columns that need
  * what a running pool writes by and by stand in `left-out.ts`.
  */
-import { wholeDiskBytes } from '../../src/simulator/zfs/device.ts';
-import type { Geometry, Layout, TopLevelVdev } from '../../src/simulator/zfs/layout.ts';
-import { occupiedSpace } from '../../src/simulator/zfs/occupied.ts';
-import { poolSpace } from '../../src/simulator/zfs/pool-space.ts';
-import { thickReservation } from '../../src/simulator/zfs/reservation.ts';
+
+import { occupiedSpace } from '../../src/simulator/zfs/space/occupied.ts';
+import { poolSpace } from '../../src/simulator/zfs/space/pool-space.ts';
+import { thickReservation } from '../../src/simulator/zfs/space/reservation.ts';
+import { wholeDiskBytes } from '../../src/simulator/zfs/vdev/device.ts';
+import type { Geometry, Layout, TopLevelVdev } from '../../src/simulator/zfs/vdev/layout.ts';
 import type { TableRecording } from './recording.ts';
 import type { ScenarioResult, StepResult } from './result.ts';
 import { unreplayedTable } from './unreplayed.ts';

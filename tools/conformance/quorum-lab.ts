@@ -3,7 +3,7 @@
 import { nodesOf, withoutNode } from '../../src/shell/programs/pvecm/cluster-config.ts';
 import type { Fault } from '../../src/simulator/hardware/types.ts';
 import { injectFault } from '../../src/simulator/os/faults.ts';
-import { placeFile } from '../../src/simulator/os/local-space.ts';
+import { placeFile } from '../../src/simulator/os/files/local-space.ts';
 import { failUnit, startUnit, stopUnit } from '../../src/simulator/os/units.ts';
 import { CONFIG_PATH } from '../../src/simulator/quorum/config-check.ts';
 import { killNode, reloadConfig, setExpectedVotes } from '../../src/simulator/quorum/operations.ts';

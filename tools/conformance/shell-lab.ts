@@ -7,7 +7,7 @@ import type { OutputChunk, ShellWorld } from '../../src/shell/types.ts';
 import { clusterRooms } from '../../src/simulator/cluster.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
 import type { Room } from '../../src/simulator/kernel/types.ts';
-import { dropFile, placeFile } from '../../src/simulator/os/local-space.ts';
+import { dropFile, placeFile } from '../../src/simulator/os/files/local-space.ts';
 import { AUTHKEY_PATH, CONFIG_PATH } from '../../src/simulator/quorum/config-check.ts';
 import { createWorld } from '../../src/simulator/scenario.ts';
 import type { Actor } from './actor.ts';

@@ -1,5 +1,5 @@
 /** Vdevs as the two tables of the zfs recordings name them. */
-import type { Layout } from '../../src/simulator/zfs/layout.ts';
+import type { Layout } from '../../src/simulator/zfs/vdev/layout.ts';
 
 const DRAID = /^draid([123]?):(\d+)d:\d+c:(\d+)s$/;
 const RAIDZ = /^raidz([123]?)$/;

@@ -2,8 +2,8 @@
 import { cephClusterOf } from '../../simulator/ceph/config.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../simulator/quorum/views.ts';
 import { localJobs } from '../../simulator/replication/due.ts';
-import { isUsable, tolerance } from '../../simulator/zfs/vdev-state.ts';
-import { liveTopLevels } from '../../simulator/zfs/vdev-tree.ts';
+import { isUsable, tolerance } from '../../simulator/zfs/vdev/state.ts';
+import { liveTopLevels } from '../../simulator/zfs/vdev/tree.ts';
 import type { Values, World } from '../exercise/exercise.ts';
 import { copiesOfWrites } from '../exercise/facts/ceph.ts';
 import { hasDiskOn, nodesOf } from '../exercise/facts/since-start.ts';

@@ -1,7 +1,7 @@
 /** Lines that were added to or removed from files, as checks that are tried as goals. */
 import { locateGuest } from '../../simulator/guests/config.ts';
-import { printable } from '../../simulator/os/content-text.ts';
-import { normalise } from '../../simulator/os/paths.ts';
+import { printable } from '../../simulator/os/files/content-text.ts';
+import { normalise } from '../../simulator/os/files/paths.ts';
 import { isMounted } from '../../simulator/pmxcfs/cluster-link.ts';
 import { guestOfPath } from '../../simulator/pmxcfs/guests.ts';
 import { fileContent } from '../exercise/checks/hosts.ts';

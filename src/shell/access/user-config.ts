@@ -1,5 +1,5 @@
 /** `/etc/pve/user.cfg`: users, their tokens and groups, pools, roles, and who may do what where. */
-import { decodeText, encodeText } from '../../simulator/os/encoded-text.ts';
+import { decodeText, encodeText } from '../../simulator/os/files/encoded-text.ts';
 import { readList } from '../../simulator/pmxcfs/section-config.ts';
 
 /** Where it lies below `/etc/pve`. */

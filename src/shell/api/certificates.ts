@@ -1,6 +1,6 @@
 /** The certificates of a node, as `/nodes/NODE/certificates/info` tells of them. */
 import type { World } from '../../simulator/cluster.ts';
-import { contentSha256 } from '../../simulator/os/sha256.ts';
+import { contentSha256 } from '../../simulator/os/hashes/sha256.ts';
 import { secondsAt } from '../../simulator/os/wall-clock.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
 import { entryAt } from '../../simulator/pmxcfs/database.ts';

@@ -1,10 +1,10 @@
 /** What the system of a node is set to, below `/nodes/{node}`: network, DNS, time, services, subscription, hosts. */
 import type { World } from '../../simulator/cluster.ts';
-import { contentMd5 } from '../../simulator/os/md5.ts';
-import { contentSha1 } from '../../simulator/os/sha1.ts';
+import { contentMd5 } from '../../simulator/os/hashes/md5.ts';
+import { contentSha1 } from '../../simulator/os/hashes/sha1.ts';
 import { secondsAt, timezoneOf, wallTime } from '../../simulator/os/wall-clock.ts';
-import { type InterfaceView, interfacesOf } from '../programs/system/interfaces.ts';
-import { allUnits } from '../programs/system/unit-view.ts';
+import { type InterfaceView, interfacesOf } from '../programs/network/interfaces.ts';
+import { allUnits } from '../programs/systemd/unit-view.ts';
 import { failParameter } from '../pve-cli/failure.ts';
 import type { ApiObject } from './schema.ts';
 

@@ -1,8 +1,8 @@
 import type { World } from '../../simulator/cluster.ts';
 import { PROCESSORS, processorModel } from '../../simulator/hardware/processors.ts';
-import { rootSpace } from '../../simulator/os/local-space.ts';
+import { rootSpace } from '../../simulator/os/files/local-space.ts';
 import { release } from '../../simulator/os/release.ts';
-import { memoryOf, swapUsage } from '../programs/system/memory.ts';
+import { memoryOf, swapUsage } from '../programs/processes/memory.ts';
 import { processorLoad } from './nodes.ts';
 
 /** Bytes; `available` also counts what only caches hold. */

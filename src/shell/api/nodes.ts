@@ -1,9 +1,9 @@
 import type { World } from '../../simulator/cluster.ts';
 import { PROCESSORS } from '../../simulator/hardware/processors.ts';
-import { rootSpace } from '../../simulator/os/local-space.ts';
+import { rootSpace } from '../../simulator/os/files/local-space.ts';
+import { memoryOf } from '../programs/processes/memory.ts';
 import { webFingerprint } from '../programs/pvecm/certificate.ts';
-import { memoryOf } from '../programs/system/memory.ts';
-import { unitUsage } from '../programs/system/unit-usage.ts';
+import { unitUsage } from '../programs/systemd/unit-usage.ts';
 import { guestsOfNode } from './guests.ts';
 import { type ClusterNode, hearsStatusOf, nodesSeenBy, wasHeardLately } from './membership.ts';
 

@@ -2,7 +2,7 @@
 import { asctimeText, wallTime } from '../../simulator/os/wall-clock.ts';
 import { poolByName } from '../../simulator/zfs/pool-state.ts';
 import { statusView } from '../../simulator/zfs/views/status-view.ts';
-import { statusText } from '../programs/zpool/status-text.ts';
+import { statusText } from '../programs/zpool/status/status-text.ts';
 import { labelFor } from '../programs/zpool/vdev-label.ts';
 import type { ShellWorld } from '../types.ts';
 

@@ -1,8 +1,8 @@
 /** What is read from disks, partitions and volumes. */
 
 import { textSeed } from '../../simulator/kernel/random.ts';
-import { blockDevice } from '../../simulator/os/block-devices.ts';
-import { randomContent } from '../../simulator/os/content.ts';
+import { blockDevice } from '../../simulator/os/disks/block-devices.ts';
+import { randomContent } from '../../simulator/os/files/content.ts';
 import type { FileResult } from '../../simulator/os/types.ts';
 import { readVolume, volumeAt } from '../../simulator/zfs/dataset/volume-device.ts';
 import { catchUp } from '../../simulator/zfs/steady-writes.ts';

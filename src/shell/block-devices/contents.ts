@@ -2,9 +2,9 @@
 import type { World } from '../../simulator/cluster.ts';
 import { findDisk } from '../../simulator/hardware/disks.ts';
 import type { InstalledPart } from '../../simulator/hardware/types.ts';
-import type { BlockDevice } from '../../simulator/os/block-devices.ts';
-import { fileSystemOn } from '../../simulator/os/disk-file-systems.ts';
-import { groupAt } from '../../simulator/os/logical-volumes.ts';
+import type { BlockDevice } from '../../simulator/os/disks/block-devices.ts';
+import { fileSystemOn } from '../../simulator/os/disks/disk-file-systems.ts';
+import { groupAt } from '../../simulator/os/disks/logical-volumes.ts';
 import { labelOn } from '../../simulator/zfs/pool/label-places.ts';
 
 export interface Contents {

@@ -1,6 +1,6 @@
 /** Requests that a program sends straight to a failing disk. */
 import { findDisk } from '../../simulator/hardware/disks.ts';
-import type { BlockDevice } from '../../simulator/os/block-devices.ts';
+import type { BlockDevice } from '../../simulator/os/disks/block-devices.ts';
 import type { ShellContext } from '../types.ts';
 
 /** Whether the disk answers this request with an error, which the kernel then logs. */

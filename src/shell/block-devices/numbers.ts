@@ -1,6 +1,6 @@
 /** Numbers that the kernel gives to block devices. */
 import type { Disk } from '../../simulator/hardware/types.ts';
-import { nodesOf } from '../../simulator/os/block-devices.ts';
+import { nodesOf } from '../../simulator/os/disks/block-devices.ts';
 
 export interface DeviceNumbers {
   readonly major: number;

@@ -2,8 +2,8 @@
 
 import { findDisk } from '../../simulator/hardware/disks.ts';
 import type { Disk } from '../../simulator/hardware/types.ts';
-import { type BlockDevice, blockDevice, tellOverwritten } from '../../simulator/os/block-devices.ts';
-import { byteLength, sliceContent } from '../../simulator/os/content.ts';
+import { type BlockDevice, blockDevice, tellOverwritten } from '../../simulator/os/disks/block-devices.ts';
+import { byteLength, sliceContent } from '../../simulator/os/files/content.ts';
 import type { Written } from '../../simulator/zfs/dataset/fitting-parts.ts';
 import { volumeAt, writeVolume } from '../../simulator/zfs/dataset/volume-device.ts';
 import type { ShellContext } from '../types.ts';

@@ -7,10 +7,10 @@ import {
   setKnownPartitions,
 } from '../../simulator/hardware/disks.ts';
 import type { Disk, Partition } from '../../simulator/hardware/types.ts';
-import { blockDevice, partitionDevice } from '../../simulator/os/block-devices.ts';
-import { mountsOfDevice } from '../../simulator/os/disk-file-systems.ts';
-import { isHeldByVolumes } from '../../simulator/os/logical-volumes.ts';
-import { isHeldBySystem } from '../../simulator/os/system-disk.ts';
+import { blockDevice, partitionDevice } from '../../simulator/os/disks/block-devices.ts';
+import { mountsOfDevice } from '../../simulator/os/disks/disk-file-systems.ts';
+import { isHeldByVolumes } from '../../simulator/os/disks/logical-volumes.ts';
+import { isHeldBySystem } from '../../simulator/os/disks/system-disk.ts';
 import { isHeld } from '../../simulator/zfs/pool/labels.ts';
 import type { ShellContext } from '../types.ts';
 

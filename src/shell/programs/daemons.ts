@@ -4,7 +4,7 @@ import { immediate } from '../immediate.ts';
 import type { CommandDeclaration } from '../pve-cli/declaration.ts';
 import { type ToolProgram, toolProgram } from '../pve-cli/tool.ts';
 import type { Process, Run } from '../types.ts';
-import { runJobs } from './system/systemctl-change.ts';
+import { runJobs } from './systemd/systemctl-change.ts';
 
 /** So long a second one waits for the lock of the first. */
 const LOCK_MS = 5000;

@@ -1,6 +1,6 @@
 /** Finds changes that would affect a real node and have no effect here. */
-import { localFileSystem } from '../../simulator/os/filesystem.ts';
-import { freeBytes } from '../../simulator/os/local-space.ts';
+import { localFileSystem } from '../../simulator/os/files/filesystem.ts';
+import { freeBytes } from '../../simulator/os/files/local-space.ts';
 import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-link.ts';
 import { expandNames } from '../not-simulated.ts';
 import type { ShellContext } from '../types.ts';

@@ -2,7 +2,7 @@
 import type { World } from '../../simulator/cluster.ts';
 import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../simulator/zfs/types.ts';
-import { liveTopLevels } from '../../simulator/zfs/vdev-tree.ts';
+import { liveTopLevels } from '../../simulator/zfs/vdev/tree.ts';
 
 const OF_DATASETS =
   /^(?:share(?:nfs|smb)=(?!off$).*|snapdir=(?!hidden).*|snapdev=visible|volmode=none|(?:exec|overlay)=off|zoned=on|primarycache=(?!all).*|casesensitivity=insensitive)$/;

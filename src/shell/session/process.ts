@@ -1,7 +1,7 @@
 /** Runs one program: gives it its view of the machine, its input and its output. */
 
-import { appendContent } from '../../simulator/os/content.ts';
-import { normalise } from '../../simulator/os/paths.ts';
+import { appendContent } from '../../simulator/os/files/content.ts';
+import { normalise } from '../../simulator/os/files/paths.ts';
 import type { Errno } from '../../simulator/os/types.ts';
 import { detached, enter, type FrameOf, type FrameSlot, waitIn } from '../frames.ts';
 import { limitedText } from '../limits.ts';

@@ -1,7 +1,13 @@
 /** Where a command's text comes from and goes to. */
 
-import { appendContent, byteLength, isBulk, joinContent, sliceContent } from '../../simulator/os/content.ts';
-import { hasLineFeed, splitFirstLine, splitLines } from '../../simulator/os/content-text.ts';
+import {
+  appendContent,
+  byteLength,
+  isBulk,
+  joinContent,
+  sliceContent,
+} from '../../simulator/os/files/content.ts';
+import { hasLineFeed, splitFirstLine, splitLines } from '../../simulator/os/files/content-text.ts';
 import type { Errno } from '../../simulator/os/types.ts';
 import { cloneFile, type Place, statFile, writeFile, writeFileAt } from '../files.ts';
 import { COST, limitedText, spend } from '../limits.ts';

@@ -1,6 +1,6 @@
 /** What the expansion of words asks of a shell: files, `$(…)`, variables that change by themselves. */
 
-import { appendContent } from '../../simulator/os/content.ts';
+import { appendContent } from '../../simulator/os/files/content.ts';
 import { hostnameOf } from '../container.ts';
 import { detached, type FrameOf } from '../frames.ts';
 import type { Surroundings } from '../language/expansion.ts';

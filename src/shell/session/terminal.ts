@@ -1,6 +1,6 @@
 /** What a terminal shows: text is collected and written to the World as few, whole chunks. */
-import { joinContent } from '../../simulator/os/content.ts';
-import { printable } from '../../simulator/os/content-text.ts';
+import { joinContent } from '../../simulator/os/files/content.ts';
+import { printable } from '../../simulator/os/files/content-text.ts';
 import type { OutputChunk, ShellWorld } from '../types.ts';
 
 type Stream = OutputChunk['stream'];

@@ -5,7 +5,7 @@
  * whatever becomes of the client's host.
  */
 import type { Context } from '../kernel/types.ts';
-import { installedOn, lastNoteIn, writtenUntilNow } from '../os/guest-image.ts';
+import { installedOn, lastNoteIn, writtenUntilNow } from '../os/disks/guest-image.ts';
 import { type NewWriter, newWriter } from '../os/steady-writer.ts';
 import { putImage } from './images.ts';
 import type { CephCluster, CephWorld, RbdImage } from './types.ts';

@@ -1,5 +1,5 @@
 /** RBD images: disks of guests that lie in a pool, seen by every host of the cluster alike. */
-import { piecesOf, zeroContent } from '../os/content.ts';
+import { piecesOf, zeroContent } from '../os/files/content.ts';
 import type { CephCluster, RbdImage } from './types.ts';
 
 /** Images are cut into objects of this size. */

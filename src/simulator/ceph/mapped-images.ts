@@ -4,7 +4,7 @@
 
 import { remembering } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
-import { filesInImage } from '../os/image-file-system.ts';
+import { filesInImage } from '../os/disks/image-file-system.ts';
 import type { FileSystem } from '../os/types.ts';
 import { caughtUp } from './image-writes.ts';
 import { imageKey, putImage } from './images.ts';

@@ -1,6 +1,6 @@
 /** Backups of guests as `vzdump` writes them: one file with the settings and the volumes as they were. */
 import type { Context } from '../kernel/types.ts';
-import { byteLength, piecesOf, recordContent } from '../os/content.ts';
+import { byteLength, piecesOf, recordContent } from '../os/files/content.ts';
 import { findGuestDisk } from '../storage/volumes.ts';
 import type { FilesToUnpack } from '../zfs/dataset/unpack.ts';
 import type { GuestConfig } from './config-text.ts';

@@ -1,6 +1,6 @@
 /** The drive by which cloud-init is told: an ISO image that is written when the VM starts. */
 import type { Context } from '../kernel/types.ts';
-import { byteLength, joinContent, zeroContent } from '../os/content.ts';
+import { byteLength, joinContent, zeroContent } from '../os/files/content.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { allocateVolume } from '../storage/allocate.ts';
 import { storageOf } from '../storage/volume-id.ts';

@@ -1,5 +1,5 @@
 /** What cloud-init in a VM is told, from the VM's settings and those of its host (`PVE::QemuServer::Cloudinit`). */
-import { contentSha1 } from '../os/sha1.ts';
+import { contentSha1 } from '../os/hashes/sha1.ts';
 import type { OsHost } from '../os/types.ts';
 import type { GuestConfig } from './config-text.ts';
 import { type GuestDisk, guestDisks, readOptions } from './disks.ts';

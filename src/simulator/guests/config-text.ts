@@ -2,7 +2,7 @@
  * The text of a guest's file: its settings, what is to change at its next start, then a section for each snapshot
  * (`PVE::AbstractConfig`, `write_vm_config`).
  */
-import { decodeText, encodeText } from '../os/encoded-text.ts';
+import { decodeText, encodeText } from '../os/files/encoded-text.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
 
 /** Keys and values of a guest. */

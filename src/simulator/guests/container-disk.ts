@@ -4,9 +4,9 @@
  */
 import { randomGuid } from '../hardware/disks.ts';
 import type { Context } from '../kernel/types.ts';
-import { byteLength } from '../os/content.ts';
-import { ext4Space } from '../os/disk-file-systems.ts';
-import { type ImageTree, imageOf, newImageTree, treeOfImage } from '../os/image-files.ts';
+import { ext4Space } from '../os/disks/disk-file-systems.ts';
+import { type ImageTree, imageOf, newImageTree, treeOfImage } from '../os/disks/image-files.ts';
+import { byteLength } from '../os/files/content.ts';
 import { allocateVolume, freeVolume } from '../storage/allocate.ts';
 import { usableStorage } from '../storage/config.ts';
 import { pluginOf } from '../storage/plugins.ts';

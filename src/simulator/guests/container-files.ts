@@ -1,6 +1,6 @@
 /** What lies in a new container: the template, and what Proxmox VE writes into it (`PVE::LXC::Setup`). */
-import { randomContent } from '../os/content.ts';
-import { freshTree } from '../os/fresh-tree.ts';
+import { randomContent } from '../os/files/content.ts';
+import { freshTree } from '../os/files/fresh-tree.ts';
 import { debianNumbered } from '../os/pve-releases.ts';
 import type { FileNode } from '../os/types.ts';
 import type { FilesToUnpack } from '../zfs/dataset/unpack.ts';

@@ -5,10 +5,10 @@
 
 import { remembering } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
-import { byteLength, piecesOf, randomContent, recordContent, sliceContent } from '../os/content.ts';
-import { freshTree } from '../os/fresh-tree.ts';
-import { filesInImage } from '../os/image-file-system.ts';
-import { type ImageTree, imageOf, newImageTree, treeOfImage } from '../os/image-files.ts';
+import { filesInImage } from '../os/disks/image-file-system.ts';
+import { type ImageTree, imageOf, newImageTree, treeOfImage } from '../os/disks/image-files.ts';
+import { byteLength, piecesOf, randomContent, recordContent, sliceContent } from '../os/files/content.ts';
+import { freshTree } from '../os/files/fresh-tree.ts';
 import { trixie } from '../os/pve-releases.ts';
 import { shadowLine } from '../os/shadow.ts';
 import { guidOf } from '../os/steady-ids.ts';

@@ -1,6 +1,6 @@
 /** How a disk that no VM writes to gets to another node: as a ZFS stream, or, where it is a file, through dd. */
 import type { Context } from '../kernel/types.ts';
-import { summary, transferText } from '../os/dd-text.ts';
+import { summary, transferText } from '../os/disks/dd-text.ts';
 import { allocateVolume, freeName, freeVolume } from '../storage/allocate.ts';
 import { copyVolume, estimateExport } from '../storage/copy-volume.ts';
 import { mirrorVolume } from '../storage/mirror-volume.ts';

@@ -5,7 +5,7 @@ import { findDisk } from '../hardware/disks.ts';
 import { applyFault, faultSchema, RefusedFault, whyRefused } from '../hardware/faults.ts';
 import type { Fault } from '../hardware/types.ts';
 import type { Context } from '../kernel/types.ts';
-import { diskKey, tellOverwritten } from './block-devices.ts';
+import { diskKey, tellOverwritten } from './disks/block-devices.ts';
 import type { OsWorld } from './types.ts';
 import { unitName } from './unit-table.ts';
 import { killUnit, unitState } from './units.ts';

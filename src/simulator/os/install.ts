@@ -1,6 +1,6 @@
 /** A host as the installer leaves it: switched off, files on its disk, services that start at boot. */
 import type { Host } from '../hardware/types.ts';
-import { freshTree } from './fresh-tree.ts';
+import { freshTree } from './files/fresh-tree.ts';
 import { addPackage, freshUnit } from './packages.ts';
 import { type PveRelease, pveReleases, trixie } from './pve-releases.ts';
 import type { OsHost } from './types.ts';

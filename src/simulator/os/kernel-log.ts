@@ -4,10 +4,10 @@ import { NIC_DRIVER, NIC_SPEED_MBIT, pciAddress } from '../hardware/network-card
 import { PROCESSORS, processorModel } from '../hardware/processors.ts';
 import type { Disk } from '../hardware/types.ts';
 import type { SimEvent } from '../kernel/types.ts';
-import { diskFoundLines, diskLostLines, ioErrorLine } from './disk-log.ts';
+import { diskFoundLines, diskLostLines, ioErrorLine } from './disks/disk-log.ts';
 import './events.ts';
-import { linkChanges } from './link-history.ts';
 import { kernelLine, type LogLine, type LogTable, PRIORITY } from './log-line.ts';
+import { linkChanges } from './network/link-history.ts';
 import { release } from './release.ts';
 import type { OsWorld } from './types.ts';
 

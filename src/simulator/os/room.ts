@@ -2,11 +2,11 @@
 
 import type { RoomFactory } from '../kernel/types.ts';
 import { beginBoot, bootStep, losePower, shutdownStep } from './boot.ts';
-import { startNetworking, stopNetworking } from './networking.ts';
-import { startSshd } from './sshd.ts';
+import { startNetworking, stopNetworking } from './network/networking.ts';
+import { startSshd } from './network/sshd.ts';
 import './events.ts';
+import { loseOverwritten } from './disks/partition-tables.ts';
 import { faultInputSchema, injectFault } from './faults.ts';
-import { loseOverwritten } from './partition-tables.ts';
 import type { OsWorld } from './types.ts';
 import { restartFailedUnit } from './units.ts';
 

@@ -1,5 +1,5 @@
 /** Lines of `/etc/shadow`. Their hashes are real ones, but not made as crypt(5) makes them. */
-import { contentSha256 } from './sha256.ts';
+import { contentSha256 } from './hashes/sha256.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -3,7 +3,7 @@
  * the note, so the last one says up to when its data is there; and its data goes round and round in one place.
  */
 import type { KernelWorld } from '../kernel/types.ts';
-import { randomContent } from './content.ts';
+import { randomContent } from './files/content.ts';
 
 export interface SteadyWriter {
   readonly bytesPerSecond: number;

@@ -1,7 +1,7 @@
 /** How a corosync.conf in /etc/pve becomes the one corosync runs with. */
 
 import type { Context } from '../kernel/types.ts';
-import { placeFile } from '../os/local-space.ts';
+import { placeFile } from '../os/files/local-space.ts';
 import { runningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';
 import type { PmxcfsWorld } from './types.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../os/content.ts';
+import { byteLength } from '../os/files/content.ts';
 import { forgetGuests } from './guests.ts';
 import type { Database, DatabaseEntry } from './types.ts';
 

@@ -1,5 +1,5 @@
 /** Modes, owners and sizes as `stat` shows them in /etc/pve. */
-import { byteLength } from '../os/content.ts';
+import { byteLength } from '../os/files/content.ts';
 import type { FileStat } from '../os/types.ts';
 import { isWritable, type RunningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';

@@ -1,6 +1,12 @@
 /** /etc/pve as one host sees it: the same operations as a local file system, with pmxcfs's own refusals. */
 import type { Context } from '../kernel/types.ts';
-import { byteLength, joinContent, overwriteContent, resizeContent, sliceContent } from '../os/content.ts';
+import {
+  byteLength,
+  joinContent,
+  overwriteContent,
+  resizeContent,
+  sliceContent,
+} from '../os/files/content.ts';
 import type { Errno, FileResult, FileStat, FileSystem } from '../os/types.ts';
 import { isWritable, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
 import {

@@ -1,7 +1,7 @@
 /** The addresses by which the nodes of a cluster call each other. */
 
 import { canReachAddress, findAddress } from '../hardware/reachability.ts';
-import { hostsAddresses } from '../os/names.ts';
+import { hostsAddresses } from '../os/network/names.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { PmxcfsWorld } from './types.ts';
 

@@ -1,5 +1,5 @@
 /** `/etc/pve/nodes/NODE/config`: notes on a node, how it is woken, and how long its guests wait after a boot. */
-import { decodeText, encodeText } from '../os/encoded-text.ts';
+import { decodeText, encodeText } from '../os/files/encoded-text.ts';
 import { runningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';
 import type { PmxcfsWorld } from './types.ts';

@@ -1,9 +1,9 @@
 /** What the nodes tell each other for ssh: root's keys and the host keys of all nodes, below /etc/pve. */
 
 import type { Context } from '../kernel/types.ts';
-import { localText } from '../os/config-files.ts';
-import { localFileSystem } from '../os/filesystem.ts';
-import { generateKeyPair, publicKeyIn } from '../os/ssh-keys.ts';
+import { localText } from '../os/files/config-files.ts';
+import { localFileSystem } from '../os/files/filesystem.ts';
+import { generateKeyPair, publicKeyIn } from '../os/network/ssh-keys.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { runningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';

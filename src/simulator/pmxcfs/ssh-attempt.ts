@@ -1,8 +1,8 @@
 /** An attempt to log in over SSH that does not succeed at once, as the server logs it. */
 import { isOnLink } from '../hardware/ipv4.ts';
 import type { Context } from '../kernel/types.ts';
-import { localText } from '../os/config-files.ts';
 import type { LoginRefusal, SshClient } from '../os/events.ts';
+import { localText } from '../os/files/config-files.ts';
 import { findAuthorizedKey, listRefusal, offeredMethods } from './ssh-trust.ts';
 import type { PmxcfsWorld } from './types.ts';
 

@@ -1,7 +1,7 @@
 /** How Proxmox VE calls another node (`PVE::SSHInfo`), and why such a call fails. */
 
 import type { Context } from '../kernel/types.ts';
-import { hostKeys, isSshListening } from '../os/sshd.ts';
+import { hostKeys, isSshListening } from '../os/network/sshd.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { canReachNode, nodeAddress } from './host-address.ts';
 import { logRefusedKeys, logUntrustedHost } from './ssh-attempt.ts';

@@ -1,11 +1,11 @@
 /** SSH trust between two hosts: the client checks the host key, the server checks the login. */
 
 import { remembering } from '../kernel/remembering.ts';
-import { localText, matchesPattern } from '../os/config-files.ts';
 import type { LoginRefusal } from '../os/events.ts';
-import { normalise } from '../os/paths.ts';
-import { loadPrivateKey, publicKeyIn } from '../os/ssh-keys.ts';
-import { hostKeys } from '../os/sshd.ts';
+import { localText, matchesPattern } from '../os/files/config-files.ts';
+import { normalise } from '../os/files/paths.ts';
+import { loadPrivateKey, publicKeyIn } from '../os/network/ssh-keys.ts';
+import { hostKeys } from '../os/network/sshd.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { runningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';

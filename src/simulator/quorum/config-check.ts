@@ -2,9 +2,9 @@
 
 import { parseIpv4 } from '../hardware/ipv4.ts';
 import { findAddress } from '../hardware/reachability.ts';
-import { localText } from '../os/config-files.ts';
-import { byteLength } from '../os/content.ts';
-import { resolveName } from '../os/names.ts';
+import { localText } from '../os/files/config-files.ts';
+import { byteLength } from '../os/files/content.ts';
+import { resolveName } from '../os/network/names.ts';
 import type { OsWorld } from '../os/types.ts';
 import { parseCorosyncConfig } from './config.ts';
 import { type ConfigSection, mergedSection, settingOf } from './config-text.ts';

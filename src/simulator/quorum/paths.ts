@@ -1,7 +1,7 @@
 /** Which corosync processes can exchange packets at this moment, and over which link. */
 
 import { canReachAddress, findAddress, latencyMs } from '../hardware/reachability.ts';
-import { resolveName } from '../os/names.ts';
+import { resolveName } from '../os/network/names.ts';
 import type { CorosyncProcess, KnetLink } from './state.ts';
 import { tokenMs } from './timing.ts';
 import type { ConfiguredNode, QuorumWorld } from './types.ts';

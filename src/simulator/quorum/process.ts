@@ -1,7 +1,7 @@
 /** corosync.service: the process starts, joins, says goodbye, or is gone. */
 
 import type { Context } from '../kernel/types.ts';
-import { putFile } from '../os/put-file.ts';
+import { putFile } from '../os/files/put-file.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
 import { endUnit, failUnit } from '../os/units.ts';
 import type { ConfigCheck } from './config-check.ts';

@@ -1,6 +1,6 @@
 /** What corosync-qdevice needs: valid settings, and certificates from the authority of its qnetd. */
 
-import { localText } from '../os/config-files.ts';
+import { localText } from '../os/files/config-files.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { DeviceConfig } from './config-types.ts';
 

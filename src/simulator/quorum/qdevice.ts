@@ -2,7 +2,7 @@
 
 import { findAddress } from '../hardware/reachability.ts';
 import type { Context } from '../kernel/types.ts';
-import { resolveName } from '../os/names.ts';
+import { resolveName } from '../os/network/names.ts';
 import { failStart } from '../os/unit-reports.ts';
 import { failUnit } from '../os/units.ts';
 import { canReachQnetd, qnetdHost, type Running, runningOn } from './paths.ts';

@@ -1,7 +1,7 @@
 /** The certificate database of corosync-qnetd. */
 import type { Context } from '../kernel/types.ts';
-import { localFileSystem } from '../os/filesystem.ts';
-import { putFile } from '../os/put-file.ts';
+import { localFileSystem } from '../os/files/filesystem.ts';
+import { putFile } from '../os/files/put-file.ts';
 import type { OsWorld } from '../os/types.ts';
 import { CERTIFICATES, QNETD_STORE } from './qdevice-requirements.ts';
 

@@ -1,5 +1,5 @@
 /** What the tools of corosync and the QDevice show on one host at this moment. Nothing is changed here. */
-import { resolveName } from '../os/names.ts';
+import { resolveName } from '../os/network/names.ts';
 import { canReachQnetd, configuredNode, isUsable, localAddress, parseLinkKey, runningOn } from './paths.ts';
 import { QNETD_PORT } from './qdevice-requirements.ts';
 import type { CorosyncProcess, QnetdClient } from './state.ts';

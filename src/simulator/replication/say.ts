@@ -1,6 +1,6 @@
 /** What a run says: kept in the World for whoever follows it, and in the log of its job. */
 import type { Context } from '../kernel/types.ts';
-import { putFile } from '../os/put-file.ts';
+import { putFile } from '../os/files/put-file.ts';
 import { clockText, dateText, wallTime } from '../os/wall-clock.ts';
 import { jobLogPath } from './state.ts';
 import type { ReplicationRun, ReplicationWorld } from './types.ts';

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { remembering } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
-import { putFile } from '../os/put-file.ts';
+import { putFile } from '../os/files/put-file.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { JobState, ReplicationJob } from './types.ts';
 

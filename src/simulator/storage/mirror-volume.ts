@@ -1,6 +1,6 @@
 /** Bringing a copy of a volume up to date block by block, as QEMU's drive mirror does. */
 import type { Context } from '../kernel/types.ts';
-import { byteLength, piecesOf, sliceContent } from '../os/content.ts';
+import { byteLength, piecesOf, sliceContent } from '../os/files/content.ts';
 import { usableStorage } from './config.ts';
 import { storageStatus } from './status.ts';
 import type { StorageWorld, VolumeId } from './types.ts';

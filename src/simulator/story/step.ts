@@ -1,6 +1,6 @@
 /** What a story of a fault is made of: plain data, for the terminal's sentences and for drawings alike. */
 
-import type { VdevState } from '../zfs/vdev-types.ts';
+import type { VdevState } from '../zfs/vdev/types.ts';
 
 type Nothing = Record<never, never>;
 

@@ -2,7 +2,7 @@
 
 import { remembering } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
-import { localFileSystem } from '../os/filesystem.ts';
+import { localFileSystem } from '../os/files/filesystem.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { TasksWorld, Upid } from './types.ts';
 

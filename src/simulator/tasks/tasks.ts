@@ -1,8 +1,8 @@
 /** Begins, logs and ends tasks, and tells which there are. */
 
 import type { Context } from '../kernel/types.ts';
-import { localFileSystem } from '../os/filesystem.ts';
-import { placeFile } from '../os/local-space.ts';
+import { localFileSystem } from '../os/files/filesystem.ts';
+import { placeFile } from '../os/files/local-space.ts';
 import { takePid, unitState } from '../os/units.ts';
 import { secondsAt } from '../os/wall-clock.ts';
 import { writeClusterLog } from '../pmxcfs/cluster-log.ts';

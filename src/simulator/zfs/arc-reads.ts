@@ -1,7 +1,7 @@
 /** What is read leaves one mark for its file or volume: from these the size of the read cache (`arc.ts`) is worked out. */
-import { byteLength } from '../os/content.ts';
+import { byteLength } from '../os/files/content.ts';
 import { arcLimits } from './arc-limits.ts';
-import { type StoredObject, writtenTxg } from './block-types.ts';
+import { type StoredObject, writtenTxg } from './blocks/types.ts';
 import type { Dataset } from './dataset-types.ts';
 import { zfsOf } from './pool-state.ts';
 import type { ArcAccesses, ObjectReads, Pool, PoolReads, ZfsWorld } from './types.ts';

@@ -4,7 +4,7 @@
  */
 import { arcLimits, hostMemory, reservedBytes } from './arc-limits.ts';
 import { accessesOf, markOf, readsOf } from './arc-reads.ts';
-import { type BlockRun, type StoredObject, writtenTxg } from './block-types.ts';
+import { type BlockRun, type StoredObject, writtenTxg } from './blocks/types.ts';
 import type { Dataset } from './dataset-types.ts';
 import { importedPools, zfsOf } from './pool-state.ts';
 import type { ArcAccesses, ArcLimits, Pool, ZfsWorld } from './types.ts';

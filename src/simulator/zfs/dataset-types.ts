@@ -1,5 +1,5 @@
 /** Data sets, snapshots, bookmarks. Everything here is replaced, never changed. */
-import type { ObjectTree } from './block-types.ts';
+import type { ObjectTree } from './blocks/types.ts';
 
 export interface Snapshot {
   /** The part behind `@`. */

@@ -1,12 +1,13 @@
 /** What is posted when blocks turn out wrong (`zfs_ereport_start_checksum()`). */
-import type { BlockRun, Dva, ObjectTree } from './block-types.ts';
+
+import { leafRange, spreadOf } from './blocks/readable.ts';
+import type { BlockRun, Dva, ObjectTree } from './blocks/types.ts';
 import type { EventRequest } from './kernel-event-types.ts';
 import { postError, postEvent } from './kernel-events.ts';
 import { objectSetId } from './object-set.ts';
 import type { ZfsContext } from './pool-state.ts';
-import { leafRange, spreadOf } from './readable.ts';
 import type { Pool } from './types.ts';
-import { leavesOf, liveTopLevels } from './vdev-tree.ts';
+import { leavesOf, liveTopLevels } from './vdev/tree.ts';
 
 /** A block of a run, counted within the run, and which of its copies is meant. */
 export interface BadBlock {

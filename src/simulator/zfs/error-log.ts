@@ -1,5 +1,5 @@
 /** The list of blocks that were lost for good, as `zpool status -v` names them. */
-import type { ObjectTree } from './block-types.ts';
+import type { ObjectTree } from './blocks/types.ts';
 import type { DamagedBlock, ErrorLog, Pool } from './types.ts';
 
 export const NO_ERRORS: ErrorLog = { last: [], scrub: [] };

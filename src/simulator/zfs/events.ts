@@ -1,6 +1,6 @@
 /** What pools tell: the event daemon's log, the timeline and the explanations are made of these. */
 import type { EventClass, LoggedEvent } from './kernel-event-types.ts';
-import type { VdevState } from './vdev-types.ts';
+import type { VdevState } from './vdev/types.ts';
 
 declare module '../kernel/types.ts' {
   interface EventMap {

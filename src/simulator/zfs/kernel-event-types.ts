@@ -1,5 +1,5 @@
 /** What the kernel module tells the event daemon and `zpool events` (`zfs_zevent`). Plain data, no logic. */
-import type { ErrorCounts, VdevState } from './vdev-types.ts';
+import type { ErrorCounts, VdevState } from './vdev/types.ts';
 
 /** Events of a pool or a vdev (sys/sysevent/eventdefs.h). */
 type SystemEvent =

@@ -1,5 +1,5 @@
 /** Posting events as the kernel module does (`zfs_fm.c`); the list is as long as `zfs_zevent_len_max` says. */
-import { blockDevice } from '../os/block-devices.ts';
+import { blockDevice } from '../os/disks/block-devices.ts';
 import { unitState } from '../os/units.ts';
 import type {
   EventClass,
@@ -12,10 +12,10 @@ import type {
 import { NO_ERROR_COUNTS } from './pool/new-vdev.ts';
 import type { ZfsContext } from './pool-state.ts';
 import type { Pool, ZfsWorld } from './types.ts';
-import { placedVdevs } from './vdev-find.ts';
-import { vdevHealth } from './vdev-state.ts';
-import { poolLeaves } from './vdev-tree.ts';
-import type { LeafVdev, Vdev, VdevState } from './vdev-types.ts';
+import { placedVdevs } from './vdev/find.ts';
+import { vdevHealth } from './vdev/state.ts';
+import { poolLeaves } from './vdev/tree.ts';
+import type { LeafVdev, Vdev, VdevState } from './vdev/types.ts';
 
 /** `zfs_zevent_len_max`: the oldest event goes when there are more. */
 export const KEPT = 512;

@@ -1,6 +1,6 @@
 /** What the kernel module of OpenZFS and its event daemon (zed) write to the system log. */
 import type { SimEvent } from '../kernel/types.ts';
-import { ioErrorLine } from '../os/disk-log.ts';
+import { ioErrorLine } from '../os/disks/disk-log.ts';
 import { isDuringBoot } from '../os/kernel-log.ts';
 import { kernelLine, type LogLine, type LogTable, PRIORITY } from '../os/log-line.ts';
 import { isVersionAtLeast } from '../os/version-order.ts';

@@ -3,8 +3,8 @@
  * refuses for what reason. Shapes are pools without data and without faults; sizes and space are not part of the answer.
  */
 import { isAtLeast } from './features.ts';
-import type { Layout } from './layout.ts';
 import type { OpenZfsVersion } from './types.ts';
+import type { Layout } from './vdev/layout.ts';
 
 /** A top-level vdev for data. */
 export interface VdevShape {

@@ -1,7 +1,7 @@
 /** Which transaction groups a vdev could not deliver completely (its dirty time logs, `vdev_dtl_reassess()`). */
-import { contains, type Ranges } from './ranges.ts';
-import { isUsable, tolerance } from './vdev-state.ts';
-import type { TopLevel, Vdev } from './vdev-types.ts';
+import { contains, type Ranges } from './space/ranges.ts';
+import { isUsable, tolerance } from './vdev/state.ts';
+import type { TopLevel, Vdev } from './vdev/types.ts';
 
 const NEVER: Ranges = [{ from: 0, to: Number.MAX_SAFE_INTEGER }];
 

@@ -1,8 +1,8 @@
 /** Parameters of the kernel module: `/etc/modprobe.d` sets them when it is loaded, and they can be set while it runs. */
 import { retuneArc, tuneFreshArc } from './arc-limits.ts';
 import { adjustTasks } from './pool/tasks.ts';
-import { SLOP_SHIFT } from './pool-space.ts';
 import { applySlopShift, importedPools, type ZfsContext, zfsOf } from './pool-state.ts';
+import { SLOP_SHIFT } from './space/pool-space.ts';
 import type { ZfsWorld } from './types.ts';
 
 const DIRECTORY = '/etc/modprobe.d/';

@@ -3,17 +3,17 @@
  * checksums. A scrub of the whole pool follows.
  */
 import { postEvent } from './kernel-events.ts';
-import { leafSpeed } from './leaf-speed.ts';
 import type { ZfsContext } from './pool-state.ts';
 import { atSpeed, leftMs } from './progress.ts';
-import { lengthOf } from './ranges.ts';
 import { completeLeaves, missingBytes } from './resilver.ts';
 import { beginScan, isScanning, resilverIfNeeded } from './scan.ts';
 import { topLevelSpeed } from './scan-speed.ts';
+import { lengthOf } from './space/ranges.ts';
+import { usedSpace } from './space/used-space.ts';
 import type { Pool, Progress, Rebuild } from './types.ts';
-import { usedSpace } from './used-space.ts';
-import { leavesOf, liveTopLevels } from './vdev-tree.ts';
-import type { TopLevel } from './vdev-types.ts';
+import { leafSpeed } from './vdev/leaf-speed.ts';
+import { leavesOf, liveTopLevels } from './vdev/tree.ts';
+import type { TopLevel } from './vdev/types.ts';
 
 function topOf(pool: Pool, id: number): TopLevel | undefined {
   return liveTopLevels(pool).find((top) => top.id === id);

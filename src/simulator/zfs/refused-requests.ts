@@ -1,18 +1,18 @@
 /** Requests that devices answer with an error (the fault `disk-errors`): counted, told, and made good where possible. */
 import { findDisk } from '../hardware/disks.ts';
 import type { Disk } from '../hardware/types.ts';
-import { blockDevice } from '../os/block-devices.ts';
-import type { BlockRun, Dva } from './block-types.ts';
+import { blockDevice } from '../os/disks/block-devices.ts';
+import { isReadable, spreadOf } from './blocks/readable.ts';
+import type { BlockRun, Dva } from './blocks/types.ts';
 import { blockNames, requestFor } from './error-events.ts';
 import type { EventRequest } from './kernel-event-types.ts';
 import { KEPT, postError } from './kernel-events.ts';
 import type { ZfsContext } from './pool-state.ts';
-import { contains } from './ranges.ts';
-import { isReadable, spreadOf } from './readable.ts';
+import { contains } from './space/ranges.ts';
 import type { Pool, ZfsWorld } from './types.ts';
-import { isUsable, tolerance } from './vdev-state.ts';
-import { changeLeaves, isTopLevel, leavesOf, liveTopLevels, mapLeaves, poolLeaves } from './vdev-tree.ts';
-import type { LeafVdev, TopLevel, Vdev } from './vdev-types.ts';
+import { isUsable, tolerance } from './vdev/state.ts';
+import { changeLeaves, isTopLevel, leavesOf, liveTopLevels, mapLeaves, poolLeaves } from './vdev/tree.ts';
+import type { LeafVdev, TopLevel, Vdev } from './vdev/types.ts';
 
 type RequestType = EventRequest['type'];
 

@@ -1,12 +1,12 @@
 /** The end of a resilver: what leaves lacked is there, except what nobody could deliver. */
-import { allReachableRuns, runOwners } from './block-owners.ts';
-import { type BlockRun, writtenTxg } from './block-types.ts';
+import { allReachableRuns, runOwners } from './blocks/owners.ts';
+import { isReadable, lostBlocks, spreadOf } from './blocks/readable.ts';
+import { type BlockRun, writtenTxg } from './blocks/types.ts';
 import { logErrors } from './error-log.ts';
-import { contains, lengthOf, subtractRanges } from './ranges.ts';
-import { isReadable, lostBlocks, spreadOf } from './readable.ts';
+import { contains, lengthOf, subtractRanges } from './space/ranges.ts';
 import type { Pool, Scan } from './types.ts';
-import { changeLeaves, leavesOf, liveTopLevels } from './vdev-tree.ts';
-import type { LeafVdev } from './vdev-types.ts';
+import { changeLeaves, leavesOf, liveTopLevels } from './vdev/tree.ts';
+import type { LeafVdev } from './vdev/types.ts';
 
 function lacks(leaf: LeafVdev, run: BlockRun): boolean {
   return isReadable(leaf) && !leaf.isDeferred && contains(leaf.missingTxgs, writtenTxg(run));

@@ -1,11 +1,10 @@
 /** The rules of OpenZFS on every host. */
 
 import type { RoomFactory } from '../kernel/types.ts';
-import { blockDevice } from '../os/block-devices.ts';
+import { blockDevice } from '../os/disks/block-devices.ts';
 import { failUnit } from '../os/units.ts';
 import { mountBelow } from './dataset/mount.ts';
 import './events.ts';
-import { fillPool, fillSchema } from './full-pool.ts';
 import { resetKernelEvents } from './kernel-events.ts';
 import { loadModule } from './parameters.ts';
 import { importFromCache, writeCacheFile } from './pool/cache-file.ts';
@@ -33,10 +32,11 @@ import { suspend } from './pool/suspension.ts';
 import { importedPools, poolByGuid, poolByName, type ZfsContext } from './pool-state.ts';
 import { endRebuild } from './rebuild.ts';
 import { endScan } from './scan.ts';
+import { fillPool, fillSchema } from './space/full-pool.ts';
 import { expectNotes, loseWriters, syncNotes } from './steady-writes.ts';
 import { syncOpenGroup } from './txg.ts';
 import type { OpenZfsVersion, Pool, ZfsHost, ZfsWorld } from './types.ts';
-import { poolLeaves } from './vdev-tree.ts';
+import { poolLeaves } from './vdev/tree.ts';
 
 /** A host with OpenZFS installed and no pools. `hostId`: eight hexadecimal digits. */
 export function emptyZfsHost(version: OpenZfsVersion, hostId: string): ZfsHost {

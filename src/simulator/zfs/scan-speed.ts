@@ -1,10 +1,11 @@
 /** How fast a scan goes: all vdevs are read side by side, and the slowest decides. */
-import { lengthOf } from './ranges.ts';
-import { spreadOf } from './readable.ts';
+
+import { spreadOf } from './blocks/readable.ts';
+import { lengthOf } from './space/ranges.ts';
+import { usedSpace } from './space/used-space.ts';
 import type { Pool } from './types.ts';
-import { usedSpace } from './used-space.ts';
-import { leavesOf, liveTopLevels } from './vdev-tree.ts';
-import type { LeafVdev, TopLevel } from './vdev-types.ts';
+import { leavesOf, liveTopLevels } from './vdev/tree.ts';
+import type { LeafVdev, TopLevel } from './vdev/types.ts';
 
 /** Bytes a second that a leaf is read or written with. */
 export type LeafSpeed = (leaf: LeafVdev) => number;

@@ -1,18 +1,18 @@
 /** Scrub and resilver (`dsl_scan.c`): one at a time, and a resilver goes before a scrub. */
-import { allReachableRuns, runOwners } from './block-owners.ts';
+import { allReachableRuns, runOwners } from './blocks/owners.ts';
+import { isReadable } from './blocks/readable.ts';
+import { applyFindings, verifyRuns } from './blocks/verify.ts';
 import { postChecksumErrors } from './error-events.ts';
 import { replaceErrors } from './error-log.ts';
 import { postEvent } from './kernel-events.ts';
-import { leafSpeed } from './leaf-speed.ts';
 import type { ZfsContext } from './pool-state.ts';
 import { atSpeed, leftMs } from './progress.ts';
-import { isReadable } from './readable.ts';
 import { asRead, countRefused, refusesAny } from './refused-requests.ts';
 import { finishResilver } from './resilver.ts';
 import { allocatedTotal, scanSpeed } from './scan-speed.ts';
 import type { Pool, Scan } from './types.ts';
-import { poolLeaves } from './vdev-tree.ts';
-import { applyFindings, verifyRuns } from './verify.ts';
+import { leafSpeed } from './vdev/leaf-speed.ts';
+import { poolLeaves } from './vdev/tree.ts';
 
 export type ScanRefusal =
   | { readonly rule: 'scrub.already-running' }

@@ -2,7 +2,7 @@
  * What a running guest writes all the time. It costs nothing while nobody looks: before a pool is read, sent or left, what
  * has come since is written at once (`catchUp`), as if it had been written bit by bit.
  */
-import { byteLength, randomContent, sliceContent } from '../os/content.ts';
+import { byteLength, randomContent, sliceContent } from '../os/files/content.ts';
 import {
   DATA_BYTES,
   DATA_FILE,
@@ -18,7 +18,7 @@ import {
   type SteadyWriter,
   unwrittenSeconds,
 } from '../os/steady-writer.ts';
-import type { ObjectTree, StoredObject } from './block-types.ts';
+import type { ObjectTree, StoredObject } from './blocks/types.ts';
 import { sizeProperty } from './dataset/effective.ts';
 import { overwrite } from './dataset/object-change.ts';
 import { bytesLeft } from './dataset/room-left.ts';

@@ -1,23 +1,24 @@
 /** Transaction groups: what was changed reaches the disks together, or not at all. */
-import { Allocator } from './allocator.ts';
-import { allReachableRuns } from './block-owners.ts';
-import { type ObjectTree, writtenTxg } from './block-types.ts';
-import { overwriteDamage } from './damage.ts';
+
+import { overwriteDamage } from './blocks/damage.ts';
+import { DedupTable } from './blocks/dedup-table.ts';
+import type { WriteSettings } from './blocks/object-blocks.ts';
+import { allReachableRuns } from './blocks/owners.ts';
+import { type ObjectTree, writtenTxg } from './blocks/types.ts';
 import { propertyValue } from './dataset/effective.ts';
 import type { Dataset } from './dataset-types.ts';
-import { DedupTable } from './dedup-table.ts';
 import { activated } from './features.ts';
-import { poolGrain } from './grain.ts';
-import { metaslabsInUse } from './metaslab-search.ts';
-import type { WriteSettings } from './object-blocks.ts';
 import { hostOf, poolByGuid, type ZfsContext } from './pool-state.ts';
-import { uniteRanges } from './ranges.ts';
 import { countRefused, refusesAny, unwritable } from './refused-requests.ts';
 import { beginScan, isRebuilding, isResilverNeeded, isScanning } from './scan.ts';
+import { Allocator } from './space/allocator.ts';
+import { poolGrain } from './space/grain.ts';
+import { metaslabsInUse } from './space/metaslab-search.ts';
+import { uniteRanges } from './space/ranges.ts';
+import { treesOf, usedSpace } from './space/used-space.ts';
 import type { Pool, PoolContent } from './types.ts';
-import { treesOf, usedSpace } from './used-space.ts';
-import { changeLeaves, liveTopLevels, poolLeaves } from './vdev-tree.ts';
-import type { LeafVdev } from './vdev-types.ts';
+import { changeLeaves, liveTopLevels, poolLeaves } from './vdev/tree.ts';
+import type { LeafVdev } from './vdev/types.ts';
 import { type TableChange, writeMetadata, writeTree } from './write-dataset.ts';
 
 /** An open transaction group is written after this long (`zfs_txg_timeout`). */

@@ -1,12 +1,12 @@
 /** What OpenZFS knows on each host: pools, and the labels on devices. Plain data, no logic. */
 import type { SteadyWriter } from '../os/steady-writer.ts';
 import type { OsWorld } from '../os/types.ts';
-import type { BlockRun } from './block-types.ts';
+import type { BlockRun } from './blocks/types.ts';
 import type { Dataset } from './dataset-types.ts';
 import type { KernelEvent } from './kernel-event-types.ts';
-import type { AuxiliaryVdev, FormerTopLevel, Progress, TopLevel } from './vdev-types.ts';
+import type { AuxiliaryVdev, FormerTopLevel, Progress, TopLevel } from './vdev/types.ts';
 
-export type { Progress } from './vdev-types.ts';
+export type { Progress } from './vdev/types.ts';
 
 export type OpenZfsVersion = '0.7' | '0.8' | '2.1' | '2.2' | '2.3' | '2.4';
 

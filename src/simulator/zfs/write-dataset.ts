@@ -1,9 +1,7 @@
 /** Writes the changed objects of a data set into a transaction group. */
-import type { Allocator } from './allocator.ts';
-import type { BlockRun, ObjectTree, StoredObject } from './block-types.ts';
-import type { Dataset } from './dataset-types.ts';
-import { changedDirectories } from './directory-tables.ts';
-import { datasetTables, type MetadataBlock, storedBytes } from './metadata-blocks.ts';
+
+import { changedDirectories } from './blocks/directory-tables.ts';
+import { datasetTables, type MetadataBlock, storedBytes } from './blocks/metadata-blocks.ts';
 import {
   idsAbove,
   indirectAbove,
@@ -11,9 +9,12 @@ import {
   type PlannedBlocks,
   plannedBlocks,
   type WriteSettings,
-} from './object-blocks.ts';
-import { normaliseRanges, type Ranges, subtractRanges } from './ranges.ts';
-import type { Range } from './vdev-types.ts';
+} from './blocks/object-blocks.ts';
+import type { BlockRun, ObjectTree, StoredObject } from './blocks/types.ts';
+import type { Dataset } from './dataset-types.ts';
+import type { Allocator } from './space/allocator.ts';
+import { normaliseRanges, type Ranges, subtractRanges } from './space/ranges.ts';
+import type { Range } from './vdev/types.ts';
 import { writeDeduplicated } from './write-deduplicated.ts';
 
 /** Metadata is kept once more than data, at most three times. */

@@ -1,8 +1,9 @@
 /** Writes blocks of which some may be there already (`zio_ddt_write()`). */
-import type { Allocator } from './allocator.ts';
-import type { BlockRun, StoredObject } from './block-types.ts';
-import { blockKey, type Deduplication } from './dedup-table.ts';
-import type { PlannedBlocks } from './object-blocks.ts';
+
+import { blockKey, type Deduplication } from './blocks/dedup-table.ts';
+import type { PlannedBlocks } from './blocks/object-blocks.ts';
+import type { BlockRun, StoredObject } from './blocks/types.ts';
+import type { Allocator } from './space/allocator.ts';
 
 /** Another reference to a block that is there. */
 function reference(block: BlockRun, id: number, txg: number): BlockRun {

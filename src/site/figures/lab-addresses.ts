@@ -1,5 +1,5 @@
 /** Addresses of the course's lab as the drawings show them, read from the scenario that the terminals start with. */
-import { networkAddress } from '../../shell/programs/system/address.ts';
+import { networkAddress } from '../../shell/programs/network/address.ts';
 import { presets } from '../../simulator/scenarios/presets.ts';
 
 const { hosts, networks } = presets['pair-qdevice'];

@@ -6,13 +6,13 @@ import {
   slowDisk,
 } from '../../../src/simulator/hardware/disks.ts';
 import { injectFault } from '../../../src/simulator/os/faults.ts';
-import type { BlockRun, Dva } from '../../../src/simulator/zfs/block-types.ts';
-import { damageLeaf } from '../../../src/simulator/zfs/damage.ts';
+import { damageLeaf } from '../../../src/simulator/zfs/blocks/damage.ts';
+import { leafRange, spreadOf } from '../../../src/simulator/zfs/blocks/readable.ts';
+import type { BlockRun, Dva } from '../../../src/simulator/zfs/blocks/types.ts';
 import { poolByName, poolNameOf } from '../../../src/simulator/zfs/pool-state.ts';
-import { leafRange, spreadOf } from '../../../src/simulator/zfs/readable.ts';
 import type { Pool } from '../../../src/simulator/zfs/types.ts';
-import { changeLeaves, leavesOf, liveTopLevels } from '../../../src/simulator/zfs/vdev-tree.ts';
-import type { Range } from '../../../src/simulator/zfs/vdev-types.ts';
+import { changeLeaves, leavesOf, liveTopLevels } from '../../../src/simulator/zfs/vdev/tree.ts';
+import type { Range } from '../../../src/simulator/zfs/vdev/types.ts';
 import { HOST, type ZfsLab } from './lab.ts';
 
 export interface RequestFault {

@@ -6,7 +6,7 @@ import type { ShellContext, ShellWorld } from '../../../src/shell/types.ts';
 import { clusterRooms } from '../../../src/simulator/cluster.ts';
 import { createEngine } from '../../../src/simulator/kernel/engine.ts';
 import type { Room } from '../../../src/simulator/kernel/types.ts';
-import { newSystemDisk } from '../../../src/simulator/os/system-disk.ts';
+import { newSystemDisk } from '../../../src/simulator/os/disks/system-disk.ts';
 import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.ts';
 import { emptyZfsHost } from '../../../src/simulator/zfs/room.ts';
 import type { ZfsRecording } from '../recording.ts';

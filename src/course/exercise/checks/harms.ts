@@ -1,7 +1,7 @@
 /** Checks for harm. They look at the World and at its events since the learner took over, never at what was typed. */
 import { locateGuest } from '../../../simulator/guests/config.ts';
 import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
-import { findEsps } from '../../../simulator/os/esp.ts';
+import { findEsps } from '../../../simulator/os/disks/esp.ts';
 import { corosyncConfig } from '../../../simulator/quorum/views.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
 import { isOf } from '../../../simulator/story/readings.ts';

@@ -2,8 +2,8 @@
 
 import { readText } from '../../../simulator/ha/live/files.ts';
 import type { Partition } from '../../../simulator/hardware/types.ts';
-import { printable } from '../../../simulator/os/content-text.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { printable } from '../../../simulator/os/files/content-text.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { unitName } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
 import { resolveLinks } from '../../../simulator/pmxcfs/paths.ts';

@@ -7,7 +7,7 @@ import { localJobs } from '../../../simulator/replication/due.ts';
 import { isOn } from '../../../simulator/zfs/pool/event-daemon.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { poolLeaves } from '../../../simulator/zfs/vdev-tree.ts';
+import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
 import type { World } from '../exercise.ts';
 import { guestNode, isPoolHealthy, isQuorate, isRunning, memberCount, runsOn } from '../facts/cluster.ts';
 import { availableBytes, hasPool, survivesAnyDisk } from '../facts/pools.ts';

@@ -1,11 +1,11 @@
 /** What lies in data sets and how they are set, as far as labs ask for it. */
 import type { ShellWorld } from '../../../shell/types.ts';
-import { byteLength } from '../../../simulator/os/content.ts';
-import { countLines } from '../../../simulator/os/content-text.ts';
+import { byteLength } from '../../../simulator/os/files/content.ts';
+import { countLines } from '../../../simulator/os/files/content-text.ts';
 import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
-import { datasetSpace } from '../../../simulator/zfs/dataset-space.ts';
 import { namesOfErrors } from '../../../simulator/zfs/error-log.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import { datasetSpace } from '../../../simulator/zfs/space/dataset-space.ts';
 
 type World = Readonly<ShellWorld>;
 

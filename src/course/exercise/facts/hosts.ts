@@ -2,9 +2,9 @@
 import { versionInfo } from '../../../shell/api/version.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
-import { byteLength } from '../../../simulator/os/content.ts';
-import { diskMounts } from '../../../simulator/os/disk-file-systems.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
+import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
+import { byteLength } from '../../../simulator/os/files/content.ts';
 import { release } from '../../../simulator/os/release.ts';
 
 type World = Readonly<ShellWorld>;

@@ -1,19 +1,19 @@
 /** Facts of pools and data sets that screenplays and labs ask for. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { arcLimits } from '../../../simulator/zfs/arc-limits.ts';
-import { writtenTxg } from '../../../simulator/zfs/block-types.ts';
+import { writtenTxg } from '../../../simulator/zfs/blocks/types.ts';
 import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
-import { datasetSpace } from '../../../simulator/zfs/dataset-space.ts';
 import { namesOfErrors } from '../../../simulator/zfs/error-log.ts';
 import { isEnabled } from '../../../simulator/zfs/features.ts';
-import type { Geometry } from '../../../simulator/zfs/layout.ts';
 import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
-import { toleratedFailures } from '../../../simulator/zfs/survival.ts';
-import { referencedSpace } from '../../../simulator/zfs/tree-space.ts';
+import { datasetSpace } from '../../../simulator/zfs/space/dataset-space.ts';
+import { referencedSpace } from '../../../simulator/zfs/space/tree-space.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { pathName } from '../../../simulator/zfs/vdev-names.ts';
-import { geometryAt, leavesOf, liveTopLevels, poolLeaves } from '../../../simulator/zfs/vdev-tree.ts';
+import type { Geometry } from '../../../simulator/zfs/vdev/layout.ts';
+import { pathName } from '../../../simulator/zfs/vdev/names.ts';
+import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
+import { geometryAt, leavesOf, liveTopLevels, poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
 import { poolStateName } from '../../../simulator/zfs/views/pool-tree.ts';
 
 type World = Readonly<ShellWorld>;

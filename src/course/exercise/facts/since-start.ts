@@ -6,7 +6,7 @@ import { downtimes } from '../../../simulator/guests/heartbeat.ts';
 import type { EventType, SimEvent } from '../../../simulator/kernel/types.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
+import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { World } from '../exercise.ts';
 
 export const takeoverMs = (world: World): number => world.firstRunAtMs ?? 0;

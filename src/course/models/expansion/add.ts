@@ -3,8 +3,8 @@
 import { additionText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
 import { betweenText, overridableText, specText } from '../../../shell/programs/zpool/spec-text.ts';
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { replicationRefusals } from '../../../simulator/zfs/replication-level.ts';
-import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
+import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import { ASHIFT, POOL } from './levels.ts';
 import { type AddMove, LAYOUTS } from './move.ts';
 import { emptyVdev, type Pool } from './pool.ts';

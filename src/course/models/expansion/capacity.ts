@@ -1,14 +1,15 @@
 /** The capacity of a pool. With autoexpand=on, each vdev is sized by its smallest disk. */
-import { deflatedBytes, deflateRatio } from '../../../simulator/zfs/allocation.ts';
-import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/device.ts';
+
+import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
+import { deflatedBytes, deflateRatio } from '../../../simulator/zfs/space/allocation.ts';
 import {
   type Metaslabs,
   metaslabBytes,
   metaslabSpace,
   topLevelBytes,
-} from '../../../simulator/zfs/metaslabs.ts';
-import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
-import { spaceOfVdevs } from '../../../simulator/zfs/pool-space.ts';
+} from '../../../simulator/zfs/space/metaslabs.ts';
+import { spaceOfVdevs } from '../../../simulator/zfs/space/pool-space.ts';
+import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import { geometryOf, type PoolVdev } from './pool.ts';
 
 /** A vdev grows by more metaslabs of its original size. */

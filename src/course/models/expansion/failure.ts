@@ -1,6 +1,6 @@
 /** What failed disks do to a pool. */
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { type Survival, survivalOf, toleratedFailures } from '../../../simulator/zfs/survival.ts';
+import { type Survival, survivalOf, toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
 
 const toleranceOf = ({ layout, disks }: PlanVdev): number => toleratedFailures(layout, disks.length);
 

@@ -1,5 +1,5 @@
 /** A move of the game is one zpool command. */
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { POOL } from './levels.ts';
 
 export const VDEV_TYPES = ['stripe', 'mirror', 'raidz1', 'raidz2', 'raidz3'] as const;

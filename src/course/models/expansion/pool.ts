@@ -1,8 +1,9 @@
 /** The planner's model of a pool, with what each vdev keeps from its past: its first shape and its data. */
-import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
-import type { TopLevelVdev } from '../../../simulator/zfs/layout.ts';
+
 import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
+import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Block } from '../pool-design/blocks.ts';
 
 export interface PoolVdev extends PlanVdev {

@@ -1,10 +1,10 @@
 /** Disks of a host, in the pools that they are members of. Comes to the page with the simulator. */
 import type { World } from '../../../simulator/cluster.ts';
 import type { Disk, Host } from '../../../simulator/hardware/types.ts';
-import { isFullPool } from '../../../simulator/zfs/full-pool.ts';
 import { isOn } from '../../../simulator/zfs/pool/event-daemon.ts';
+import { isFullPool } from '../../../simulator/zfs/space/full-pool.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { poolLeaves } from '../../../simulator/zfs/vdev-tree.ts';
+import { poolLeaves } from '../../../simulator/zfs/vdev/tree.ts';
 import { poolStateName } from '../../../simulator/zfs/views/pool-tree.ts';
 import type { DrawnDisk, DrawnPool, HostUnit } from './parts.ts';
 

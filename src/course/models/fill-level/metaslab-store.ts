@@ -2,14 +2,14 @@
  * A vdev as free stretches of its metaslabs: where a write goes, and what a deletion gives back. The rules are OpenZFS's
  * (weighting by segments, next-fit with a cursor, best-fit in metaslabs that run low); states are never changed in place.
  */
-import { bestFit, isBestFit, nextFit } from '../../../simulator/zfs/metaslab-search.ts';
+import { bestFit, isBestFit, nextFit } from '../../../simulator/zfs/space/metaslab-search.ts';
 import {
   isHeavier,
   isWornOut,
   type SegmentWeight,
   segmentWeight,
-} from '../../../simulator/zfs/metaslab-weight.ts';
-import { lengthOf, type Ranges, subtractRanges, uniteRanges } from '../../../simulator/zfs/ranges.ts';
+} from '../../../simulator/zfs/space/metaslab-weight.ts';
+import { lengthOf, type Ranges, subtractRanges, uniteRanges } from '../../../simulator/zfs/space/ranges.ts';
 
 /** How a metaslab is searched: as OpenZFS does, or one way only. */
 export type Search = 'zfs' | 'next-fit' | 'best-fit';

@@ -1,10 +1,11 @@
 /** What the widget shows: one disk of 100 GiB as a pool, filled to some level. */
-import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
-import { meanFragmentation } from '../../../simulator/zfs/fragmentation.ts';
-import type { TopLevelVdev } from '../../../simulator/zfs/layout.ts';
-import { metaslabsOf } from '../../../simulator/zfs/metaslabs.ts';
-import { poolSpace } from '../../../simulator/zfs/pool-space.ts';
-import { lengthOf, normaliseRanges, type Ranges } from '../../../simulator/zfs/ranges.ts';
+
+import { meanFragmentation } from '../../../simulator/zfs/space/fragmentation.ts';
+import { metaslabsOf } from '../../../simulator/zfs/space/metaslabs.ts';
+import { poolSpace } from '../../../simulator/zfs/space/pool-space.ts';
+import { lengthOf, normaliseRanges, type Ranges } from '../../../simulator/zfs/space/ranges.ts';
+import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
+import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
 import { type Search, searchesBySize } from './metaslab-store.ts';
 import { type Deleted, deleteFiles, type FileKind, FillRun, type Space, storedBytes } from './workload.ts';
 

@@ -1,7 +1,8 @@
 /** A few sample blocks that stand for a pool's data, and where their sectors lie on the disks. */
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+
 import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 
 type Vdev = Pick<PlanVdev, 'layout' | 'disks'>;
 

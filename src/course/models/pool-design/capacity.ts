@@ -1,15 +1,16 @@
 /** The way from the disks to what data sets can use, step by step; each number comes from the simulator's own rule. */
+
+import { compressedBytes } from '../../../simulator/zfs/blocks/compression.ts';
 import {
   allocatedBytes,
   blockAllocation,
   deflatedBytes,
   deflateRatio,
-} from '../../../simulator/zfs/allocation.ts';
-import { compressedBytes } from '../../../simulator/zfs/compression.ts';
-import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/device.ts';
-import type { BlockAllocation, TopLevelVdev } from '../../../simulator/zfs/layout.ts';
-import { type Metaslabs, metaslabsOf, topLevelBytes } from '../../../simulator/zfs/metaslabs.ts';
-import { type PoolSpace, poolSpace } from '../../../simulator/zfs/pool-space.ts';
+} from '../../../simulator/zfs/space/allocation.ts';
+import { type Metaslabs, metaslabsOf, topLevelBytes } from '../../../simulator/zfs/space/metaslabs.ts';
+import { type PoolSpace, poolSpace } from '../../../simulator/zfs/space/pool-space.ts';
+import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
+import type { BlockAllocation, TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
 import { blockBytes, type Design } from './design.ts';
 import { topLevelsOf } from './problems.ts';
 

@@ -3,7 +3,7 @@
 import type { Checked } from '../../../availability/issue.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
-import { readSpecWords } from '../../../simulator/zfs/spec-words.ts';
+import { readSpecWords } from '../../../simulator/zfs/vdev/spec-words.ts';
 import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
 import { readOptions } from './command-options.ts';
 import { readWords, typographyNotes } from './command-words.ts';

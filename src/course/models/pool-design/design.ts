@@ -2,8 +2,8 @@
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { benchLimits } from '../../../simulator/scenarios/bench-name.ts';
 import { OPENZFS_VERSIONS } from '../../../simulator/zfs/features.ts';
-import type { Layout } from '../../../simulator/zfs/layout.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 
 /** Places in the rack. */
 export const rackLimit = benchLimits.disks;

@@ -1,6 +1,6 @@
 /** Changes to a design. Each gives a new one; a change that makes no sense gives the same. */
-import { usualDraidData } from '../../../simulator/zfs/draid-words.ts';
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+import { usualDraidData } from '../../../simulator/zfs/vdev/draid-words.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { type Design, type DesignVdev, freePlaces, rackLimit } from './design.ts';
 
 /** Kinds of vdevs to choose from: the words of the command line. */

@@ -1,6 +1,7 @@
 /** How one pool tool takes over the pool of another. */
-import { sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import { sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import type { PoolSetup } from './setup.ts';
 
 export interface SharedPool extends PoolSetup {

@@ -1,5 +1,5 @@
 /** What the builder has to say about a typed `zpool create` line. */
-import type { SpecRefusal } from '../../../simulator/zfs/spec-words.ts';
+import type { SpecRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 
 /** Why a line is none that the widget can build. */
 export type LineIssue =

@@ -6,7 +6,7 @@ import {
   survivalChances,
   survivalOf,
   toleratedFailures,
-} from '../../../simulator/zfs/survival.ts';
+} from '../../../simulator/zfs/vdev/survival.ts';
 import { type Capacity, capacityOf } from './capacity.ts';
 import type { Design } from './design.ts';
 import { type Problems, problemsOf, topLevelsOf } from './problems.ts';

@@ -4,7 +4,7 @@
  * data disks and spares as well: `draid2_4_1.0-7`.
  */
 import { readRuns, writeRuns } from '../../../simulator/scenarios/runs-text.ts';
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { catalogue, catalogueDisks, type DesignVdev, diskRange, rackLimit } from './design.ts';
 
 export function writeRack(rack: readonly number[]): string {

@@ -1,5 +1,5 @@
 /** Ready-made designs: those that the lesson works through, and some that surprise. */
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { type CatalogueDisk, catalogue, type Design } from './design.ts';
 
 const disks = (count: number, disk: CatalogueDisk) => Array.from({ length: count }, () => catalogue[disk]);

@@ -1,8 +1,11 @@
 /** What zpool would refuse of a design: what nothing helps against, and what `-f` overrides. */
 
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
-import { type ReplicationRefusal, replicationRefusals } from '../../../simulator/zfs/replication-level.ts';
-import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+import {
+  type ReplicationRefusal,
+  replicationRefusals,
+} from '../../../simulator/zfs/vdev/replication-level.ts';
+import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import type { Design, DesignVdev } from './design.ts';
 
 /** A vdev that cannot be, by its place in the design. */

@@ -2,7 +2,7 @@
  * What a pool can read and write at once, in multiples of one of its disks. An estimate from the layout alone: it says
  * how many disks work side by side, not how fast a disk is.
  */
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Design } from './design.ts';
 import { topLevelsOf } from './problems.ts';
 

@@ -1,12 +1,12 @@
 /** The question as the planner takes it, and its answer. */
 
-import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
-import { metaslabsOf } from '../../../simulator/zfs/metaslabs.ts';
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
 import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanAnswer, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/spec-words.ts';
+import { metaslabsOf } from '../../../simulator/zfs/space/metaslabs.ts';
+import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
+import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 import type { Task } from '../../base/task.ts';
 import { freePlaces } from '../pool-design/design.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';

@@ -1,19 +1,19 @@
 /** The pool of a case as the simulator keeps pools, so that its own rules can judge it. */
 
-import { allocatedBytes, deflatedBytes } from '../../../simulator/zfs/allocation.ts';
-import type { BlockRun } from '../../../simulator/zfs/block-types.ts';
+import type { BlockRun } from '../../../simulator/zfs/blocks/types.ts';
 import { emptyFileTree } from '../../../simulator/zfs/dataset/tree-change.ts';
 import type { Dataset } from '../../../simulator/zfs/dataset-types.ts';
-import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
 import { NO_ERRORS } from '../../../simulator/zfs/error-log.ts';
 import { newFeatures } from '../../../simulator/zfs/features.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import type { MemberDevice } from '../../../simulator/zfs/pool/member-device.ts';
 import { newLeaf, newTopLevel } from '../../../simulator/zfs/pool/new-vdev.ts';
+import { allocatedBytes, deflatedBytes } from '../../../simulator/zfs/space/allocation.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { partitionPath } from '../../../simulator/zfs/vdev-names.ts';
-import { createdGeometry, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
-import type { AllocationClass, TopLevel } from '../../../simulator/zfs/vdev-types.ts';
+import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
+import { partitionPath } from '../../../simulator/zfs/vdev/names.ts';
+import { createdGeometry, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
+import type { AllocationClass, TopLevel } from '../../../simulator/zfs/vdev/types.ts';
 import type { RemoveCase } from './case.ts';
 import { type CaseVdev, caseVdevs, isAuxiliary } from './vdevs.ts';
 

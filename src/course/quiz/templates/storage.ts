@@ -1,7 +1,7 @@
 /** Templates on parity, rebuilds and the space of ZFS pools. */
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
-import { slopBytes } from '../../../simulator/zfs/pool-space.ts';
-import { raidzAllocation } from '../../../simulator/zfs/raidz.ts';
+import { slopBytes } from '../../../simulator/zfs/space/pool-space.ts';
+import { raidzAllocation } from '../../../simulator/zfs/vdev/raidz.ts';
 import { xor } from '../../models/storage/stripe.ts';
 import { type Pick, template } from '../template.ts';
 import { round } from './numbers.ts';

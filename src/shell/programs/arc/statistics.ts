@@ -1,7 +1,7 @@
 /** `/proc/spl/kstat/zfs/arcstats`: the read cache of ZFS in numbers, which `arc_summary` and `arcstat` read too. */
 import type { World } from '../../../simulator/cluster.ts';
 import type { ArcView } from '../../../simulator/zfs/arc.ts';
-import { arcOf } from '../system/memory.ts';
+import { arcOf } from '../processes/memory.ts';
 
 /** In the order of OpenZFS 2.3. What the simulation has no word for is 0. */
 const NAMES = `hits iohits misses

@@ -4,7 +4,7 @@ import { type Backup, backupBytes, type SavedVolume, writeBackup } from '../../.
 import { clusterGuests, guestText } from '../../../simulator/guests/config.ts';
 import { type GuestKind, kindOf } from '../../../simulator/guests/kinds.ts';
 import { clockDuration } from '../../../simulator/migration/texts.ts';
-import { putFile } from '../../../simulator/os/put-file.ts';
+import { putFile } from '../../../simulator/os/files/put-file.ts';
 import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storeFile } from '../../../simulator/storage/directory/files.ts';

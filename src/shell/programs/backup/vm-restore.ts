@@ -6,7 +6,7 @@ import { formatGuestText } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, diskSizeText, writeDisk } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withNewIds } from '../../../simulator/guests/new-vm.ts';
-import { byteLength } from '../../../simulator/os/content.ts';
+import { byteLength } from '../../../simulator/os/files/content.ts';
 import { takePid } from '../../../simulator/os/units.ts';
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';

@@ -1,6 +1,6 @@
 /** `blkid`: what lies on block devices (util-linux 2.41). */
-import { hasReadableTable } from '../../../simulator/os/partition-tables.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
 import { immediate } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';

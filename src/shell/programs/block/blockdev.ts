@@ -1,6 +1,6 @@
 /** `blockdev`: asks the kernel about block devices, and tells it things (util-linux 2.41). */
-import { SECTOR } from '../../../simulator/os/block-devices.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
 import { rereadUnlessBusy } from '../../block-devices/use.ts';
 import { statFile } from '../../files.ts';

@@ -1,9 +1,9 @@
 /** `proxmox-boot-tool`: makes the disks of a boot mirror bootable. */
 import { randomGuid, rereadTable, writeTable } from '../../../simulator/hardware/disks.ts';
-import { ESP_LIST, writeEsp } from '../../../simulator/os/esp.ts';
-import { loseFileSystems } from '../../../simulator/os/partition-tables.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
-import { putFile } from '../../../simulator/os/put-file.ts';
+import { ESP_LIST, writeEsp } from '../../../simulator/os/disks/esp.ts';
+import { loseFileSystems } from '../../../simulator/os/disks/partition-tables.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
+import { putFile } from '../../../simulator/os/files/put-file.ts';
 import { release } from '../../../simulator/os/release.ts';
 import { fatIdOf } from '../../../simulator/os/steady-ids.ts';
 import { blockNode } from '../../block-devices/nodes.ts';

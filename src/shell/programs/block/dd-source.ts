@@ -1,5 +1,5 @@
 /** What dd reads from. */
-import { byteLength, randomContent, sliceContent, zeroContent } from '../../../simulator/os/content.ts';
+import { byteLength, randomContent, sliceContent, zeroContent } from '../../../simulator/os/files/content.ts';
 import type { FileResult } from '../../../simulator/os/types.ts';
 import { deviceSource, type Source, upTo } from '../../block-devices/content.ts';
 import { readFile } from '../../files.ts';

@@ -1,7 +1,7 @@
 /** What dd writes to. */
-import { blockDevice, tellOverwritten } from '../../../simulator/os/block-devices.ts';
-import { byteLength, sliceContent } from '../../../simulator/os/content.ts';
-import { join, parentOf } from '../../../simulator/os/paths.ts';
+import { blockDevice, tellOverwritten } from '../../../simulator/os/disks/block-devices.ts';
+import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
+import { join, parentOf } from '../../../simulator/os/files/paths.ts';
 import type { FileResult } from '../../../simulator/os/types.ts';
 import type { Written } from '../../../simulator/zfs/dataset/fitting-parts.ts';
 import { deviceTarget, type Target } from '../../block-devices/target.ts';

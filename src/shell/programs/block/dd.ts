@@ -1,6 +1,7 @@
 /** `dd` */
-import { byteLength, sliceContent } from '../../../simulator/os/content.ts';
-import { summary } from '../../../simulator/os/dd-text.ts';
+
+import { summary } from '../../../simulator/os/disks/dd-text.ts';
+import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import type { Source } from '../../block-devices/content.ts';
 import type { Target } from '../../block-devices/target.ts';
 import { strerror } from '../../strerror.ts';

@@ -1,8 +1,8 @@
 /** The disk that a word on the command line names. */
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import type { Disk } from '../../../simulator/hardware/types.ts';
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import type { Process } from '../../types.ts';
 
 /** The whole disk of this path or of a link to it; undefined when it is none, or not in the machine. */

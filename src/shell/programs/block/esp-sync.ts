@@ -2,7 +2,7 @@
 
 import { disksOf } from '../../../simulator/hardware/disks.ts';
 import type { InstalledPart } from '../../../simulator/hardware/types.ts';
-import { ESP_LIST, findEsps } from '../../../simulator/os/esp.ts';
+import { ESP_LIST, findEsps } from '../../../simulator/os/disks/esp.ts';
 import { release } from '../../../simulator/os/release.ts';
 import { readFile } from '../../files.ts';
 import type { Process } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** What the tools for ext4 say (e2fsprogs 1.47.2). */
-import { ext4Space } from '../../../simulator/os/disk-file-systems.ts';
-import { ext4Geometry, superblockBackups } from '../../../simulator/os/ext4.ts';
+import { ext4Space } from '../../../simulator/os/disks/disk-file-systems.ts';
+import { ext4Geometry, superblockBackups } from '../../../simulator/os/disks/ext4.ts';
 import type { FileNode } from '../../../simulator/os/types.ts';
 
 /** Version and date, as each of the tools names them. */

@@ -2,9 +2,9 @@
 
 import { partitionName } from '../../../simulator/hardware/disks.ts';
 import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
-import { SECTOR } from '../../../simulator/os/block-devices.ts';
-import { hasReadableTable } from '../../../simulator/os/partition-tables.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
+import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
 import { immediate } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';

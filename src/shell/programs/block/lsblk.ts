@@ -1,5 +1,5 @@
 /** `lsblk`: block devices as a tree (util-linux 2.41). */
-import { normalise } from '../../../simulator/os/paths.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
 import { immediate } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';

@@ -1,10 +1,10 @@
 /** Marks by which a device is known to hold something: where each lies and what it says (`wipefs`, libblkid). */
 import type { World } from '../../../simulator/cluster.ts';
-import { SECTOR } from '../../../simulator/os/block-devices.ts';
-import { tablePlaces } from '../../../simulator/os/partition-tables.ts';
+import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
+import { tablePlaces } from '../../../simulator/os/disks/partition-tables.ts';
 import { labelOn, labelRangesLeft } from '../../../simulator/zfs/pool/label-places.ts';
 import type { Label } from '../../../simulator/zfs/types.ts';
-import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
+import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 
 export interface Mark {

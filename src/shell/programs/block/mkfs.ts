@@ -1,8 +1,8 @@
 /** `mkfs.ext4`: makes a file system (e2fsprogs 1.47.2). */
-import { makeFileSystem } from '../../../simulator/os/disk-file-systems.ts';
-import { ext4Geometry } from '../../../simulator/os/ext4.ts';
-import { hasReadableTable } from '../../../simulator/os/partition-tables.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { makeFileSystem } from '../../../simulator/os/disks/disk-file-systems.ts';
+import { ext4Geometry } from '../../../simulator/os/disks/ext4.ts';
+import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
 import { isBusy, rereadUnlessBusy } from '../../block-devices/use.ts';
 import type { Process, Program, Run } from '../../types.ts';

@@ -10,7 +10,7 @@ import {
   withChanged,
   withoutPartition,
   withPartition,
-} from '../../../simulator/os/partition-edit.ts';
+} from '../../../simulator/os/disks/partition-edit.ts';
 import type { Process } from '../../types.ts';
 import { diskNamed } from './disk-operand.ts';
 import { partitionType } from './partition-type-table.ts';

@@ -1,8 +1,8 @@
 /** Reading and writing the table of a disk for sgdisk (`LoadPartitions()`, `SaveGPTData()`). */
 import { randomGuid, writeTable } from '../../../simulator/hardware/disks.ts';
 import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
-import { type PartitionDraft, tooBig } from '../../../simulator/os/partition-edit.ts';
-import { usableSectors, WHOLE_TABLE } from '../../../simulator/os/partition-tables.ts';
+import { type PartitionDraft, tooBig } from '../../../simulator/os/disks/partition-edit.ts';
+import { usableSectors, WHOLE_TABLE } from '../../../simulator/os/disks/partition-tables.ts';
 import { rereadUnlessBusy } from '../../block-devices/use.ts';
 import type { Process } from '../../types.ts';
 

@@ -1,7 +1,11 @@
 /** What sgdisk shows of a partition table (gdisk 1.0.10). */
 import type { Partition } from '../../../simulator/hardware/types.ts';
-import { freeStretches, lastSectorOf, type PartitionDraft } from '../../../simulator/os/partition-edit.ts';
-import { sectorsOf, TABLE_ENTRIES, usableSectors } from '../../../simulator/os/partition-tables.ts';
+import {
+  freeStretches,
+  lastSectorOf,
+  type PartitionDraft,
+} from '../../../simulator/os/disks/partition-edit.ts';
+import { sectorsOf, TABLE_ENTRIES, usableSectors } from '../../../simulator/os/disks/partition-tables.ts';
 import { partitionType } from './partition-type-table.ts';
 
 const SECTOR = 512;

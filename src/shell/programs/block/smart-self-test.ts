@@ -1,6 +1,6 @@
 /** `smartctl -t` and `-l selftest`. A test fails when the disk has read errors at its start. */
 
-import { bytesPerSecond } from '../../../simulator/os/block-devices.ts';
+import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
 import type { Process } from '../../types.ts';
 import type { SmartDisk } from './smart-text.ts';
 

@@ -1,6 +1,6 @@
 /** `smartctl`: what a disk says of itself (smartmontools 7.4). */
 import { disksOf } from '../../../simulator/hardware/disks.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { release } from '../../../simulator/os/release.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { immediate } from '../../immediate.ts';

@@ -3,7 +3,7 @@ import { swapOf, swapsText } from '../../block-devices/swap.ts';
 import { immediate } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
-import { swapUsage } from '../system/memory.ts';
+import { swapUsage } from '../processes/memory.ts';
 import { columnsTable } from './columns-table.ts';
 import { unitSize } from './human-size.ts';
 import { MISSING } from './missing-options.ts';

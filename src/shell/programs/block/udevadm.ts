@@ -1,6 +1,6 @@
 /** `udevadm`: what udev knows of block devices. Its rules have always run here when a command ends (systemd 257). */
-import { hasReadableTable } from '../../../simulator/os/partition-tables.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
 import { immediate } from '../../immediate.ts';
 import { rejectIfListed } from '../../not-simulated.ts';

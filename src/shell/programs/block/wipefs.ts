@@ -1,6 +1,6 @@
 /** `wipefs`: shows and erases the marks of file systems, pools and partition tables (util-linux 2.41). */
-import { tellOverwritten } from '../../../simulator/os/block-devices.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { tellOverwritten } from '../../../simulator/os/disks/block-devices.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { type BlockNode, blockNode } from '../../block-devices/nodes.ts';
 import { isBusy, rereadUnlessBusy } from '../../block-devices/use.ts';
 import { immediate } from '../../immediate.ts';

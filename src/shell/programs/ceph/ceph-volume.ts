@@ -1,7 +1,7 @@
 /** `ceph-volume lvm list`: which OSD lies on which volume and disk of this host (Ceph 19). */
 import type { World } from '../../../simulator/cluster.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { groupOn } from '../../../simulator/os/logical-volumes.ts';
+import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
 import { immediate } from '../../immediate.ts';
 import type { Process, Program } from '../../types.ts';
 

@@ -2,7 +2,7 @@
 import { cephClusterOf } from '../../../simulator/ceph/config.ts';
 import { imagesOf } from '../../../simulator/ceph/images.ts';
 import type { RbdImage } from '../../../simulator/ceph/types.ts';
-import { byteLength } from '../../../simulator/os/content.ts';
+import { byteLength } from '../../../simulator/os/files/content.ts';
 import type { Process, Program, Run } from '../../types.ts';
 import { type OptionSpec, parseOptions } from '../options.ts';
 import { connect } from './connect.ts';

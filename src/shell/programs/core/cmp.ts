@@ -1,7 +1,7 @@
 /** `cmp`: do two files hold the same bytes, and where do they differ first? */
-import { byteLength, sliceContent } from '../../../simulator/os/content.ts';
-import { bytesOf } from '../../../simulator/os/content-bytes.ts';
-import { countLines } from '../../../simulator/os/content-text.ts';
+import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
+import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
+import { countLines } from '../../../simulator/os/files/content-text.ts';
 import { Failure, gnuProgram, missingOperand, warn } from './gnu.ts';
 import { readInput } from './input.ts';
 import { parseSize } from './sizes.ts';

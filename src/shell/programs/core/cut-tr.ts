@@ -1,7 +1,7 @@
 /** `cut` and `tr`. */
 
-import { byteLength, joinContent, piecesOf, sliceContent } from '../../../simulator/os/content.ts';
-import { expanded } from '../../../simulator/os/content-text.ts';
+import { byteLength, joinContent, piecesOf, sliceContent } from '../../../simulator/os/files/content.ts';
+import { expanded } from '../../../simulator/os/files/content-text.ts';
 import { COST, spend } from '../../limits.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';

@@ -1,5 +1,5 @@
 /** `diff`: normal and unified. */
-import { isBulk } from '../../../simulator/os/content.ts';
+import { isBulk } from '../../../simulator/os/files/content.ts';
 import { statFile } from '../../files.ts';
 import type { Process } from '../../types.ts';
 import type { Options } from '../options.ts';

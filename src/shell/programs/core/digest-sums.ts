@@ -1,7 +1,7 @@
 /** `sha256sum`, `sha1sum`, `md5sum`: sums of files, and the check of a list of them (coreutils 9.1). */
-import { contentMd5 } from '../../../simulator/os/md5.ts';
-import { contentSha1 } from '../../../simulator/os/sha1.ts';
-import { contentSha256 } from '../../../simulator/os/sha256.ts';
+import { contentMd5 } from '../../../simulator/os/hashes/md5.ts';
+import { contentSha1 } from '../../../simulator/os/hashes/sha1.ts';
+import { contentSha256 } from '../../../simulator/os/hashes/sha256.ts';
 import type { Process, Program, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
 import { Failure, gnuProgram, warn } from './gnu.ts';

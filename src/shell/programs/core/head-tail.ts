@@ -1,7 +1,7 @@
 /** `head` and `tail`. */
-import { byteLength, sliceContent } from '../../../simulator/os/content.ts';
-import { bytesOf } from '../../../simulator/os/content-bytes.ts';
-import { countLines, splitLines } from '../../../simulator/os/content-text.ts';
+import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
+import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
+import { countLines, splitLines } from '../../../simulator/os/files/content-text.ts';
 import { readFile, statFile } from '../../files.ts';
 import type { MemoryOf } from '../../memory.ts';
 import { strerror } from '../../strerror.ts';

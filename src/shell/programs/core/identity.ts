@@ -4,7 +4,7 @@ import { guestConfig } from '../../../simulator/guests/config.ts';
 import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
-import { hostsAddresses } from '../../../simulator/os/names.ts';
+import { hostsAddresses } from '../../../simulator/os/network/names.ts';
 import { release } from '../../../simulator/os/release.ts';
 import { hostnameOf } from '../../container.ts';
 import { readFile } from '../../files.ts';

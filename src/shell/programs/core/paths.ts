@@ -1,5 +1,5 @@
 /** `basename`, `dirname`, `readlink`, `realpath`. */
-import { parentOf } from '../../../simulator/os/paths.ts';
+import { parentOf } from '../../../simulator/os/files/paths.ts';
 import { realPath, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import { extraOperand, missingOperand, promptProgram, warn } from './gnu.ts';

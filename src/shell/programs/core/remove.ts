@@ -1,6 +1,6 @@
 /** `rm` */
 
-import { normalise } from '../../../simulator/os/paths.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { listDirectory, removeFile, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Run } from '../../types.ts';

@@ -1,6 +1,6 @@
 /** Programs of a few lines each. */
 
-import { byteLength, repeatedContent } from '../../../simulator/os/content.ts';
+import { byteLength, repeatedContent } from '../../../simulator/os/files/content.ts';
 import { writeFile } from '../../files.ts';
 import type { MemoryOf } from '../../memory.ts';
 import { strerror } from '../../strerror.ts';

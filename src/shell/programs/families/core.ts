@@ -25,7 +25,7 @@ import { sync } from '../core/sync.ts';
 import { timeout } from '../core/timeout.ts';
 import { wc } from '../core/wc.ts';
 import { xargs } from '../core/xargs.ts';
-import { bash, sh } from '../system/shells.ts';
+import { bash, sh } from '../processes/shells.ts';
 
 export const programs: readonly Program[] = [
   basename,

@@ -2,10 +2,10 @@
 import { compileRegex } from '../../regex/compile.ts';
 import { provideRegexEngine } from '../../regex/on-demand.ts';
 import type { Program } from '../../types.ts';
-import { awk } from '../core/awk.ts';
+import { awk } from '../core/awk/awk.ts';
 import { egrep } from '../core/egrep.ts';
 import { grep } from '../core/grep.ts';
-import { sed } from '../core/sed.ts';
+import { sed } from '../core/sed/sed.ts';
 
 provideRegexEngine(compileRegex);
 

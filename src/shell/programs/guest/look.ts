@@ -3,7 +3,7 @@ import type { GuestConfig, GuestText } from '../../../simulator/guests/config-te
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { comingConfig } from '../../../simulator/guests/vm-changes.ts';
-import { encodeText } from '../../../simulator/os/encoded-text.ts';
+import { encodeText } from '../../../simulator/os/files/encoded-text.ts';
 import { readList } from '../../../simulator/pmxcfs/section-config.ts';
 import { currentStatus } from '../../api/guest-status.ts';
 import { type ApiObject, type ApiValue, isObject } from '../../api/schema.ts';

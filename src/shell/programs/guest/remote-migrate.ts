@@ -6,16 +6,16 @@
 import { clusterGuests } from '../../../simulator/guests/config.ts';
 import { readOptions } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { resolveName } from '../../../simulator/os/names.ts';
+import { resolveName } from '../../../simulator/os/network/names.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { entryAt } from '../../../simulator/pmxcfs/database.ts';
 import { immediate } from '../../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
 import type { Process, Run } from '../../types.ts';
+import { webFailure } from '../network/connecting.ts';
+import { reach } from '../network/reach.ts';
 import { webFingerprint } from '../pvecm/certificate.ts';
-import { webFailure } from '../system/connecting.ts';
-import { reach } from '../system/reach.ts';
 import { vmidArgument } from './words.ts';
 
 const PORT = '8006';

@@ -1,6 +1,6 @@
 /** What the operands of LVM's programs name: groups, physical and logical volumes. */
-import { mapperPath } from '../../../simulator/os/logical-volumes.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import type { Process } from '../../types.ts';
 import type { Kind, ReportRow } from './fields.ts';

@@ -1,6 +1,6 @@
 /** The fields of LVM's reports: what each tells of a physical volume, its group, or a logical volume. */
 import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
-import { mapperPath } from '../../../simulator/os/logical-volumes.ts';
+import { mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
 import type { Member } from './members.ts';
 import { lvmSize, type SizeStyle } from './size.ts';
 

@@ -1,8 +1,8 @@
 /** `pvcreate`, `pvremove`, `vgcreate`, `vgremove`: disks for LVM, and groups on them. */
 
-import type { BlockDevice } from '../../../simulator/os/block-devices.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
-import { dropGroup, makeGroup, removeLogicalVolume } from '../../../simulator/os/volume-edit.ts';
+import type { BlockDevice } from '../../../simulator/os/disks/block-devices.ts';
+import { dropGroup, makeGroup, removeLogicalVolume } from '../../../simulator/os/disks/volume-edit.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { isBusy } from '../../block-devices/use.ts';
 import type { Process, Resume, Run, Wait } from '../../types.ts';

@@ -2,9 +2,9 @@
 import type { World } from '../../../simulator/cluster.ts';
 import { disksOf, partitionName } from '../../../simulator/hardware/disks.ts';
 import type { Disk, VolumeGroup } from '../../../simulator/hardware/types.ts';
-import { SECTOR } from '../../../simulator/os/block-devices.ts';
-import { diskMounts } from '../../../simulator/os/disk-file-systems.ts';
-import { groupOn, mapperPath } from '../../../simulator/os/logical-volumes.ts';
+import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
+import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
+import { groupOn, mapperPath } from '../../../simulator/os/disks/logical-volumes.ts';
 
 export interface Member {
   readonly group: VolumeGroup;

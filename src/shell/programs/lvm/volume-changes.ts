@@ -1,13 +1,13 @@
 /** `lvcreate`, `lvextend`, `lvremove`, `lvrename`: logical volumes. */
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
-import { firstExtent } from '../../../simulator/os/logical-volumes.ts';
+import { firstExtent } from '../../../simulator/os/disks/logical-volumes.ts';
 import {
   makeVolume,
   removeLogicalVolume,
   renameLogicalVolume,
   resizeLogicalVolume,
-} from '../../../simulator/os/volume-edit.ts';
+} from '../../../simulator/os/disks/volume-edit.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { immediate } from '../../immediate.ts';
 import type { Process, Run } from '../../types.ts';

@@ -1,5 +1,5 @@
 /** How nano reads and writes files, with its messages. */
-import { isBulk } from '../../../simulator/os/content.ts';
+import { isBulk } from '../../../simulator/os/files/content.ts';
 import type { Errno } from '../../../simulator/os/types.ts';
 import { isDirectory, readFile, splitPath, statFile, writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';

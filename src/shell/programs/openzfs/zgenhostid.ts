@@ -1,5 +1,5 @@
 /** `zgenhostid`: makes /etc/hostid, by which pools know their host (OpenZFS 2.4). */
-import { contentOfBytes } from '../../../simulator/os/content.ts';
+import { contentOfBytes } from '../../../simulator/os/files/content.ts';
 import { setHostId } from '../../../simulator/zfs/host-id.ts';
 import { statFile, writeFile } from '../../files.ts';
 import { immediate } from '../../immediate.ts';

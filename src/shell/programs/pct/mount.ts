@@ -1,7 +1,7 @@
 /** `pct mount` and `unmount`: the files of a container, seen from its host. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
-import { bind, unbind } from '../../../simulator/os/binds.ts';
+import { bind, unbind } from '../../../simulator/os/files/binds.ts';
 import type { Bind } from '../../../simulator/os/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';

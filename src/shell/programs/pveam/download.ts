@@ -1,6 +1,6 @@
 /** `pveam download`: what `wget` says of a file, and whether it is the right one (`download_file_from_url`). */
 
-import { randomContent } from '../../../simulator/os/content.ts';
+import { randomContent } from '../../../simulator/os/files/content.ts';
 import { storeFile } from '../../../simulator/storage/directory/files.ts';
 import { basePath, DIRECTORIES } from '../../../simulator/storage/directory/volumes.ts';
 import { readFile } from '../../files.ts';
@@ -9,9 +9,9 @@ import { fail, failParameter } from '../../pve-cli/failure.ts';
 import { asTask } from '../../pve-cli/worker.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Run } from '../../types.ts';
+import { isArchiveReachable } from '../apt/apt-archive.ts';
 import { formatDate } from '../core/dates.ts';
 import { requireStorage } from '../pvesm/words.ts';
-import { isArchiveReachable } from '../system/apt-archive.ts';
 import { isMissingTemplate, TEMPLATES, type Template, urlOf } from './catalogue.ts';
 
 const KIB = 1024;

@@ -10,8 +10,8 @@ import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declarati
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
 import type { Process, Program } from '../../types.ts';
+import { isArchiveReachable } from '../apt/apt-archive.ts';
 import { requireStorage, storageArgument } from '../pvesm/words.ts';
-import { isArchiveReachable } from '../system/apt-archive.ts';
 import { TEMPLATES } from './catalogue.ts';
 import { download } from './download.ts';
 

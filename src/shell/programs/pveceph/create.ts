@@ -12,7 +12,7 @@ import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import { asTask } from '../../pve-cli/worker.ts';
 import type { Process, Run } from '../../types.ts';
 import { connect } from '../ceph/connect.ts';
-import { networkAddress } from '../system/address.ts';
+import { networkAddress } from '../network/address.ts';
 import {
   copiesOptions,
   RADOS_TIMEOUT_MS,

@@ -5,9 +5,9 @@ import { NotSimulated } from '../../not-simulated.ts';
 import { type CommandDeclaration, refuseUnlessIn } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import type { Process, Run } from '../../types.ts';
-import { aptChange } from '../system/apt-change.ts';
-import type { AptStyle } from '../system/apt-style.ts';
-import { aptUpdate } from '../system/apt-update.ts';
+import { aptChange } from '../apt/apt-change.ts';
+import type { AptStyle } from '../apt/apt-style.ts';
+import { aptUpdate } from '../apt/apt-update.ts';
 import type { Values } from './words.ts';
 
 const RELEASE = '19.2 Squid';

@@ -3,7 +3,7 @@ import { cephConfigText } from '../../../simulator/ceph/config.ts';
 import { osdUnit } from '../../../simulator/ceph/osd-units.ts';
 import type { CephCluster, Osd } from '../../../simulator/ceph/types.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { groupOn } from '../../../simulator/os/logical-volumes.ts';
+import { groupOn } from '../../../simulator/os/disks/logical-volumes.ts';
 import { charactersFrom } from '../../../simulator/os/steady-ids.ts';
 import { unitState } from '../../../simulator/os/units.ts';
 import { clockText, dateText, offsetText, wallTime } from '../../../simulator/os/wall-clock.ts';
@@ -13,7 +13,7 @@ import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.t
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process, Run } from '../../types.ts';
-import { unitUsage } from '../system/unit-usage.ts';
+import { unitUsage } from '../systemd/unit-usage.ts';
 import { requireCeph, requireMonitors } from './words.ts';
 
 /** Releases of Ceph by their first number. */

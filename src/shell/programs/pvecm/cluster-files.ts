@@ -1,10 +1,10 @@
 /** The files pvecm reads and writes, in /etc/pve and beside it. */
 
-import { localText } from '../../../simulator/os/config-files.ts';
-import { placeFile } from '../../../simulator/os/local-space.ts';
-import { parentOf } from '../../../simulator/os/paths.ts';
-import { makeDirectories } from '../../../simulator/os/put-file.ts';
-import { SSHD_CONFIG } from '../../../simulator/os/sshd.ts';
+import { localText } from '../../../simulator/os/files/config-files.ts';
+import { placeFile } from '../../../simulator/os/files/local-space.ts';
+import { parentOf } from '../../../simulator/os/files/paths.ts';
+import { makeDirectories } from '../../../simulator/os/files/put-file.ts';
+import { SSHD_CONFIG } from '../../../simulator/os/network/sshd.ts';
 import { restartUnit, takePid } from '../../../simulator/os/units.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { writeClusterLog } from '../../../simulator/pmxcfs/cluster-log.ts';

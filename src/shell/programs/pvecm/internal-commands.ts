@@ -1,6 +1,6 @@
 /** Commands of pvecm that other tools call, and the key generator. */
 
-import { normalise } from '../../../simulator/os/paths.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { hostAddress } from '../../../simulator/pmxcfs/host-address.ts';
 import { isBelowMountPoint } from '../../../simulator/pmxcfs/paths.ts';
 import { addressIn } from '../../../simulator/replication/traffic.ts';

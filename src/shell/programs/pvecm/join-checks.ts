@@ -1,6 +1,6 @@
 /** What must be so before a node may join a cluster. */
 
-import { resolveName } from '../../../simulator/os/names.ts';
+import { resolveName } from '../../../simulator/os/network/names.ts';
 import { isUnitActive } from '../../../simulator/os/units.ts';
 import { guestsOf } from '../../../simulator/pmxcfs/guests.ts';
 import { resolveOwnName } from '../../../simulator/pmxcfs/host-address.ts';

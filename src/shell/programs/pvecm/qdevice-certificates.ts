@@ -1,6 +1,6 @@
 /** What the certificate tools of the QDevice say, and the files they leave. Texts as recorded (3.0.3). */
 
-import { dropFile } from '../../../simulator/os/local-space.ts';
+import { dropFile } from '../../../simulator/os/files/local-space.ts';
 import { CERTIFICATES, QDEVICE_STORE, QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
 import type { ShellContext } from '../../types.ts';
 import { writeLocalFile } from './cluster-files.ts';

@@ -1,4 +1,4 @@
-import { localText } from '../../../simulator/os/config-files.ts';
+import { localText } from '../../../simulator/os/files/config-files.ts';
 import { enableUnit, startUnit } from '../../../simulator/os/units.ts';
 import { sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts';
 import { CERTIFICATES, QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';

@@ -1,14 +1,14 @@
 /** Other hosts as pvecm reaches them: by address, through the API or ssh. */
 
-import { resolveName } from '../../../simulator/os/names.ts';
-import { isSshListening } from '../../../simulator/os/sshd.ts';
+import { resolveName } from '../../../simulator/os/network/names.ts';
+import { isSshListening } from '../../../simulator/os/network/sshd.ts';
 import { isUnitActive } from '../../../simulator/os/units.ts';
 import { logRefusedKeys } from '../../../simulator/pmxcfs/ssh-attempt.ts';
 import { sshCommand, sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts';
 import { acceptsKey, offeredMethods } from '../../../simulator/pmxcfs/ssh-trust.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { reach } from '../system/reach.ts';
+import { reach } from '../network/reach.ts';
 
 /** `host`: who answers there; `failure`: why nobody does, in the words of the system. */
 export type Contact =

@@ -1,7 +1,7 @@
 /** `ssh-copy-id`: installs a public key on another host. The QDevice setup begins with it. */
 
-import { localText } from '../../../simulator/os/config-files.ts';
-import { makeDirectories } from '../../../simulator/os/put-file.ts';
+import { localText } from '../../../simulator/os/files/config-files.ts';
+import { makeDirectories } from '../../../simulator/os/files/put-file.ts';
 import { logRefusedKeys, type SshRoute } from '../../../simulator/pmxcfs/ssh-attempt.ts';
 import {
   AUTHORIZED_KEYS,
@@ -12,7 +12,7 @@ import {
 import { changeMode, writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { checkHostKey } from '../system/ssh-host-key.ts';
+import { checkHostKey } from '../ssh/ssh-host-key.ts';
 import { contact } from './remote.ts';
 
 const ATTEMPTS = 3;

@@ -5,7 +5,7 @@ import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pv
 import { catchFailure, Failure, fail, failParameter } from '../../pve-cli/failure.ts';
 import { asTask } from '../../pve-cli/worker.ts';
 import type { Process, Resume, Run, Wait } from '../../types.ts';
-import { isArchiveReachable } from '../system/apt-archive.ts';
+import { isArchiveReachable } from '../apt/apt-archive.ts';
 import { accountPath, readAccount, setAside, writeAccount } from './acme-files.ts';
 
 const OWNER = 'PVE::API2::ACMEAccount';

@@ -1,5 +1,5 @@
 /** `pvenode acme plugin`: how a node proves to an authority that a name is its own. */
-import { utf8Bytes } from '../../../simulator/os/utf8.ts';
+import { utf8Bytes } from '../../../simulator/os/files/utf8.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { flag, optional, type Properties, text as textProperty } from '../../api/schema.ts';
 import { readFile } from '../../files.ts';

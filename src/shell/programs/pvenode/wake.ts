@@ -7,7 +7,7 @@ import { clusterNodes, refuseBadNodeName } from '../../pve-cli/cluster-nodes.ts'
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail } from '../../pve-cli/failure.ts';
 import type { Process } from '../../types.ts';
-import { outgoingNic } from '../system/reach.ts';
+import { outgoingNic } from '../network/reach.ts';
 import { macOf } from './node-config.ts';
 
 const BROADCAST = '255.255.255.255';

@@ -1,9 +1,9 @@
 /** Storages whose servers and pools are not in this lab: entering one fails as it does where they are not reached. */
-import { resolveName } from '../../../simulator/os/names.ts';
+import { resolveName } from '../../../simulator/os/network/names.ts';
 import type { StorageProperties } from '../../../simulator/storage/edit.ts';
 import { fail } from '../../pve-cli/failure.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { connectTo, webFailure } from '../system/connecting.ts';
+import { connectTo, webFailure } from '../network/connecting.ts';
 
 /** What they cannot be without. */
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {

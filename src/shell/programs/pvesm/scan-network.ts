@@ -3,12 +3,12 @@
  * what the client's tool says of a host that refuses, is not there, or is known by no name.
  */
 
-import { resolveName } from '../../../simulator/os/names.ts';
+import { resolveName } from '../../../simulator/os/network/names.ts';
 import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
 import type { Process, Run } from '../../types.ts';
-import { connectTo, type Outcome, webFailure } from '../system/connecting.ts';
+import { connectTo, type Outcome, webFailure } from '../network/connecting.ts';
 
 const OWNER = 'PVE::API2::Storage::Scan';
 function addressOf({ ctx, host }: Process, server: string): string {

@@ -1,5 +1,5 @@
 /** `pveum realm`: directories whose users may log in. */
-import { resolveName } from '../../../simulator/os/names.ts';
+import { resolveName } from '../../../simulator/os/network/names.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { formatSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { isBuiltIn, REALMS_CFG, realmsOf } from '../../access/realms.ts';
@@ -15,7 +15,7 @@ import { catchFailure, fail, failParameter } from '../../pve-cli/failure.ts';
 import { splitList } from '../../pve-cli/parameters.ts';
 import { asTask } from '../../pve-cli/worker.ts';
 import type { Process, Run } from '../../types.ts';
-import { connectTo } from '../system/connecting.ts';
+import { connectTo } from '../network/connecting.ts';
 import { word } from './words.ts';
 
 type Text = Parameters['text'];

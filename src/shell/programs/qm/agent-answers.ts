@@ -7,7 +7,7 @@ import { readFile } from '../../files.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
 import type { Process } from '../../types.ts';
 import { type FileSystemRow, fileSystemRows } from '../core/df-rows.ts';
-import { linkLocalAddress } from '../system/ip-text.ts';
+import { linkLocalAddress } from '../network/ip-text.ts';
 import type { AgentLink } from './agent-link.ts';
 
 type Answer = (process: Process, link: AgentLink) => string;

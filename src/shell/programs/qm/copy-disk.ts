@@ -2,7 +2,7 @@
 
 import { mirrorError, mirrorLine } from '../../../simulator/migration/target.ts';
 import { bytesText } from '../../../simulator/os/amounts.ts';
-import { bytesPerSecond } from '../../../simulator/os/block-devices.ts';
+import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { hasRoomFor } from '../../../simulator/storage/mirror-volume.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';

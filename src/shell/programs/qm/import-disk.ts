@@ -1,7 +1,7 @@
 /** `qm disk import` */
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
-import { byteLength } from '../../../simulator/os/content.ts';
+import { byteLength } from '../../../simulator/os/files/content.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';

@@ -4,7 +4,7 @@ import { journalOf } from '../../../simulator/journal.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { formatDate } from '../core/dates.ts';
 import { Failure, promptProgram } from '../core/gnu.ts';
-import { parsePriorities } from './journal-select.ts';
+import { parsePriorities } from '../systemd/journal-select.ts';
 import { MISSING } from './missing-options.ts';
 
 /** `[  123.456789]` */

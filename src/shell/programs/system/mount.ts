@@ -1,9 +1,13 @@
 /** `mount`, `umount`, `findmnt`: file systems in the tree of files. */
 
-import { unbind } from '../../../simulator/os/binds.ts';
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
-import { diskMounts, mountFileSystem, unmountFileSystem } from '../../../simulator/os/disk-file-systems.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
+import {
+  diskMounts,
+  mountFileSystem,
+  unmountFileSystem,
+} from '../../../simulator/os/disks/disk-file-systems.ts';
+import { unbind } from '../../../simulator/os/files/binds.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import type { DiskMount } from '../../../simulator/os/types.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
 import { statFile } from '../../files.ts';

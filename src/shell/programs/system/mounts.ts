@@ -1,12 +1,12 @@
 /** What is mounted on a host, as the kernel lists it. */
 
 import type { World } from '../../../simulator/cluster.ts';
-import { diskMounts } from '../../../simulator/os/disk-file-systems.ts';
+import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
 import type { Bind } from '../../../simulator/os/types.ts';
 import { isMounted } from '../../../simulator/pmxcfs/cluster-link.ts';
 import { mountsOf as dataSetMounts } from '../../../simulator/zfs/dataset/mounts.ts';
 import { mountedImage } from '../../loop-devices.ts';
-import { hostMemoryBytes } from './memory.ts';
+import { hostMemoryBytes } from '../processes/memory.ts';
 
 export interface Mount {
   readonly source: string;

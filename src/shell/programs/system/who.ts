@@ -2,8 +2,8 @@
 import { formatDate } from '../core/dates.ts';
 import { promptProgram } from '../core/gnu.ts';
 import { uptimeLine } from '../core/identity.ts';
+import { loginsOf } from '../processes/process-table.ts';
 import { MISSING } from './missing-options.ts';
-import { loginsOf } from './process-table.ts';
 
 export const who = promptProgram(
   {

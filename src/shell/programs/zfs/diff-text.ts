@@ -1,5 +1,5 @@
 /** The lines of `zfs diff`. */
-import type { StoredObject } from '../../../simulator/zfs/block-types.ts';
+import type { StoredObject } from '../../../simulator/zfs/blocks/types.ts';
 import { changedAt, type ObjectChange } from '../../../simulator/zfs/views/tree-diff.ts';
 
 export interface DiffStyle {

@@ -4,7 +4,7 @@ import { newFeatures, wantedFeatures } from '../../../simulator/zfs/features.ts'
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { createPool as makePool } from '../../../simulator/zfs/pool/create.ts';
 import { storedPoolValue } from '../../../simulator/zfs/pool-property-value.ts';
-import type { VdevSpec } from '../../../simulator/zfs/vdev-spec.ts';
+import type { VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import type { Run } from '../../types.ts';
 import type { Call } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

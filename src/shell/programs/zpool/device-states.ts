@@ -10,9 +10,9 @@ import {
 import type { PoolResult } from '../../../simulator/zfs/pool/refusal.ts';
 import { changeGuid } from '../../../simulator/zfs/pool/reguid.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev-find.ts';
-import { vdevHealth } from '../../../simulator/zfs/vdev-state.ts';
-import type { VdevState } from '../../../simulator/zfs/vdev-types.ts';
+import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
+import { vdevHealth } from '../../../simulator/zfs/vdev/state.ts';
+import type { VdevState } from '../../../simulator/zfs/vdev/types.ts';
 import { immediate } from '../../immediate.ts';
 import type { Call, Given } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

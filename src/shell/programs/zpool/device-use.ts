@@ -2,11 +2,11 @@
 
 import { findDisk, partitionName } from '../../../simulator/hardware/disks.ts';
 import type { Disk } from '../../../simulator/hardware/types.ts';
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { deviceUse } from '../../../simulator/zfs/pool/labels.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev-find.ts';
-import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev-spec.ts';
+import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
+import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import { contentsOf } from '../../block-devices/contents.ts';
 import { isBusy } from '../../block-devices/use.ts';
 import type { Call } from '../openzfs/call.ts';

@@ -1,6 +1,6 @@
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { clearLabelAt, type LabelUse, labelUse } from '../../../simulator/zfs/pool/labelclear.ts';
-import { partitionPath } from '../../../simulator/zfs/vdev-names.ts';
+import { partitionPath } from '../../../simulator/zfs/vdev/names.ts';
 import { immediate } from '../../immediate.ts';
 import type { Call } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

@@ -1,9 +1,9 @@
 /** Pools and vdevs in the JSON of zpool. */
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { isDevicePath } from '../../../simulator/zfs/vdev-names.ts';
-import type { VdevHealth } from '../../../simulator/zfs/vdev-state.ts';
-import type { AllocationClass, Vdev } from '../../../simulator/zfs/vdev-types.ts';
+import { isDevicePath } from '../../../simulator/zfs/vdev/names.ts';
+import type { VdevHealth } from '../../../simulator/zfs/vdev/state.ts';
+import type { AllocationClass, Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import { poolStateName, stateName } from '../../../simulator/zfs/views/pool-tree.ts';
 import type { Call } from '../openzfs/call.ts';
 import type { Json } from '../openzfs/json.ts';

@@ -2,10 +2,10 @@
 
 import { layoutWord } from '../../../simulator/zfs/planner/words.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { pathName, vdevName } from '../../../simulator/zfs/vdev-names.ts';
-import type { VdevSpec } from '../../../simulator/zfs/vdev-spec.ts';
-import { liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
-import type { TopLevel, Vdev } from '../../../simulator/zfs/vdev-types.ts';
+import { pathName, vdevName } from '../../../simulator/zfs/vdev/names.ts';
+import type { VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
+import { liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
+import type { TopLevel, Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import { deviceWord } from './spec-words-text.ts';
 
 const SECTIONS = [

@@ -5,7 +5,7 @@ import {
   isUserQuota,
 } from '../../../simulator/zfs/dataset-properties.ts';
 import { findPoolProperty } from '../../../simulator/zfs/pool-properties.ts';
-import { findVdevProperty } from '../../../simulator/zfs/vdev-properties.ts';
+import { findVdevProperty } from '../../../simulator/zfs/vdev/properties.ts';
 import type { Call } from '../openzfs/call.ts';
 
 /** By full name, in the order in which they were given. */

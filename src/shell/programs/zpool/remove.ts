@@ -3,7 +3,7 @@ import { estimatedMappingBytes } from '../../../simulator/zfs/pool/removal-size.
 import { removeDevice } from '../../../simulator/zfs/pool/remove.ts';
 import { nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../simulator/zfs/vdev-find.ts';
+import { findVdev } from '../../../simulator/zfs/vdev/find.ts';
 import type { Call } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';

@@ -1,10 +1,10 @@
 /** Redundancy of what is to be created or added, compared with itself and with the pool (`check_replication()`). */
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
-import { type ReplicationGroup, replicationRefusals } from '../../../simulator/zfs/replication-level.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { topLevelSpecs, type VdevSpec } from '../../../simulator/zfs/vdev-spec.ts';
-import { layoutOf, leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
-import type { TopLevel } from '../../../simulator/zfs/vdev-types.ts';
+import { type ReplicationGroup, replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
+import { topLevelSpecs, type VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
+import { layoutOf, leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
+import type { TopLevel } from '../../../simulator/zfs/vdev/types.ts';
 import type { Call } from '../openzfs/call.ts';
 import { refuseUnlessForced } from './device-use.ts';
 import { betweenText, replicationText } from './spec-text.ts';

@@ -1,9 +1,9 @@
 /** Devices as they are named on the command line of zpool: found, or the end of the command (zpool_vdev.c). */
 
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
-import { normalise } from '../../../simulator/os/paths.ts';
-import { findSpecs } from '../../../simulator/zfs/spec-words.ts';
-import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev-spec.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
+import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
+import { findSpecs } from '../../../simulator/zfs/vdev/spec-words.ts';
 import { statFile } from '../../files.ts';
 import type { Call } from '../openzfs/call.ts';
 import { specText } from './spec-text.ts';

@@ -1,6 +1,6 @@
 /** What zpool prints about vdevs that a pool cannot, or should not, be made of. */
-import type { ReplicationRefusal } from '../../../simulator/zfs/replication-level.ts';
-import type { SpecRefusal } from '../../../simulator/zfs/spec-words.ts';
+import type { ReplicationRefusal } from '../../../simulator/zfs/vdev/replication-level.ts';
+import type { SpecRefusal } from '../../../simulator/zfs/vdev/spec-words.ts';
 
 const INVALID = 'invalid vdev specification';
 

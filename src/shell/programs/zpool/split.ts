@@ -3,7 +3,7 @@ import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { chooseSplit, splitPool as makeSplit } from '../../../simulator/zfs/pool/split.ts';
 import { storedPoolValue } from '../../../simulator/zfs/pool-property-value.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { vdevName } from '../../../simulator/zfs/vdev-names.ts';
+import { vdevName } from '../../../simulator/zfs/vdev/names.ts';
 import { immediate } from '../../immediate.ts';
 import type { Call } from '../openzfs/call.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';

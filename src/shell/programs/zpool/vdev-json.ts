@@ -1,6 +1,6 @@
 /** The vdevs of `zpool list -j -v`. */
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import type { AllocationClass } from '../../../simulator/zfs/vdev-types.ts';
+import type { AllocationClass } from '../../../simulator/zfs/vdev/types.ts';
 import { poolTree, type VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
 import type { Call, Given } from '../openzfs/call.ts';
 import type { Column } from '../openzfs/columns.ts';

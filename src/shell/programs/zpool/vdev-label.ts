@@ -1,7 +1,7 @@
 /** What a listing calls vdevs and their states. */
-import { blockDevice } from '../../../simulator/os/block-devices.ts';
-import { diskPath, isDevicePath, vdevName } from '../../../simulator/zfs/vdev-names.ts';
-import type { Vdev } from '../../../simulator/zfs/vdev-types.ts';
+import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
+import { diskPath, isDevicePath, vdevName } from '../../../simulator/zfs/vdev/names.ts';
+import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import type { PoolTree, VdevView } from '../../../simulator/zfs/views/pool-tree.ts';
 import type { Call, Given } from '../openzfs/call.ts';
 

@@ -2,8 +2,8 @@
 import { poolByGuid } from '../../../simulator/zfs/pool-state.ts';
 import { isRebuilding, isScanning } from '../../../simulator/zfs/scan.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
-import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
-import type { Vdev } from '../../../simulator/zfs/vdev-types.ts';
+import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
+import type { Vdev } from '../../../simulator/zfs/vdev/types.ts';
 import type { Run } from '../../types.ts';
 import type { Call } from '../openzfs/call.ts';
 

@@ -1,5 +1,5 @@
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
-import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev-tree.ts';
+import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Subcommand, Tool } from '../openzfs/declaration.ts';
 import { openZfsProgram } from '../openzfs/program.ts';
@@ -15,9 +15,9 @@ import { clear, offline, online, reguid, reopen } from './device-states.ts';
 import { events } from './events.ts';
 import { get } from './get.ts';
 import { history } from './history.ts';
-import { importCommand } from './import.ts';
+import { importCommand } from './import/import.ts';
 import { initialize, trim } from './initialize.ts';
-import { iostat } from './iostat.ts';
+import { iostat } from './iostat/iostat.ts';
 import { labelclear } from './labelclear.ts';
 import { list } from './list.ts';
 import { propertyList } from './property-list.ts';
@@ -25,7 +25,7 @@ import { remove } from './remove.ts';
 import { resilver, scrub } from './scrub.ts';
 import { set } from './set.ts';
 import { split } from './split.ts';
-import { status } from './status.ts';
+import { status } from './status/status.ts';
 import { upgrade } from './upgrade.ts';
 import { sync, wait } from './wait.ts';
 

@@ -1,6 +1,6 @@
 /** `cd` and `pwd`. */
 
-import { normalise } from '../../../simulator/os/paths.ts';
+import { normalise } from '../../../simulator/os/files/paths.ts';
 import { exportVariable, getVariable } from '../../environment.ts';
 import { realPath, statFile } from '../../files.ts';
 import { immediate } from '../../immediate.ts';

@@ -1,11 +1,11 @@
 /** Disks of guests as files on a storage that is a directory (`DirPlugin`). They are raw: without snapshots or clones. */
 
 import type { Context } from '../../kernel/types.ts';
-import { byteLength } from '../../os/content.ts';
-import { localFileSystem } from '../../os/filesystem.ts';
-import { catchUpImage, installedOn, lastNoteIn, replaceContent } from '../../os/guest-image.ts';
-import { parentOf } from '../../os/paths.ts';
-import { putFile } from '../../os/put-file.ts';
+import { catchUpImage, installedOn, lastNoteIn, replaceContent } from '../../os/disks/guest-image.ts';
+import { byteLength } from '../../os/files/content.ts';
+import { localFileSystem } from '../../os/files/filesystem.ts';
+import { parentOf } from '../../os/files/paths.ts';
+import { putFile } from '../../os/files/put-file.ts';
 import { newWriter } from '../../os/steady-writer.ts';
 import type { OsWorld } from '../../os/types.ts';
 import { mountAt } from '../../zfs/dataset/mounts.ts';

@@ -1,16 +1,16 @@
 /** The files below a directory storage, which lies on the root file system, on another disk or on a ZFS dataset. */
 import type { Context } from '../../kernel/types.ts';
-import { byteLength } from '../../os/content.ts';
-import { diskMounts, mountSpace } from '../../os/disk-file-systems.ts';
-import { localFileSystem } from '../../os/filesystem.ts';
-import { fileBytes, rootSpace } from '../../os/local-space.ts';
-import { parentOf } from '../../os/paths.ts';
+import { diskMounts, mountSpace } from '../../os/disks/disk-file-systems.ts';
+import { byteLength } from '../../os/files/content.ts';
+import { localFileSystem } from '../../os/files/filesystem.ts';
+import { fileBytes, rootSpace } from '../../os/files/local-space.ts';
+import { parentOf } from '../../os/files/paths.ts';
 import type { FileResult, FileSystem } from '../../os/types.ts';
 import { sizeProperty } from '../../zfs/dataset/effective.ts';
 import { zfsFileSystem } from '../../zfs/dataset/file-system.ts';
 import { isBelow, type Mount, mountAt, mountsOf } from '../../zfs/dataset/mounts.ts';
-import { datasetSpace } from '../../zfs/dataset-space.ts';
-import { roundDown, roundUp } from '../../zfs/rounding.ts';
+import { datasetSpace } from '../../zfs/space/dataset-space.ts';
+import { roundDown, roundUp } from '../../zfs/space/rounding.ts';
 import type { ZfsWorld } from '../../zfs/types.ts';
 import type { StorageSpace } from '../plugin.ts';
 

@@ -1,6 +1,6 @@
 /** Files on storages that are directories: `dir`, and CephFS where it is mounted. */
 
-import { normalise } from '../../os/paths.ts';
+import { normalise } from '../../os/files/paths.ts';
 import { runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
 import { guestsOf } from '../../pmxcfs/guests.ts';
 import { isSet } from '../../pmxcfs/section-config.ts';

@@ -1,7 +1,7 @@
 /** The storage server behind an `nfs` storage. Its exports are directories of its own file system. */
 import { canReachAddress, findAddress } from '../../hardware/reachability.ts';
 import type { Host } from '../../hardware/types.ts';
-import { resolveName } from '../../os/names.ts';
+import { resolveName } from '../../os/network/names.ts';
 import type { OsWorld } from '../../os/types.ts';
 
 /** The machine that has this name or address for a host, whether it answers or not. */

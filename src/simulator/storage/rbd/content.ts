@@ -1,7 +1,7 @@
 /** Snapshots of RBD images, and what lies on them. */
 import { caughtUp, lastImageNoteMs, startImageWrites, stopImageWrites } from '../../ceph/image-writes.ts';
 import { putImage } from '../../ceph/images.ts';
-import { overwriteContent } from '../../os/content.ts';
+import { overwriteContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { rbdError, rbdPlaceOf, withImage } from './place.ts';
 

@@ -2,7 +2,7 @@
 import { cephClusterOf } from '../../ceph/config.ts';
 import { imageKey, imagesOf, newImage, putImage, removeImage } from '../../ceph/images.ts';
 import { monitorsAnswer } from '../../ceph/reach.ts';
-import { resizeContent } from '../../os/content.ts';
+import { resizeContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { rbdError, withImage } from './place.ts';
 import { rbdPool } from './volumes.ts';

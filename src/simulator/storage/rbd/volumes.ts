@@ -6,7 +6,7 @@ import { devicePath } from '../../ceph/mapped-images.ts';
 import { monitorsAnswer } from '../../ceph/reach.ts';
 import { availableBytes } from '../../ceph/space.ts';
 import type { CephCluster, RbdImage } from '../../ceph/types.ts';
-import { byteLength } from '../../os/content.ts';
+import { byteLength } from '../../os/files/content.ts';
 import { runningPmxcfs } from '../../pmxcfs/cluster-link.ts';
 import { guestsOf } from '../../pmxcfs/guests.ts';
 import type { StoragePlugin } from '../plugin.ts';

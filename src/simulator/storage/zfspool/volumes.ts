@@ -1,9 +1,9 @@
 /** Volumes on a ZFS storage, what their names mean, and its space. */
 
 import { mountpointOf, sizeProperty } from '../../zfs/dataset/effective.ts';
-import { datasetSpace } from '../../zfs/dataset-space.ts';
 import { findImportable } from '../../zfs/pool/import-search.ts';
 import { poolByName, poolNameOf } from '../../zfs/pool-state.ts';
+import { datasetSpace } from '../../zfs/space/dataset-space.ts';
 import type { Pool, ZfsWorld } from '../../zfs/types.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Storage, Volume } from '../types.ts';

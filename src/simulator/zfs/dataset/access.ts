@@ -1,5 +1,5 @@
 /** Times of access: reading a file or a directory is a change of it, unless that was noted before (`atime`, `relatime`). */
-import type { StoredObject } from '../block-types.ts';
+import type { StoredObject } from '../blocks/types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { propertyValue } from './effective.ts';
 import { change, type Place } from './place.ts';

@@ -1,7 +1,7 @@
 /** Files that share blocks (`zfs_clone_range()`): a copy refers to what is there, and only what is changed later is written. */
-import { byteLength } from '../../os/content.ts';
+import { byteLength } from '../../os/files/content.ts';
 import type { FileResult } from '../../os/types.ts';
-import { type BlockRun, type StoredObject, writtenTxg } from '../block-types.ts';
+import { type BlockRun, type StoredObject, writtenTxg } from '../blocks/types.ts';
 import { activated, isEnabled } from '../features.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';

@@ -1,7 +1,7 @@
 /** How much of a block is left after compression: by what its content is made of. */
-import { type Piece, piecesOf, sliceContent } from '../../os/content.ts';
-import { filledUp, type Grain } from '../grain.ts';
-import type { Range } from '../vdev-types.ts';
+import { type Piece, piecesOf, sliceContent } from '../../os/files/content.ts';
+import { filledUp, type Grain } from '../space/grain.ts';
+import type { Range } from '../vdev/types.ts';
 
 /** Blocks [from, to) of equal size; `storedBytes` of one after compression, 0 for a hole. */
 export interface StoredBlocks extends Range {

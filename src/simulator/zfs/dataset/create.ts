@@ -1,13 +1,13 @@
 /** `zfs create` (`dsl_dataset_create_sync()`, libzfs' `zfs_create()`). */
-import { zeroContent } from '../../os/content.ts';
-import type { ObjectTree } from '../block-types.ts';
-import { datasetSpace } from '../dataset-space.ts';
+import { zeroContent } from '../../os/files/content.ts';
+import type { ObjectTree } from '../blocks/types.ts';
 import type { Dataset, Encryption } from '../dataset-types.ts';
 import { newGuid, type ZfsContext } from '../pool-state.ts';
-import { thickReservation } from '../reservation.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
+import { thickReservation } from '../space/reservation.ts';
 import { changeContentNow } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { createdGeometry, liveTopLevels } from '../vdev-tree.ts';
+import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
 import { createTimeDelegations } from './delegation-keys.ts';
 import { propertyValue } from './effective.ts';
 import { inheritedEncryption } from './encryption-state.ts';

@@ -1,7 +1,7 @@
 /** Keys that data sets are encrypted with (dsl_crypt.c, libzfs_crypto.c). */
 
-import { byteLength } from '../../os/content.ts';
-import { contentSha256 } from '../../os/sha256.ts';
+import { byteLength } from '../../os/files/content.ts';
+import { contentSha256 } from '../../os/hashes/sha256.ts';
 import type { Dataset, Encryption } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Pool, PoolContent } from '../types.ts';

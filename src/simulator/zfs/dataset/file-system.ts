@@ -1,11 +1,11 @@
 /** Mounted data sets as file systems. */
-import { byteLength, sliceContent } from '../../os/content.ts';
+import { byteLength, sliceContent } from '../../os/files/content.ts';
 import type { FileResult, FileStat, FileSystem } from '../../os/types.ts';
 import { noteRead } from '../arc-reads.ts';
-import type { StoredObject } from '../block-types.ts';
-import { objectBytes } from '../object-space.ts';
+import { readRuns } from '../blocks/read-blocks.ts';
+import type { StoredObject } from '../blocks/types.ts';
 import type { ZfsContext } from '../pool-state.ts';
-import { readRuns } from '../read-blocks.ts';
+import { objectBytes } from '../space/object-space.ts';
 import { catchUp } from '../steady-writes.ts';
 import { noteAccess } from './access.ts';
 import { cloneFile } from './clone-file.ts';

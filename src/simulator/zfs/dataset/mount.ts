@@ -1,6 +1,6 @@
 /** Mounting and unmounting file systems (libzfs_mount.c). */
-import { localFileSystem } from '../../os/filesystem.ts';
-import { parentOf } from '../../os/paths.ts';
+import { localFileSystem } from '../../os/files/filesystem.ts';
+import { parentOf } from '../../os/files/paths.ts';
 import type { Dataset } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Pool } from '../types.ts';

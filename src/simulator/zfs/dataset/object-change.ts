@@ -1,9 +1,9 @@
 /** Changing what an object contains; its blocks follow with the next transaction group. */
-import { appendContent, byteLength, overwriteContent, resizeContent } from '../../os/content.ts';
-import type { StoredObject } from '../block-types.ts';
-import { normaliseRanges } from '../ranges.ts';
-import { roundUp } from '../rounding.ts';
-import type { Range } from '../vdev-types.ts';
+import { appendContent, byteLength, overwriteContent, resizeContent } from '../../os/files/content.ts';
+import type { StoredObject } from '../blocks/types.ts';
+import { normaliseRanges } from '../space/ranges.ts';
+import { roundUp } from '../space/rounding.ts';
+import type { Range } from '../vdev/types.ts';
 import { withoutBlocks } from '../write-dataset.ts';
 import { changed } from './tree-change.ts';
 

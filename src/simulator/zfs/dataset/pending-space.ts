@@ -1,12 +1,13 @@
 /** What was written since the last transaction group will take, as data sets count it. */
-import { allocatedBytes, deflatedBytes } from '../allocation.ts';
-import type { BlockRun, StoredObject } from '../block-types.ts';
-import { storedBytes } from '../metadata-blocks.ts';
-import { indirectAbove, plannedBlocks, type WriteSettings } from '../object-blocks.ts';
-import { normaliseRanges } from '../ranges.ts';
+
+import { storedBytes } from '../blocks/metadata-blocks.ts';
+import { indirectAbove, plannedBlocks, type WriteSettings } from '../blocks/object-blocks.ts';
+import type { BlockRun, StoredObject } from '../blocks/types.ts';
+import { allocatedBytes, deflatedBytes } from '../space/allocation.ts';
+import { normaliseRanges } from '../space/ranges.ts';
 import { writeSettings } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { createdGeometry, geometryAt, liveTopLevels } from '../vdev-tree.ts';
+import { createdGeometry, geometryAt, liveTopLevels } from '../vdev/tree.ts';
 import { METADATA_COPIES, withoutBlocks } from '../write-dataset.ts';
 import { isAtOrBelow } from './names.ts';
 

@@ -1,7 +1,7 @@
 /** Where a path leads below the mount points of data sets, and how that is changed. */
-import { byteLength } from '../../os/content.ts';
+import { byteLength } from '../../os/files/content.ts';
 import type { Errno, FileResult } from '../../os/types.ts';
-import type { ObjectTree, StoredObject } from '../block-types.ts';
+import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContent } from '../txg.ts';

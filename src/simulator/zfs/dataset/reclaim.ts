@@ -1,6 +1,6 @@
 /** What destroying several snapshots of one data set gives back. */
 
-import { spaceNotIn } from '../tree-space.ts';
+import { spaceNotIn } from '../space/tree-space.ts';
 import type { Pool } from '../types.ts';
 
 /** Bytes of neighbouring snapshots count together: what only they hold between their neighbours. */

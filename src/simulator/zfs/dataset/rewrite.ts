@@ -1,9 +1,9 @@
 /** `zfs rewrite`: blocks are written anew as they are, by the layout and the properties of today (`zfs_rewrite()`). */
-import { byteLength } from '../../os/content.ts';
+import { byteLength } from '../../os/files/content.ts';
 import type { FileResult } from '../../os/types.ts';
+import { readRuns } from '../blocks/read-blocks.ts';
 import type { ZfsContext } from '../pool-state.ts';
-import { normaliseRanges } from '../ranges.ts';
-import { readRuns } from '../read-blocks.ts';
+import { normaliseRanges } from '../space/ranges.ts';
 import { change, done, fail, isFull, placeOf, writablePlace } from './place.ts';
 import { withObject } from './tree-change.ts';
 

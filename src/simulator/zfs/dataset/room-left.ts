@@ -1,5 +1,5 @@
 /** May more be written to a data set? */
-import { datasetSpace } from '../dataset-space.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
 import type { Pool } from '../types.ts';
 import { sizeProperty } from './effective.ts';
 import { lineage } from './names.ts';

@@ -1,8 +1,8 @@
 /** `zfs set` and `inherit`: what a new value changes besides itself. */
-import { resizeContent } from '../../os/content.ts';
-import { datasetSpace } from '../dataset-space.ts';
+import { resizeContent } from '../../os/files/content.ts';
 import type { Dataset } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
 import type { Pool } from '../types.ts';
 import { reservationFor } from './create.ts';
 import { propertyValue, sizeProperty } from './effective.ts';

@@ -1,9 +1,9 @@
 /** `zfs snapshot`, `rollback`, `hold`, `release`, `bookmark`. */
 
-import { datasetSpace } from '../dataset-space.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 import { newGuid, type ZfsContext } from '../pool-state.ts';
-import { referencedSpace } from '../tree-space.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
+import { referencedSpace } from '../space/tree-space.ts';
 import { changeContentNow, syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { sizeProperty } from './effective.ts';

@@ -1,5 +1,5 @@
 /** Files and directories of a data set: trees are replaced, never changed. */
-import type { ObjectTree, StoredObject } from '../block-types.ts';
+import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 
 /** The first file's number; those from 32 on are the file system's own, the last of them its root directory's. */
 const [FIRST_FILE, FIRST_OWN, ROOT] = [2, 32, 34] as const;

@@ -1,7 +1,7 @@
 /** Many files at once, as an archive that is unpacked into a file system. */
-import { byteLength } from '../../os/content.ts';
+import { byteLength } from '../../os/files/content.ts';
 import type { FileNode } from '../../os/types.ts';
-import type { ObjectTree } from '../block-types.ts';
+import type { ObjectTree } from '../blocks/types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
 import type { Pool } from '../types.ts';

@@ -1,10 +1,10 @@
 /** Volumes as block devices: `/dev/zvol/<name>`. */
-import { byteLength, sliceContent } from '../../os/content.ts';
+import { byteLength, sliceContent } from '../../os/files/content.ts';
 import type { FileResult } from '../../os/types.ts';
 import { noteRead } from '../arc-reads.ts';
-import type { StoredObject } from '../block-types.ts';
+import { readRuns } from '../blocks/read-blocks.ts';
+import type { StoredObject } from '../blocks/types.ts';
 import { importedPools, type ZfsContext } from '../pool-state.ts';
-import { readRuns } from '../read-blocks.ts';
 import { changeContent } from '../txg.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
 import { type Written, writeFittingParts } from './fitting-parts.ts';

@@ -1,7 +1,7 @@
 /** The single steps from one pool to the next, by the rules of the operations themselves. */
 import { addRefusal, attachRefusal, removeRefusal, type VdevShape } from '../next-moves.ts';
-import { type ReplicationRefusal, replicationRefusals } from '../replication-level.ts';
 import type { OpenZfsVersion } from '../types.ts';
+import { type ReplicationRefusal, replicationRefusals } from '../vdev/replication-level.ts';
 import { onePerSize, type PlanState, smallestOf, takeSizes, vdevKey } from './state.ts';
 import type { PlanDisk, PlanStep, PlanTask, PlanVdev, WantedVdev } from './task.ts';
 import { vdevName, vdevWords } from './words.ts';

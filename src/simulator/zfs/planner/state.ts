@@ -1,5 +1,5 @@
 /** A pool on the way, and when two of them are the same. */
-import type { Layout } from '../layout.ts';
+import type { Layout } from '../vdev/layout.ts';
 import type { PlanDisk, PlanVdev, WantedVdev } from './task.ts';
 import { layoutWord } from './words.ts';
 

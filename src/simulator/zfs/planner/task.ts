@@ -1,8 +1,9 @@
 /** From one pool to another: what is there, what is wanted, and how an answer looks. */
-import type { Layout } from '../layout.ts';
+
 import type { MoveRefusal } from '../next-moves.ts';
-import type { ReplicationRefusal } from '../replication-level.ts';
 import type { OpenZfsVersion } from '../types.ts';
+import type { Layout } from '../vdev/layout.ts';
+import type { ReplicationRefusal } from '../vdev/replication-level.ts';
 
 export interface PlanDisk {
   /** As it is typed: `sda`, a by-id name. */

@@ -1,5 +1,5 @@
 /** Vdevs as `zpool` names and describes them. */
-import type { Layout } from '../layout.ts';
+import type { Layout } from '../vdev/layout.ts';
 import type { PlanVdev } from './task.ts';
 
 /** The word in front of the disks: `mirror`, `raidz2`, `draid1:4d:1s`; none for single disks. */

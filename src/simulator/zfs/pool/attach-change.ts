@@ -1,8 +1,8 @@
 /** What attaching and replacing make of the tree of vdevs. */
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import type { Pool } from '../types.ts';
-import { addChild, changeTopLevel, editVdev } from '../vdev-edit.ts';
-import type { GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev-types.ts';
+import { addChild, changeTopLevel, editVdev } from '../vdev/edit.ts';
+import type { GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
 import type { AttachPlan } from './attach-check.ts';
 import type { MemberDevice } from './member-device.ts';
 import { newLeaf } from './new-vdev.ts';

@@ -1,13 +1,13 @@
 /** What may be attached where, and what may replace what: `spa_vdev_attach()`, check by check in its order. */
 
-import { leafBytes } from '../device.ts';
 import { isEnabled } from '../features.ts';
 import { isRebuilding, isScanning } from '../scan.ts';
 import type { Pool } from '../types.ts';
-import { type FoundVdev, findVdev, type PlacedVdev } from '../vdev-find.ts';
-import { leastMemberBytes } from '../vdev-size.ts';
-import { isUsable } from '../vdev-state.ts';
-import type { LeafVdev } from '../vdev-types.ts';
+import { leafBytes } from '../vdev/device.ts';
+import { type FoundVdev, findVdev, type PlacedVdev } from '../vdev/find.ts';
+import { leastMemberBytes } from '../vdev/size.ts';
+import { isUsable } from '../vdev/state.ts';
+import type { LeafVdev } from '../vdev/types.ts';
 import { ashiftFor, type MemberDevice } from './member-device.ts';
 import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { isSpareInUse, spareAt } from './spares.ts';

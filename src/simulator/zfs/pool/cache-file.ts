@@ -1,10 +1,10 @@
 /** The cache file: which pools a boot imports (`spa_write_cachefile()`, zfs-import-cache.service). */
 
 import type { FileNode } from '../../hardware/types.ts';
-import { dropFile, placeFile } from '../../os/local-space.ts';
+import { dropFile, placeFile } from '../../os/files/local-space.ts';
 import { importedPools, type ZfsContext } from '../pool-state.ts';
 import type { Pool } from '../types.ts';
-import { poolLeaves } from '../vdev-tree.ts';
+import { poolLeaves } from '../vdev/tree.ts';
 import { importPool } from './import.ts';
 import { findImportable, type Importable } from './import-search.ts';
 

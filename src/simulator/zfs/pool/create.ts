@@ -1,14 +1,15 @@
 /** `zpool create`, from where the devices are found and everything typed is checked (`spa_create()`). */
-import { datasetSpace } from '../dataset-space.ts';
+
 import type { Encryption } from '../dataset-types.ts';
 import { NO_ERRORS } from '../error-log.ts';
 import { activated, type FeatureStates, isEnabled } from '../features.ts';
 import { postEvent } from '../kernel-events.ts';
 import { newFilesystem } from '../new-dataset.ts';
 import { applySlopShift, importedPools, newGuid, type ZfsContext } from '../pool-state.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { topLevelSpecs, type VdevSpec } from '../vdev-spec.ts';
+import { topLevelSpecs, type VdevSpec } from '../vdev/spec.ts';
 import { writeLabels } from './labels.ts';
 import { distributedSpares } from './new-vdev.ts';
 import { prepareSpecs } from './prepare-specs.ts';

@@ -4,7 +4,7 @@ import type { ZfsContext } from '../pool-state.ts';
 import { isScanning } from '../scan.ts';
 import { requestResilver } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { changeLeaves, poolLeaves } from '../vdev-tree.ts';
+import { changeLeaves, poolLeaves } from '../vdev/tree.ts';
 
 /** Lets the leaf with this guid wait, if there is something to wait for. */
 export function deferResilver(pool: Pool, guid: string): boolean {

@@ -1,11 +1,11 @@
 /** The devices that members are opened on. */
-import { type BlockDevice, blockDevice } from '../../os/block-devices.ts';
-import { partitionWholeDisk } from '../../os/partition-tables.ts';
+import { type BlockDevice, blockDevice } from '../../os/disks/block-devices.ts';
+import { partitionWholeDisk } from '../../os/disks/partition-tables.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Label, ZfsWorld } from '../types.ts';
-import { partitionPath } from '../vdev-names.ts';
-import type { DeviceSpec } from '../vdev-spec.ts';
-import type { LeafVdev } from '../vdev-types.ts';
+import { partitionPath } from '../vdev/names.ts';
+import type { DeviceSpec } from '../vdev/spec.ts';
+import type { LeafVdev } from '../vdev/types.ts';
 import { eraseLabelOn, labelOn } from './label-places.ts';
 import type { MemberDevice } from './member-device.ts';
 

@@ -4,8 +4,8 @@ import type { KernelEvent } from '../kernel-event-types.ts';
 import { kernelEvents } from '../kernel-events.ts';
 import { importedPools, poolByGuid, type ZfsContext } from '../pool-state.ts';
 import type { DiagnosisCase, Pool, ZfsWorld } from '../types.ts';
-import { placedVdevs } from '../vdev-find.ts';
-import { poolLeaves } from '../vdev-tree.ts';
+import { placedVdevs } from '../vdev/find.ts';
+import { poolLeaves } from '../vdev/tree.ts';
 import { retireDevice } from './device-states.ts';
 
 export type DiagnosedError = 'checksum' | 'io';

@@ -1,17 +1,17 @@
 /** The event daemon (zed): it hears of disks that come and go and of errors, and does what an administrator would. */
 
-import { blockDevice } from '../../os/block-devices.ts';
+import { blockDevice } from '../../os/disks/block-devices.ts';
 import { unitState } from '../../os/units.ts';
 import { leafStates, postEvent, postStateChanges } from '../kernel-events.ts';
 import { isRequired } from '../outage.ts';
 import { importedPools, poolByGuid, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
-import { changeTopLevel, editVdev } from '../vdev-edit.ts';
-import { diskPath } from '../vdev-names.ts';
-import { isUsable } from '../vdev-state.ts';
-import { leavesOf, liveTopLevels } from '../vdev-tree.ts';
-import type { LeafVdev, TopLevel } from '../vdev-types.ts';
+import { changeTopLevel, editVdev } from '../vdev/edit.ts';
+import { diskPath } from '../vdev/names.ts';
+import { isUsable } from '../vdev/state.ts';
+import { leavesOf, liveTopLevels } from '../vdev/tree.ts';
+import type { LeafVdev, TopLevel } from '../vdev/types.ts';
 import { attachDevice } from './attach.ts';
 import { checkAttach } from './attach-check.ts';
 import { deviceOf, labelAt } from './device-access.ts';

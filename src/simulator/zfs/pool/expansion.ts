@@ -1,19 +1,20 @@
 /** Widening a raidz vdev by a disk: every block is moved to its place on one disk more (`vdev_raidz_attach_sync()`, reflow). */
+
+import { spreadOf } from '../blocks/readable.ts';
 import { activated } from '../features.ts';
-import { leafSpeed } from '../leaf-speed.ts';
 import type { ZfsContext, ZfsMoment } from '../pool-state.ts';
 import { atSpeed, doneAt, leftMs } from '../progress.ts';
-import { lengthOf } from '../ranges.ts';
-import { spreadOf } from '../readable.ts';
 import { beginScan } from '../scan.ts';
+import { lengthOf } from '../space/ranges.ts';
+import { usedSpace } from '../space/used-space.ts';
 import { syncPool } from '../txg.ts';
 import type { Expansion, Pool, Progress } from '../types.ts';
-import { usedSpace } from '../used-space.ts';
-import { changeTopLevel } from '../vdev-edit.ts';
-import { expanded } from '../vdev-size.ts';
-import { isUsable } from '../vdev-state.ts';
-import { leavesOf, liveTopLevels } from '../vdev-tree.ts';
-import type { LeafVdev, TopLevel } from '../vdev-types.ts';
+import { changeTopLevel } from '../vdev/edit.ts';
+import { leafSpeed } from '../vdev/leaf-speed.ts';
+import { expanded } from '../vdev/size.ts';
+import { isUsable } from '../vdev/state.ts';
+import { leavesOf, liveTopLevels } from '../vdev/tree.ts';
+import type { LeafVdev, TopLevel } from '../vdev/types.ts';
 import { widen } from './attach-change.ts';
 import type { MemberDevice } from './member-device.ts';
 

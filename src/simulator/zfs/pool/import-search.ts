@@ -1,9 +1,9 @@
 /** Which pools could be imported: what the labels of all devices tell (`zpool_search_import()`). */
-import { type BlockDevice, blockDevice, isSameDevice, nodesOf } from '../../os/block-devices.ts';
+import { type BlockDevice, blockDevice, isSameDevice, nodesOf } from '../../os/disks/block-devices.ts';
 import type { Label, Pool, ZfsWorld } from '../types.ts';
-import { isUsable, poolHealth, type VdevHealth } from '../vdev-state.ts';
-import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev-tree.ts';
-import type { LeafVdev, TopLevel } from '../vdev-types.ts';
+import { isUsable, poolHealth, type VdevHealth } from '../vdev/state.ts';
+import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev/tree.ts';
+import type { LeafVdev, TopLevel } from '../vdev/types.ts';
 import { labelOn } from './label-places.ts';
 import { openPool } from './open-leaves.ts';
 

@@ -1,15 +1,15 @@
 /** `zpool import` of one pool (`spa_import()`). */
 
 import { forgetReads } from '../arc-reads.ts';
+import { readForImport } from '../blocks/read-blocks.ts';
 import { featuresOf } from '../features.ts';
 import { FEATURES } from '../features-table.ts';
 import { postEvent } from '../kernel-events.ts';
 import { applySlopShift, importedPools, type ZfsContext } from '../pool-state.ts';
-import { readForImport } from '../read-blocks.ts';
 import { requestResilver, syncPool } from '../txg.ts';
 import type { OpenZfsVersion, Pool } from '../types.ts';
-import { changeLeaves, poolLeaves } from '../vdev-tree.ts';
-import type { LeafVdev } from '../vdev-types.ts';
+import { changeLeaves, poolLeaves } from '../vdev/tree.ts';
+import type { LeafVdev } from '../vdev/types.ts';
 import { rewindToCheckpoint } from './checkpoint.ts';
 import type { Importable } from './import-search.ts';
 import { writeLabels } from './labels.ts';

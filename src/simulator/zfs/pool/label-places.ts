@@ -1,8 +1,8 @@
 /** Where labels lie on a disk or file: two at the front of a device and two at its end (`vdev_label_offset()`). */
-import type { BlockDevice } from '../../os/block-devices.ts';
-import { KIB, roundDown } from '../rounding.ts';
+import type { BlockDevice } from '../../os/disks/block-devices.ts';
+import { KIB, roundDown } from '../space/rounding.ts';
 import type { Label, ZfsHost } from '../types.ts';
-import type { Range } from '../vdev-types.ts';
+import type { Range } from '../vdev/types.ts';
 
 const LABEL_BYTES = 256 * KIB;
 

@@ -1,5 +1,5 @@
 /** `zpool labelclear`: takes the label of a pool from a device that nobody uses any more. */
-import { blockDevice } from '../../os/block-devices.ts';
+import { blockDevice } from '../../os/disks/block-devices.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { ZfsWorld } from '../types.ts';
 import { labelAt } from './device-access.ts';

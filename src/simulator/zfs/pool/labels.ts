@@ -1,15 +1,15 @@
 /** Labels: what devices say about the pools they belong to, and who believes it. */
 
 import { findDisk } from '../../hardware/disks.ts';
-import { type BlockDevice, blockDevice, isSameDevice } from '../../os/block-devices.ts';
-import { mountsOfDevice } from '../../os/disk-file-systems.ts';
-import { isHeldByVolumes } from '../../os/logical-volumes.ts';
-import { loseFileSystems } from '../../os/partition-tables.ts';
-import { isHeldBySystem } from '../../os/system-disk.ts';
+import { type BlockDevice, blockDevice, isSameDevice } from '../../os/disks/block-devices.ts';
+import { mountsOfDevice } from '../../os/disks/disk-file-systems.ts';
+import { isHeldByVolumes } from '../../os/disks/logical-volumes.ts';
+import { loseFileSystems } from '../../os/disks/partition-tables.ts';
+import { isHeldBySystem } from '../../os/disks/system-disk.ts';
 import { importedPools, type ZfsContext } from '../pool-state.ts';
 import type { Label, Pool, ZfsHost, ZfsWorld } from '../types.ts';
-import { poolLeaves } from '../vdev-tree.ts';
-import type { LeafVdev } from '../vdev-types.ts';
+import { poolLeaves } from '../vdev/tree.ts';
+import type { LeafVdev } from '../vdev/types.ts';
 import { deviceOf, labelAt } from './device-access.ts';
 import { eraseLabelOn, labelOn, labelRanges, putLabel } from './label-places.ts';
 import { isSpareInUse } from './spares.ts';

@@ -1,5 +1,5 @@
 /** A device that is, or is to become, a member of a pool. */
-import { exponentOf } from '../rounding.ts';
+import { exponentOf } from '../space/rounding.ts';
 import type { Pool } from '../types.ts';
 
 /** What a pool has to know of it. */

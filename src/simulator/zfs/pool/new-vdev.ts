@@ -1,8 +1,9 @@
 /** Vdevs as they come into being. */
-import type { Layout } from '../layout.ts';
+
 import { newGuid, type ZfsContext } from '../pool-state.ts';
-import { metaslabShiftOf, openedBytes } from '../vdev-size.ts';
-import type { AllocationClass, GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev-types.ts';
+import type { Layout } from '../vdev/layout.ts';
+import { metaslabShiftOf, openedBytes } from '../vdev/size.ts';
+import type { AllocationClass, GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
 import type { MemberDevice } from './member-device.ts';
 
 /** Guids are drawn by chance. */

@@ -1,10 +1,11 @@
 /** Opening the devices of a pool: what state each leaf is in then (`vdev_open()`, `vdev_validate()`). */
-import { leafBytes } from '../device.ts';
+
 import type { Pool, ZfsWorld } from '../types.ts';
-import { changeTopLevel } from '../vdev-edit.ts';
-import { leastMemberBytes, remeasured } from '../vdev-size.ts';
-import { liveTopLevels, mapLeaves } from '../vdev-tree.ts';
-import type { AuxiliaryVdev, LeafVdev, TopLevel, VdevCause } from '../vdev-types.ts';
+import { leafBytes } from '../vdev/device.ts';
+import { changeTopLevel } from '../vdev/edit.ts';
+import { leastMemberBytes, remeasured } from '../vdev/size.ts';
+import { liveTopLevels, mapLeaves } from '../vdev/tree.ts';
+import type { AuxiliaryVdev, LeafVdev, TopLevel, VdevCause } from '../vdev/types.ts';
 import { deviceOf } from './device-access.ts';
 import { labelOn } from './label-places.ts';
 

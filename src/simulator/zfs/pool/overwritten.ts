@@ -1,9 +1,9 @@
 /** Something wrote over disks behind the back of ZFS: labels go where they are hit, blocks are damaged. */
-import { blockSpaceRange, damageLeaf } from '../damage.ts';
+import { blockSpaceRange, damageLeaf } from '../blocks/damage.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Label, Pool } from '../types.ts';
-import { isTopLevel, mapLeaves } from '../vdev-tree.ts';
-import type { Range } from '../vdev-types.ts';
+import { isTopLevel, mapLeaves } from '../vdev/tree.ts';
+import type { Range } from '../vdev/types.ts';
 import { loseLabels } from './label-places.ts';
 
 /** Bytes of a disk or file, from its start. */

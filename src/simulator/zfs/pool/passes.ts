@@ -1,13 +1,14 @@
 /** `zpool trim` and `zpool initialize`: passes over the free space of single devices (`vdev_trim.c`, `vdev_initialize.c`). */
-import { leafSpeed } from '../leaf-speed.ts';
+
 import { poolByGuid, type ZfsContext } from '../pool-state.ts';
 import { atSpeed, leftMs } from '../progress.ts';
-import { topLevelSpace } from '../space.ts';
+import { topLevelSpace } from '../space/space.ts';
 import type { Pool } from '../types.ts';
-import { placedVdevs } from '../vdev-find.ts';
-import { isUsable } from '../vdev-state.ts';
-import { changeLeaves } from '../vdev-tree.ts';
-import type { BackgroundPass, LeafVdev, Progress, TopLevel } from '../vdev-types.ts';
+import { placedVdevs } from '../vdev/find.ts';
+import { leafSpeed } from '../vdev/leaf-speed.ts';
+import { isUsable } from '../vdev/state.ts';
+import { changeLeaves } from '../vdev/tree.ts';
+import type { BackgroundPass, LeafVdev, Progress, TopLevel } from '../vdev/types.ts';
 import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 
 export type Pass = 'trim' | 'initialize';

@@ -7,8 +7,8 @@ import {
   type TopLevelSpec,
   topLevelSpecs,
   type VdevSpec,
-} from '../vdev-spec.ts';
-import type { LeafVdev, TopLevel } from '../vdev-types.ts';
+} from '../vdev/spec.ts';
+import type { LeafVdev, TopLevel } from '../vdev/types.ts';
 import { labelAt, openedPath, prepareDevice } from './device-access.ts';
 import { isHeld, isInUse } from './labels.ts';
 import { ashiftFor, isAshiftTooSmall, LEAST_DEVICE_BYTES, type MemberDevice } from './member-device.ts';

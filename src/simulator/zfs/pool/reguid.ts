@@ -3,7 +3,7 @@ import { postEvent } from '../kernel-events.ts';
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { poolHealth } from '../vdev-state.ts';
+import { poolHealth } from '../vdev/state.ts';
 import { hinderedByCheckpoint } from './attach-check.ts';
 import { writeLabels } from './labels.ts';
 import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';

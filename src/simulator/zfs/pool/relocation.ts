@@ -1,5 +1,5 @@
 /** What refers to the blocks of a removed vdev, made to refer to where they lie now. */
-import type { BlockRun, Dva, ObjectTree, StoredObject } from '../block-types.ts';
+import type { BlockRun, Dva, ObjectTree, StoredObject } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
 import type { PoolContent } from '../types.ts';
 import { cutRun } from '../write-dataset.ts';

@@ -1,11 +1,11 @@
 /** How much memory the mapping of a removed vdev would take. */
 
-import { freeWithin, metaslabsInUse } from '../metaslab-search.ts';
-import { normaliseRanges, type Ranges, subtractRanges } from '../ranges.ts';
-import { KIB, MIB } from '../rounding.ts';
+import { freeWithin, metaslabsInUse } from '../space/metaslab-search.ts';
+import { normaliseRanges, type Ranges, subtractRanges } from '../space/ranges.ts';
+import { KIB, MIB } from '../space/rounding.ts';
+import { usedSpace } from '../space/used-space.ts';
 import type { Pool } from '../types.ts';
-import { usedSpace } from '../used-space.ts';
-import type { TopLevel } from '../vdev-types.ts';
+import type { TopLevel } from '../vdev/types.ts';
 
 /** One entry of the mapping: a source, and a place to go to. */
 export const MAPPING_BYTES = 24;

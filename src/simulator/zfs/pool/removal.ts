@@ -1,15 +1,16 @@
 /** `zpool remove` of a vdev that holds data: it is emptied while the pool goes on, then it is gone (`vdev_removal.c`). */
-import { ALIQUOT } from '../allocator.ts';
+
 import { activated } from '../features.ts';
-import { leafSpeed } from '../leaf-speed.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { atSpeed, leftMs } from '../progress.ts';
-import { lengthOf } from '../ranges.ts';
+import { ALIQUOT } from '../space/allocator.ts';
+import { lengthOf } from '../space/ranges.ts';
+import { usedSpace } from '../space/used-space.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool, Progress, Removal } from '../types.ts';
-import { usedSpace } from '../used-space.ts';
-import { leavesOf, liveTopLevels } from '../vdev-tree.ts';
-import type { FormerTopLevel, TopLevel } from '../vdev-types.ts';
+import { leafSpeed } from '../vdev/leaf-speed.ts';
+import { leavesOf, liveTopLevels } from '../vdev/tree.ts';
+import type { FormerTopLevel, TopLevel } from '../vdev/types.ts';
 import { eraseLabel, writeLabels } from './labels.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
 import { Relocation } from './relocation.ts';

@@ -1,15 +1,16 @@
 /** What may be removed from a pool: `spa_vdev_remove()` and `spa_vdev_remove_top_check()`, check by check in their order. */
-import { deflatedBytes } from '../allocation.ts';
-import { datasetSpace } from '../dataset-space.ts';
+
 import { isEnabled } from '../features.ts';
-import { metaslabSpace } from '../metaslabs.ts';
 import { outage } from '../outage.ts';
-import { topLevelSpace } from '../space.ts';
+import { deflatedBytes } from '../space/allocation.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
+import { metaslabSpace } from '../space/metaslabs.ts';
+import { topLevelSpace } from '../space/space.ts';
 import type { Pool } from '../types.ts';
-import { findVdev } from '../vdev-find.ts';
-import { isUsable } from '../vdev-state.ts';
-import { createdGeometry, leavesOf, liveTopLevels } from '../vdev-tree.ts';
-import type { LeafVdev, TopLevel } from '../vdev-types.ts';
+import { findVdev } from '../vdev/find.ts';
+import { isUsable } from '../vdev/state.ts';
+import { createdGeometry, leavesOf, liveTopLevels } from '../vdev/tree.ts';
+import type { LeafVdev, TopLevel } from '../vdev/types.ts';
 import { hinderedByCheckpoint } from './attach-check.ts';
 import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { isSpareInUse } from './spares.ts';

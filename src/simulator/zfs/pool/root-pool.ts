@@ -1,13 +1,13 @@
 /** Root on ZFS. The pool decides whether the host boots; the system's files stay in the host's own tree. */
 import type { Host } from '../../hardware/types.ts';
-import { ESP_LIST, findEsps } from '../../os/esp.ts';
-import { putFile } from '../../os/put-file.ts';
+import { ESP_LIST, findEsps } from '../../os/disks/esp.ts';
+import { putFile } from '../../os/files/put-file.ts';
 import type { OsHost } from '../../os/types.ts';
 import { createDataset } from '../dataset/create.ts';
-import { datasetSpace } from '../dataset-space.ts';
 import { newFeatures, wantedFeatures } from '../features.ts';
 import { configuredParameters } from '../parameters.ts';
 import type { ZfsContext } from '../pool-state.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
 import type { ZfsHost } from '../types.ts';
 import { importByGuid } from './cache-file.ts';
 import { createPool } from './create.ts';

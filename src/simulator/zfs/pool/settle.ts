@@ -4,8 +4,8 @@ import { isRequired } from '../outage.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { placedVdevs } from '../vdev-find.ts';
-import type { GroupVdev, LeafVdev, Vdev } from '../vdev-types.ts';
+import { placedVdevs } from '../vdev/find.ts';
+import type { GroupVdev, LeafVdev, Vdev } from '../vdev/types.ts';
 import { type GroupedLeaf, groupedLeaf, removeFromGroup } from './detach.ts';
 import { eraseLabel, writeLabels } from './labels.ts';
 

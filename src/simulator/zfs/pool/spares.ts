@@ -1,7 +1,7 @@
 /** Hot spares of a pool: which are free, and which stand in for a device. */
 import type { Pool } from '../types.ts';
-import { poolLeaves } from '../vdev-tree.ts';
-import type { LeafVdev } from '../vdev-types.ts';
+import { poolLeaves } from '../vdev/tree.ts';
+import type { LeafVdev } from '../vdev/types.ts';
 
 type Spares = Pick<Pool, 'topLevels' | 'spares'>;
 

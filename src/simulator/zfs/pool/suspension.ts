@@ -3,8 +3,8 @@ import { logLostMetadata } from '../error-log.ts';
 import { postEvent } from '../kernel-events.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Pool } from '../types.ts';
-import { changeLeaves } from '../vdev-tree.ts';
-import type { LeafVdev } from '../vdev-types.ts';
+import { changeLeaves } from '../vdev/tree.ts';
+import type { LeafVdev } from '../vdev/types.ts';
 import { pauseTasks } from './tasks.ts';
 
 /** Requests that fail before the pool gives up: reads of the labels, and what was about to be written. */

@@ -1,9 +1,10 @@
 /** Where all blocks of a vdev go when it is removed. */
-import { Allocator, type BlockRequest } from '../allocator.ts';
-import { allReachableRuns } from '../block-owners.ts';
-import type { BlockRun } from '../block-types.ts';
+
+import { allReachableRuns } from '../blocks/owners.ts';
+import type { BlockRun } from '../blocks/types.ts';
+import { Allocator, type BlockRequest } from '../space/allocator.ts';
 import type { Pool } from '../types.ts';
-import type { AllocationClass, TopLevel } from '../vdev-types.ts';
+import type { AllocationClass, TopLevel } from '../vdev/types.ts';
 import { LONGEST_GAP, LONGEST_SEGMENT } from './removal-size.ts';
 
 /** Blocks of one size in a row on the vdev that goes. */

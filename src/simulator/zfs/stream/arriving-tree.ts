@@ -1,8 +1,8 @@
 /** A tree that is put together from the records of a stream, on top of what was there before. */
-import { byteLength, overwriteContent, resizeContent, zeroContent } from '../../os/content.ts';
-import type { BlockRun, ObjectTree, StoredObject } from '../block-types.ts';
+import { byteLength, overwriteContent, resizeContent, zeroContent } from '../../os/files/content.ts';
+import type { BlockRun, ObjectTree, StoredObject } from '../blocks/types.ts';
 import { newObject } from '../dataset/tree-change.ts';
-import { normaliseRanges, type Ranges, subtractRanges } from '../ranges.ts';
+import { normaliseRanges, type Ranges, subtractRanges } from '../space/ranges.ts';
 import { withoutBlocks } from '../write-dataset.ts';
 import { timesOf } from './object-times.ts';
 import type { ObjectRecord, WriteRecord } from './records.ts';

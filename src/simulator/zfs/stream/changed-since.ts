@@ -1,5 +1,5 @@
 /** Was a data set written to since a snapshot of it? (`dsl_dataset_modified_since_snap()`) */
-import type { ObjectTree } from '../block-types.ts';
+import type { ObjectTree } from '../blocks/types.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 
 function areSame(a: ObjectTree, b: ObjectTree): boolean {

@@ -1,5 +1,5 @@
 /** Records as the content of a stream, and back. */
-import { byteLength, joinContent, piecesOf, recordContent, sliceContent } from '../../os/content.ts';
+import { byteLength, joinContent, piecesOf, recordContent, sliceContent } from '../../os/files/content.ts';
 import { RECORD_BYTES, recordBytes, type StreamRecord, type WriteRecord } from './records.ts';
 
 /** A checksum of a text, so that what somebody made up or damaged is not taken for a record. */

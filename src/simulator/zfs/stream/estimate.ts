@@ -1,6 +1,6 @@
 /** How large a stream will be, as `zfs send -nv` estimates it (`dmu_send_estimate_fast()`). */
-import type { ObjectTree } from '../block-types.ts';
-import { spaceBornAfter } from '../tree-space.ts';
+import type { ObjectTree } from '../blocks/types.ts';
+import { spaceBornAfter } from '../space/tree-space.ts';
 import { RECORD_BYTES } from './records.ts';
 
 /** A pointer in an indirect block, which is not sent. */

@@ -1,4 +1,4 @@
-import type { StoredObject } from '../block-types.ts';
+import type { StoredObject } from '../blocks/types.ts';
 
 type Times = Pick<StoredObject, 'modifiedAtMs' | 'changedAtMs' | 'accessedAtMs'>;
 

@@ -1,7 +1,7 @@
 /** Receives the stream of one snapshot. */
 
-import { piecesOf } from '../../os/content.ts';
-import type { ObjectTree } from '../block-types.ts';
+import { piecesOf } from '../../os/files/content.ts';
+import type { ObjectTree } from '../blocks/types.ts';
 import { freshDataset } from '../dataset/create.ts';
 import { propertyValue } from '../dataset/effective.ts';
 import { inheritedEncryption } from '../dataset/encryption-state.ts';

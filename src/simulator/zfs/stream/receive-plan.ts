@@ -1,5 +1,5 @@
 /** What receiving a stream would do, or why it is refused: the checks of `zfs_receive_one()` and of the kernel, in order. */
-import type { ObjectTree } from '../block-types.ts';
+import type { ObjectTree } from '../blocks/types.ts';
 import { isLocked } from '../dataset/encryption-state.ts';
 import { clonesOf, poolRefusal } from '../dataset/lookup.ts';
 import { parentName } from '../dataset/names.ts';

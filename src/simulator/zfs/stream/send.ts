@@ -1,10 +1,11 @@
 /** Makes the stream of one snapshot, or of a head that nobody writes to. */
-import type { ObjectTree } from '../block-types.ts';
+
+import { readRuns } from '../blocks/read-blocks.ts';
+import type { ObjectTree } from '../blocks/types.ts';
 import { sizeProperty } from '../dataset/effective.ts';
 import { datasetNamed, snapshotOf } from '../dataset/lookup.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
-import { readRuns } from '../read-blocks.ts';
 import type { Pool } from '../types.ts';
 import { encodeRecords } from './encode.ts';
 import { estimatedBytes } from './estimate.ts';

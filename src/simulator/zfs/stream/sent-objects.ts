@@ -1,8 +1,8 @@
 /** Which objects and blocks a stream carries: everything, or what was born after its source. */
-import { byteLength, sliceContent } from '../../os/content.ts';
-import type { BlockRun, ObjectTree, StoredObject } from '../block-types.ts';
-import { normaliseRanges } from '../ranges.ts';
-import { KIB } from '../rounding.ts';
+import { byteLength, sliceContent } from '../../os/files/content.ts';
+import type { BlockRun, ObjectTree, StoredObject } from '../blocks/types.ts';
+import { normaliseRanges } from '../space/ranges.ts';
+import { KIB } from '../space/rounding.ts';
 import { timesOf } from './object-times.ts';
 import type { ObjectRecord, ResumePoint, WriteRecord } from './records.ts';
 

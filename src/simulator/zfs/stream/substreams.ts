@@ -1,5 +1,5 @@
 /** Takes a stream apart into the streams of single snapshots. */
-import { byteLength } from '../../os/content.ts';
+import { byteLength } from '../../os/files/content.ts';
 import { type ReadRecord, readStream } from './encode.ts';
 import {
   type BeginRecord,

@@ -1,5 +1,5 @@
 /** Name-value lists in the form that OpenZFS packs them in, and zlib's envelope around bytes that are not compressed. */
-import { utf8Bytes } from '../../os/utf8.ts';
+import { utf8Bytes } from '../../os/files/utf8.ts';
 
 export type NamedValue = readonly [name: string, value: bigint | string | true];
 

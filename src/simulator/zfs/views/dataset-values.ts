@@ -3,10 +3,10 @@ import { effectiveValue, mountpointOf, type PropertySource } from '../dataset/ef
 import { clonesOf, snapshotOf } from '../dataset/lookup.ts';
 import { isWrittenSince, type OwnerProperty, ownerProperty } from '../dataset-properties.ts';
 import type { DatasetProperty } from '../dataset-property-kinds.ts';
-import { datasetSpace } from '../dataset-space.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 import { objectSetId } from '../object-set.ts';
-import { referencedSpace, snapshotUsed, spaceBornAfter } from '../tree-space.ts';
+import { datasetSpace } from '../space/dataset-space.ts';
+import { referencedSpace, snapshotUsed, spaceBornAfter } from '../space/tree-space.ts';
 import { datasetNameOf, type Named } from './named.ts';
 import { countedTree, ownerSpace } from './owner-space.ts';
 import type { PlainValue, SourcedValue } from './plain-value.ts';

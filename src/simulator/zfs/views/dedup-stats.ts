@@ -1,7 +1,7 @@
 /** What the dedup table holds (`ddt_get_dedup_stats()`): worked out from the references to its blocks. */
-import type { BlockRun } from '../block-types.ts';
+import type { BlockRun } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
-import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../ranges.ts';
+import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
 import type { PoolContent } from '../types.ts';
 import { cutRun } from '../write-dataset.ts';
 

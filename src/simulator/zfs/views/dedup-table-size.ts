@@ -1,8 +1,8 @@
 /** What the dedup table itself takes: on disk, and when all of it is in memory. */
-import { allocatedBytes, deflatedBytes } from '../allocation.ts';
-import { KIB } from '../rounding.ts';
+import { allocatedBytes, deflatedBytes } from '../space/allocation.ts';
+import { KIB } from '../space/rounding.ts';
 import type { Pool } from '../types.ts';
-import { createdGeometry, liveTopLevels } from '../vdev-tree.ts';
+import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
 import { dedupStats } from './dedup-stats.ts';
 
 /** A leaf of the table (`ddt_zap_default_bs`), the entries that fit in it, and what compression leaves of it. */

@@ -1,7 +1,7 @@
 /** An event as the list of names and values that OpenZFS hands out (`zfs_event_create()`, `zfs_ereport_start()`). */
 import type { EventRequest, EventVdev, KernelEvent } from '../kernel-event-types.ts';
 import type { ZfsWorld } from '../types.ts';
-import type { VdevState } from '../vdev-types.ts';
+import type { VdevState } from '../vdev/types.ts';
 
 export type EventValue =
   | { readonly kind: 'number'; readonly value: bigint }

@@ -1,7 +1,7 @@
 /** What each user, group and project has in a file system, and may have (`zfs_userspace_many()`). */
-import type { ObjectTree, StoredObject } from '../block-types.ts';
+import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
-import { objectBytes } from '../object-space.ts';
+import { objectBytes } from '../space/object-space.ts';
 import type { Pool } from '../types.ts';
 
 export type OwnerKind = 'user' | 'group' | 'project';

@@ -1,10 +1,10 @@
 /** The vdevs of a pool as listings show them: with their states, by what they are for. */
-import { blockDevice } from '../../os/block-devices.ts';
+import { blockDevice } from '../../os/disks/block-devices.ts';
 import { isSpareInUse } from '../pool/spares.ts';
 import { doneAt } from '../progress.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
-import { poolHealth, type VdevHealth, vdevHealth } from '../vdev-state.ts';
-import { isTopLevel, liveTopLevels } from '../vdev-tree.ts';
+import { poolHealth, type VdevHealth, vdevHealth } from '../vdev/state.ts';
+import { isTopLevel, liveTopLevels } from '../vdev/tree.ts';
 import type {
   AllocationClass,
   BackgroundPass,
@@ -13,7 +13,7 @@ import type {
   LeafVdev,
   TopLevel,
   Vdev,
-} from '../vdev-types.ts';
+} from '../vdev/types.ts';
 
 export interface VdevView {
   readonly vdev: Vdev;

@@ -1,9 +1,9 @@
 /** The value of each property of a pool, as numbers and words (`zpool_get_prop()`). */
 
-import { type ClonedSpace, clonedSpace } from '../cloned-space.ts';
 import type { PropertySource } from '../dataset/effective.ts';
 import { type PoolProperty, poolProperties } from '../pool-properties.ts';
-import { poolRawSpace } from '../space.ts';
+import { type ClonedSpace, clonedSpace } from '../space/cloned-space.ts';
+import { poolRawSpace } from '../space/space.ts';
 import type { Pool } from '../types.ts';
 import { type DedupStats, dedupStats } from './dedup-stats.ts';
 import { dedupTableSize } from './dedup-table-size.ts';

@@ -1,10 +1,10 @@
 /** What devices of a pool have read and written since it was created: what `zpool iostat` counts. */
 import { doneAt } from '../progress.ts';
-import { lengthOf } from '../ranges.ts';
+import { lengthOf } from '../space/ranges.ts';
+import { usedSpace } from '../space/used-space.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
-import { usedSpace } from '../used-space.ts';
-import { leavesOf, liveTopLevels } from '../vdev-tree.ts';
-import type { LeafVdev, TopLevel, Vdev } from '../vdev-types.ts';
+import { leavesOf, liveTopLevels } from '../vdev/tree.ts';
+import type { LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
 
 export interface Transfers {
   readonly readBytes: number;

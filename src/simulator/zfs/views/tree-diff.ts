@@ -1,7 +1,8 @@
 /** What became of the objects of a file system from one moment to another (`dmu_diff()`, `write_inuse_diffs_one()`). */
-import type { ObjectTree, StoredObject } from '../block-types.ts';
+
+import { areSameEntries, entriesOf } from '../blocks/directory-tables.ts';
+import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 import { parentOf } from '../dataset/tree-change.ts';
-import { areSameEntries, entriesOf } from '../directory-tables.ts';
 
 export type ObjectChange = {
   /** Below the mount point, without a leading slash; of a renamed object the old one. */

@@ -1,10 +1,10 @@
 /** The value of each property of a vdev (`spa_vdev_get_props()`), as far as the simulator keeps it. */
-import { topLevelSpace } from '../space.ts';
+import { topLevelSpace } from '../space/space.ts';
 import type { Pool } from '../types.ts';
-import type { PlacedVdev } from '../vdev-find.ts';
-import { SETTING_DEFAULTS } from '../vdev-settings.ts';
-import { vdevHealth } from '../vdev-state.ts';
-import type { ErrorCounts } from '../vdev-types.ts';
+import type { PlacedVdev } from '../vdev/find.ts';
+import { SETTING_DEFAULTS } from '../vdev/settings.ts';
+import { vdevHealth } from '../vdev/state.ts';
+import type { ErrorCounts } from '../vdev/types.ts';
 import { type PlainValue, percent, type SourcedValue } from './plain-value.ts';
 import { stateName } from './pool-tree.ts';
 

@@ -1,5 +1,5 @@
-import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
-import { metaslabsOf as metaslabsOfVdev } from '../../../simulator/zfs/metaslabs.ts';
+import { metaslabsOf as metaslabsOfVdev } from '../../../simulator/zfs/space/metaslabs.ts';
+import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 
 /** ashift 12. */
 const SECTOR_BYTES = 4096;

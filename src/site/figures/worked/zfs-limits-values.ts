@@ -1,9 +1,9 @@
 /** Lessons 6.1 to 6.4: what padding, deflation and slop leave of some disks, and what an expansion brings. */
-import { blockAllocation, deflateRatio } from '../../../simulator/zfs/allocation.ts';
-import { wholeDiskBytes } from '../../../simulator/zfs/device.ts';
-import type { Geometry, Layout } from '../../../simulator/zfs/layout.ts';
-import { poolSpace, slopBytes } from '../../../simulator/zfs/pool-space.ts';
-import { thickReservation } from '../../../simulator/zfs/reservation.ts';
+import { blockAllocation, deflateRatio } from '../../../simulator/zfs/space/allocation.ts';
+import { poolSpace, slopBytes } from '../../../simulator/zfs/space/pool-space.ts';
+import { thickReservation } from '../../../simulator/zfs/space/reservation.ts';
+import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
+import type { Geometry, Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { metaslabsOf } from './metaslabs.ts';
 import { percent, plain, terabytes, type WorkedValue } from './worked-value.ts';
 

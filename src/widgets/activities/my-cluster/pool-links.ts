@@ -4,7 +4,7 @@ import { diskRange } from '../../../course/models/pool-design/design.ts';
 import { diskWord, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
 import { limits } from '../../../course/models/pool-planner/journey.ts';
 import type { Pool, Vdev } from '../../../my-cluster/inventory.ts';
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 
 function layoutOf({ type, disks, draid }: Vdev): Layout {

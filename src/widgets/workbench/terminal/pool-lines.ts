@@ -1,7 +1,8 @@
 /** The commands that make a pool, in the order in which its vdevs come. */
-import type { Layout } from '../../../simulator/zfs/layout.ts';
+
 import { vdevWords } from '../../../simulator/zfs/planner/words.ts';
-import { replicationRefusals } from '../../../simulator/zfs/replication-level.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
 
 /** A vdev of the pool, or a device that stands alone. */
 export interface LineVdev {

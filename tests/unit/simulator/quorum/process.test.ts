@@ -1,7 +1,7 @@
 /** Starting, joining, reloading, killing: what single operations do. */
 
 import { describe, expect, test } from 'vitest';
-import { dropFile, placeFile } from '../../../../src/simulator/os/local-space.ts';
+import { dropFile, placeFile } from '../../../../src/simulator/os/files/local-space.ts';
 import { startUnit, stopUnit, unitState } from '../../../../src/simulator/os/units.ts';
 import { formatCorosyncConfig } from '../../../../src/simulator/quorum/config.ts';
 import { AUTHKEY_PATH, CONFIG_PATH } from '../../../../src/simulator/quorum/config-check.ts';

@@ -1,16 +1,16 @@
 /** A pool on a host, with nothing around it: for rules that need neither a shell nor devices. */
 import type { Host } from '../../../../src/simulator/hardware/types.ts';
 import { createEngine, emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
-import { newSystemDisk } from '../../../../src/simulator/os/system-disk.ts';
-import type { StoredObject } from '../../../../src/simulator/zfs/block-types.ts';
+import { newSystemDisk } from '../../../../src/simulator/os/disks/system-disk.ts';
+import type { StoredObject } from '../../../../src/simulator/zfs/blocks/types.ts';
 import type { Dataset } from '../../../../src/simulator/zfs/dataset-types.ts';
 import { NO_ERRORS } from '../../../../src/simulator/zfs/error-log.ts';
 import type { ZfsContext } from '../../../../src/simulator/zfs/pool-state.ts';
 import { emptyZfsHost, zfsRoom } from '../../../../src/simulator/zfs/room.ts';
 import { changeContent, changeContentNow, syncPool } from '../../../../src/simulator/zfs/txg.ts';
 import type { Pool, ZfsWorld } from '../../../../src/simulator/zfs/types.ts';
-import { changeLeaves } from '../../../../src/simulator/zfs/vdev-tree.ts';
-import type { GroupVdev, LeafVdev, TopLevel } from '../../../../src/simulator/zfs/vdev-types.ts';
+import { changeLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
+import type { GroupVdev, LeafVdev, TopLevel } from '../../../../src/simulator/zfs/vdev/types.ts';
 
 export const HOST = 'pve1';
 const MACHINE: Host = {

@@ -1,12 +1,12 @@
 /** What must never be so in a pool, in sentences. */
-import { allReachableRuns } from '../../../../src/simulator/zfs/block-owners.ts';
-import type { BlockRun, Dva } from '../../../../src/simulator/zfs/block-types.ts';
-import { datasetSpace } from '../../../../src/simulator/zfs/dataset-space.ts';
-import { livePoolSpace, poolRawSpace, topLevelSpace } from '../../../../src/simulator/zfs/space.ts';
+import { allReachableRuns } from '../../../../src/simulator/zfs/blocks/owners.ts';
+import type { BlockRun, Dva } from '../../../../src/simulator/zfs/blocks/types.ts';
+import { datasetSpace } from '../../../../src/simulator/zfs/space/dataset-space.ts';
+import { livePoolSpace, poolRawSpace, topLevelSpace } from '../../../../src/simulator/zfs/space/space.ts';
+import { usedSpace } from '../../../../src/simulator/zfs/space/used-space.ts';
 import type { Pool } from '../../../../src/simulator/zfs/types.ts';
-import { usedSpace } from '../../../../src/simulator/zfs/used-space.ts';
-import { placedVdevs } from '../../../../src/simulator/zfs/vdev-find.ts';
-import { isTopLevel, liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev-tree.ts';
+import { placedVdevs } from '../../../../src/simulator/zfs/vdev/find.ts';
+import { isTopLevel, liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
 
 function spaceFaults(pool: Pool): string[] {
   const faults: string[] = [];

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { allReachableRuns } from '../../../../src/simulator/zfs/block-owners.ts';
-import { damageLeaf } from '../../../../src/simulator/zfs/damage.ts';
+import { damageLeaf } from '../../../../src/simulator/zfs/blocks/damage.ts';
+import { allReachableRuns } from '../../../../src/simulator/zfs/blocks/owners.ts';
+import { readRuns } from '../../../../src/simulator/zfs/blocks/read-blocks.ts';
+import { lostBlocks, spreadOf } from '../../../../src/simulator/zfs/blocks/readable.ts';
 import { namesOfErrors } from '../../../../src/simulator/zfs/error-log.ts';
-import { lengthOf } from '../../../../src/simulator/zfs/ranges.ts';
-import { readRuns } from '../../../../src/simulator/zfs/read-blocks.ts';
-import { lostBlocks, spreadOf } from '../../../../src/simulator/zfs/readable.ts';
 import { beginScan, resilverIfNeeded, startScrub } from '../../../../src/simulator/zfs/scan.ts';
-import { liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev-tree.ts';
+import { lengthOf } from '../../../../src/simulator/zfs/space/ranges.ts';
+import { liveTopLevels, poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
 import { HOST, PoolBench, SHAPES, type Shape } from './pool-bench.ts';
 
 const MIB = 1024 * 1024;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { changePass } from '../../../../src/simulator/zfs/pool/passes.ts';
 import { beginScan, pauseScrub } from '../../../../src/simulator/zfs/scan.ts';
-import { poolLeaves } from '../../../../src/simulator/zfs/vdev-tree.ts';
+import { poolLeaves } from '../../../../src/simulator/zfs/vdev/tree.ts';
 import { HOST, PoolBench } from './pool-bench.ts';
 
 const NOTHING = { ok: false, refusal: { rule: 'scrub.not-running' } };

@@ -1,7 +1,7 @@
 /** Whatever is done to a pool, in whatever order: what is accepted leaves it sound, what is refused leaves it as it was. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { randomContent } from '../../../../src/simulator/os/content.ts';
+import { randomContent } from '../../../../src/simulator/os/files/content.ts';
 import { cloneSnapshot } from '../../../../src/simulator/zfs/dataset/clone.ts';
 import { createDataset } from '../../../../src/simulator/zfs/dataset/create.ts';
 import { destroyDataset, destroySnapshots } from '../../../../src/simulator/zfs/dataset/destroy.ts';

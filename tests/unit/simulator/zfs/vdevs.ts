@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { wholeDiskBytes } from '../../../../src/simulator/zfs/device.ts';
-import type { Layout, TopLevelVdev } from '../../../../src/simulator/zfs/layout.ts';
+import { wholeDiskBytes } from '../../../../src/simulator/zfs/vdev/device.ts';
+import type { Layout, TopLevelVdev } from '../../../../src/simulator/zfs/vdev/layout.ts';
 
 export const [KIB, MIB, GIB] = [2 ** 10, 2 ** 20, 2 ** 30];
 

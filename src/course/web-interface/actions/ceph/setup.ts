@@ -1,5 +1,5 @@
 /** The configuration step of the setup wizard, and Create for monitors and managers. */
-import { networkAddress } from '../../../../shell/programs/system/address.ts';
+import { networkAddress } from '../../../../shell/programs/network/address.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Action } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';

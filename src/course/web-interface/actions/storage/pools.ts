@@ -1,5 +1,5 @@
 /** The buttons for a selected ZFS pool: Detail and Destroy. */
-import { blockDevice } from '../../../../simulator/os/block-devices.ts';
+import { blockDevice } from '../../../../simulator/os/disks/block-devices.ts';
 import { isForNode, storagesOf } from '../../../../simulator/storage/config.ts';
 import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
 import { leafViews, poolTree } from '../../../../simulator/zfs/views/pool-tree.ts';

@@ -2,8 +2,8 @@
 
 import type { BlockFacts } from '../../../../course/models/pool-design/capacity.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { blockSectors } from '../../../../simulator/zfs/block-sectors.ts';
-import type { Geometry } from '../../../../simulator/zfs/layout.ts';
+import { blockSectors } from '../../../../simulator/zfs/blocks/sectors.ts';
+import type { Geometry } from '../../../../simulator/zfs/vdev/layout.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { countText, shareText } from './labels.ts';

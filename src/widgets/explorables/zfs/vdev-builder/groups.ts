@@ -5,7 +5,7 @@ import type { Target } from '../../../../course/models/pool-design/edit.ts';
 import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
 import { disksAt } from '../../../../course/models/pool-design/rows.ts';
 import type { Lang } from '../../../../i18n/texts.ts';
-import { toleratedFailures } from '../../../../simulator/zfs/survival.ts';
+import { toleratedFailures } from '../../../../simulator/zfs/vdev/survival.ts';
 import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { drawnDisks } from '../pool-setup/drawn-disks.ts';
 import { toleratesText, vdevName } from './labels.ts';

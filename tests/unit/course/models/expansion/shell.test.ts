@@ -16,8 +16,8 @@ import { allDisks, isWidened, type Pool } from '../../../../../src/course/models
 import { benchName } from '../../../../../src/simulator/scenarios/bench-name.ts';
 import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/words.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev-names.ts';
-import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev-tree.ts';
+import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
+import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { poolLines } from '../../../../../src/widgets/workbench/terminal/pool-lines.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { possibleMoves } from './moves.ts';

@@ -3,7 +3,7 @@ import { manualPages } from '../../../../../src/shell/manual/pages.ts';
 import { topicPages } from '../../../../../src/shell/manual/topics.ts';
 import { partialNote, unlistedNote } from '../../../../../src/shell/not-simulated.ts';
 import { programs } from '../../../../../src/shell/programs/index.ts';
-import { agoText, spanText } from '../../../../../src/shell/programs/system/span.ts';
+import { agoText, spanText } from '../../../../../src/shell/programs/systemd/span.ts';
 import { builtins } from '../../../../../src/shell/session/builtins/index.ts';
 import { breakDown, isTimezone, stampText } from '../../../../../src/simulator/os/wall-clock.ts';
 import { Console } from './console.ts';

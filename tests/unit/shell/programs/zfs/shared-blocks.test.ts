@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clonedSpace } from '../../../../../src/simulator/zfs/cloned-space.ts';
+import { clonedSpace } from '../../../../../src/simulator/zfs/space/cloned-space.ts';
 import { Console } from '../system/console.ts';
 
 function poolWithFile(create = 'zpool create tank mirror sda sdb', mib = 8): Console {

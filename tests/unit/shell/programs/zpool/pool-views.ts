@@ -1,7 +1,7 @@
 /** Views of pools for tests of what zpool prints. */
 
-import { vdevHealth } from '../../../../../src/simulator/zfs/vdev-state.ts';
-import type { ErrorCounts, LeafVdev, Vdev } from '../../../../../src/simulator/zfs/vdev-types.ts';
+import { vdevHealth } from '../../../../../src/simulator/zfs/vdev/state.ts';
+import type { ErrorCounts, LeafVdev, Vdev } from '../../../../../src/simulator/zfs/vdev/types.ts';
 import type { PoolTree, VdevView } from '../../../../../src/simulator/zfs/views/pool-tree.ts';
 
 const NONE: ErrorCounts = { read: 0, write: 0, checksum: 0, slow: 0 };

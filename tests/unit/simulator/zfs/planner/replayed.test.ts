@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/journey.ts';
 import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
-import type { Layout } from '../../../../../src/simulator/zfs/layout.ts';
 import { planPool } from '../../../../../src/simulator/zfs/planner/plan.ts';
 import type { PlanDisk, PlanTask, PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
 import { vdevWords } from '../../../../../src/simulator/zfs/planner/words.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import { layoutOf, leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev-tree.ts';
+import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
+import { layoutOf, leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 
 const HOST = 'PMX1';

@@ -6,18 +6,18 @@ import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
 import type { Context, Room } from '../../../../../src/simulator/kernel/types.ts';
 import { createWorld } from '../../../../../src/simulator/scenario.ts';
 import { newFeatures } from '../../../../../src/simulator/zfs/features.ts';
-import type { Layout } from '../../../../../src/simulator/zfs/layout.ts';
 import { addVdevs } from '../../../../../src/simulator/zfs/pool/add.ts';
 import { attachDevice } from '../../../../../src/simulator/zfs/pool/attach.ts';
 import { createPool } from '../../../../../src/simulator/zfs/pool/create.ts';
 import type { PoolResult } from '../../../../../src/simulator/zfs/pool/refusal.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import type { OpenZfsVersion, Pool } from '../../../../../src/simulator/zfs/types.ts';
-import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev-names.ts';
-import type { VdevSpec } from '../../../../../src/simulator/zfs/vdev-spec.ts';
-import { vdevHealth } from '../../../../../src/simulator/zfs/vdev-state.ts';
-import { isTopLevel } from '../../../../../src/simulator/zfs/vdev-tree.ts';
-import type { Vdev } from '../../../../../src/simulator/zfs/vdev-types.ts';
+import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
+import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
+import type { VdevSpec } from '../../../../../src/simulator/zfs/vdev/spec.ts';
+import { vdevHealth } from '../../../../../src/simulator/zfs/vdev/state.ts';
+import { isTopLevel } from '../../../../../src/simulator/zfs/vdev/tree.ts';
+import type { Vdev } from '../../../../../src/simulator/zfs/vdev/types.ts';
 
 declare module '../../../../../src/simulator/kernel/types.ts' {
   interface InputMap {

@@ -3,7 +3,7 @@ import { clearErrors } from '../../../../../src/simulator/zfs/pool/clear.ts';
 import { detachDevice } from '../../../../../src/simulator/zfs/pool/detach.ts';
 import { bringOnline, forceFault, takeOffline } from '../../../../../src/simulator/zfs/pool/device-states.ts';
 import { removeDevice } from '../../../../../src/simulator/zfs/pool/remove.ts';
-import { livePoolSpace } from '../../../../../src/simulator/zfs/space.ts';
+import { livePoolSpace } from '../../../../../src/simulator/zfs/space/space.ts';
 import { Bench, HOST, ruleOf } from './bench.ts';
 
 function bench(vdevs: string, properties?: Record<string, string>): Bench {

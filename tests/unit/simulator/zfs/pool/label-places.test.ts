@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { BlockDevice } from '../../../../../src/simulator/os/block-devices.ts';
+import type { BlockDevice } from '../../../../../src/simulator/os/disks/block-devices.ts';
 import {
   eraseLabelOn,
   labelOn,

@@ -5,14 +5,14 @@ import {
   randomContent,
   repeatedContent,
   sliceContent,
-} from '../../../../../src/simulator/os/content.ts';
+} from '../../../../../src/simulator/os/files/content.ts';
 import { createDataset } from '../../../../../src/simulator/zfs/dataset/create.ts';
 import { destroySnapshots } from '../../../../../src/simulator/zfs/dataset/destroy.ts';
 import { zfsFileSystem } from '../../../../../src/simulator/zfs/dataset/file-system.ts';
 import { datasetNamed, snapshotOf } from '../../../../../src/simulator/zfs/dataset/lookup.ts';
 import { takeSnapshots } from '../../../../../src/simulator/zfs/dataset/snapshot.ts';
-import { datasetSpace } from '../../../../../src/simulator/zfs/dataset-space.ts';
-import { livePoolSpace } from '../../../../../src/simulator/zfs/space.ts';
+import { datasetSpace } from '../../../../../src/simulator/zfs/space/dataset-space.ts';
+import { livePoolSpace } from '../../../../../src/simulator/zfs/space/space.ts';
 import { readToken } from '../../../../../src/simulator/zfs/stream/read-token.ts';
 import { type ReceiveRequest, receiveStream } from '../../../../../src/simulator/zfs/stream/receive.ts';
 import { resumedSend } from '../../../../../src/simulator/zfs/stream/resume.ts';

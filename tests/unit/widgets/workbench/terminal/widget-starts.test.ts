@@ -17,10 +17,10 @@ import { removeView } from '../../../../../src/course/models/remove-check/model.
 import { samplePool } from '../../../../../src/course/models/remove-check/sample-pool.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import { benchName } from '../../../../../src/simulator/scenarios/bench-name.ts';
-import { wholeDiskBytes } from '../../../../../src/simulator/zfs/device.ts';
 import type { Pool } from '../../../../../src/simulator/zfs/types.ts';
-import { vdevName } from '../../../../../src/simulator/zfs/vdev-names.ts';
-import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev-tree.ts';
+import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
+import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
+import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
 import { journeyStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
 import { removeStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';

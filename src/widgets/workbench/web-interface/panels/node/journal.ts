@@ -1,6 +1,6 @@
 /** The end of a node's journal, whole or for one service. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
-import { formatEntry } from '../../../../../shell/programs/system/journal-text.ts';
+import { formatEntry } from '../../../../../shell/programs/systemd/journal-text.ts';
 import { journalOf } from '../../../../../simulator/journal.ts';
 import type { Log, WindowContent } from '../../panel.ts';
 

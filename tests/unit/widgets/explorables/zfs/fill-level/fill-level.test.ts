@@ -9,7 +9,7 @@ import {
 } from '../../../../../../src/course/models/fill-level/metaslab-store.ts';
 import { type FillSettings, fillView, runOf } from '../../../../../../src/course/models/fill-level/model.ts';
 import { fileKindNames } from '../../../../../../src/course/models/fill-level/workload.ts';
-import { lengthOf } from '../../../../../../src/simulator/zfs/ranges.ts';
+import { lengthOf } from '../../../../../../src/simulator/zfs/space/ranges.ts';
 import { happened } from '../../../../../../src/widgets/explorables/zfs/fill-level/happened.ts';
 import { fillCodec, nextSeed } from '../../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
 

@@ -14,7 +14,7 @@ import {
 import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
 import { samplePool } from '../../../../../../src/course/models/remove-check/sample-pool.ts';
 import type { Lang } from '../../../../../../src/i18n/texts.ts';
-import { poolRawSpace } from '../../../../../../src/simulator/zfs/space.ts';
+import { poolRawSpace } from '../../../../../../src/simulator/zfs/space/space.ts';
 import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { happened } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
 

@@ -1,0 +1,93 @@
+/** `ethtool`: link, speed and driver of a network interface. */
+import { NIC_DRIVER, NIC_SPEED_MBIT, pciAddress } from '../../../simulator/hardware/network-card.ts';
+import { release } from '../../../simulator/os/release.ts';
+import { immediate } from '../../immediate.ts';
+import { rejectIfListed } from '../../not-simulated.ts';
+import type { Process, Program } from '../../types.ts';
+import { MISSING } from '../system/missing-options.ts';
+import { wholeWords } from '../system/whole-words.ts';
+import { type InterfaceView, interfacesOf } from './interfaces.ts';
+
+const NO_DRIVER = 71;
+const NO_DATA = 75;
+
+function modeLines(isCard: boolean): string[] {
+  const modes = isCard ? ['100baseT/Full', '1000baseT/Full', '10000baseT/Full'] : ['Not reported'];
+  const block = (adjective: string, verb: string) => [
+    ...modes.map((mode, index) => (index === 0 ? `${adjective} link modes:` : '').padEnd(24) + mode),
+    `${adjective} pause frame use: ${isCard ? 'Symmetric' : 'No'}`,
+    `${verb} auto-negotiation: ${isCard ? 'Yes' : 'No'}`,
+    `${adjective} FEC modes: Not reported`,
+  ];
+  return [
+    `Supported ports: [ ${isCard ? 'TP' : ''} ]`,
+    ...block('Supported', 'Supports'),
+    ...block('Advertised', 'Advertised'),
+  ];
+}
+
+function settingLines({ kind, hasCarrier }: InterfaceView): string[] {
+  const link = `Link detected: ${hasCarrier ? 'yes' : 'no'}`;
+  if (kind === 'loopback') return [link];
+  const isCard = kind === 'card';
+  return [
+    ...modeLines(isCard),
+    `Speed: ${hasCarrier ? `${NIC_SPEED_MBIT}Mb/s` : 'Unknown!'}`,
+    `Duplex: ${hasCarrier && isCard ? 'Full' : 'Unknown! (255)'}`,
+    `Auto-negotiation: ${isCard ? 'on' : 'off'}`,
+    `Port: ${isCard ? 'Twisted Pair' : 'Other'}`,
+    'PHYAD: 0',
+    'Transceiver: internal',
+    link,
+  ];
+}
+
+function showDriver({ ctx: { world }, host, out, err }: Process, view: InterfaceView | undefined): number {
+  if (!view || view.kind === 'loopback') {
+    err(`Cannot get driver information: ${view ? 'Operation not supported' : 'No such device'}\n`);
+    return NO_DRIVER;
+  }
+  const isCard = view.kind === 'card';
+  const features = ['statistics', 'test', 'eeprom-access', 'register-dump', 'priv-flags'];
+  const lines = [
+    `driver: ${isCard ? NIC_DRIVER : 'bridge'}`,
+    `version: ${isCard ? release(world.os[host]).release : '2.3'}`,
+    `firmware-version: ${isCard ? '0x80000aee' : 'N/A'}`,
+    'expansion-rom-version: ',
+    `bus-info: ${isCard ? pciAddress(world, host, view.name) : 'N/A'}`,
+    ...features.map((feature) => `supports-${feature}: ${isCard ? 'yes' : 'no'}`),
+  ];
+  out(`${lines.join('\n')}\n`);
+  return 0;
+}
+
+function run(process: Process): number {
+  const wantsDriver = ['-i', '--driver'].includes(process.args[0] ?? '');
+  const [name, ...extra] = process.args.slice(wantsDriver ? 1 : 0);
+  if (name === undefined || name.startsWith('-') || extra.length > 0) {
+    if (name !== undefined) rejectIfListed(MISSING.ethtool, name);
+    process.err('ethtool: bad command line argument(s)\nFor more information run ethtool -h\n');
+    return 1;
+  }
+  const view = interfacesOf(process.ctx.world, process.host).find((each) => each.name === name);
+  if (wantsDriver) return showDriver(process, view);
+  if (!view) {
+    process.err('netlink error: no device matches name (offset 24)\nnetlink error: No such device\n');
+    process.out('No data available\n');
+    return NO_DATA;
+  }
+  process.out(`${[`Settings for ${name}:`, ...settingLines(view)].join('\n\t')}\n`);
+  return 0;
+}
+
+export const ethtool: Program = {
+  name: 'ethtool',
+  directory: '/usr/sbin',
+  availability: { role: 'pve' },
+  summary: {
+    de: 'Link, Geschwindigkeit und Treiber einer Netzkarte',
+    en: "a network card's link, speed and driver",
+  },
+  run: (process) => immediate(() => run(process)),
+  complete: ({ ctx, host }) => wholeWords(interfacesOf(ctx.world, host).map(({ name }) => name)),
+};

@@ -1,0 +1,61 @@
+import { resolveName } from '../../../simulator/os/network/names.ts';
+import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
+import { hostKeys } from '../../../simulator/os/network/sshd.ts';
+import { changedKeyWarning } from '../../../simulator/pmxcfs/ssh-trust.ts';
+import type { Process, Resume, Wait } from '../../types.ts';
+import { lookUpHost, rememberHost } from './ssh-keys.ts';
+
+/** Whom to reach, and how. */
+export interface Destination {
+  readonly user: string;
+  readonly name: string;
+  readonly port: number;
+  /** Of `-o`, names in small letters. */
+  readonly options: ReadonlyMap<string, string>;
+}
+
+/** The question about an unknown key. False when the user does not trust it. */
+export function* checkHostKey(
+  process: Process,
+  call: Destination,
+  server: string,
+): Generator<Wait, boolean, Resume> {
+  const { ctx } = process;
+  const name = call.options.get('hostkeyalias')?.toLowerCase() ?? call.name;
+  const verdict = lookUpHost(process, name, server, call.options);
+  if (verdict === 'known') return true;
+  const policy = call.options.get('stricthostkeychecking') ?? 'ask';
+  if (verdict !== 'unknown') {
+    process.err(`${changedKeyWarning(name, verdict).join('\n')}\n`);
+    return policy === 'no' || policy === 'off';
+  }
+  if (policy === 'ask' && call.options.get('batchmode') === 'yes') return false;
+  if (policy === 'yes') {
+    process.err(`No ED25519 host key is known for ${call.name} and you have requested strict checking.\n`);
+    return false;
+  }
+  const [key = ''] = hostKeys(ctx.world, server);
+  const type = key.startsWith('ssh-rsa') ? 'RSA' : 'ED25519';
+  const label = `${name} (${resolveName(ctx.world, process.host, call.name)})`;
+  if (policy === 'ask' && !(yield* confirmKey(process, label, type, fingerprintOf(server, key))))
+    return false;
+  rememberHost(process, name, key, call.options);
+  process.err(`Warning: Permanently added '${name}' (${type}) to the list of known hosts.\n`);
+  return true;
+}
+
+function* confirmKey(
+  process: Process,
+  label: string,
+  type: string,
+  fingerprint: string,
+): Generator<Wait, boolean, Resume> {
+  process.err(
+    `The authenticity of host '${label}' can't be established.\n${type} key fingerprint is ${fingerprint}.\nThis key is not known by any other names.\n`,
+  );
+  let answer = yield* process.ask('Are you sure you want to continue connecting (yes/no/[fingerprint])? ');
+  while (answer !== null && answer.trim() !== fingerprint && !/^(yes|no)$/i.test(answer.trim())) {
+    answer = yield* process.ask("Please type 'yes', 'no' or the fingerprint: ");
+  }
+  return answer !== null && answer.trim().toLowerCase() !== 'no';
+}

@@ -1,0 +1,111 @@
+/** `ssh`: to another host, with its questions, for one command or a session. */
+
+import { resolveName } from '../../../simulator/os/network/names.ts';
+import { recordLogin, recordLogout } from '../../session/logins.ts';
+import type { Process, Program, Run } from '../../types.ts';
+import { isAnswering, outgoingNic } from '../network/reach.ts';
+import type { ParsedOptions } from '../options.ts';
+import { type Options, parseOptions } from '../options.ts';
+import { MISSING } from '../system/missing-options.ts';
+import { wholeWords } from '../system/whole-words.ts';
+import { FAILED, openConnection, readDestination } from './ssh-connection.ts';
+import type { Destination } from './ssh-host-key.ts';
+
+declare module '../../memory.ts' {
+  interface MemoryMap {
+    /** A connection that stands: the host at its other end and how often that had booted. */
+    ssh: { readonly server: string; readonly bootCount: number };
+  }
+}
+
+const OPTIONS = [
+  { name: 'login', short: 'l', argument: 'required' },
+  { name: 'port', short: 'p', argument: 'required' },
+  { name: 'option', short: 'o', argument: 'required' },
+  { name: 'identity', short: 'i', argument: 'required' },
+  { name: 'escape', short: 'e', argument: 'required' },
+  { name: 'terminal', short: 't' },
+  { name: 'no-terminal', short: 'T' },
+  { name: 'quiet', short: 'q' },
+  { name: 'ipv4', short: '4' },
+  { name: 'agent', short: 'A' },
+  { name: 'x11', short: 'X' },
+] as const;
+
+const USAGE = `usage: ssh [-4AqTtX] [-i identity_file] [-l login_name] [-o option] [-p port]
+           destination [command [argument ...]]
+`;
+
+interface SshCall extends Destination {
+  readonly command: string;
+}
+
+/** Options, and the `--` that ends them, may also follow the destination. */
+function parseArguments(args: readonly string[]): ParsedOptions {
+  const parse = (words: readonly string[]) =>
+    parseOptions(OPTIONS, words, { stopsAtOperand: true, missing: MISSING.ssh });
+  const first = parse(args);
+  const [destination, ...rest] = first.ok ? first.options.operands : [];
+  if (destination === undefined || !rest[0]?.startsWith('-')) return first;
+  const second = parse(rest);
+  if (!second.ok) return second;
+  const reordered = args.toSpliced(args.length - rest.length - 1, 1);
+  return parse(reordered.toSpliced(reordered.length - second.options.operands.length, 0, destination));
+}
+
+function readCall(given: Options): SshCall | undefined {
+  const [destination, ...command] = given.operands;
+  if (destination === undefined) return undefined;
+  const there = readDestination(destination, given.value('port'), given, given.value('login'));
+  return { ...there, command: command.join(' ') };
+}
+
+/** The address that the server sees. */
+function ownAddress({ ctx: { world }, host }: Process, { name }: SshCall): string {
+  const address = resolveName(world, host, name) ?? '';
+  return (!address.startsWith('127.') && outgoingNic(world, host, address)?.address) || address;
+}
+
+/** The session itself: one command, or a login shell until it ends. A broken connection has reported itself. */
+function* useConnection(process: Process, call: SshCall, server: string): Run {
+  const bootCount = process.ctx.world.os[server]?.bootCount ?? 0;
+  const memory = process.memory('ssh', () => ({ kind: 'ssh', server, bootCount }));
+  if (call.command !== '') return yield* process.spawn(server, call.command);
+  const exitCode = yield* process.login(server);
+  const { world } = process.ctx;
+  recordLogout(world, process.session.id, server);
+  if (isAnswering(world, server) && world.os[server]?.bootCount === memory.bootCount) {
+    process.err(`Connection to ${call.name} closed.\n`);
+  }
+  return exitCode;
+}
+
+export const ssh: Program = {
+  name: 'ssh',
+  summary: { de: 'auf einem anderen Host arbeiten', en: 'work on another host' },
+  *run(process) {
+    const parsed = parseArguments(process.args);
+    if (!parsed.ok) {
+      const letter = /'(.)'$/.exec(parsed.message)?.[1];
+      const reason = parsed.message.includes('requires') ? 'option requires an argument' : 'unknown option';
+      process.err(`${reason} -- ${letter ?? '-'}\n${USAGE}`);
+      return FAILED;
+    }
+    const call = readCall(parsed.options);
+    if (!call) {
+      process.err(USAGE);
+      return FAILED;
+    }
+    const kept = process.recall('ssh');
+    if (kept) return yield* useConnection(process, call, kept.server);
+    const server = yield* openConnection(process, call);
+    if (server === undefined) return FAILED;
+    if (call.command === '')
+      recordLogin(process.ctx.world, process.session.id, server, ownAddress(process, call));
+    return yield* useConnection(process, call, server);
+  },
+  complete: (process) => {
+    const names = Object.keys(process.ctx.world.os).filter((name) => name !== process.host);
+    return wholeWords(names);
+  },
+};

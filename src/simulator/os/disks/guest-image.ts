@@ -1,0 +1,125 @@
+/**
+ * What a running guest writes to a disk that is kept as one content. It costs nothing while nobody looks: before the
+ * disk is read or left, what has come since is written at once.
+ */
+
+import type { Context, KernelWorld } from '../../kernel/types.ts';
+import { byteLength, overwriteContent, piecesOf, randomContent, sliceContent } from '../files/content.ts';
+import { placeFile } from '../files/local-space.ts';
+import {
+  DATA_BYTES,
+  DATA_FILE,
+  type NewWriter,
+  NOTES_BYTES,
+  NOTES_FILE,
+  nextData,
+  noteMs,
+  notesIn,
+  notesUntilNow,
+  type SteadyWriter,
+  unwrittenSeconds,
+} from '../steady-writer.ts';
+import type { FileNode, OsWorld } from '../types.ts';
+import { type ImageTree, imageOf, treeOfImage } from './image-files.ts';
+
+const NEW_FILE: FileNode = {
+  kind: 'file',
+  content: '',
+  mode: 0o644,
+  owner: 'root',
+  group: 'root',
+  modifiedAtMs: 0,
+};
+
+function notesOf(content: string): readonly string[] {
+  const tree = treeOfImage(content);
+  return notesIn(tree ? contentIn(tree, NOTES_FILE) : sliceContent(content, 0, NOTES_BYTES));
+}
+
+function contentIn({ files }: ImageTree, path: string): string {
+  return files[`/${path}`]?.content ?? '';
+}
+
+/** The disk of a container with more in these files; as it was when that has no room. */
+function withFiles(
+  world: KernelWorld,
+  content: string,
+  tree: ImageTree,
+  changed: Readonly<Record<string, string>>,
+): string {
+  const nodes = Object.entries(changed).map(([path, text]): [string, FileNode] => {
+    const before = tree.files[`/${path}`] ?? NEW_FILE;
+    return [`/${path}`, { ...before, content: text, modifiedAtMs: world.kernel.nowMs }];
+  });
+  const files = { ...tree.files, ...Object.fromEntries(nodes) };
+  return imageOf({ ...tree, files }, byteLength(content)) ?? content;
+}
+
+/** What a guest's disk contains with these notes and this data. */
+function withWritten(
+  world: KernelWorld,
+  content: string,
+  notes: string,
+  data: ReturnType<typeof nextData>,
+): string {
+  const tree = treeOfImage(content);
+  const put = (before: string, from: number) =>
+    data.reduce((all, { at, part }) => overwriteContent(all, from + at, part), before);
+  if (!tree) return put(overwriteContent(content, 0, notes), NOTES_BYTES);
+  const journal = put(contentIn(tree, DATA_FILE), 0);
+  return withFiles(world, content, tree, { [NOTES_FILE]: notes, [DATA_FILE]: journal });
+}
+
+/** The disk with everything that its guest has written until now, and the guest after that. */
+export function writtenUntilNow<Writer extends SteadyWriter>(
+  world: KernelWorld,
+  content: string,
+  writer: Writer,
+): { readonly content: string; readonly writer: Writer } {
+  const seconds = unwrittenSeconds(world, writer);
+  if (seconds < 1) return { content, writer };
+  const bytes = seconds * writer.bytesPerSecond;
+  const notes = notesUntilNow(world, notesOf(content), writer);
+  return {
+    content: withWritten(world, content, notes, nextData(writer, bytes)),
+    writer: { ...writer, writtenUntilAtMs: world.kernel.nowMs, writtenBytes: writer.writtenBytes + bytes },
+  };
+}
+
+/** With an operating system where nothing was written yet, as much of it as there is room for. */
+export function installedOn(content: string, { seed, systemBytes }: NewWriter): string {
+  const at = NOTES_BYTES + DATA_BYTES;
+  const bytes = Math.min(systemBytes, byteLength(content) - at);
+  const isBlank = piecesOf(content).every(({ kind }) => kind === 'zero');
+  return bytes > 0 && isBlank ? overwriteContent(content, at, randomContent(seed, 0, bytes)) : content;
+}
+
+/** Up to when the guest's data is there, in virtual milliseconds; undefined where no guest ever wrote. */
+export function lastNoteIn(world: KernelWorld, content: string): number | undefined {
+  const last = notesOf(content).at(-1);
+  return last === undefined ? undefined : noteMs(world, last);
+}
+
+/** Puts other bytes into a file of the same length. */
+export function replaceContent(
+  { world, nowMs }: Context<OsWorld>,
+  host: string,
+  path: string,
+  content: string,
+): void {
+  const files = world.os[host]?.files;
+  const node = files?.[path];
+  if (files && node && node.content !== content)
+    placeFile(files, path, { ...node, content, modifiedAtMs: nowMs });
+}
+
+/** Writes what the guest that runs from this file has written since it was last looked at. */
+export function catchUpImage(ctx: Context<OsWorld>, host: string, path: string): void {
+  const images = ctx.world.os[host]?.guestImages;
+  const writer = images?.[path];
+  const before = ctx.world.os[host]?.files[path]?.content;
+  if (!images || !writer || before === undefined) return;
+  const now = writtenUntilNow(ctx.world, before, writer);
+  images[path] = now.writer;
+  replaceContent(ctx, host, path, now.content);
+}

@@ -1,0 +1,93 @@
+/** The files in an image as a file system of its host: a container sees them, and who has mounted its disk. */
+import { remembering } from '../../kernel/remembering.ts';
+import type { Context } from '../../kernel/types.ts';
+import { byteLength } from '../files/content.ts';
+import { localFileSystem } from '../files/filesystem.ts';
+import { freeBytes, placeFile } from '../files/local-space.ts';
+import type { FileResult, FileSystem, OsWorld } from '../types.ts';
+import { ext4Space } from './disk-file-systems.ts';
+import { catchUpImage } from './guest-image.ts';
+import { imageOf, treeOfImage } from './image-files.ts';
+
+/** Where an image is kept. */
+export interface ImageStore<W extends OsWorld> {
+  /** What it contains, with everything that its guest has written until now; undefined where it is gone. */
+  read(ctx: Context<W>, host: string): string | undefined;
+  /** False when there is no room for it. */
+  write(ctx: Context<W>, host: string, content: string): boolean;
+}
+
+/** Does something with the files in an image as if they were those of a host. What has changed is written back. */
+function inside<W extends OsWorld, T>(
+  ctx: Context<W>,
+  host: string,
+  store: ImageStore<W>,
+  act: (ctx: Context<OsWorld>) => FileResult<T>,
+): FileResult<T> {
+  const before = store.read(ctx, host);
+  const os = ctx.world.os[host];
+  const tree = before === undefined ? undefined : treeOfImage(before);
+  if (!os || before === undefined || !tree) return { ok: false, errno: 'EIO' };
+  const sizeBytes = byteLength(before);
+  const files = { ...tree.files };
+  const roomBytes = ext4Space([], sizeBytes).freeBytes;
+  const world = { ...ctx.world, os: { ...ctx.world.os, [host]: { ...os, files, roomBytes } } };
+  const result = act({ ...ctx, nowMs: ctx.nowMs, world });
+  const paths = Object.keys(files);
+  const isSame =
+    paths.length === Object.keys(tree.files).length &&
+    paths.every((path) => files[path] === tree.files[path]);
+  if (isSame) return result;
+  const content = imageOf({ ...tree, files }, sizeBytes);
+  return content !== undefined && store.write(ctx, host, content) ? result : { ok: false, errno: 'EIO' };
+}
+
+/** The files in an image as a file system; paths begin at their root. */
+export function filesInImage<W extends OsWorld>(store: ImageStore<W>): FileSystem<Context<W>> {
+  return {
+    imageSize(ctx, host) {
+      const content = store.read(ctx, host) ?? '';
+      return { files: Object.keys(treeOfImage(content)?.files ?? {}).length, characters: content.length };
+    },
+    stat: (ctx, host, path, follow) =>
+      inside(ctx, host, store, (own) => localFileSystem.stat(own, host, path, follow)),
+    list: (ctx, host, path) => inside(ctx, host, store, (own) => localFileSystem.list(own, host, path)),
+    read: (ctx, host, path) => inside(ctx, host, store, (own) => localFileSystem.read(own, host, path)),
+    write: (ctx, host, path, text, append) =>
+      inside(ctx, host, store, (own) => localFileSystem.write(own, host, path, text, append)),
+    writeAt: (ctx, host, path, at, part) =>
+      inside(ctx, host, store, (own) => localFileSystem.writeAt(own, host, path, at, part)),
+    resize: (ctx, host, path, sizeBytes) =>
+      inside(ctx, host, store, (own) => localFileSystem.resize(own, host, path, sizeBytes)),
+    makeDirectory: (ctx, host, path) =>
+      inside(ctx, host, store, (own) => localFileSystem.makeDirectory(own, host, path)),
+    remove: (ctx, host, path) => inside(ctx, host, store, (own) => localFileSystem.remove(own, host, path)),
+    rename: (ctx, host, from, to) =>
+      inside(ctx, host, store, (own) => localFileSystem.rename(own, host, from, to)),
+    setTimes: (ctx, host, path) =>
+      inside(ctx, host, store, (own) => localFileSystem.setTimes(own, host, path)),
+    chmod: (ctx, host, path, mode) =>
+      inside(ctx, host, store, (own) => localFileSystem.chmod(own, host, path, mode)),
+    symlink: (ctx, host, target, path) =>
+      inside(ctx, host, store, (own) => localFileSystem.symlink(own, host, target, path)),
+  };
+}
+
+/** The files in the image at this path of a host. */
+export const imageFileSystem = remembering(
+  (image): FileSystem<Context<OsWorld>> =>
+    filesInImage({
+      read(ctx, host) {
+        catchUpImage(ctx, host, image);
+        return ctx.world.os[host]?.files[image]?.content;
+      },
+      write({ world, nowMs }, host, content) {
+        const files = world.os[host]?.files;
+        const node = files?.[image];
+        // The blocks of a sparse file come from the disk that it lies on.
+        if (!files || !node || freeBytes(world, host, files) <= 0) return false;
+        placeFile(files, image, { ...node, content, modifiedAtMs: nowMs });
+        return true;
+      },
+    }),
+);

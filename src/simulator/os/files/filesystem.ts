@@ -1,0 +1,280 @@
+/** The local file system of a host: what `world.os[host].files` keeps, with Linux's rules and errors. */
+
+import type { Context } from '../../kernel/types.ts';
+import type { Errno, FileNode, FileResult, FileStat, FileSystem, OsHost, OsWorld } from '../types.ts';
+import { byteLength, joinContent, overwriteContent, resizeContent, sliceContent } from './content.ts';
+import { namesIn, subdirectoryCount } from './directory-index.ts';
+import {
+  allocatedBytes,
+  appendedTo,
+  dropFile,
+  fileBytes,
+  freeBytes,
+  keptSize,
+  placeFile,
+} from './local-space.ts';
+import { join, normalise, parentOf } from './paths.ts';
+
+type OsContext = Context<OsWorld>;
+type Files = OsHost['files'];
+
+/** Symbolic links followed on the way to one file before the kernel gives up (`path_resolution(7)`). */
+const LINKS_MAX = 40;
+const DIRECTORY_BYTES = 4096;
+
+function fail(errno: Errno): { readonly ok: false; readonly errno: Errno } {
+  return { ok: false, errno };
+}
+
+function done<T>(value: T): { readonly ok: true; readonly value: T } {
+  return { ok: true, value };
+}
+
+function filesOf(ctx: OsContext, host: string): Files {
+  return ctx.world.os[host]?.files ?? {};
+}
+
+/** Where a path leads once the symbolic links on its way are followed. What it names need not exist. */
+function resolve(files: Files, path: string, followLast: boolean, linksLeft = LINKS_MAX): FileResult<string> {
+  const names = normalise(path).split('/').slice(1);
+  let at = '/';
+  for (const [index, name] of names.entries()) {
+    if (name === '') break;
+    const next = join(at, name);
+    const node = files[next];
+    const isLast = index === names.length - 1;
+    if (node?.kind === 'symlink' && (!isLast || followLast)) {
+      if (linksLeft === 0) return fail('ELOOP');
+      const rest = names.slice(index + 1).join('/');
+      return resolve(files, normalise(`${normalise(node.content, at)}/${rest}`), followLast, linksLeft - 1);
+    }
+    if (!isLast && !node) return fail('ENOENT');
+    if (!isLast && node?.kind !== 'directory') return fail('ENOTDIR');
+    at = next;
+  }
+  return done(at);
+}
+
+/** FNV-1a of the path: a number that stays the same, as an inode does. */
+function inodeOf(path: string): number {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < path.length; i++) hash = Math.imul(hash ^ path.charCodeAt(i), 0x01000193);
+  return (hash >>> 8) + 2;
+}
+
+function linkCount(files: Files, path: string, node: FileNode): number {
+  if (node.kind !== 'directory') return 1;
+  return 2 + subdirectoryCount(files, path);
+}
+
+function roomIn(ctx: OsContext, host: string): number {
+  return freeBytes(ctx.world, host, filesOf(ctx, host));
+}
+
+function touchParent(ctx: OsContext, files: Files, path: string): void {
+  const parent = files[parentOf(path)];
+  if (parent) placeFile(files, parentOf(path), keptSize({ ...parent, modifiedAtMs: ctx.nowMs }, parent));
+}
+
+function put(ctx: OsContext, host: string, path: string, node: Omit<FileNode, 'modifiedAtMs'>): FileNode {
+  const files = filesOf(ctx, host);
+  if (!files[path]) touchParent(ctx, files, path);
+  const placed = { ...node, modifiedAtMs: ctx.nowMs };
+  placeFile(files, path, placed);
+  return placed;
+}
+
+const ROOT_OWNED = { owner: 'root', group: 'root' } as const;
+
+/** Where a file is that is opened for writing; its last name need not exist. */
+function openedPlace(ctx: OsContext, host: string, path: string): FileResult<string> {
+  const files = filesOf(ctx, host);
+  const place = resolve(files, path, true);
+  if (!place.ok) return place;
+  if (files[place.value]?.kind === 'directory') return fail('EISDIR');
+  const isPossible = files[place.value] || files[parentOf(place.value)]?.kind === 'directory';
+  return isPossible ? place : fail('ENOENT');
+}
+
+function ownersOf(old: FileNode | undefined): Pick<FileNode, 'mode' | 'owner' | 'group'> {
+  return old ? { mode: old.mode, owner: old.owner, group: old.group } : { mode: 0o644, ...ROOT_OWNED };
+}
+
+function replaceNode(ctx: OsContext, files: Files, path: string, node: FileNode): void {
+  placeFile(files, path, keptSize({ ...node, modifiedAtMs: ctx.nowMs }, node));
+}
+
+/** How much of a part fits into a file that is there. What is written over takes no more room, unless it was a hole. */
+function fittingBytes(old: FileNode, at: number, part: string, roomBytes: number): number {
+  const all = byteLength(part);
+  if (!old.isSparse) return all - Math.max(0, at + all - Math.max(at, fileBytes(old))) + roomBytes;
+  const fits = (bytes: number) => {
+    const content = overwriteContent(old.content, at, sliceContent(part, 0, bytes));
+    return allocatedBytes({ ...old, content }) - allocatedBytes(old) <= roomBytes;
+  };
+  if (fits(all)) return all;
+  let [low, high] = [0, all];
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2);
+    if (fits(middle)) low = middle;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The local file system. Paths are absolute; everything runs as root, so permissions never refuse. */
+export const localFileSystem: FileSystem<OsContext> = {
+  stat(ctx, host, path, followLink) {
+    const files = filesOf(ctx, host);
+    const place = resolve(files, path, followLink);
+    if (!place.ok) return place;
+    const node = files[place.value];
+    if (!node) return fail('ENOENT');
+    const sizeBytes = node.kind === 'directory' ? DIRECTORY_BYTES : fileBytes(node);
+    const links = linkCount(files, place.value, node);
+    const blocks = node.kind === 'file' ? { blocks: allocatedBytes(node) / 512 } : {};
+    return done<FileStat>({
+      ...node,
+      path: place.value,
+      sizeBytes,
+      ...blocks,
+      inode: inodeOf(place.value),
+      links,
+    });
+  },
+
+  list(ctx, host, path) {
+    const found = localFileSystem.stat(ctx, host, path, true);
+    if (!found.ok) return found;
+    if (found.value.kind !== 'directory') return fail('ENOTDIR');
+    return done(namesIn(filesOf(ctx, host), found.value.path));
+  },
+
+  read(ctx, host, path) {
+    const found = localFileSystem.stat(ctx, host, path, true);
+    if (!found.ok) return found;
+    return found.value.kind === 'directory' ? fail('EISDIR') : done(found.value.content);
+  },
+
+  write(ctx, host, path, text, append) {
+    const place = openedPlace(ctx, host, path);
+    if (!place.ok) return place;
+    const files = filesOf(ctx, host);
+    const { value: real } = place;
+    const old = files[real];
+    const room = roomIn(ctx, host) + (append || !old ? 0 : allocatedBytes(old));
+    const fits = byteLength(text) <= room ? text : sliceContent(text, 0, room);
+    if (append && old) replaceNode(ctx, files, real, appendedTo(old, fits));
+    else put(ctx, host, real, { ...ownersOf(old), kind: 'file', content: joinContent(fits) });
+    return fits === text ? done(undefined) : fail('ENOSPC');
+  },
+
+  writeAt(ctx, host, path, at, part) {
+    const place = openedPlace(ctx, host, path);
+    if (!place.ok) return place;
+    const files = filesOf(ctx, host);
+    const old = files[place.value];
+    if (!old) return fail('ENOENT');
+    const room = fittingBytes(old, at, part, roomIn(ctx, host));
+    if (room <= 0 && part !== '') return fail('ENOSPC');
+    const fits = byteLength(part) <= room ? part : sliceContent(part, 0, room);
+    const gap = at > fileBytes(old) ? { isSparse: true as const } : {};
+    const content = overwriteContent(old.content, at, fits);
+    replaceNode(ctx, files, place.value, { ...old, ...gap, content });
+    return done(byteLength(fits));
+  },
+
+  resize(ctx, host, path, sizeBytes) {
+    const opened = localFileSystem.write(ctx, host, path, '', true);
+    if (!opened.ok) return opened;
+    const place = openedPlace(ctx, host, path);
+    const old = place.ok ? filesOf(ctx, host)[place.value] : undefined;
+    if (!place.ok || !old) return fail('ENOENT');
+    const hole = sizeBytes > fileBytes(old) ? { isSparse: true as const } : {};
+    const content = resizeContent(old.content, sizeBytes);
+    replaceNode(ctx, filesOf(ctx, host), place.value, { ...old, ...hole, content });
+    return done(undefined);
+  },
+
+  makeDirectory(ctx, host, path) {
+    const files = filesOf(ctx, host);
+    const place = resolve(files, path, false);
+    if (!place.ok) return place;
+    if (files[place.value]) return fail('EEXIST');
+    if (files[parentOf(place.value)]?.kind !== 'directory') return fail('ENOENT');
+    put(ctx, host, place.value, { kind: 'directory', content: '', mode: 0o755, ...ROOT_OWNED });
+    return done(undefined);
+  },
+
+  remove(ctx, host, path) {
+    const files = filesOf(ctx, host);
+    const place = resolve(files, path, false);
+    if (!place.ok) return place;
+    const node = files[place.value];
+    if (!node) return fail('ENOENT');
+    if (place.value === '/') return fail('EBUSY');
+    if (node.kind === 'directory' && namesIn(files, place.value).length > 0) return fail('ENOTEMPTY');
+    dropFile(files, place.value);
+    touchParent(ctx, files, place.value);
+    return done(undefined);
+  },
+
+  rename(ctx, host, from, to) {
+    const files = filesOf(ctx, host);
+    const source = resolve(files, from, false);
+    if (!source.ok) return source;
+    const target = resolve(files, to, false);
+    if (!target.ok) return target;
+    const node = files[source.value];
+    const old = files[target.value];
+    if (!node || files[parentOf(target.value)]?.kind !== 'directory') return fail('ENOENT');
+    if (source.value === target.value) return done(undefined);
+    if (source.value === '/' || target.value === '/') return fail('EBUSY');
+    if (`${target.value}/`.startsWith(`${source.value}/`)) return fail('EINVAL');
+    if (old?.kind === 'directory' && node.kind !== 'directory') return fail('EISDIR');
+    if (old && old.kind !== 'directory' && node.kind === 'directory') return fail('ENOTDIR');
+    if (old?.kind === 'directory' && namesIn(files, target.value).length > 0) return fail('ENOTEMPTY');
+    moveTree(files, source.value, target.value);
+    touchParent(ctx, files, source.value);
+    touchParent(ctx, files, target.value);
+    return done(undefined);
+  },
+
+  setTimes(ctx, host, path) {
+    const files = filesOf(ctx, host);
+    const place = resolve(files, path, true);
+    if (!place.ok) return place;
+    const node = files[place.value];
+    if (!node) return fail('ENOENT');
+    replaceNode(ctx, files, place.value, node);
+    return done(undefined);
+  },
+
+  chmod(ctx, host, path, mode) {
+    const files = filesOf(ctx, host);
+    const place = resolve(files, path, true);
+    if (!place.ok) return place;
+    const node = files[place.value];
+    if (!node) return fail('ENOENT');
+    placeFile(files, place.value, keptSize({ ...node, mode }, node));
+    return done(undefined);
+  },
+
+  symlink(ctx, host, target, path) {
+    const files = filesOf(ctx, host);
+    const place = resolve(files, path, false);
+    if (!place.ok) return place;
+    if (files[place.value]) return fail('EEXIST');
+    if (files[parentOf(place.value)]?.kind !== 'directory') return fail('ENOENT');
+    put(ctx, host, place.value, { kind: 'symlink', content: target, mode: 0o777, ...ROOT_OWNED });
+    return done(undefined);
+  },
+};
+
+function moveTree(files: Files, from: string, to: string): void {
+  const node = files[from];
+  if (!node) return;
+  dropFile(files, from);
+  placeFile(files, to, node);
+  for (const name of namesIn(files, from)) moveTree(files, join(from, name), join(to, name));
+}

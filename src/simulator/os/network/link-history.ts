@@ -1,0 +1,63 @@
+/** When the network cards of a host gained and lost their link, reconstructed from the events. */
+import type { EventType, SimEvent } from '../../kernel/types.ts';
+import '../events.ts';
+import type { OsWorld } from '../types.ts';
+
+export interface LinkChange {
+  /** The event that caused it. */
+  readonly seq: number;
+  readonly atMs: number;
+  readonly nic: string;
+  readonly hasCarrier: boolean;
+}
+
+function is<K extends EventType>(event: SimEvent, type: K): event is SimEvent<K> {
+  return event.type === type;
+}
+
+/** What stands between a card and its link. */
+interface Obstacles {
+  isNetworkStarted: boolean;
+  readonly unplugged: Set<string>;
+  readonly disabled: Set<string>;
+}
+
+function mark(names: Set<string>, name: string, isMember: boolean): void {
+  if (isMember) names.add(name);
+  else names.delete(name);
+}
+
+/** Applies an event of the host; false if it cannot affect a link. */
+function applyEvent(state: Obstacles, event: SimEvent): boolean {
+  if (is(event, 'hardware.cable')) mark(state.unplugged, event.data.nic, event.data.cable === 'unplugged');
+  else if (is(event, 'hardware.nic')) mark(state.disabled, event.data.nic, !event.data.isUp);
+  else if (is(event, 'os.booted') || (is(event, 'os.unit-ready') && event.data.unit === 'networking'))
+    state.isNetworkStarted = true;
+  else return false;
+  return true;
+}
+
+/** The changes that the host's kernel saw, oldest first. A host without power sees none. */
+export function linkChanges({ events, hardware }: OsWorld, host: string): readonly LinkChange[] {
+  const state: Obstacles = { isNetworkStarted: false, unplugged: new Set(), disabled: new Set() };
+  const switchesOff = new Set<string>();
+  const linked = new Set<string>();
+  const changes: LinkChange[] = [];
+  for (const event of events) {
+    if (is(event, 'hardware.switch')) mark(switchesOff, event.data.switch, event.data.power === 'off');
+    else if (event.host !== host) continue;
+    else if (is(event, 'hardware.power-off')) {
+      state.isNetworkStarted = false;
+      state.disabled.clear();
+      linked.clear();
+    } else if (!applyEvent(state, event)) continue;
+    for (const { name, network } of hardware.hosts[host]?.nics ?? []) {
+      const isCut = state.unplugged.has(name) || switchesOff.has(hardware.networks[network]?.switch ?? '');
+      const hasCarrier = state.isNetworkStarted && !isCut && !state.disabled.has(name);
+      if (hasCarrier === linked.has(name)) continue;
+      mark(linked, name, hasCarrier);
+      changes.push({ seq: event.seq, atMs: event.atMs, nic: name, hasCarrier });
+    }
+  }
+  return changes;
+}

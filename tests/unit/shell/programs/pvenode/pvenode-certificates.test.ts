@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import { terminalOf } from '../pvecm-terminal.ts';
+
+describe('pvenode cert info', () => {
+  const { type } = terminalOf('pair');
+  const given = (line: string, host = 'PMX1') =>
+    JSON.parse(type(host, `${line} --output-format json`).stdout);
+
+  it('shows what other nodes and browsers see of this node', () => {
+    const [authority, own] = given('pvenode cert info');
+    expect(own).toMatchObject({
+      filename: 'pve-ssl.pem',
+      issuer: authority.subject,
+      san: expect.arrayContaining(['localhost', 'PMX1']),
+    });
+    expect(own.fingerprint).toBe(given('pvesh get /nodes')[0].ssl_fingerprint);
+    expect(given('pvesh get /nodes/PMX1/certificates/info')).toEqual([authority, own]);
+    expect(given('pvenode cert info', 'PMX2')[0]).toEqual(authority);
+  });
+
+  it('has a table for each, in this order', () => {
+    const { stdout } = type('PMX1', 'pvenode cert info | cat');
+    const keys = [...stdout.matchAll(/^│ (\S+)/gm)].map(([, key]) => key);
+    const names =
+      'filename fingerprint subject issuer notbefore notafter public-key-type public-key-bits san';
+    expect(keys).toEqual([...names.split(' '), ...names.split(' ')]);
+  });
+});
+
+describe('pvenode acme account list', () => {
+  it('lists nothing where nobody has registered', () => {
+    expect(terminalOf('pair').type('PMX1', 'pvenode acme account list')).toMatchObject({
+      exit: 0,
+      stdout: '',
+    });
+  });
+});

@@ -1,0 +1,164 @@
+/** `pveum`: users, roles and permissions, as they stand in user.cfg. */
+import { describe, expect, it } from 'vitest';
+import { allPrivileges, specialRoles } from '../../../../../src/shell/access/roles.ts';
+import { formatUserConfig, readUserConfig } from '../../../../../src/shell/access/user-config.ts';
+import { terminalOf } from '../pvecm-terminal.ts';
+
+const CONFIG = `user:eva@pve:1:0:Eva::eva@example.org:Nachts%3A nein::
+token:eva@pve!backup:0:0::
+user:root@pam:1:0:::admin@example.org:::
+
+group:admins:eva@pve:Leute:
+
+pool:web:Seiten:100,101:vmdata:
+
+role:Starter:VM.Audit,VM.PowerMgmt:
+
+acl:0:/:@admins:PVEAuditor:
+acl:1:/vms/100:eva@pve,eva@pve!backup:Starter:
+`;
+
+function cluster() {
+  const { type, fault, wait } = terminalOf('pair');
+  const said = (line: string, host = 'PMX1') => type(host, `pveum ${line}`);
+  const given = (line: string) => JSON.parse(said(`${line} --output-format json`).stdout);
+  return { type, fault, wait, said, given };
+}
+
+describe('user.cfg', () => {
+  it('is written as it was read', () => {
+    expect(formatUserConfig(readUserConfig(CONFIG))).toBe(CONFIG);
+  });
+
+  it('is written by commands, for all nodes', () => {
+    const { type, said } = cluster();
+    for (const line of [
+      "user add eva@pve --comment 'Nachts: nein' --firstname Eva --email eva@example.org",
+      'group add admins --comment Leute',
+      'user modify eva@pve --groups admins',
+      'pool add web --comment Seiten',
+      'pool modify web --vms 100,101 --storage vmdata',
+      'role add Starter --privs VM.PowerMgmt,VM.Audit',
+      'acl modify /vms/100/ --users eva@pve --roles Starter',
+      'acl modify / --groups admins --roles PVEAuditor --propagate 0',
+      'user token add eva@pve backup --privsep 0',
+      "aclmod /vms/100 --tokens 'eva@pve!backup' --roles Starter",
+    ]) {
+      expect(said(line), line).toMatchObject({ exit: 0, stderr: '' });
+    }
+    expect(type('PMX2', 'cat /etc/pve/user.cfg').stdout).toBe(CONFIG);
+    expect(type('PMX2', 'cat /etc/pve/priv/token.cfg').stdout).toMatch(/^eva@pve!backup [\da-f-]{36}\n$/);
+  });
+});
+
+describe('permissions', () => {
+  it('come down a path until others are set, and a user’s own go before those of groups', () => {
+    const { said, given } = cluster();
+    said('user add eva@pve');
+    said('group add admins');
+    said('user modify eva@pve --groups admins');
+    said('acl modify / --groups admins --roles PVEAuditor');
+    said('acl modify /vms --users eva@pve --roles PVETemplateUser');
+    said('acl modify /vms/100 --users eva@pve --roles NoAccess');
+    const found = given('user permissions eva@pve');
+    expect(found['/storage']).toEqual(found['/']);
+    expect(found['/vms']).toEqual({ 'VM.Audit': 1, 'VM.Clone': 1 });
+    expect(found['/vms/100']).toBeUndefined();
+    expect(said('user permissions eva@pve --path /vms').stdout).toContain(`│ /vms     │ VM.Audit (*) │
+│          │ VM.Clone (*) │
+└──────────┴──────────────┘
+Permissions marked with '(*)' have the 'propagate' flag set.
+`);
+    said('acl delete /vms --users eva@pve --roles PVETemplateUser');
+    expect(given('user permissions eva@pve')['/vms']).toEqual(found['/']);
+  });
+
+  it('of a token are never more than its user has', () => {
+    const { said, given } = cluster();
+    said('user add eva@pve');
+    said('acl modify /vms --users eva@pve --roles PVETemplateUser');
+    said('user token add eva@pve own');
+    expect(given('user token permissions eva@pve own')).toEqual({});
+    said("acl modify /vms --tokens 'eva@pve!own' --roles PVEVMAdmin");
+    expect(given('user token permissions eva@pve own')).toEqual({ '/vms': { 'VM.Audit': 1, 'VM.Clone': 1 } });
+  });
+
+  it('go with the user', () => {
+    const { type, said } = cluster();
+    said('user add eva@pve');
+    said('user token add eva@pve own');
+    said("acl modify / --users eva@pve --tokens 'eva@pve!own' --roles PVEAdmin");
+    said('user delete eva@pve');
+    expect(type('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('eva');
+  });
+});
+
+describe('a guest that is deleted', () => {
+  it('leaves its pool, and nobody has permissions on the next one with its number', () => {
+    const { type, said } = cluster();
+    type('PMX1', 'qm create 100');
+    said('pool add web');
+    said('pool modify web --vms 100');
+    said('user add eva@pve');
+    said('acl modify /vms/100 --users eva@pve --roles PVEVMAdmin');
+    type('PMX1', 'qm destroy 100');
+    expect(type('PMX1', 'cat /etc/pve/user.cfg').stdout).not.toContain('100');
+  });
+});
+
+describe('roles', () => {
+  it('are those of the release', () => {
+    const nine = { pveVersion: '9.1.1/abc' };
+    const seven = { pveVersion: '7.3-3/abc' };
+    expect(specialRoles(nine).PVEVMUser?.join()).toBe(
+      'VM.Audit,VM.Backup,VM.Config.CDROM,VM.Config.Cloudinit,VM.Console,VM.GuestAgent.Audit,VM.GuestAgent.FileRead,VM.GuestAgent.FileSystemMgmt,VM.GuestAgent.FileWrite,VM.PowerMgmt',
+    );
+    expect(specialRoles(nine).PVEAuditor).toContain('Mapping.Audit');
+    expect(allPrivileges(nine)).not.toContain('VM.Monitor');
+    expect(allPrivileges(seven)).toContain('VM.Monitor');
+    expect(Object.keys(specialRoles(seven)).join()).not.toContain('Mapping');
+  });
+});
+
+describe('pveum', () => {
+  const { said, type, fault, wait } = cluster();
+  const verify = (problem: string, usage: string) =>
+    `400 Parameter verification failed.\n${problem}\npveum ${usage}\n`;
+
+  it.each([
+    ['user add root@pam', "create user failed: user 'root@pam' already exists\n"],
+    [
+      'user add eva',
+      verify(
+        "userid: invalid format - value 'eva' does not look like a valid user name",
+        'user add <userid> [OPTIONS]',
+      ),
+    ],
+    ['user modify root@pam --groups none', "update user failed: no such group 'none'\n"],
+    ['role delete PVEAdmin', "auto-generated role 'PVEAdmin' cannot be deleted\n"],
+    [
+      'role add Some --privs VM.All',
+      verify("privs: invalid format - invalid privilege 'VM.All'", 'role add <roleid> [OPTIONS]'),
+    ],
+    ['acl modify / --users eva@pve --roles PVEAdmin', "ACL update failed: user 'eva@pve' does not exist\n"],
+    [
+      'acl modify /vm --users root@pam --roles PVEAdmin',
+      verify("path: invalid ACL path '/vm'", 'acl modify <path> --roles <string> [OPTIONS]'),
+    ],
+  ])('refuses %s', (line, stderr) => {
+    expect(said(line)).toMatchObject({ exit: 255, stderr });
+  });
+
+  it('keeps no password', () => {
+    expect(said('user add max@pve --password geheim1234').exit).toBe(0);
+    expect(type('PMX1', 'grep -r geheim1234 /etc').stdout).toBe('');
+  });
+
+  it('changes nothing without quorum', () => {
+    fault({ kind: 'power-off', host: 'PMX2' });
+    wait(10_000);
+    expect(said('group add late').stderr).toBe(
+      "create group failed: cfs-lock 'file-user_cfg' error: no quorum!\n",
+    );
+  });
+});
