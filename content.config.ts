@@ -2,8 +2,8 @@ import { defineCollection } from 'astro:content';
 import { docsLoader } from '@astrojs/starlight/loaders';
 import { docsSchema, i18nSchema } from '@astrojs/starlight/schema';
 import { glob } from 'astro/loaders';
+import { lessonFields, requireWholeLesson } from './src/site/course/lesson-schema.ts';
 import { guideFields } from './src/site/how-to/schema.ts';
-import { lessonFields, requireWholeLesson } from './src/site/lesson-schema.ts';
 
 export const collections = {
   docs: defineCollection({

@@ -3,8 +3,8 @@
  * out the tests, so that it finds files that only a test imports.
  */
 import type { KnipConfig } from 'knip';
-import { lessonComponents, withImports } from './src/site/integrations/lesson-imports.ts';
-import { starlightOptions } from './src/site/starlight-options.ts';
+import { lessonComponents, withImports } from './src/site/build/lesson-imports.ts';
+import { starlightOptions } from './src/site/build/starlight-options.ts';
 
 const components = lessonComponents();
 const layoutComponents = Object.values(starlightOptions().components ?? {});
@@ -18,7 +18,7 @@ const entry = [
   'src/site/presenter/pictures/*.astro',
   'src/site/route-data.ts',
   'src/site/routes/*.{ts,astro}',
-  'src/site/scripts/reached-directive.ts',
+  'src/site/client/reached-directive.ts',
   'src/site/embed/{frame,host}.ts',
   'src/site/lms/{launch,page}.ts',
   'src/site/offline/service-worker.ts',
@@ -36,6 +36,7 @@ const entry = [
   // Found by their folder.
   'labs/**/checks.ts',
   'tools/*/run.ts',
+  'src/cli/**/run.ts',
   // Named in the commands of the test runner.
   'tools/test/{pack-from-git,*-times}.ts',
 ];

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { exercisesPlugin } from './src/site/integrations/exercises.ts';
+import { exercisesPlugin } from './src/site/build/exercises.ts';
 
 const ALL = ['tests/unit/**/*.test.{ts,tsx}', 'tests/conformance/**/*.test.ts'];
 

@@ -1,8 +1,8 @@
 /** The site that comes with the installed package. */
 import { readFileSync } from 'node:fs';
-import { siteFor, unzipSite } from '../site/integrations/portable.ts';
-import type { SiteFiles } from '../site/integrations/site-files.ts';
-import { type HostingSettings, parseBase, parseLink } from '../site/settings.ts';
+import { siteFor, unzipSite } from '../site/build/portable.ts';
+import { type HostingSettings, parseBase, parseLink } from '../site/build/settings.ts';
+import type { SiteFiles } from '../site/build/site-files.ts';
 
 export const SITE_OPTIONS = {
   base: { type: 'string' },

@@ -6,12 +6,12 @@ import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/fra
 import { download } from '../widgets/ui/frame/download.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { stayAwake } from './awake.ts';
-import { Lead } from './link/lead.ts';
-import { mirror } from './link/mirror.ts';
 import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts';
 import { introducePresenter } from './presenter.ts';
 import { Show, toFormat } from './show.ts';
 import { type Choice, chosenSlides, type SlideInfo, slidesOfParts, toChoice } from './slides.ts';
+import { Lead } from './sync/lead.ts';
+import { mirror } from './sync/mirror.ts';
 import { hideUnusedPresets, widgetStepsOn } from './widget-steps.ts';
 
 /** A slide that has not been shown has not asked for its fonts yet; when it is, there may be no network. */
@@ -129,7 +129,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   });
   linkToAddress(show, lead);
   // This brings the rooms of terminal and demo.
-  void afterFirstSlide(() => import('./link/mirror-page.ts')).then(({ mirrorPage }) => {
+  void afterFirstSlide(() => import('./sync/mirror-page.ts')).then(({ mirrorPage }) => {
     mirrorPage(name, lead);
     loadFonts();
   });

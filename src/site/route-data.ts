@@ -1,7 +1,7 @@
 /** Adds the head tags that depend on the page's language. */
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
+import { lessonOf } from './course/lesson-schema.ts';
 import { pagePath, toLang } from './lang.ts';
-import { lessonOf } from './lesson-schema.ts';
 import { TERMS_SEPARATOR } from './search/index-file.ts';
 
 export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute } }) => {

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { parse } from 'node-html-parser';
-import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
+import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../src/site/exercises/index.ts';
 import { LANGUAGES } from './support/accessibility.ts';

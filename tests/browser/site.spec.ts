@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
+import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { complaintsOf } from './support/complaints.ts';
 

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { readSite } from '../../src/site/integrations/site-files.ts';
+import { readSite } from '../../src/site/build/site-files.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
 import { complaintsOf } from '../browser/support/complaints.ts';
 import { test } from './support/servers.ts';

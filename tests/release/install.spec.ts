@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, type Page } from '@playwright/test';
 import manifest from '../../package.json' with { type: 'json' };
-import { readSite } from '../../src/site/integrations/site-files.ts';
+import { readSite } from '../../src/site/build/site-files.ts';
 import { USER_ENV as env } from '../../tools/test/user-env.ts';
 import { complaintsOf } from '../browser/support/complaints.ts';
 import { docExample } from '../unit/support/doc-examples.ts';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { readSite } from '../../src/site/integrations/site-files.ts';
+import { readSite } from '../../src/site/build/site-files.ts';
 import { complaintsOf } from '../browser/support/complaints.ts';
 import { DECK, doLabStep, LAB, LESSON, search, turnSlide, useLessonTerminal } from './support/journeys.ts';
 import { linksOf } from './support/links.ts';

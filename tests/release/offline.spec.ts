@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { readSite, type SiteFiles } from '../../src/site/integrations/site-files.ts';
+import { readSite, type SiteFiles } from '../../src/site/build/site-files.ts';
 import { offlinePacks } from '../../src/site/offline/write-packs.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
 import {

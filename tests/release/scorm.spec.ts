@@ -2,11 +2,11 @@
 import { type BrowserContext, expect, type Frame } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
-import { LESSONS } from '../../src/site/course-map.ts';
+import { LESSONS } from '../../src/site/course/course-map.ts';
 import { complaintsOf } from '../browser/support/complaints.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';
-import { moodleRuntime } from '../unit/site/hosting/moodle-runtime.ts';
+import { moodleRuntime } from '../unit/site/lms/moodle-runtime.ts';
 import {
   answerQuestion,
   doLabStep,

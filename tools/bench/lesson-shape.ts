@@ -1,6 +1,6 @@
 /** Length, first control and download size of every German lesson in a window of 1366 × 768. */
 import { chromium, type Response } from '@playwright/test';
-import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
+import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
 import { quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';

@@ -13,7 +13,7 @@ import type { Section, Values } from '../../src/course/record/sections.ts';
 import { encodePlainRun } from '../../src/course/run/saved-run.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
 import type { Start } from '../../src/course/start/start.ts';
-import { COURSE, LESSONS } from '../../src/site/course-map.ts';
+import { COURSE, LESSONS } from '../../src/site/course/course-map.ts';
 import { labIds, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { LAPTOP, withBrowser } from './browser.ts';

@@ -1,7 +1,7 @@
 /** How long the lessons are, in both languages, against the limits of the house. */
 import { LANGUAGES } from '../../src/i18n/language.ts';
 import type { Lang } from '../../src/i18n/texts.ts';
-import { findLesson, LESSONS } from '../../src/site/course-map.ts';
+import { findLesson, LESSONS } from '../../src/site/course/course-map.ts';
 import { lessonSlugs, proseOf, readPage, slugsOf, wordCount } from './lesson-page.ts';
 
 const WORDS_MAX = 1200;

@@ -2,8 +2,8 @@
 
 import { textsIn } from '../../src/course/exercise/compile.ts';
 import type { Lang } from '../../src/i18n/texts.ts';
+import { slideSources, webinarSources } from '../../src/site/build/slides.ts';
 import { readExercise } from '../../src/site/exercises/files.ts';
-import { slideSources, webinarSources } from '../../src/site/integrations/slides.ts';
 import { WORDS_PER_MINUTE } from '../../src/site/presenter/speaking-rate.ts';
 import {
   type Element,

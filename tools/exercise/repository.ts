@@ -1,7 +1,7 @@
 /** What a built-in exercise must fit: the other exercises and the course. */
 
 import { FALLBACK_LANGUAGE, LANGUAGES } from '../../src/i18n/language.ts';
-import { LESSONS } from '../../src/site/course-map.ts';
+import { LESSONS } from '../../src/site/course/course-map.ts';
 import { readCatalog } from '../../src/site/exercises/catalog.ts';
 import { collectTickets } from '../../src/site/exercises/tickets.ts';
 

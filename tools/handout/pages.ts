@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { languageFolder } from '../../src/i18n/language.ts';
 import type { Lang } from '../../src/i18n/texts.ts';
-import { COURSE, lessonSlug } from '../../src/site/course-map.ts';
+import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 
 /** Where `npm run build` puts the site. */
 export const SITE = new URL('../../dist/', import.meta.url);

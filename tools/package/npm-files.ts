@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
 import { LAB_CLUSTERS } from '../../src/cli/shell/lab-clusters.ts';
-import { PORTABLE_ENV, zipSite } from '../../src/site/integrations/portable.ts';
-import { readSite } from '../../src/site/integrations/site-files.ts';
+import { PORTABLE_ENV, zipSite } from '../../src/site/build/portable.ts';
+import { readSite } from '../../src/site/build/site-files.ts';
 import { CATALOG_PATH } from '../../src/widgets/study/offline/pack.ts';
 
 const FOLDER = 'build/npm';

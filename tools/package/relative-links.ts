@@ -1,5 +1,5 @@
 /** Rewrites the portable site for a path that is only known at run time, on a server without directory indexes. */
-import { BASE_PLACEHOLDER } from '../../src/site/placeholder.ts';
+import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
 
 const ADDRESS = new RegExp(`${BASE_PLACEHOLDER}/([\\w@~./-]*)`, 'g');
 const INLINE_SCRIPT = /(<script(?![^>]*\bsrc=)[^>]*>[\s\S]*?<\/script>)/;

@@ -4,10 +4,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
 import { LANGUAGES } from '../../src/i18n/language.ts';
-import { COURSE } from '../../src/site/course-map.ts';
-import { siteFor, unzipSite, zipSite } from '../../src/site/integrations/portable.ts';
-import type { SiteFiles } from '../../src/site/integrations/site-files.ts';
-import { buildSettings } from '../../src/site/settings.ts';
+import { siteFor, unzipSite, zipSite } from '../../src/site/build/portable.ts';
+import { buildSettings } from '../../src/site/build/settings.ts';
+import type { SiteFiles } from '../../src/site/build/site-files.ts';
+import { COURSE } from '../../src/site/course/course-map.ts';
 import { buildNpmFiles, PORTABLE_ARCHIVE } from './npm-files.ts';
 import { namedModules, scormOptions, scormPackage, scormSite } from './scorm.ts';
 

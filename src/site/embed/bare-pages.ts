@@ -2,7 +2,7 @@
 
 import { type HTMLElement, parse } from 'node-html-parser';
 import { languageFolder, splitLanguage } from '../../i18n/language.ts';
-import type { SiteFiles } from '../integrations/site-files.ts';
+import type { SiteFiles } from '../build/site-files.ts';
 
 const STYLE = `<style>
 html{scroll-padding:0;scrollbar-gutter:auto}

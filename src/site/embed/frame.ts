@@ -1,5 +1,5 @@
 /** Runs in the head of a bare widget page. It tells the embedding page its height, and nothing else. */
-import { keepEarlyEntries } from '../scripts/early-entries.ts';
+import { keepEarlyEntries } from '../client/early-entries.ts';
 
 const theme = new URLSearchParams(location.search).get('theme');
 if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;

@@ -2,7 +2,7 @@
 
 import type { Lang } from '../../i18n/texts.ts';
 import type { CardFace } from '../../widgets/study/cards/model.ts';
-import { COURSE, lessonSlug } from '../course-map.ts';
+import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';
 import type { GlossaryEntry } from './entry.ts';
 

@@ -4,7 +4,7 @@ import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
 import { languageFolder } from '../../i18n/language.ts';
 import type { Lang } from '../../i18n/texts.ts';
-import { findLesson, readCourse } from '../course-map.ts';
+import { findLesson, readCourse } from '../course/course-map.ts';
 
 const word = (what: string) => z.string(`${what} is missing`).min(1, `${what} must not be empty`);
 

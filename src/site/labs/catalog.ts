@@ -7,7 +7,7 @@ import type { Lang } from '../../i18n/texts.ts';
 import type { LessonLink, StepLessons } from '../../widgets/activities/lab/guide-props.ts';
 import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { COURSE, lessonSlug } from '../course-map.ts';
+import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
 import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
 

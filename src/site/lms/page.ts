@@ -1,8 +1,8 @@
 /** Runs first on every page of a SCORM package. */
 
 import { toLang } from '../../i18n/language.ts';
+import { BASE_PLACEHOLDER } from '../build/placeholder.ts';
 import { hostingTexts } from '../hosting-texts.ts';
-import { BASE_PLACEHOLDER } from '../placeholder.ts';
 import { browserStorage, installStorage, type LearnerStorage, scopedStorage } from './learner-storage.ts';
 import { withPresenterKeys } from './presenter-keys.ts';
 

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { LANGUAGES } from '../../i18n/language.ts';
 import { CATALOG_PATH, type PackHeader } from '../../widgets/study/offline/pack.ts';
-import { filesOfLanguage, type SiteFiles } from '../integrations/site-files.ts';
+import { filesOfLanguage, type SiteFiles } from '../build/site-files.ts';
 import { withoutUnusedFonts } from './formula-fonts.ts';
 
 /** Pages are cut before these tags. Header, sidebar and inline scripts then fall into pieces that all pages share. */

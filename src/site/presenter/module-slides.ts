@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { languageFolder, ROOT_LANGUAGE } from '../../i18n/language.ts';
 import type { Lang } from '../../i18n/texts.ts';
-import { type CourseModule, lessonSlug } from '../course-map.ts';
+import { type CourseModule, lessonSlug } from '../course/course-map.ts';
 import { moduleSlideTexts } from './module-texts.ts';
 import { WORDS_PER_MINUTE } from './speaking-rate.ts';
 

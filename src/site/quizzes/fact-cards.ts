@@ -6,7 +6,7 @@ import { KEY_FIGURES } from '../../course/cards/figures.ts';
 import { fill } from '../../course/quiz/template.ts';
 import type { Lang } from '../../i18n/texts.ts';
 import type { CardFace } from '../../widgets/study/cards/model.ts';
-import { COURSE, lessonSlug } from '../course-map.ts';
+import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';
 
 const text = z.strictObject({ de: z.string(), en: z.string() });

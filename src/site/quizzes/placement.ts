@@ -1,7 +1,7 @@
 /** The modules with their questions for the placement test. */
 import { type PlacementModule, RIGHT_NEEDED } from '../../course/advice/placement.ts';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
-import { COURSE_FILE, type CourseModule } from '../course-schema.ts';
+import { COURSE_FILE, type CourseModule } from '../course/course-schema.ts';
 
 /** A question with fewer would be too easy to guess. */
 const OPTIONS_MIN = 4;

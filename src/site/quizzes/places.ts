@@ -4,7 +4,7 @@ import { getEntry, render } from 'astro:content';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { languageFolder } from '../../i18n/language.ts';
 import type { Lang } from '../../i18n/texts.ts';
-import { COURSE, lessonSlug } from '../course-map.ts';
+import { COURSE, lessonSlug } from '../course/course-map.ts';
 
 const LESSONS = new Map(
   COURSE.flatMap((module) =>

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
 import { type CheckedBank, checkBank, type QuizFile } from '../../course/quiz/bank.ts';
-import { COURSE, LESSONS } from '../course-map.ts';
+import { COURSE, LESSONS } from '../course/course-map.ts';
 
 const ENDING = '.yaml';
 

@@ -1,8 +1,8 @@
 /** `/outline.json`, `/en/outline.json`: the steps of the course, for `NextStepButton`. */
 import type { APIRoute } from 'astro';
-import { coursePath } from '../course-path.ts';
+import { coursePath } from '../course/course-path.ts';
+import { hasPage } from '../course/pages.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
-import { hasPage } from '../pages.ts';
 
 export function getStaticPaths() {
   return ROUTE_LOCALES.map(({ locale }) => ({ params: { locale } }));

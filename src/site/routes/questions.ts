@@ -1,6 +1,6 @@
 /** `/questions/M4.json`, `/en/questions/retired.json`: the files that `load-bank.ts` downloads. */
 import type { APIRoute } from 'astro';
-import { COURSE } from '../course-map.ts';
+import { COURSE } from '../course/course-map.ts';
 import { ROUTE_LOCALES, toLang } from '../lang.ts';
 import { localBank, retiredBank } from '../quizzes/bank.ts';
 import { withPlace } from '../quizzes/places.ts';

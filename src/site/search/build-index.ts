@@ -5,12 +5,12 @@ import { stopwords as german } from '@orama/stopwords/german';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
 import { LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
-import { contentFile } from '../content-file.ts';
-import { COURSE, lessonSlug } from '../course-map.ts';
+import { contentFile } from '../build/content-file.ts';
+import type { SiteFiles } from '../build/site-files.ts';
+import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { guideOf } from '../exercises/catalog.ts';
 import { CATALOG } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
-import type { SiteFiles } from '../integrations/site-files.ts';
 import type { PageKind, SearchIndex, SearchPage } from './index-file.ts';
 import { readPage } from './read-page.ts';
 

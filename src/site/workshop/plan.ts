@@ -7,8 +7,8 @@ import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../course/drill/incident.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { inLanguage, type Lang } from '../../i18n/language.ts';
-import { contentFile } from '../content-file.ts';
-import { COURSE, type CourseModule } from '../course-map.ts';
+import { contentFile } from '../build/content-file.ts';
+import { COURSE, type CourseModule } from '../course/course-map.ts';
 import { loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 

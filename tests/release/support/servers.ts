@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import manifest from '../../../package.json' with { type: 'json' };
-import { unzipSite } from '../../../src/site/integrations/portable.ts';
+import { unzipSite } from '../../../src/site/build/portable.ts';
 import { findNginx } from '../../../tools/browser/programs.ts';
 
 export const portOf = (slot: number) =>

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COURSE, lessonSlug } from '../../../src/site/course-map.ts';
+import { COURSE, lessonSlug } from '../../../src/site/course/course-map.ts';
 import { isLessonLab } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 

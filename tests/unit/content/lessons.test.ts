@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { type MdastNode, mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
-import { COURSE, findLesson, lessonSlug } from '../../../src/site/course-map.ts';
-import { COURSE_FILE, parseCourse } from '../../../src/site/course-schema.ts';
-import { lessonComponents, withImports } from '../../../src/site/integrations/lesson-imports.ts';
-import { slidesIn, withoutSlides } from '../../../src/site/integrations/slides.ts';
-import { lessonOf } from '../../../src/site/lesson-schema.ts';
+import { lessonComponents, withImports } from '../../../src/site/build/lesson-imports.ts';
+import { slidesIn, withoutSlides } from '../../../src/site/build/slides.ts';
+import { COURSE, findLesson, lessonSlug } from '../../../src/site/course/course-map.ts';
+import { COURSE_FILE, parseCourse } from '../../../src/site/course/course-schema.ts';
+import { lessonOf } from '../../../src/site/course/lesson-schema.ts';
 import { questionOf } from '../../../src/site/quizzes/bank.ts';
 import { playSession } from '../../../src/site/sessions/play-session.ts';
 import {

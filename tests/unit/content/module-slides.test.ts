@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { chosenSlides, totalSeconds } from '../../../src/presenter/slides.ts';
-import { COURSE, lessonSlug } from '../../../src/site/course-map.ts';
-import { deckLengths, slideSources } from '../../../src/site/integrations/slides.ts';
+import { deckLengths, slideSources } from '../../../src/site/build/slides.ts';
+import { COURSE, lessonSlug } from '../../../src/site/course/course-map.ts';
 import { closingSlides, openingSlides, readOverview } from '../../../src/site/presenter/module-slides.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
 import { nodesOf, parsePage, readPage, textOf } from '../../../tools/content/lesson-page.ts';

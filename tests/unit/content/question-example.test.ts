@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { checkBank, variantOf } from '../../../src/course/quiz/bank.ts';
 import { localQuestion } from '../../../src/course/quiz/local-question.ts';
-import { COURSE, LESSONS } from '../../../src/site/course-map.ts';
+import { COURSE, LESSONS } from '../../../src/site/course/course-map.ts';
 import { readQuiz } from '../../../src/site/quizzes/quiz-files.ts';
 import { nodesOf, readPage, textOf } from '../../../tools/content/lesson-page.ts';
 import { docExample } from '../support/doc-examples.ts';

@@ -6,7 +6,7 @@ import { byKey, instantiate } from '../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 import { topics } from '../../../src/course/quiz/tags.ts';
 import { TEMPLATES } from '../../../src/course/quiz/templates/index.ts';
-import { COURSE } from '../../../src/site/course-map.ts';
+import { COURSE } from '../../../src/site/course/course-map.ts';
 import { BANK, LESSON_CHECKS, localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
 import { readQuiz } from '../../../src/site/quizzes/quiz-files.ts';
 import { bankProblems } from '../../../tools/content/quiz-rules.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LESSONS } from '../../../src/site/course-map.ts';
+import { LESSONS } from '../../../src/site/course/course-map.ts';
 import {
   isOnTime,
   type RehearsedSlide,

@@ -3,7 +3,7 @@ import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { INCIDENT_MINUTES } from '../../../src/course/exam/blueprint.ts';
 import { labMinutes } from '../../../src/course/exercise/minutes.ts';
 import { slidesOfParts, totalSeconds, webinarTimed } from '../../../src/presenter/slides.ts';
-import { deckLengths, slideSources } from '../../../src/site/integrations/slides.ts';
+import { deckLengths, slideSources } from '../../../src/site/build/slides.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
 import { workshopParts } from '../../../src/site/workshop/deck.ts';
 import { hasSheet, taskNumber, workshopSlots, workshopTasks } from '../../../src/site/workshop/plan.ts';

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Lead } from '../../../src/presenter/link/lead.ts';
+import { Lead } from '../../../src/presenter/sync/lead.ts';
 
 /** Windows whose messages arrive only when `deliver` is called. */
 function slowWindows(ids) {

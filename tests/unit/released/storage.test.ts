@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { readEntry, readSection } from '../../../src/course/record/record.ts';
-import { findLesson } from '../../../src/site/course-map.ts';
+import { findLesson } from '../../../src/site/course/course-map.ts';
 import { readWager, writeWager } from '../../../src/widgets/study/bet/model.ts';
 import { samplesOf } from '../../released/samples.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import path from 'node:path';
 import { render } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
-import { lessonComponents } from '../../../src/site/integrations/lesson-imports.ts';
+import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { docExample } from '../support/doc-examples.ts';
 
 const MANUAL = 'docs/code/widgets.md';

@@ -14,8 +14,8 @@ import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { NO_HELP } from '../../../../src/course/record/help.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
-import { COURSE, PLACEMENT_QUESTIONS } from '../../../../src/site/course-map.ts';
-import { courseOutline } from '../../../../src/site/progress-outline.ts';
+import { COURSE, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
+import { courseOutline } from '../../../../src/site/course/progress-outline.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../../../src/site/quizzes/placement.ts';
 

@@ -12,7 +12,7 @@ import { shownOrder, shuffled } from '../../../../src/course/quiz/shuffle.ts';
 import { completion } from '../../../../src/course/record/standing.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { COURSE, LESSONS } from '../../../../src/site/course-map.ts';
+import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../../../src/site/quizzes/placement.ts';
 import {

@@ -18,7 +18,7 @@ import { parseCase } from '../../../../src/course/drill/case-number.ts';
 import { BLOCKS, isInBlock, sizeOf } from '../../../../src/course/exam/blueprint.ts';
 import { MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../../src/course/quiz/draw.ts';
 import { moduleOfKey } from '../../../../src/course/quiz/key.ts';
-import { COURSE } from '../../../../src/site/course-map.ts';
+import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { labIds, loadExercise } from '../../../../src/site/exercises/index.ts';
 import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';

@@ -7,7 +7,7 @@ import { measurePowerCut } from '../../../../src/course/exercise/facts/power-cut
 import { simulationStage } from '../../../../src/course/script/stage.ts';
 import { type Browser, NEW_BROWSER, tabOf } from '../../../../src/course/web-interface/browser.ts';
 import { kindOf } from '../../../../src/course/web-interface/menus.ts';
-import { maskPasswords } from '../../../../src/presenter/link/mirror-browser.ts';
+import { maskPasswords } from '../../../../src/presenter/sync/mirror-browser.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';

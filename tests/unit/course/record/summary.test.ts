@@ -4,7 +4,7 @@ import { EMPTY_RECORD, readSection, recordOf } from '../../../../src/course/reco
 import type { Section } from '../../../../src/course/record/sections.ts';
 import { bestExam, completion } from '../../../../src/course/record/standing.ts';
 import { SUMMARY_LENGTH, summarize, withSummary } from '../../../../src/course/record/summary.ts';
-import { COURSE, LESSONS } from '../../../../src/site/course-map.ts';
+import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
 import { labIds } from '../../../../src/site/exercises/index.ts';
 import { loadTickets } from '../../../../src/site/exercises/tickets.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { checkExercise } from '../../../../src/cli/exercise/check.ts';
 import { incidentOf } from '../../../../src/course/drill/incident.ts';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { LESSONS } from '../../../../src/site/course-map.ts';
+import { LESSONS } from '../../../../src/site/course/course-map.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { collectTickets, loadTickets } from '../../../../src/site/exercises/tickets.ts';
 import releasedStarts from '../../../released/drill-starts.json' with { type: 'json' };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { commandsOf } from '../../../../src/course/script/script.ts';
 import { statementsOf } from '../../../../src/course/web-interface/command-line.ts';
-import { COURSE, lessonSlug } from '../../../../src/site/course-map.ts';
+import { COURSE, lessonSlug } from '../../../../src/site/course/course-map.ts';
 import { playedCommands } from '../../../../src/site/how-to/play-guide.ts';
 import { playedIn } from '../../content/played-in.ts';
 import { incidentFor, TICKETS } from './play.ts';

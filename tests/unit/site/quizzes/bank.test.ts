@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { COURSE, LESSONS } from '../../../../src/site/course-map.ts';
+import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
 import { BANK, questionOf } from '../../../../src/site/quizzes/bank.ts';
 
 describe('the question bank of the pages', () => {

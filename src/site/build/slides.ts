@@ -1,0 +1,197 @@
+/**
+ * The slides of the deck stand in the lessons, between `<Slide …>` and `</Slide>`. For the presenter's pages each
+ * lesson with slides has a twin, `table.slides.mdx`, that holds nothing else; it exists only in the bundler. The
+ * webinar's page has a twin with its own slides, and a second one that adds those it takes from lessons.
+ * Each module's overview has two twins, with the slides that open and close the module's deck.
+ */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseFrontmatter } from 'astro/markdown';
+import { LANGUAGES, languageFolder, ROOT_LANGUAGE } from '../../i18n/language.ts';
+import type { Lang } from '../../i18n/texts.ts';
+import { chosenSlides, toChoice, totalSeconds, WEBINAR_SLIDES } from '../../presenter/slides.ts';
+import { type CourseModule, lessonSlug, readCourse } from '../course/course-map.ts';
+import { COURSE_FILE } from '../course/course-schema.ts';
+import { closingSlides, openingSlides } from '../presenter/module-slides.ts';
+import { plannedSlide } from '../presenter/planned-slide.ts';
+import { withImports } from './lesson-imports.ts';
+
+const DOCS = new URL('../../../content/docs/', import.meta.url);
+const LIST = 'virtual:quorate-slides';
+const TALK_LIST = `${LIST}/talk`;
+const WEBINAR_LIST = `${LIST}/webinar`;
+const LENGTHS = `${LIST}/lengths`;
+const WEBINAR = 'presenter/webinar';
+const SLIDE = /^<Slide\b[\s\S]*?^<\/Slide>$/gm;
+const IMPORT = /^import\s.+$/gm;
+
+const part = (file: string) => fileURLToPath(new URL(`../presenter/${file}.astro`, import.meta.url));
+const PICTURES = readdirSync(new URL('../presenter/pictures/', import.meta.url))
+  .filter((file) => file.endsWith('.astro'))
+  .map((file) => file.slice(0, -'.astro'.length));
+export const PARTS = new Map([
+  ...['Slide', 'Notes', 'Cue'].map((name) => [name, part(name)] as const),
+  ...PICTURES.map((name) => [name, part(`pictures/${name}`)] as const),
+]);
+
+/** A lesson as it is read: without its slides. */
+export function withoutSlides(lesson: string): string {
+  return lesson.replace(/\r\n/g, '\n').replace(SLIDE, '');
+}
+
+/** What a lesson gives to the deck: its own imports and its slides, which say where they come from; else undefined. */
+export function slidesIn(lesson: string, slug: string): string | undefined {
+  const text = lesson.replace(/\r\n/g, '\n');
+  const slides = text.match(SLIDE);
+  if (!slides) return undefined;
+  const { id, module } = parseFrontmatter(text).frontmatter;
+  // A slide of the webinar names the `slug` of the lesson that its link leads to.
+  const place =
+    slug === WEBINAR
+      ? '<Slide lesson="" module="webinar"'
+      : `<Slide lesson="${id}" module="${module}" slug="${slug}"`;
+  const body = slides
+    .join('\n\n')
+    .replace(/^<Slide\b/gm, place)
+    .replace(/^<Notes>/gm, '<Notes slot="notes">');
+  const imports = (text.match(IMPORT) ?? []).filter((line) => {
+    const name = /^import\s+(\w+)/.exec(line)?.[1];
+    return name !== undefined && new RegExp(`<${name}\\b`).test(body);
+  });
+  return `${imports.join('\n')}\n\n${body}\n`;
+}
+
+interface Twin {
+  readonly lang: Lang;
+  readonly slug: string;
+  /** The lesson that it is made from. */
+  readonly lesson: string;
+  /** Makes its slides, where they are not written in a page. */
+  readonly generate?: () => string;
+}
+
+/** The bundler writes paths with slashes everywhere. */
+const placeOf = (lang: Lang, slug: string) =>
+  fileURLToPath(new URL(`${languageFolder(lang)}${slug}`, DOCS)).replaceAll('\\', '/');
+
+function pageTwin(lang: Lang, slug: string): [string, Twin] {
+  const place = placeOf(lang, slug);
+  return [`${place}.slides.mdx`, { lang, slug, lesson: `${place}.mdx` }];
+}
+
+function moduleTwins(lang: Lang, module: CourseModule): [string, Twin][] {
+  const place = placeOf(lang, `${module.slug}/index`);
+  const overview = { lang, slug: module.slug, lesson: `${place}.mdx` };
+  return [
+    [`${place}.opening.slides.mdx`, { ...overview, generate: () => openingSlides(lang, module) }],
+    ...module.lessons.map((lesson) => pageTwin(lang, lessonSlug(module, lesson))),
+    [`${place}.closing.slides.mdx`, { ...overview, generate: () => closingSlides(lang, module) }],
+  ];
+}
+
+/** The twins of every module by their file, in the order of the course, and then the webinar's. */
+const readTwins = (): ReadonlyMap<string, Twin> =>
+  new Map(
+    LANGUAGES.flatMap((lang) => [
+      ...readCourse().flatMap((module) => moduleTwins(lang, module)),
+      pageTwin(lang, WEBINAR),
+    ]),
+  );
+
+/** The slides of a twin as MDX; undefined when its lesson has none or is not written yet. */
+const slidesOf = ({ lesson, slug, generate }: Twin) =>
+  existsSync(lesson) ? (generate?.() ?? slidesIn(readFileSync(lesson, 'utf8'), slug)) : undefined;
+
+const twinTexts = (lang: Lang) =>
+  [...readTwins().values()].flatMap((twin) => (twin.lang === lang ? (slidesOf(twin) ?? []) : []));
+
+/** Every slide of one language as MDX. */
+export const slideSources = (lang: Lang): readonly string[] =>
+  twinTexts(lang).flatMap((text) => text.match(SLIDE) ?? []);
+
+/** The slides of the webinar as MDX, in its order. */
+export function webinarSources(lang: Lang): readonly string[] {
+  const sources = new Map(slideSources(lang).map((source) => [plannedSlide(source).id, source]));
+  return WEBINAR_SLIDES.map((id) => {
+    const source = sources.get(id);
+    if (!source) throw new Error(`The webinar needs the slide '${id}', which no page has in '${lang}'.`);
+    return source;
+  });
+}
+
+/** The planned length of each built-in deck in seconds. Both languages plan the same times. */
+export function deckLengths(): Readonly<Record<string, number>> {
+  const slides = slideSources(ROOT_LANGUAGE).map(plannedSlide);
+  const choices = ['talk', 'short', ...new Set(slides.map(({ module }) => module))].map(toChoice);
+  return Object.fromEntries(choices.map((choice) => [choice, totalSeconds(chosenSlides(slides, choice))]));
+}
+
+const wholeWebinar = (lang: Lang) => `${placeOf(lang, WEBINAR)}.whole.slides.mdx`;
+
+/** Does a slide's tag name its number in the talk? */
+const isOfTalk = (slides: string) => /^<Slide\b[^>]*\sn=/m.test(slides);
+
+/** The twins that a list holds: all, those with a slide of the talk, or the whole webinar. */
+function twinsOf(list: string) {
+  if (list === WEBINAR_LIST)
+    return LANGUAGES.map((lang) => ({ file: wholeWebinar(lang), lang, isOfTalk: false }));
+  return [...readTwins()].flatMap(([file, twin]) => {
+    const slides = slidesOf(twin);
+    if (slides === undefined || (list === TALK_LIST && !isOfTalk(slides))) return [];
+    return { file, lang: twin.lang, isOfTalk: isOfTalk(slides) };
+  });
+}
+
+/** The code of a virtual module: `slides` with one entry per twin, or `lengths`. */
+function listModule(list: string): string {
+  if (list === LENGTHS) return `export const lengths = ${JSON.stringify(deckLengths())};\n`;
+  const twins = twinsOf(list);
+  const imports = twins.map(
+    ({ file }, index) => `import { Content as S${index} } from ${JSON.stringify(file)};`,
+  );
+  const entries = twins.map(
+    ({ lang, isOfTalk }, index) => `{ lang: '${lang}', isOfTalk: ${isOfTalk}, Content: S${index} }`,
+  );
+  return `${imports.join('\n')}\nexport const slides = [${entries.join(',\n')}];\n`;
+}
+
+/** The bundler's step. */
+export function slidesPlugin() {
+  return {
+    name: 'quorate-slides',
+    enforce: 'pre' as const,
+    resolveId: {
+      filter: { id: /\.slides\.mdx$|^virtual:quorate-slides(\/\w+)?$/ },
+      handler: (id: string) => (id.startsWith(LIST) ? `\0${id}` : id),
+    },
+    load: {
+      filter: { id: /\.slides\.mdx$|virtual:quorate-slides(\/\w+)?$/ },
+      handler(this: { addWatchFile(file: string): void }, id: string) {
+        const webinarLang = LANGUAGES.find((lang) => wholeWebinar(lang) === id);
+        if (webinarLang || id.startsWith(`\0${LIST}`)) {
+          this.addWatchFile(resolve(COURSE_FILE));
+          for (const { lesson } of readTwins().values()) this.addWatchFile(lesson);
+          const code = webinarLang
+            ? withImports(webinarSources(webinarLang).join('\n\n'), PARTS)
+            : listModule(id.slice(1));
+          return { code, map: null };
+        }
+        const twin = readTwins().get(id);
+        if (!twin) throw new Error(`${id} belongs to no lesson of the course.`);
+        this.addWatchFile(twin.lesson);
+        if (twin.generate) {
+          this.addWatchFile(resolve(COURSE_FILE));
+          for (const { slug, lesson } of readTwins().values())
+            if (slug.startsWith(`${twin.slug}/`)) this.addWatchFile(lesson);
+        }
+        return { code: withImports(slidesOf(twin) ?? '', PARTS), map: null };
+      },
+    },
+    transform: {
+      filter: { id: { include: /content\/docs\/.*\.mdx$/, exclude: /\.slides\.mdx$/ }, code: /^<Slide\b/m },
+      handler: (code: string) => ({ code: withoutSlides(code), map: null }),
+    },
+  };
+}

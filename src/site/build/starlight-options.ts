@@ -1,0 +1,67 @@
+/** Starlight's settings: languages, sidebar, our own pieces of the page, styles. */
+
+import type { StarlightUserConfig } from '@astrojs/starlight/types';
+import { keepEarlyLines } from '../client/early-lines.ts';
+import { guardStorage } from '../client/storage-guard.ts';
+import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
+
+/** Everything but the plugins. */
+export function starlightOptions(): StarlightUserConfig {
+  return {
+    title: 'Quorate',
+    defaultLocale: 'root',
+    locales: Object.fromEntries(
+      ROUTE_LOCALES.map(({ lang, locale }) => [
+        locale ?? 'root',
+        { label: siteTexts(lang)('language.name'), lang },
+      ]),
+    ),
+    favicon: '/favicon.svg',
+    routeMiddleware: './src/site/route-data.ts',
+    // Sidebar.astro takes its links from navigation/sections.ts and the course file.
+    sidebar: [],
+    components: {
+      Header: './src/site/navigation/Header.astro',
+      LanguageSelect: './src/site/page/LanguageSelect.astro',
+      Sidebar: './src/site/navigation/Sidebar.astro',
+      PageTitle: './src/site/page/PageTitle.astro',
+      Hero: './src/site/landing/Hero.astro',
+      Footer: './src/site/page/Footer.astro',
+      PageFrame: './src/site/page/PageFrame.astro',
+    },
+    head: [
+      { tag: 'script', content: `(${guardStorage})();(${keepEarlyLines})()` },
+      {
+        tag: 'meta',
+        attrs: { name: 'theme-color', content: '#fbfaf6', media: '(prefers-color-scheme: light)' },
+      },
+      {
+        tag: 'meta',
+        attrs: { name: 'theme-color', content: '#0f141b', media: '(prefers-color-scheme: dark)' },
+      },
+    ],
+    customCss: [
+      './src/site/styles/download-notice.css',
+      'katex/dist/katex.min.css',
+      ...[
+        'tokens',
+        'page',
+        'header',
+        'navigation',
+        'tables',
+        'lesson',
+        'gloss',
+        'question',
+        'check',
+        'lab',
+        'workbench',
+        'print',
+      ].map((name) => `./src/site/styles/${name}.css`),
+    ],
+    // The site has a search of its own.
+    pagefind: false,
+    credits: false,
+    disable404Route: true,
+    tableOfContents: false,
+  };
+}

@@ -1,0 +1,42 @@
+/** The modules and lessons of `content/course.yaml`: the one list that sidebar, landing page, progress and checks read. */
+import { contentFile } from '../build/content-file.ts';
+import {
+  COURSE_FILE,
+  type CourseLesson,
+  type CourseModule,
+  parseCourse,
+  parsePlacement,
+} from './course-schema.ts';
+
+export type { CourseLesson, CourseModule } from './course-schema.ts';
+
+/** The modules as the file has them now. Build plugins use this, because the dev server does not reload them. */
+export const readCourse = contentFile(COURSE_FILE, parseCourse);
+
+/** In the order of the talk's agenda. */
+export const COURSE = readCourse();
+
+/** The ids that the placement test draws from. */
+export const PLACEMENT_QUESTIONS = contentFile(COURSE_FILE, parsePlacement)();
+
+/** Every lesson in reading order. */
+export const LESSONS: readonly CourseLesson[] = COURSE.flatMap((module) => module.lessons);
+
+/** The page of a lesson below the language root, without slashes at the ends: `availability/formula`. */
+export function lessonSlug(module: CourseModule, lesson: CourseLesson): string {
+  return `${module.slug}/${lesson.slug}`;
+}
+
+/** The page of a module’s quiz below the language root: `availability/quiz`. */
+export function quizSlug(module: CourseModule): string {
+  return `${module.slug}/quiz`;
+}
+
+/** The module and lesson behind a page below the language root; undefined when the page is no lesson. */
+export function findLesson(slug: string): { module: CourseModule; lesson: CourseLesson } | undefined {
+  for (const module of readCourse()) {
+    const lesson = module.lessons.find((one) => lessonSlug(module, one) === slug);
+    if (lesson) return { module, lesson };
+  }
+  return undefined;
+}

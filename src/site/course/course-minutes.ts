@@ -1,0 +1,40 @@
+/** Minutes of lessons, modules and the course, computed at build time. They are the same in both languages. */
+
+import { getCollection } from 'astro:content';
+import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
+import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
+import type { siteTexts } from '../lang.ts';
+import { COURSE, type CourseModule, lessonSlug } from './course-map.ts';
+import { readingMinutes } from './reading-minutes.ts';
+
+const sources = new Map((await getCollection('docs')).map(({ id, body }) => [id, body ?? '']));
+
+const reading = new Map(
+  COURSE.flatMap((module) =>
+    module.lessons.map((lesson) => {
+      const slug = lessonSlug(module, lesson);
+      const both = LANGUAGES.map((lang) => readingMinutes(sources.get(languageFolder(lang) + slug) ?? ''));
+      return [lesson.id, Math.max(...both)] as const;
+    }),
+  ),
+);
+
+const labs = new Map<string, number>();
+for (const { id, lesson } of LESSON_LABS)
+  labs.set(lesson.id, (labs.get(lesson.id) ?? 0) + (await minutesOf(id)));
+
+/** Without the lesson's labs. */
+export const lessonMinutes = (id: string): number => reading.get(id) ?? 0;
+
+export function moduleMinutes({ lessons }: CourseModule): number {
+  return lessons.reduce((sum, { id }) => sum + (reading.get(id) ?? 0) + (labs.get(id) ?? 0), 0);
+}
+
+export const COURSE_HOURS = Math.round(COURSE.reduce((sum, module) => sum + moduleMinutes(module), 0) / 60);
+
+/** "9 min + 10 min lab" */
+export function lessonMinutesText(text: ReturnType<typeof siteTexts>, id: string): string {
+  const minutes = reading.get(id) ?? 0;
+  const lab = labs.get(id);
+  return lab ? text('lesson.minutesWithLab', { minutes, lab }) : text('lesson.minutes', { minutes });
+}

@@ -1,0 +1,36 @@
+/** The steps of the course with their pages and names. */
+
+import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
+import type { Path, Step } from '../../course/record/next-step.ts';
+import type { Lang } from '../../i18n/texts.ts';
+import { pathTexts } from '../../widgets/study/progress/path-texts.ts';
+import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
+import { COURSE, lessonSlug, quizSlug } from './course-map.ts';
+
+/** @param hasPage Leaves out lessons and quizzes that are only planned. */
+export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Path {
+  const text = pathTexts(lang);
+  const step = (kind: Step['kind'], id: string, slug: string, values: Record<string, string> = {}): Step => ({
+    kind,
+    id,
+    slug,
+    label: text(`step.${kind}`, values),
+  });
+  const steps = COURSE.flatMap((module) => [
+    ...module.lessons.map((lesson) =>
+      step('lesson', lesson.id, lessonSlug(module, lesson), {
+        number: lesson.id.slice(1),
+        title: lesson.title[lang],
+      }),
+    ),
+    step('quiz', module.slug, quizSlug(module), { number: module.id.slice(1) }),
+  ]);
+  return {
+    firstHour: step('first-hour', FIRST_HOUR_ID, 'first-hour'),
+    placement: step('placement', PLACEMENT_QUIZ, 'placement'),
+    steps: steps.filter(({ slug }) => hasPage(slug)),
+    drills: step('drills', 'drills', 'drills'),
+    exam: step('exam', 'exam', 'exam/final'),
+    done: step('done', 'done', 'exam/final'),
+  };
+}

@@ -1,0 +1,18 @@
+import type { Lang } from '../../i18n/language.ts';
+import { pagePath } from '../lang.ts';
+import { COURSE, lessonSlug } from './course-map.ts';
+
+/** The address and the numbered title of each lesson by its id, for the debrief of an incident. */
+export function lessonLinks(lang: Lang) {
+  return Object.fromEntries(
+    COURSE.flatMap((module) =>
+      module.lessons.map((lesson) => [
+        lesson.id,
+        {
+          href: pagePath(lang, lessonSlug(module, lesson)),
+          label: `${lesson.id.slice(1)} ${lesson.title[lang]}`,
+        },
+      ]),
+    ),
+  );
+}

@@ -1,0 +1,57 @@
+/** The course as the progress widgets need it. */
+
+import type { ModuleOutline } from '../../course/record/progress.ts';
+import type { Lang } from '../../i18n/texts.ts';
+import type { TitledCourse, TitledModule } from '../../widgets/study/progress/outline.ts';
+import { CATALOG, loadExercise } from '../exercises/index.ts';
+import { loadTickets } from '../exercises/tickets.ts';
+import { LESSON_LABS } from '../labs/catalog.ts';
+import { BANK } from '../quizzes/bank.ts';
+import { COURSE, type CourseModule } from './course-map.ts';
+import { coursePath } from './course-path.ts';
+
+const labsOf = (lessonId: string) =>
+  LESSON_LABS.filter(({ lesson }) => lesson.id === lessonId).map(({ id }) => ({ id }));
+
+export function moduleOutline({ slug, lessons }: CourseModule): ModuleOutline {
+  return { slug, lessons: lessons.map(({ id }) => ({ id, labs: labsOf(id) })) };
+}
+
+function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
+  return Promise.all(
+    COURSE.map(async (module) => ({
+      slug: module.slug,
+      title: module.title[lang],
+      lessons: await Promise.all(
+        module.lessons.map(async ({ id, slug, title }) => {
+          const labs = labsOf(id).map(async (lab) => ({
+            ...lab,
+            title: (await loadExercise(lab.id, lang)).title,
+          }));
+          return { id, slug, title: title[lang], labs: await Promise.all(labs) };
+        }),
+      ),
+    })),
+  );
+}
+
+function lessonsById(entries: readonly { readonly id: string; readonly lesson?: string | undefined }[]) {
+  return Object.fromEntries(entries.flatMap(({ id, lesson }) => (lesson ? [[id, lesson]] : [])));
+}
+
+export async function courseOutline(lang: Lang, hasPage: (slug: string) => boolean): Promise<TitledCourse> {
+  const tickets = await loadTickets(lang);
+  const drills = tickets.flatMap(({ summary, compiled }) =>
+    summary.drills.map((id, cause) => ({ id, lesson: compiled.variants?.[cause]?.lesson })),
+  );
+  return {
+    modules: await titledModules(lang),
+    path: coursePath(lang, hasPage),
+    lessonOf: {
+      question: lessonsById([...BANK.values()].flat()),
+      lab: lessonsById(CATALOG.filter(({ kind }) => kind === 'lab')),
+      drill: lessonsById(drills),
+    },
+    drills: drills.map(({ id }) => id),
+  };
+}

@@ -1,0 +1,12 @@
+import type { Lang } from '../../i18n/language.ts';
+import { guidesIn } from '../how-to/guides.ts';
+import { pagePath } from '../lang.ts';
+import { lessonLinks } from './lesson-links.ts';
+
+/** The lessons and how-to guides that an incident may refer to, by id. */
+export async function readingLinks(lang: Lang): Promise<ReturnType<typeof lessonLinks>> {
+  const guides = (await guidesIn(lang)).map(
+    ({ id, title }) => [id, { href: pagePath(lang, `how-to/${id}`), label: title }] as const,
+  );
+  return { ...lessonLinks(lang), ...Object.fromEntries(guides) };
+}

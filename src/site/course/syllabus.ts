@@ -1,0 +1,60 @@
+/** The lessons, labs, tickets and quizzes that an assignment can name. */
+
+import type { Syllabus, TrainerSyllabus } from '../../course/assignment/syllabus.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { DUAL_NODE_ID, FIRST_HOUR_ID } from '../exercises/catalog.ts';
+import { labIds, loadExercise } from '../exercises/index.ts';
+import { loadTickets } from '../exercises/tickets.ts';
+import { LESSON_LABS, lessonLink, minutesOf } from '../labs/catalog.ts';
+import { localBank } from '../quizzes/bank.ts';
+import { COURSE } from './course-map.ts';
+import { lessonMinutes } from './course-minutes.ts';
+import { lessonLinks } from './lesson-links.ts';
+
+const LAB_ORDER = new Set([FIRST_HOUR_ID, ...LESSON_LABS.map(({ id }) => id), DUAL_NODE_ID, ...labIds]);
+
+const plain = (text: string) => text.replaceAll('`', '');
+
+async function labOf(id: string, lang: Lang) {
+  const { title, start, revision } = await loadExercise(id, lang);
+  const { label, isHowTo } = lessonLink(lang, id);
+  const lesson = LESSON_LABS.find((lab) => lab.id === id)?.lesson;
+  const place = lesson?.id.slice(1) ?? (isHowTo ? label : '');
+  return { id, title: plain(title), revision, place, start, minutes: await minutesOf(id) };
+}
+
+export async function trainerSyllabus(lang: Lang): Promise<TrainerSyllabus> {
+  return {
+    modules: COURSE.filter(({ id }) => localBank(lang, id).length > 0).map(({ id, title }) => ({
+      id,
+      title: title[lang],
+    })),
+    lessons: Object.entries(lessonLinks(lang)).map(([id, { href, label }]) => ({
+      id,
+      href,
+      title: label,
+      minutes: lessonMinutes(id),
+    })),
+    labs: await Promise.all([...LAB_ORDER].map((id) => labOf(id, lang))),
+    tickets: (await loadTickets(lang)).map(({ summary: { id, position, drills, title }, compiled }) => ({
+      id,
+      position,
+      drills,
+      title: plain(title),
+      revision: compiled.revision ?? 1,
+      causes: (compiled.variants ?? []).map((cause) =>
+        plain(compiled.texts.variants?.[cause.id]?.label ?? cause.id),
+      ),
+    })),
+  };
+}
+
+export async function learnerSyllabus(lang: Lang): Promise<Syllabus> {
+  const { modules, lessons, labs, tickets } = await trainerSyllabus(lang);
+  return {
+    modules,
+    lessons: lessons.map(({ id, title, href }) => ({ id, title, href })),
+    labs: labs.map(({ id, title }) => ({ id, title })),
+    tickets: tickets.map(({ id, title, position, drills }) => ({ id, title, position, drills })),
+  };
+}

@@ -1,0 +1,121 @@
+import { expect, test } from '@playwright/test';
+import { awakeWidget, openWidget, showMore, tabTo, typeOver, unfold } from '../support/widgets.ts';
+
+test('calculator: a goal is typed and the needed time read, by keyboard @main', async ({ page }) => {
+  const widget = await openWidget(page, '/availability/formula/', 'calculator');
+  await unfold(widget, /^Andere Ziele/);
+  await tabTo(page, widget.getByRole('radio', { name: 'Verfügbarkeit' }));
+  await page.keyboard.press('ArrowDown');
+  await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeChecked();
+  await tabTo(page, widget.getByRole('textbox', { name: 'Zielverfügbarkeit' }), 'Shift+Tab');
+  await typeOver(page, '99.95');
+  await expect(widget).toContainText(
+    /Für 99,95.% bei einer MTBF von 3.a darf die MTTR höchstens 13,1.Stunden/,
+  );
+  await expect(page).toHaveURL(/goal:0\.9995/);
+  await page.reload();
+  await awakeWidget(page, 'calculator');
+  await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeVisible();
+  await tabTo(page, widget.getByRole('button', { name: 'Zurücksetzen' }));
+  await page.keyboard.press('Enter');
+  await expect(widget).toContainText(/99,9696.%/);
+});
+
+test('calculator: offers, typing and the slider are compared with where they began', async ({ page }) => {
+  const widget = await openWidget(page, '/en/availability/formula/', 'calculator');
+  const downtime = widget.locator('.calc-downtime dd');
+  for (const name of ['Double the MTBF', 'Halve the MTTR']) {
+    await widget.getByRole('button', { name }).press('Enter');
+    await expect(downtime).toHaveText(['1.33 h', 'before: 2.67 h']);
+  }
+  await expect(widget).toContainText('Answer: Both the same');
+
+  const field = widget.getByRole('textbox', { name: 'MTTR' });
+  await tabTo(page, field, 'Shift+Tab');
+  await typeOver(page, '1 h 30 min');
+  await expect(downtime).toHaveText(['30 min', 'before: 1.33 h']);
+  await page.keyboard.press('Enter');
+
+  const slider = widget.getByRole('slider', { name: /MTTR/ });
+  await tabTo(page, slider);
+  for (const key of ['Home', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
+  await expect(field).toHaveValue('3');
+  await expect(slider).toHaveAttribute('aria-valuetext', /^3.s$/);
+  await expect(downtime).toHaveText(['1 s', 'before: 30 min']);
+});
+
+test('ruler: arrows move A, the period follows, the flag jumps', async ({ page }) => {
+  const widget = await openWidget(page, '/availability/table/', 'nines-ruler');
+  const ruler = widget.getByRole('slider');
+  await tabTo(page, ruler);
+  await page.keyboard.press('ArrowRight');
+  await expect(ruler).toHaveAttribute('aria-valuetext', /99,902.%, 8,58.h im Jahr/);
+  await showMore(widget);
+  await tabTo(page, widget.getByRole('radio', { name: 'Jahr' }));
+  await page.keyboard.press('ArrowRight');
+  await expect(widget.getByRole('radio', { name: 'Monat' })).toBeChecked();
+  await tabTo(page, widget.getByRole('button', { name: /99,999/ }), 'Shift+Tab');
+  await page.keyboard.press('Space');
+  await expect(widget).toContainText(/99,999.% erlauben im Monat 26,3.s Ausfall/);
+});
+
+test('time line: outages are added, typed and removed by keyboard', async ({ page }) => {
+  const widget = await openWidget(page, '/availability/formula/', 'timeline-scale');
+  await showMore(widget);
+  await tabTo(page, widget.getByRole('button', { name: 'Ausfall hinzufügen' }));
+  await page.keyboard.press('Enter');
+  const length = widget.getByRole('textbox', { name: 'Ausfall 2: Dauer' });
+  await expect(length).toHaveValue('4');
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Shift+Tab');
+  await expect(length).toBeFocused();
+  await typeOver(page, '90 min');
+  await expect(widget).toContainText(/2 Ausfälle: A.=.89,55.%/);
+  await page.keyboard.press('Tab');
+  await expect(length).toHaveValue('90');
+  await expect(widget.getByRole('combobox', { name: 'Ausfall 2: Dauer: Einheit' })).toHaveValue('min');
+  await tabTo(page, widget.getByRole('button', { name: 'Ausfall 2 entfernen' }));
+  await page.keyboard.press('Enter');
+  await expect(widget).toContainText(/1 Ausfall: A.=.90,91.%/);
+});
+
+test('builder: a second switch is built by keyboard alone', async ({ page }) => {
+  const widget = await openWidget(page, '/availability/series-parallel/', 'block-builder');
+  await tabTo(page, widget.getByRole('button', { name: /^Switch 99/ }));
+  await page.keyboard.press('Enter');
+  await tabTo(page, widget.getByRole('button', { name: '„Switch“ verdoppeln' }), 'Shift+Tab');
+  await page.keyboard.press('Enter');
+  await expect(widget).toContainText(/Der Dienst ist zu 99,84.% verfügbar und steht 14.h im Jahr/);
+  await showMore(widget);
+  await tabTo(page, widget.getByRole('button', { name: 'Nach vorn' }));
+  await page.keyboard.press('Enter');
+  await expect(widget).toContainText('„Switch“ ist ausgewählt und steht an Stelle 2 von 6');
+  await expect(widget.getByRole('button', { name: /^parallel/ })).toHaveCount(0);
+  await tabTo(page, widget.getByRole('button', { name: 'Entfernen' }));
+  await page.keyboard.press('Enter');
+  await expect(widget).toContainText(/zu 99,79.% verfügbar/);
+});
+
+test('wager: placed, found again, changed, deleted by keyboard', async ({ page }) => {
+  const widget = await openWidget(page, '/en/getting-started/arriving/', 'wager');
+  await tabTo(page, widget.getByRole('textbox').first());
+  for (const guess of ['2.5 min', 'None']) {
+    await page.keyboard.type(guess);
+    await page.keyboard.press('Tab');
+  }
+  await page.keyboard.press('Enter');
+  await expect(widget).toContainText('Your bet is saved');
+  await expect(widget).toContainText(/The downtime was 72.s longer than your bet/);
+  await page.reload();
+  const again = await openWidget(page, '/en/getting-started/arriving/', 'wager');
+  await expect(again).toContainText('This is your saved bet');
+  await expect(again.getByRole('row', { name: /Two servers/ })).toContainText(/bet: 2\.5.min.*bet: 0.s/);
+  await tabTo(page, again.getByRole('button', { name: 'Change your bet' }));
+  await page.keyboard.press('Enter');
+  await expect(again.getByRole('textbox').first()).toHaveValue(/2\.5.min/);
+  await tabTo(page, again.getByRole('button', { name: 'Reset' }));
+  await page.keyboard.press('Enter');
+  await expect(again).toContainText('Your bet has been deleted');
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dual-node');
+});

@@ -1,0 +1,120 @@
+import { expect, test } from '@playwright/test';
+import { applyMove } from '../../../src/course/models/expansion/apply.ts';
+import { initialPool, LEVELS } from '../../../src/course/models/expansion/levels.ts';
+import { formatMove } from '../../../src/course/models/expansion/move.ts';
+import { solve } from '../../../src/course/models/expansion/solver.ts';
+import { vdevName } from '../../../src/simulator/zfs/planner/words.ts';
+import { awakeWidget, openWidget } from '../support/widgets.ts';
+
+const TOOL = '/en/tools/vdev-expansion/';
+const ID = 'expansion-game';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const button = (page, name) => page.locator(`#${ID}`).getByRole('button', { name: new RegExp(`^${name}`) });
+
+test('preview a move, compare versions, force a mistake and undo it @main', async ({ page }) => {
+  const game = await openWidget(page, TOOL, ID);
+  const feedback = game.locator('.game-feedback');
+  await expect(feedback).toContainText('Preview');
+  await expect(game.locator('.game-facts')).toContainText('7.85 TB → 10.9 TB');
+  await game.getByRole('radio', { name: '2.1' }).check();
+  await expect(game).toContainText('can only attach to mirrors and top-level disks');
+  await expect(button(page, 'Run')).toBeDisabled();
+
+  for (const name of ['sdd', 'add']) await button(page, name).click();
+  await expect(game).toContainText('pool uses raidz and new vdev is disk');
+  await expect(game).toBeInViewport({ ratio: 1 });
+  await game.getByLabel('Force (-f)').check();
+  await button(page, 'Run').click();
+  await expect(page).toHaveURL(/add\.-f/);
+  await page.reload();
+  await awakeWidget(page, ID);
+  await button(page, 'Test a failure').click();
+  await expect(feedback).toContainText('sdd fails, and the whole pool is lost');
+  for (const name of ['sdd', 'sda']) await button(page, name).click();
+  await expect(feedback).toContainText('sda fails, and all data can still be read');
+  await button(page, 'Undo').click();
+  await expect(game.getByRole('list', { name: 'Free disks' })).toContainText('sdd');
+
+  await game.getByLabel('Level', { exact: true }).selectOption('stray');
+  for (const name of ['Hint', 'Show move', 'Run']) await button(page, name).click();
+  await game.getByText('Pool and commands as text').click();
+  await expect(game.locator('.game-text')).toContainText('sda (4 TB): A, B, C, D');
+  await expect(game.locator('.draw-output')).toHaveText('zpool remove tank sdc');
+});
+
+/** The names of the buttons that make a move: what is moved, and where to. */
+function pairsOf(pool, move) {
+  if (move.verb === 'add') return move.disks.map((disk) => [disk, 'add']);
+  if (move.verb === 'replace') return [[move.disk, move.target]];
+  if (move.verb !== 'attach') return [[move.target, 'detach / remove']];
+  const vdev = pool.vdevs.find(({ disks }) => disks.some(({ name }) => name === move.target));
+  return [[move.disk, `attach to ${vdev ? vdevName(vdev) : move.target}`]];
+}
+
+async function centreOf(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+async function dragByFinger(from, to) {
+  await from
+    .page()
+    .locator('.game-board')
+    .evaluate((board) => board.scrollIntoView({ block: 'center' }));
+  const session = await from.page().context().newCDPSession(from.page());
+  const touch = (type, ...touchPoints) => session.send('Input.dispatchTouchEvent', { type, touchPoints });
+  await touch('touchStart', await centreOf(from));
+  await touch('touchMove', await centreOf(to));
+  await touch('touchEnd');
+}
+
+async function pressByKeyboard(target) {
+  for (let count = 0; count < 30; count++) {
+    const order = await target.evaluate((element) => element.compareDocumentPosition(document.activeElement));
+    if (order === 0) break;
+    await target.page().keyboard.press(order & 2 ? 'Tab' : 'Shift+Tab');
+  }
+  await expect(target).toBeFocused();
+  await target.page().keyboard.press('Enter');
+}
+
+const PHONE = { hasTouch: true, viewport: { width: 320, height: 700 } };
+const INPUTS = {
+  mouse: { press: (target) => target.click(), drag: (from, to) => from.dragTo(to) },
+  taps: { options: PHONE, press: (target) => target.tap() },
+  'dragging a finger': { options: PHONE, press: (target) => target.click(), drag: dragByFinger },
+  keyboard: { options: { contextOptions: { reducedMotion: 'reduce' } }, press: pressByKeyboard },
+};
+
+async function play(page, { press, drag }, pool, move) {
+  for (const names of pairsOf(pool, move)) {
+    const ends = names.map((name) => button(page, name));
+    if (drag) await drag(...ends);
+    else for (const end of ends) await press(end);
+  }
+  if (move.verb === 'add') await page.getByLabel('vdev type').first().selectOption(move.type);
+  await expect(page.locator('.game-command')).toHaveText(formatMove(move));
+  await press(button(page, 'Run'));
+}
+
+for (const [name, input] of Object.entries(INPUTS))
+  test.describe(() => {
+    test.use(input.options ?? {});
+    test(`all levels can be solved by ${name}`, async ({ page }) => {
+      test.slow();
+      const game = await openWidget(page, `${TOOL}#?${ID}=level:protect`, ID);
+      await game.getByLabel('Level', { exact: true }).focus();
+      for (const level of Object.values(LEVELS)) {
+        let pool = initialPool(level);
+        for (const move of solve(level, '2.4', pool)) {
+          await play(page, input, pool, move);
+          pool = applyMove(pool, move, { ...level, version: '2.4' }).pool;
+          if (input.options !== PHONE) await expect(game).toBeInViewport({ ratio: 1 });
+        }
+        await expect(game.locator('.game-feedback')).toContainText('Solved in the fewest moves');
+        await input.press(button(page, '(Next level|Free play)'));
+      }
+    });
+  });

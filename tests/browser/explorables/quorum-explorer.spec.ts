@@ -1,0 +1,36 @@
+import { expect, test } from '@playwright/test';
+import { expectNoViolations } from '../support/accessibility.ts';
+import { awakeWidget, expectStageFits, openWidget } from '../support/widgets.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+test('a reader splits a cluster, breaks the tie and reads on in depth @main', async ({ page }) => {
+  const widget = await openWidget(page, '/en/clustering/quorum/#votes-majority', 'votes-majority');
+  await widget.getByRole('button', { name: 'Both sides' }).press('Enter');
+  await widget.getByRole('button', { name: 'Cut link: PMX2 – PMX3' }).press('Enter');
+  await expect(widget).toContainText('Not quite. Answer: Neither side');
+  await expect(widget).toContainText('No partition has the 3 votes it needs.');
+  await widget.getByRole('button', { name: 'More controls' }).press('Enter');
+  await widget.getByRole('checkbox', { name: 'QDevice' }).check();
+  await widget.getByRole('checkbox', { name: 'HA resources' }).check();
+  await widget.getByRole('button', { name: 'Cut link: PMX1 – QDevice' }).press('Enter');
+  await page.keyboard.press('Enter');
+  const result = widget.getByText('PMX3 and PMX4 have quorum. PMX1 and PMX2 are reset');
+  await expect(result).toBeInViewport({ ratio: 1 });
+  await expect(widget.getByRole('group', { name: 'Examples' })).toBeInViewport({ ratio: 1 });
+
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.reload();
+  await awakeWidget(page, 'votes-majority');
+  await expect(result).toBeVisible();
+  await expectStageFits(widget);
+  await expectNoViolations(page, { within: '#votes-majority' });
+
+  const example = page.getByText('If a switch cuts off two nodes');
+  await expect(example).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(example).toBeVisible();
+  await page.emulateMedia({ media: 'screen' });
+  await page.goto('/en/clustering/quorum/#worked-through?votes-majority=votes:1');
+  await expect(page.getByText('For a total of')).toBeInViewport();
+});

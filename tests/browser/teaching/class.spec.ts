@@ -1,0 +1,108 @@
+/** A trainer and two learners, each in a fresh profile. Only a link and files pass between them. */
+
+import { type Browser, expect, type Page, test } from '@playwright/test';
+import { PATIENT } from '../support/admin.ts';
+import { answerQuiz, compose, handIn, quizOf, share, tasksOf } from '../support/assignment.ts';
+import { goOn } from '../support/guide.ts';
+import { DRILL, recordDrill, typeCommand } from '../support/maker.ts';
+import { dropFiles, readTable, waitForGrading } from '../support/results.ts';
+
+const CREATE_POOL = 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B';
+const ADD_STORAGE = 'pvesm add zfspool vmdata --pool tank';
+
+async function freshLearner(browser: Browser, link: string): Promise<Page> {
+  const page = await (await browser.newContext()).newPage();
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto(link);
+  return page;
+}
+
+const startTask = (page: Page, at: number) => tasksOf(page).nth(at).getByRole('link').click(PATIENT);
+
+async function typeOn(page: Page, host: string, line: string): Promise<void> {
+  await page.getByRole('tab', { name: host, exact: true }).click(PATIENT);
+  await typeCommand(page, line);
+}
+
+const leaveTask = (page: Page, link: 'Back to' | 'Continue with') =>
+  page.getByRole('link', { name: `${link} the assignment` }).click(PATIENT);
+
+test('a recorded drill, a lab and a quiz are assigned, handed in and graded', async ({ page, browser }) => {
+  test.setTimeout(300_000);
+  await recordDrill(page);
+  await page.getByRole('link', { name: 'Add to an assignment' }).click();
+  await compose(page, 'Day 1', [
+    ['Lab', { Lab: 'L7.1' }],
+    ['Quiz', { Module: 'M2' }],
+  ]);
+  const { link, file } = await share(page);
+  const questions = quizOf(file);
+  const all = `${questions.length} of ${questions.length} correct`;
+
+  const ada = await freshLearner(browser, link);
+  await startTask(ada, 0);
+  await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible(PATIENT);
+  await typeOn(ada, DRILL.host, DRILL.solution);
+  await goOn(ada);
+  await leaveTask(ada, 'Continue with');
+  await startTask(ada, 1);
+  await ada.getByRole('button', { name: /^Help: hint/ }).click(PATIENT);
+  await typeOn(ada, 'PMX2', CREATE_POOL);
+  await goOn(ada);
+  await typeOn(ada, 'PMX2', ADD_STORAGE);
+  await goOn(ada);
+  await leaveTask(ada, 'Continue with');
+  await startTask(ada, 2);
+  await answerQuiz(ada, questions);
+  const complete = JSON.parse(String((await handIn(ada, 'Ada')).buffer));
+  await ada.context().close();
+
+  const ben = await freshLearner(browser, link);
+  await startTask(ben, 0);
+  await typeOn(ben, 'PMX2', DRILL.solution);
+  await leaveTask(ben, 'Back to');
+  await startTask(ben, 1);
+  await typeOn(ben, 'PMX2', CREATE_POOL);
+  await goOn(ben);
+  await leaveTask(ben, 'Back to');
+  await startTask(ben, 2);
+  await answerQuiz(ben, questions, questions.length - 1);
+  const partial = JSON.parse(String((await handIn(ben, 'Ben')).buffer));
+  await ben.context().close();
+
+  const edited = structuredClone({ ...partial, name: 'Ben, edited', passed: true });
+  for (const [id, work] of Object.entries(edited.work))
+    Object.assign(work, { status: 'passed', isRead: true, marks: complete.work[id].marks });
+  const cut = structuredClone({ ...complete, name: 'Ada, cut' });
+  const { entries } = cut.work.t2.journal;
+  entries.length = entries.findIndex(({ input }) => input.text === ADD_STORAGE);
+
+  await page.getByRole('dialog').getByRole('link', { name: 'Results' }).click();
+  await dropFiles(
+    page,
+    [complete, cut, partial, edited].map((one) => ({ name: `${one.name}.json`, text: JSON.stringify(one) })),
+  );
+  await waitForGrading(page, 4);
+  const rows = await readTable(page);
+  const cells = (...texts: string[]) => texts.map((text) => expect.stringMatching(new RegExp(`^${text}`)));
+  expect(rows).toMatchObject([
+    { name: 'Ada', passed: '3 of 3', cells: cells('Passed', 'Passed.*1× hint', `Passed.*${all}`) },
+    {
+      name: 'Ada, cut',
+      passed: '2 of 3',
+      cells: cells('Passed', 'Cannot be graded.*Replay ends differently', 'Passed'),
+    },
+    {
+      name: 'Ben',
+      passed: '0 of 3',
+      cells: cells('Not passed.*0 of 1', 'Not passed.*2 of 5 goals', `Not passed.*1 of ${questions.length}`),
+    },
+    // A forged mark that lies within the journal contradicts the replay.
+    {
+      name: 'Ben, edited',
+      passed: '0 of 3',
+      cells: cells('(Not passed|Cannot be graded)', '(Not passed|Cannot be graded)', 'Not passed'),
+    },
+  ]);
+  await expect(page.locator('.results-missed').first()).toContainText(DRILL.goal);
+});

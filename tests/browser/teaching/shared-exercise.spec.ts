@@ -1,0 +1,51 @@
+/** An exercise that someone has passed on, from a file and from a link. */
+
+import { expect, test } from '@playwright/test';
+import { packFile } from '../../../src/course/files/packed.ts';
+import { PASSED_DRILL, PASSED_PAPER } from '../../unit/course/exercise/passed-files.ts';
+import { expectNoViolations } from '../support/accessibility.ts';
+import { complaintsOf } from '../support/complaints.ts';
+import { goOn } from '../support/guide.ts';
+import { changeLanguage } from '../support/workbench.ts';
+
+const PATIENT = { timeout: 60_000 };
+
+test('a shared drill is opened, solved by keyboard and kept', async ({ page }) => {
+  test.slow();
+  const complaints = complaintsOf(page);
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
+  const choose = (text: string) =>
+    page
+      .locator('[type=file]')
+      .setInputFiles({ name: 'a.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) });
+  await page.goto('/exercise/');
+  await expect(page.getByRole('button', { name: 'Übungsdatei öffnen' })).toBeEnabled();
+  await choose(PASSED_DRILL.replace('version: 1', 'version: 2'));
+  await expect(page.locator('.played-problem')).toContainText('neueren Version');
+  await expectNoViolations(page, { state: 'refused' });
+
+  await choose(PASSED_DRILL);
+  const task = page.locator('.guide-task > p');
+  await expect(task).toContainText('<img src=', PATIENT);
+  await expect(task).toHaveAttribute('lang', 'en');
+  await expect(page.locator('.played-note')).toContainText('nicht Teil des Kurses');
+  await expect(page.locator('[data-picture]')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /erledigen|PMX2 einschalten/ })).toHaveCount(0);
+  await expectNoViolations(page, { state: 'drill' });
+  await page.locator('.room li', { hasText: 'PMX2' }).getByRole('button').first().press('Enter');
+  await press('Einschalten');
+  await goOn(page);
+  await expect(page.locator('.played-harms')).toContainText('Bestanden', PATIENT);
+  await expect(page.locator('.guide h2')).not.toHaveAttribute('lang');
+
+  await changeLanguage(page, 'English');
+  await expect(page.getByRole('link', { name: 'Open another exercise' })).toBeVisible(PATIENT);
+
+  await page.goto(`/en/exercise/#?exercise=file:${packFile(PASSED_PAPER)}`);
+  await page.locator('.lab-paper').getByRole('textbox').fill('3');
+  await page.keyboard.press('Enter');
+  await goOn(page);
+  await expect(page.getByRole('link', { name: 'Open another exercise' })).toBeVisible();
+  await expectNoViolations(page, { state: 'paper' });
+  expect(complaints).toEqual([]);
+});

@@ -1,0 +1,100 @@
+import { expect, type Page, test } from '@playwright/test';
+import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
+import { slideLayout } from '../../release/support/slide-layout.ts';
+import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
+import { complaintsOf } from '../support/complaints.ts';
+
+const PATIENT = { timeout: 30_000 };
+
+const current = (page: Page) => page.locator('.slide[data-place="current"]');
+
+async function open(page: Page, address: string) {
+  await page.goto(address);
+  await expect(page.locator('.stage')).toBeAttached(PATIENT);
+}
+
+for (const { lang, root, colorScheme } of LANGUAGES) {
+  test.describe(`the webinar (${lang})`, () => {
+    const format = lang === 'de' ? '16:9' : '4:3';
+    test.use({ colorScheme, viewport: { width: 1280, height: 720 } });
+
+    test(`shows every slide and stage whole and accessible in ${format}`, async ({ page }) => {
+      test.slow();
+      const complaints = complaintsOf(page);
+      await open(page, `${root}presenter/webinar/?format=${format}`);
+      for (const id of WEBINAR_SLIDES) {
+        await expect(current(page)).toHaveId(id);
+        await expect(current(page).locator('astro-island[ssr]')).toHaveCount(0, PATIENT);
+        const parts = await current(page).locator('.slide-stage').count();
+        const hidden = await current(page).locator('[data-unrevealed]').count();
+        for (let left = Math.max(parts - 1, hidden); left >= 0; left--) {
+          await expect.poll(async () => (await page.evaluate(slideLayout, 'current')).problems).toEqual([]);
+          if (left > 0) await page.keyboard.press('PageDown');
+        }
+        if (id !== 'slide-12') await expectNoViolations(page);
+        await page.keyboard.press('Shift+ArrowRight');
+      }
+      expect(complaints).toEqual([]);
+    });
+  });
+}
+
+test('the chooser offers the webinar first, and it ends with the public address', async ({ page }) => {
+  await page.goto('/en/presenter/');
+  await expect(page.locator('astro-island:has(.prep)')).not.toHaveAttribute('ssr');
+  await expect(page.locator('.prep option').first()).toHaveText('Webinar (35:00 min)');
+  await expect(page.locator('.prep-go a').first()).toHaveAttribute('href', /presenter\/webinar\//);
+  await page.getByLabel('Public address').fill('https://example.org/course/');
+  await open(page, '/en/presenter/deck/?deck=webinar&view=solo#slide-takeaways');
+  await expect(page.locator('.stage-clocks')).toContainText('of 35:00');
+  await expect(current(page).getByRole('img', { name: /QR code/ })).toBeVisible();
+  await expect(current(page).locator('figcaption')).toHaveText('example.org/course/en');
+});
+
+test('the clicker builds up a picture in both windows, after a reload and backwards', async ({
+  context,
+  page: speaker,
+}) => {
+  const audience = await context.newPage();
+  await open(speaker, '/en/presenter/webinar/?view=speaker#slide-quorum');
+  await open(audience, '/en/presenter/webinar/?view=audience#slide-quorum');
+  const expectCaption = async (caption: RegExp) => {
+    for (const window of [speaker, audience])
+      await expect(current(window).locator('.stage-caption:visible')).toHaveText(caption);
+  };
+  await speaker.keyboard.press('PageDown');
+  await expectCaption(/^The cable breaks/);
+  for (const window of [audience, speaker]) {
+    await window.reload();
+    await expect(window.locator('.stage')).toBeAttached(PATIENT);
+    await expectCaption(/^The cable breaks/);
+  }
+  await speaker.keyboard.press('PageUp');
+  await expectCaption(/^Each node has one vote/);
+  await speaker.keyboard.press('PageUp');
+  await expectCaption(/This is split brain/);
+});
+
+test('the clicker steps through a widget in both windows, after a reload and backwards', async ({
+  context,
+  page: speaker,
+}) => {
+  const audience = await context.newPage();
+  await open(speaker, '/en/presenter/deck/?view=speaker#slide-13');
+  await open(audience, '/en/presenter/deck/?view=audience#slide-13');
+  const press = async (key: string, step: number) => {
+    await speaker.keyboard.press(key);
+    for (const window of [speaker, audience])
+      await expect(current(window).locator('[aria-current=step]')).toHaveText(String(step), PATIENT);
+  };
+  for (const step of [1, 2, 3]) await press('PageDown', step);
+  for (const window of [audience, speaker]) {
+    await window.reload();
+    await expect(current(window).locator('[aria-current=step]')).toHaveText('3', PATIENT);
+    await expect(window.locator('.stage')).toBeAttached();
+  }
+  for (const step of [4, 5]) await press('ArrowRight', step);
+  await speaker.keyboard.press('PageDown');
+  await expect(current(audience)).toHaveId('slide-15');
+  for (const step of [5, 4]) await press('PageUp', step);
+});

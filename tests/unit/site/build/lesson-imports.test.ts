@@ -1,0 +1,70 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { lessonComponents, lessonImports, withImports } from '../../../../src/site/build/lesson-imports.ts';
+import { PARTS } from '../../../../src/site/build/slides.ts';
+
+const known = new Map([
+  ['Hook', '/c/Hook.astro'],
+  ['TalkSlide', '/c/TalkSlide.astro'],
+]);
+
+describe('imports for lessons', () => {
+  it('come after the front matter, for the components that are used', () => {
+    const text = '---\ntitle: A\n---\n\n<Hook>\n\nText\n\n</Hook>\n';
+    expect(withImports(text, known)).toBe(
+      "---\ntitle: A\n---\n\nimport Hook from '/c/Hook.astro';\n\n\n<Hook>\n\nText\n\n</Hook>\n",
+    );
+  });
+
+  it('leave alone what the lesson imports itself, and a lesson without components', () => {
+    const own = "import TalkSlide from './mine.astro';\n\n<TalkSlide />\n";
+    expect(withImports(own, known)).toBe(own);
+    expect(withImports('Hooked on <b>text</b>', known)).toBe('Hooked on <b>text</b>');
+  });
+
+  it('do not take one name for another', () => {
+    expect(withImports('<Slideshow />', known)).toBe('<Slideshow />');
+  });
+
+  it.each(['QuorumSplits', 'RaidMirrorRead', 'ReadErrorCurves', 'StripeStates'])(
+    'find %s, with or without its released import',
+    (name) => {
+      const released = `import ${name} from '../../../../src/site/figures/${name}.astro';\n\n`;
+      for (const head of ['', released]) {
+        const { code } = lessonImports().transform.handler(`${head}<${name} />\n`);
+        expect(code.match(/^import .*/gm)).toEqual([
+          expect.stringContaining(`src/compat/components/${name}.astro`),
+        ]);
+      }
+    },
+  );
+
+  it.each(readFileSync('tests/released/lesson-imports.txt', 'utf8').trim().split('\n'))(
+    'keep the released %s',
+    (line) => {
+      const name = line.split(' ')[1];
+      const { code } = lessonImports().transform.handler(`${line}\n\n<${name} />\n`);
+      const files = [...code.matchAll(/^import \w+ from ['"](.*)['"]/gm)].map(([, file]) =>
+        resolve('content/docs/module', file),
+      );
+      expect(files).toEqual([expect.stringContaining(`${name}${line.includes('.tsx') ? '.tsx' : '.astro'}`)]);
+      expect(existsSync(files[0])).toBe(true);
+    },
+  );
+
+  it('are not written by hand in any page of the course', () => {
+    const pages = readdirSync('content/docs', { recursive: true, encoding: 'utf8' }).filter((name) =>
+      name.endsWith('.mdx'),
+    );
+    const hasImport = (name: string) =>
+      /^import .* from /m.test(readFileSync(`content/docs/${name}`, 'utf8'));
+    expect(pages.filter(hasImport)).toEqual([]);
+  });
+
+  it('know every component that the pages of 0.3.0 use', () => {
+    const names = readFileSync('tests/released/lesson-components-17908dc5.txt', 'utf8').trim().split('\n');
+    const components = new Map([...lessonComponents(), ...PARTS]);
+    expect(names.filter((name) => !components.has(name))).toEqual([]);
+  });
+});

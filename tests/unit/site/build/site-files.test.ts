@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { filesOfLanguage } from '../../../../src/site/build/site-files.ts';
+
+it('leaves the demo’s prepared steps, and their address, out of a copy of the course', () => {
+  const folder = 'demo-steps/0123456789abcdef';
+  const site = new Map([
+    [`en/${folder}/type-0.bin`, Buffer.from('step')],
+    ['en/demo/index.html', Buffer.from(`stepFolder: "${folder}"`)],
+  ]);
+  const copy = [...filesOfLanguage(site, 'en')].map(([path, content]) => [path, String(content)]);
+  expect(copy).toEqual([['en/demo/index.html', 'stepFolder: ""']]);
+});

@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import { slidesIn, withoutSlides } from '../../../../src/site/build/slides.ts';
+
+const lesson = `---
+title: Probe
+id: L9.9
+module: M9
+---
+
+import Value from './Value.astro';
+import Wager from './Wager.tsx';
+
+Text of the lesson, with <Value of="a" />.
+
+<Slide title="One" seconds={60}>
+
+<Wager />
+
+<Notes>
+
+Said.
+
+</Notes>
+
+</Slide>
+`;
+
+describe('the slides of a lesson', () => {
+  it('are not on its page, and everything else is', () => {
+    expect(withoutSlides(lesson).trimEnd()).toBe(lesson.slice(0, lesson.indexOf('<Slide')).trimEnd());
+  });
+
+  it('know where they stand, and bring the imports that they use', () => {
+    const slides = slidesIn(lesson, 'probe/probe');
+    expect(slides).toContain('<Slide lesson="L9.9" module="M9" slug="probe/probe" title="One" seconds={60}>');
+    expect(slides).toContain('<Notes slot="notes">');
+    expect(slides).toContain('import Wager');
+    expect(slides).not.toContain('import Value');
+    expect(slides).not.toContain('Text of the lesson');
+  });
+
+  it('are none where a lesson has none', () => {
+    expect(slidesIn(withoutSlides(lesson), 'probe/probe')).toBeUndefined();
+  });
+});

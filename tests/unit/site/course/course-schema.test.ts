@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import { parseCourse, parsePlacement } from '../../../../src/site/course/course-schema.ts';
+
+const COURSE = `modules:
+  - id: M0
+    slug: start
+    slides: 5
+    title: { de: Einstieg, en: Start }
+    deed: { de: Sie lesen., en: You read. }
+    lessons:
+      - id: L0.1
+        slug: first
+        title: { de: Eins, en: One }
+      - id: L0.2
+        slug: second
+        title: { de: Zwei, en: Two }
+`;
+
+describe('the course file', () => {
+  it('is read with a BOM and CRLF, and with a single slide as a number', () => {
+    const [module] = parseCourse(`\ufeff${COURSE.replaceAll('\n', '\r\n')}`);
+    expect(module?.slides).toBe('5');
+    expect(module?.lessons.map(({ title }) => title.en)).toEqual(['One', 'Two']);
+  });
+
+  it.each([
+    [', en: Two', '', '13: title.en: expected a text'],
+    ['slug: second', 'slug: Second one', '12: slug: expected lower-case English words'],
+    ['slug: second', 'slug: first', '12: slug: L0.1 already has the slug first'],
+    ['slug: second', 'slug: quiz', '12: slug: index and quiz are pages of the module'],
+    ['L0.2', 'L0.3', '11: id: expected L0.2 at this position'],
+    ['id: M0', 'id: M1', '2: id: expected M0 at this position'],
+    ['slides: 5', 'slides: 5\n    colour: red', '5: colour: there is no such field'],
+    ['slides: 5', 'slug: again', '4: Map keys must be unique'],
+    [COURSE, '', '1: expected a list under modules'],
+  ])('names the place of fault %#', (from, to, problem) => {
+    expect(() => parseCourse(COURSE.replace(from, to))).toThrow(`content/course.yaml:${problem}`);
+  });
+});
+
+it('takes the placement questions from the topics of an earlier course file', () => {
+  const topics = 'topics:\n  - { id: a, title: { de: A, en: A }, lessons: [L0.1], placement: [M0-Q1] }\n';
+  expect(parsePlacement(topics + COURSE)).toEqual(['M0-Q1']);
+});

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import * as chooser from '../../../../../src/widgets/explorables/availability/architecture-chooser/settings.ts';
+import * as spof from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
+import * as ceph from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
+import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/settings.ts';
+import type { SettingsCodec } from '../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
+
+function expectRoundTrip<Settings>(codec: SettingsCodec<Settings>, examples: readonly Settings[]) {
+  for (const settings of [codec.initial, ...examples])
+    expect(codec.decode(codec.encode(settings))).toEqual(settings);
+}
+
+it('every example comes back from its link', () => {
+  for (const topic of ['stages', 'dual-node'] as const)
+    expectRoundTrip(
+      spof.codecFor(topic),
+      spof.TOPICS[topic].examples.map((name) => spof.EXAMPLES[name]),
+    );
+  expectRoundTrip(ceph.codecFor('failure'), Object.values(ceph.EXAMPLES));
+  expectRoundTrip(ceph.codecFor('write'), [{ ...ceph.TOPICS.write.initial, nodes: 4, object: 16, step: 4 }]);
+  expectRoundTrip(chooser.codecFor('stages'), Object.values(chooser.CASES));
+  expectRoundTrip(layers.codec, ['cache']);
+});
+
+it.each([
+  [spof.codecFor('stages'), { failed: 'node3' }],
+  [spof.codecFor('stages'), { failed: 'node1-node1' }],
+  [spof.codecFor('stages'), { backup: 'on' }],
+  [spof.codecFor('dual-node'), { stage: 'ceph' }],
+  [ceph.codecFor('failure'), { events: 'PMX4' }],
+  [ceph.codecFor('failure'), { min: '0' }],
+  [ceph.codecFor('failure'), { events: `${'wait-'.repeat(ceph.EVENTS_MAX)}wait` }],
+  [ceph.codecFor('write'), { step: '6' }],
+  [chooser.codecFor('stages'), { rto: '-1' }],
+  [layers.codec, { fault: 'fire' }],
+])('damaged link %# is refused', (codec, fields) => expect(codec.decode(fields)).toBeNull());
