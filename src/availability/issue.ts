@@ -1,6 +1,6 @@
 /**
- * What can be wrong with an input. Issues are facts with a code; the sentence is made from them in the language
- * files (`content/i18n/availability.*.json`, keys `issues.<code>`).
+ * An input validation error. Its message is built from the code and the language files
+ * (`content/i18n/availability.*.json`, keys `issues.<code>`).
  */
 export type Issue =
   | { readonly code: 'empty' }
@@ -29,12 +29,12 @@ export type Checked<T, Problem = Issue> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly issue: Problem };
 
-/** Wraps a value that passed. */
+/** Creates a successful validation result. */
 export function accepted<T>(value: T): Checked<T> {
   return { ok: true, value };
 }
 
-/** Wraps the reason of a refusal. */
+/** Creates a failed validation result. */
 export function refused(issue: Issue): { readonly ok: false; readonly issue: Issue } {
   return { ok: false, issue };
 }
@@ -47,7 +47,7 @@ export interface Range {
   readonly maximumExclusive?: number;
 }
 
-/** The first limit that `value` breaks, or undefined. Infinite and not-a-number values always break. */
+/** Returns the first limit that `value` violates, or undefined. Infinity and NaN are always invalid. */
 export function rangeIssue(value: number, range: Range): Issue | undefined {
   if (!Number.isFinite(value)) return { code: 'not-finite' };
   if (range.minimum !== undefined && value < range.minimum)
@@ -61,7 +61,7 @@ export function rangeIssue(value: number, range: Range): Issue | undefined {
   return undefined;
 }
 
-/** Issues of several fields at once; fields without issue are left out. */
+/** Validates several fields against their ranges and returns the issues found. */
 export function fieldIssues(
   values: Readonly<Record<string, number>>,
   ranges: Readonly<Record<string, Range>>,

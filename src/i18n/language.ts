@@ -1,11 +1,11 @@
-/** The languages of the course, and how they write numbers. The first is served at the site's root. */
+/** The course's languages and their number notation. The first language is served at the site's root. */
 export const LANGUAGES = ['de', 'en'] as const;
 export type Lang = (typeof LANGUAGES)[number];
 
 export const ROOT_LANGUAGE = LANGUAGES[0];
 export const FALLBACK_LANGUAGE = 'en' satisfies Lang;
 
-/** Something that exists in every language. */
+/** One value per language. */
 export type Translated<T = string> = Readonly<Record<Lang, T>>;
 
 /** The tags that `Intl` formats numbers, dates and lists with. */
@@ -15,12 +15,12 @@ export function isLang(code: unknown): code is Lang {
   return LANGUAGES.some((lang) => lang === code);
 }
 
-/** Where a language's pages are, relative to the site's root and to `content/docs`: `''` or `'en/'`. */
+/** The folder of a language's pages, relative to the site's root and to `content/docs`: `''` or `'en/'`. */
 export function languageFolder(lang: Lang): string {
   return lang === ROOT_LANGUAGE ? '' : `${lang}/`;
 }
 
-/** Splits such a relative path into its language and the part that all languages share. */
+/** Splits a path relative to the site's root into its language and the part that all languages share. */
 export function splitLanguage(path: string): { readonly lang: Lang; readonly rest: string } {
   const lang = LANGUAGES.find((one) => path.startsWith(`${one}/`)) ?? ROOT_LANGUAGE;
   return { lang, rest: path.slice(languageFolder(lang).length) };
@@ -31,7 +31,7 @@ export function toLang(tag: string): Lang {
   return LANGUAGES.find((lang) => tag.startsWith(lang)) ?? ROOT_LANGUAGE;
 }
 
-/** The version in that language. If there is none, the one in the fallback language, or else the first. */
+/** Picks the version for `lang`, else the one in the fallback language, else the first. */
 export function inLanguage<T>(versions: Readonly<Partial<Record<string, T>>>, lang: Lang): T | undefined {
   return (
     versions[lang] ??
@@ -55,7 +55,7 @@ export const separators: Readonly<Record<Lang, Separators>> = {
   en: { decimal: '.', group: ',' },
 };
 
-/** Without white space of any kind (no-break, narrow, thin) and with an ASCII minus sign. */
+/** Removes all white space (including no-break, narrow and thin spaces) and normalises minus signs to ASCII. */
 export function withoutSpaces(text: string): string {
   return text
     .replace(/[\s\u00a0\u2000-\u200b\u202f\u205f\u2060\ufeff]/gu, '')

@@ -5,7 +5,7 @@ export type { Lang };
 
 export type TextValues = Readonly<Record<string, string | number>>;
 
-/** Gives the text of a key in the chosen language, with `{name}` places filled in. */
+/** Returns the text for a key in the chosen language, with its `{name}` placeholders filled in. */
 export type Texts<Key extends string> = (key: Key, values?: TextValues) => string;
 
 type Table<Key extends string> = Readonly<Record<Key, string>>;
@@ -14,7 +14,7 @@ type Table<Key extends string> = Readonly<Record<Key, string>>;
 type Area<Key extends string> = Readonly<Record<typeof FALLBACK_LANGUAGE, Table<Key>>> &
   Partial<Translated<Partial<Table<NoInfer<Key>>>>>;
 
-/** Fills `{name}` places; a place without a value stays as it is, so that the slip is visible. */
+/** Fills `{name}` placeholders. One without a value is left as it is, so that the mistake is visible. */
 export function fillPlaces(text: string, values?: TextValues): string {
   if (!values) return text;
   return text.replace(/\{(\w+)\}/g, (place, name: string) => String(values[name] ?? place));
@@ -26,8 +26,8 @@ export function tableFor<Key extends string>(lang: Lang, area: Area<Key>): Table
 }
 
 /**
- * The lookup of one area in one language. In the browser, `lang` must be the page's language: the build leaves out
- * the texts of the others.
+ * Creates the text lookup for one area and language. In the browser, `lang` must be the page's language, because the
+ * build omits the others.
  */
 export function textsFor<Key extends string>(lang: Lang, area: Area<Key>): Texts<Key> {
   return (key, values) => fillPlaces(area[lang]?.[key] ?? area[FALLBACK_LANGUAGE][key], values);

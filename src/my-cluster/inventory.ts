@@ -1,4 +1,7 @@
-/** The user's cluster with its gaps filled and its names made safe. Share links hold this, never the pasted text. */
+/**
+ * The user's cluster as parsed from pasted output, with gaps filled and names sanitised. Share links hold this, never
+ * the pasted text.
+ */
 import * as z from 'zod/mini';
 import { integer, list, name } from '../course/start/cluster-schema.ts';
 import { LIMITS, VDEV_CLASSES, VDEV_TYPES } from './limits.ts';
@@ -28,7 +31,7 @@ const uplink = z.object({
   name,
   /** Several for a bond. */
   ports: list(name, 16),
-  /** Corosync links, by their place in the node's `addresses`. */
+  /** Corosync links, as indices into the node's `addresses`. */
   links: list(integer(0, 7), 8),
   bridges: list(name, 256),
   /** The Ceph and external storages that the node reaches through it. */
@@ -45,7 +48,7 @@ const node = z.object({
   isOffline: flag,
   /** It gets no vote from the QDevice, although another node does. */
   lacksQdevice: flag,
-  /** What the text shows completely for this node. */
+  /** The topics that the pasted text covers completely for this node. */
   read: z.optional(list(z.enum(NODE_TOPICS), NODE_TOPICS.length)),
   /** Major version of Proxmox VE. */
   version: z.optional(integer(1, 99)),
@@ -55,7 +58,7 @@ const node = z.object({
   usedMemoryMib: z.optional(mebibytes),
   /** Absent where its network configuration was not read or does not show all corosync links. */
   uplinks: z.optional(list(uplink, 64)),
-  /** Corosync links without a connection, by their place in `addresses`. */
+  /** Disconnected corosync links, as indices into `addresses`. */
   deadLinks: z.optional(list(integer(0, 7), 8)),
   /** The links to the other node that `corosync-cfgtool` shows as connected. Only in a cluster of two. */
   connectedLinks: z.optional(integer(0, 8)),
@@ -112,12 +115,12 @@ const storage = z.object({
   nodes: z.optional(list(name, LIMITS.nodes)),
   /** Server or portal of an external storage. Storages with the same one fail together. */
   server: z.optional(address),
-  /** The node that is this server. */
+  /** Set if the server is one of the cluster's own nodes. */
   serverNode: z.optional(name),
   isDisabled: flag,
   /** The nodes on which `pvesm status` shows it as inactive. */
   inactiveOn: z.optional(list(name, LIMITS.nodes)),
-  /** Those on which it shows it as active. */
+  /** The nodes on which `pvesm status` shows it as active. */
   activeOn: z.optional(list(name, LIMITS.nodes)),
 });
 
@@ -131,11 +134,11 @@ const replica = z.object({
   state: z.optional(z.enum(['ok', 'disabled', 'failing', 'neverRun', 'overdue'])),
   /** The job is failing or disabled, and has never succeeded. */
   isEmpty: flag,
-  /** Of the last replication, at the time of the paste. */
+  /** The age of the last replication at the time of the paste. */
   ageS: z.optional(integer(0, 2 ** 32)),
 });
 
-/** Something on a guest's own node that it needs. Disks on storages are in `storages` instead. */
+/** A local resource that pins a guest to its node. Disks on storages are in `storages` instead. */
 const tie = z.object({
   /**
    * `mapping`: a mapped device, which other nodes may have too. `path`: a bind mount or a raw disk. `iso` and `snippet`: a file on a
@@ -233,7 +236,7 @@ const ceph = z.object({
       name,
       size: integer(1, 32),
       minSize: integer(1, 32),
-      /** Where its copies are kept apart; absent if its CRUSH rule was not read. `other`: rack, room and the like. */
+      /** The failure domain; absent if the CRUSH rule was not read. `other`: rack, room and the like. */
       domain: z.optional(z.enum(['host', 'osd', 'other'])),
       /** The device class that its CRUSH rule takes. */
       class: z.optional(name),
@@ -244,7 +247,7 @@ const ceph = z.object({
     }),
     POOLS_MAX,
   ),
-  /** `ceph.conf` gives new pools another size or min_size than 3 and 2. */
+  /** `ceph.conf` sets defaults other than size 3 and min_size 2. */
   hasOtherDefaults: flag,
   /** A monitor is down, even if the text does not say which. */
   lacksMonitor: flag,
@@ -254,7 +257,7 @@ const ceph = z.object({
   isInactive: flag,
 });
 
-/** Why a topic or a guest does not count as read, although the text has something on it. */
+/** A problem in the pasted text that leaves a topic or a guest incompletely read. */
 const flaw = z.object({
   /**
    * `unclear`: a line that was not understood. `failed`: a command. `unreachable`: a node. `cutOff`: the text ends early.
@@ -288,14 +291,14 @@ export const inventorySchema = z.object({
   autoTieBreaker: flag,
   master: z.optional(name),
   hasBonds: flag,
-  /** What the text shows completely for the whole cluster. */
+  /** The cluster-wide topics that the pasted text covers completely. */
   read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
   /** Topics that are not in `read`, although the text has some of their output. */
   partlyRead: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
   flaws: z.optional(list(flaw, 200)),
   /** All names were replaced for a share link. */
   isAnonymised: flag,
-  /** Names that were changed to make them safe. The real cluster does not know them. */
+  /** Names that were changed by sanitising, and so do not exist on the real cluster. */
   renamed: z.optional(list(name, LIMITS.guests)),
   /** Lines that contradict others, or that were left out. */
   ambiguousLines: z.optional(list(integer(1, 2 ** 32), 100)),
@@ -314,7 +317,7 @@ export const inventorySchema = z.object({
   missingVotes: z.optional(integer(1, 100_000)),
   lacksQuorum: flag,
   pools: list(pool, POOLS_MAX),
-  /** Those that guests use, those that can hold guest disks, and backup targets. */
+  /** Storages that guests use or that can hold guest disks, and backup targets. */
   storages: list(storage, LIMITS.guests),
   guests: list(guest, LIMITS.guests),
 });
@@ -334,7 +337,7 @@ export type Flaw = z.infer<typeof flaw>;
 export const ASSUMPTION_RANGES = { diskGb: [10, 100_000], bootSeconds: [1, 900] } as const;
 export const STORAGE_GUESSES = ['unknown', 'local', 'replicated', 'ceph'] as const;
 
-/** What the user can edit. */
+/** The assumptions that the user can edit. */
 export const assumptionsSchema = z.object({
   /** For disks whose size the text does not show. */
   diskGb: integer(...ASSUMPTION_RANGES.diskGb),
@@ -357,7 +360,10 @@ export interface Cluster {
   readonly assumptions: Assumptions;
 }
 
-/** External storage on several servers has a redundancy that the text does not show. */
+/**
+ * Whether an external storage depends on a single server. Distributed types have redundancy that the text does not
+ * show.
+ */
 export function hasOneServer({ kind, type }: Storage): boolean {
   return kind === 'external' && !['rbd', 'cephfs', 'glusterfs'].includes(type);
 }

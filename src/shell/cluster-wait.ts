@@ -4,16 +4,16 @@ import { beginWrite, isWriteHanging } from '../simulator/pmxcfs/token.ts';
 import { type Place, realPath } from './files.ts';
 import type { Resume, ShellContext, Wait } from './types.ts';
 
-/** Something happens often enough in a cluster that lost its token; this bounds the wait between two looks. */
+/** The maximum wait between two checks. Every event also triggers one, and events are frequent after a token loss. */
 const LOOK_EVERY_MS = 500;
 
-/** Waits until a write of this host to /etc/pve can be delivered or is refused. */
+/** Waits until this host's write to /etc/pve can be delivered or is rejected. */
 export function* waitForDelivery(ctx: ShellContext, host: string): Generator<Wait, void, Resume> {
   if (!beginWrite(ctx, host)) return;
   while (isWriteHanging(ctx, host)) yield { for: 'event', ms: LOOK_EVERY_MS };
 }
 
-/** The same for a write to this path; at once for paths elsewhere. */
+/** Like `waitForDelivery`, for a write to `path`. Returns at once if the path is outside /etc/pve. */
 export function* waitForToken(place: Place, path: string): Generator<Wait, void, Resume> {
   const real = realPath(place, path);
   if (real.ok && isBelowMountPoint(real.value)) yield* waitForDelivery(place.ctx, place.host);
@@ -24,7 +24,7 @@ const WRITERS: ReadonlySet<string> = new Set(
   'chmod chown cp ln mkdir mv rm rmdir sed tee touch truncate'.split(' '),
 );
 
-/** The same before a program that writes: when one of its words, or its directory, lies in /etc/pve. */
+/** Waits before a program that changes files, if one of its operands or its working directory is in /etc/pve. */
 export function* waitBeforeWriting(
   place: Place,
   program: string,

@@ -1,4 +1,7 @@
-/** Files of a host as its shell and programs see them: one tree, made of several file systems by path. */
+/**
+ * The virtual file system used by the shell and its programs: resolves paths and dispatches to the file system
+ * mounted there.
+ */
 
 import { mappedContent, mappedFileSystem } from '../simulator/ceph/mapped-images.ts';
 import { vmFileSystem } from '../simulator/guests/vm-files.ts';
@@ -19,11 +22,11 @@ import { isMissingFile } from './missing-files.ts';
 import { PID_DIRECTORY, pidFileSystem } from './pid-files.ts';
 import type { ContainerView, ShellContext } from './types.ts';
 
-/** Where relative paths begin and whose files are meant. A `Process` is one. */
+/** The host, container and working directory that paths are resolved against. A `Process` satisfies this interface. */
 export interface Place {
   readonly ctx: ShellContext;
   readonly host: string;
-  /** The container whose files are meant. */
+  /** If set, paths refer to this container's files. */
   readonly container?: ContainerView | null;
   readonly cwd: string;
 }
@@ -44,9 +47,7 @@ interface Located {
   readonly path: string;
 }
 
-/**
- * Where a path without symbolic links lies. The files of a container are below a directory of its host, or in an image there.
- */
+/** Maps a symlink-free path to its file system. A container's files are in a directory or an image on its host. */
 function locate(place: Place, path: string): Located {
   const { container, ctx, host } = place;
   const mounts = container
@@ -69,7 +70,7 @@ function locate(place: Place, path: string): Located {
   return { files: fileSystemOf(place, real), path: real };
 }
 
-/** The file system in which a path of the host without symbolic links lies. */
+/** Returns the file system that holds a symlink-free host path. */
 function fileSystemOf({ ctx, host }: Place, path: string): FileSystem<ShellContext> {
   if (isBelow(path, CLUSTER_MOUNT) && runningPmxcfs(ctx.world, host)) return clusterFileSystem;
   if (isBelow(path, '/dev') || isBelow(path, '/proc')) return deviceFileSystem;
@@ -108,7 +109,7 @@ function follow(place: Place, path: string, followLast: boolean, linksLeft: numb
   return { ok: true, value: at };
 }
 
-/** The absolute path that `path` leads to, links on the way followed; the last name need not exist. */
+/** Resolves `path` to an absolute path, following symlinks. The last component need not exist. */
 export function realPath(place: Place, path: string, followLast = true): FileResult<string> {
   if (path === '') return { ok: false, errno: 'ENOENT' };
   const found = follow(place, normalise(path, place.cwd), followLast, LINKS_MAX);
@@ -118,7 +119,7 @@ export function realPath(place: Place, path: string, followLast = true): FileRes
   return found;
 }
 
-/** Replaces "no such file" where a real host has the file. */
+/** Turns "no such file" into "not simulated" if a real host has the file. */
 function markMissing<T>(place: Place, path: string, result: FileResult<T>): FileResult<T> {
   if (result.ok || place.container) return result;
   const absolute = normalise(path, place.cwd);
@@ -130,7 +131,7 @@ function markMissing<T>(place: Place, path: string, result: FileResult<T>): File
     : result;
 }
 
-/** Carries out an operation at the place a path leads to. */
+/** Resolves a path and runs an operation on its file system. */
 function reach<T>(
   place: Place,
   path: string,
@@ -144,14 +145,14 @@ function reach<T>(
   return markMissing(place, path, act(files, real));
 }
 
-/** As `reach`, for operations that change a file. */
+/** Like `accessPath`, for operations that change a file. */
 const change: typeof reach = (place, path, followLast, act) =>
   reach(place, path, followLast, (files, real) => {
     checkChange(place, files, real);
     return act(files, real);
   });
 
-/** What `stat` tells; `path` in it is the absolute one. */
+/** Like stat(2). The result's `path` is absolute. */
 export function statFile(place: Place, path: string, followLink = true): FileResult<FileStat> {
   const real = realPath(place, path, followLink || path.endsWith('/'));
   if (!real.ok) return markMissing(place, path, real);
@@ -170,7 +171,7 @@ export function readFile(place: Place, path: string): FileResult<string> {
   return reach(place, path, true, (files, real) => files.read(place.ctx, place.host, real));
 }
 
-/** Writes or appends; a file that is not there is made. */
+/** Writes or appends to a file, creating it if necessary. */
 export function writeFile(place: Place, path: string, text: string, append = false): FileResult<void> {
   if (path.endsWith('/')) return { ok: false, errno: 'EISDIR' };
   return change(place, path, true, (files, real) => {
@@ -179,7 +180,7 @@ export function writeFile(place: Place, path: string, text: string, append = fal
   });
 }
 
-/** Replaces what lies from byte `at` on; gives how many bytes were taken. */
+/** Overwrites the file from byte offset `at`. Returns the number of bytes written. */
 export function writeFileAt(place: Place, path: string, at: number, part: string): FileResult<number> {
   return change(place, path, true, (files, real) => {
     checkWrite(place, files, real, part, true);
@@ -192,7 +193,7 @@ export function resizeFile(place: Place, path: string, sizeBytes: number): FileR
   return change(place, path, true, (files, real) => files.resize(place.ctx, place.host, real, sizeBytes));
 }
 
-/** Lets a file share the blocks of another one; undefined where they lie in file systems that cannot. */
+/** Clones a file by sharing its blocks. Returns undefined if the file systems involved cannot do that. */
 export function cloneFile(place: Place, from: string, to: string): FileResult<void> | undefined {
   const [source, target] = [realPath(place, from), realPath(place, to)];
   if (!source.ok || !target.ok) return undefined;
@@ -215,7 +216,7 @@ export function removeFile(place: Place, path: string): FileResult<void> {
   );
 }
 
-/** Moves within one file system; from one to another a file is copied and then removed. */
+/** Renames a file. Across file systems, it is copied and then removed. */
 export function renameFile(place: Place, from: string, to: string): FileResult<void> {
   const source = realPath(place, from, false);
   if (!source.ok) return source;
@@ -230,7 +231,7 @@ export function renameFile(place: Place, from: string, to: string): FileResult<v
   return written.ok ? removeFile(place, from) : written;
 }
 
-/** Sets the time of the last change to now. */
+/** Sets the modification time to now. */
 export function touchFile(place: Place, path: string): FileResult<void> {
   return change(place, path, true, (files, real) => files.setTimes(place.ctx, place.host, real));
 }

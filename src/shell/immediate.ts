@@ -2,7 +2,7 @@ import type { Run } from './types.ts';
 
 const NO_WAITS: readonly never[] = [];
 
-/** A run that is done at once: it waits for nothing and ends with the exit code that `act` gives. */
+/** Wraps a synchronous function as a program run that never waits. The function returns the exit code. */
 export function* immediate(act: () => number): Run {
   yield* NO_WAITS;
   return act();

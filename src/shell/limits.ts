@@ -38,7 +38,7 @@ let budget: { spent: number } | undefined;
 
 const total = { units: 0, steps: 0 };
 
-/** The work of all shells so far. It is no part of a World; the difference over a replay is the same everywhere. */
+/** The total work of all shells so far. It is not part of a World, but its increase over a replay is deterministic. */
 export const totalWork: Readonly<typeof total> = total;
 
 export function countStep(): void {
@@ -61,13 +61,16 @@ export function withWorkBudget(act: () => void): void {
   }
 }
 
-/** The amount must depend only on the World and the input. */
+/**
+ * Charges work to the current budget, and throws `LimitExceeded` once that is used up. `units` must depend only on
+ * the World and the input.
+ */
 export function spend(units: number, cause = 'too much data for one command'): void {
   if (!budget) return;
   budget.spent += units;
   total.units += Math.min(units, WORK_MAX);
   if (budget.spent <= WORK_MAX) return;
-  // Leave room for cleanup and for other terminals.
+  // Leave some budget for cleanup and for other terminals.
   budget.spent = WORK_PER_SLICE;
   throw new LimitExceeded(cause);
 }

@@ -1,4 +1,4 @@
-/** Tells apart what a real host has and the simulator lacks from what a real host would refuse too. */
+/** Distinguishes features that are not simulated from input that a real host would reject too. */
 import type { Lang } from '../i18n/language.ts';
 
 /** Throw this anywhere in a program or builtin: the shell prints `PROGRAM WHAT: not simulated yet`. */
@@ -45,7 +45,7 @@ export function partialNote(lang: Lang): string {
     : 'Quorate: This list is longer on a real host. The rest is not simulated.\n';
 }
 
-/** The note below the refusal of a name that may well exist: there are too many packages and manual pages to list. */
+/** The note printed after rejecting a name that may be valid: there are too many packages and manual pages to list. */
 export function unlistedNote(lang: Lang): string {
   return lang === 'de'
     ? 'Quorate: Falls der Name stimmt: Der Simulator kennt nur eine Auswahl, der Rest ist nicht simuliert (not simulated).\n'

@@ -1,6 +1,6 @@
 import type { Errno } from '../simulator/os/types.ts';
 
-/** The C library's sentence for each error, as programs print it. */
+/** The C library's message for each error code. */
 const SENTENCES: Readonly<Record<Errno, string>> = {
   ENOENT: 'No such file or directory',
   ENOTSIM: 'not simulated yet',
@@ -26,7 +26,7 @@ const SENTENCES: Readonly<Record<Errno, string>> = {
   ENOTTY: 'Inappropriate ioctl for device',
 };
 
-/** What errno(3) counts them as: the exit status of programs that return it. */
+/** The numeric values from errno(3), which some programs use as their exit status. */
 const NUMBERS: Readonly<Record<Errno, number>> = {
   EPERM: 1,
   ENOENT: 2,

@@ -1,4 +1,4 @@
-/** What a program is, what it may use, and what a terminal session remembers. */
+/** Core types of the shell: programs, the process API they use, and the state of terminal sessions. */
 import type { Lang } from '../i18n/language.ts';
 import type { World } from '../simulator/cluster.ts';
 import type { Context } from '../simulator/kernel/types.ts';
@@ -18,27 +18,27 @@ export interface OutputChunk {
   readonly text: string;
 }
 
-/** A container as a shell in it knows it, or a VM as its agent does. */
+/** A container as seen by a shell inside it, or a VM as seen by its guest agent. */
 export interface ContainerView {
   readonly vmid: string;
-  /** A VM: it has a kernel of its own, and its files lie on its disk. */
+  /** Set for a VM, which has its own kernel and stores its files on its disk. */
   readonly isVm?: true;
-  /** The directory or image of its host that it takes for `/`. */
+  /** The host directory or image that serves as `/`. */
   readonly root: string;
   readonly hostname: string;
-  /** Directories in it that lie elsewhere on its host. */
+  /** Mount points backed by other paths on the host. */
   readonly mounts: readonly Bind[];
 }
 
-/** What a shell remembers from one command to the next. A subshell works on a copy of it. */
+/** The shell state that persists between commands. A subshell works on a copy. */
 export interface ShellEnvironment {
   /** The host whose prompt is shown: differs from the session's `home` inside `ssh`. */
   host: string;
-  /** The container on that host that it is in. */
+  /** The container that the shell has entered, if any. */
   container: ContainerView | null;
   cwd: string;
   previousCwd: string;
-  /** Exported variables: what programs see. */
+  /** Exported variables, which programs can see. */
   env: Record<string, string>;
   /** Variables that are not exported. */
   variables: Record<string, string>;
@@ -62,16 +62,19 @@ export interface SessionState extends ShellEnvironment {
   readonly id: string;
   /** The host it was opened on. */
   readonly home: string;
-  /** Virtual millisecond of the login. */
+  /** The virtual time of the login. */
   readonly openedAtMs: number;
-  /** Opened with a language, as a page does. Such a console reconnects when its host has booted. */
+  /**
+   * Set if the session was opened with a language, as web pages do. Such a console reconnects when its host has
+   * booted.
+   */
   isOnPage?: boolean;
   /** It has reconnected, and nothing has been entered since. */
   isUnused?: boolean;
   history: string[];
   /**
-   * What the terminal waits for: a command line, an answer to a program's question, single keys (a program has the whole
-   * screen), or nothing (a program runs).
+   * The input that the terminal expects: a command line, an answer to a program's question, single keys (for a
+   * full-screen program), or none (while a program runs).
    */
   mode: 'prompt' | 'question' | 'secret' | 'keys' | 'busy' | 'closed';
   /** The prompt or the question as shown. */
@@ -82,11 +85,11 @@ export interface SessionState extends ShellEnvironment {
   typedAhead: string[];
   columns: number;
   rows: number;
-  /** Language of whoever reads: for the words of our own, never for what real programs print. */
+  /** The user's language. Used for Quorate's own messages, never for the output of real programs. */
   readerLang: Lang;
 }
 
-/** A login at the console or over SSH. One that ended with a crash of its host has no end. */
+/** A login at the console or over SSH. `endedAtMs` stays unset if the host crashed. */
 export interface LoginRecord {
   readonly session: string;
   readonly host: string;
@@ -98,24 +101,24 @@ export interface LoginRecord {
   readonly endedAtMs?: number;
 }
 
-/** What the web interface asks a node to do. */
+/** A request from the web interface to a node. */
 export interface Request {
   readonly host: string;
-  /** The command line that does the same. */
+  /** The equivalent command line. */
   readonly line: string;
-  /** For the command's questions, in order. Those that it does not ask for are dropped. */
+  /** Answers to the command's prompts, in order. Unused answers are dropped. */
   readonly answers?: readonly string[] | undefined;
   /** Runs the line as this task, where Proxmox VE starts one and the command does not. */
   readonly task?: { readonly type: string; readonly id: string } | undefined;
 }
 
 export interface RequestState extends Request {
-  /** Counts the requests of a run, from 1. */
+  /** The sequence number within the simulation, from 1. */
   readonly number: number;
   /** The lengths of `world.events` and `world.output` when it was made. */
   readonly eventsFrom: number;
   readonly outputFrom: number;
-  /** The output up to here is in the log of its own task. */
+  /** The output position up to which the request's own task log has been written. */
   readonly loggedTo: number;
   /** The first task that it started. */
   readonly upid?: string | undefined;
@@ -136,38 +139,41 @@ export interface ShellState {
   notedSettings?: readonly string[];
   /** Characters written to files and terminals in large pieces (see limits.ts). */
   storedText?: number;
-  /** Numbers the running strands of commands, so that their timers can name them. */
+  /** The next coroutine id. Timers refer to coroutines by id. */
   nextStrandId: number;
-  /** What runs now, in the foreground and in the background; in the order in which it was started. */
+  /** The running coroutines, foreground and background, in the order they were started. */
   strands: readonly StrandState[];
   /** Commands in the background or stopped, by session. */
   jobs: Readonly<Record<string, readonly JobState[]>>;
 }
 
-/** One command, or one stage of a pipeline, that goes its own way: all that is needed to go on with it in a copy. */
+/**
+ * The saved state of a coroutine, which runs one command or pipeline stage. It suffices to resume it in a copy of the
+ * World.
+ */
 export interface StrandState {
   readonly id: number;
   readonly session: string;
-  /** Ids of the strands that started it, the nearest first; some may have ended. */
+  /** The ids of its ancestor coroutines, parent first. Some may have ended. */
   readonly ancestors: readonly number[];
-  /** The event that told of its command line; null when there is none. */
+  /** The event emitted for its command line, or null. */
   readonly cause: number | null;
   readonly isForeground: boolean;
   readonly isStopped: boolean;
   readonly isPaused: boolean;
   /** Hosts it is logged in to over the network. */
   readonly remotes: readonly string[];
-  /** Its `shell.wake`, where it waits for a time. */
+  /** The id of its `shell.wake` timer during a timed wait. */
   readonly timer: number | null;
   readonly isWaiting: boolean;
-  /** Where it is, for others to see, when it cannot be resumed from there. */
+  /** Its frame, for inspection only, when it cannot be resumed from there. */
   readonly unkept?: Frame;
   /** A line it was given but has not read yet; `line` is null for the end of the input. */
   readonly resume: { readonly line: string | null } | null;
   readonly steps: number;
   readonly stepsAtMs: number;
   readonly exhaustions: number;
-  /** Where it is; null when it was started by something that cannot be resumed. */
+  /** Its root frame; null if it was started by something that cannot be resumed. */
   readonly root: Frame | null;
 }
 
@@ -187,16 +193,19 @@ export interface ShellWorld extends World {
   output: OutputChunk[];
 }
 
-/** What a program yields to let something else go first. It is resumed with a `Resume`. */
+/** The condition that a program yields to suspend itself. It is resumed with a `Resume`. */
 export type Wait = {
-  /** The frame of the function that waits; absent when it keeps something that is in no frame (see frames.ts). */
+  /** The frame of the waiting function; absent if the function holds state outside any frame (see `frames.ts`). */
   readonly from?: FrameSlot;
 } /** Until this much virtual time has passed. */ & (
   | { readonly for: 'time'; readonly ms: number }
   /**
-   * Until a line (or the end) of standard input is there. `secret` = typed without echo; `fromKeyboard` = even when
-   * standard input is a pipe; `isCommand` = at the prompt of a shell; `isRaw` = the bytes of each key as it is pressed,
-   * Ctrl-C included, in place of a line; `ms` = no longer than this, and then without any line.
+   * Until standard input has a line or ends.
+   * - `secret`: no echo.
+   * - `fromKeyboard`: read the keyboard even if standard input is a pipe.
+   * - `isCommand`: at a shell prompt.
+   * - `isRaw`: deliver the bytes of each key press, including Ctrl-C, instead of a line.
+   * - `ms`: a timeout, after which the program resumes without a line.
    */
   | {
       readonly for: 'line';
@@ -207,13 +216,13 @@ export type Wait = {
       readonly isRaw?: boolean;
       readonly ms?: number;
     }
-  /** Until something happened anywhere (any event), or `ms` have passed. */
+  /** Until any event is emitted, or `ms` have passed. */
   | { readonly for: 'event'; readonly ms?: number }
-  /** Until something else that runs in a shell made this true: a pipe filled, a background command ended. */
+  /** Until another coroutine makes `isMet` true, for example by filling a pipe or ending. */
   | {
       readonly for: 'condition';
       readonly isMet: () => boolean;
-      /** It waits for other strands only: what is thrown into those reaches it through them. */
+      /** Waits only for other coroutines. Exceptions thrown into those propagate to the waiting one. */
       readonly isJoin?: boolean;
       /** The shell itself waits for a job: Ctrl-Z stops that job, not the shell. */
       readonly isForJob?: boolean;
@@ -222,24 +231,26 @@ export type Wait = {
     }
 );
 
-/** What a waiting program learns: a line of input (null = end of input), or just that it may go on. */
+/** The value that a program is resumed with: a line of input (null at end of input), or undefined. */
 export type Resume = { readonly line: string | null } | undefined;
 
-/** A running program: yields waits, ends with its exit code. Ctrl-C throws `Interrupted` into it (interrupted.ts). */
+/**
+ * A running program, as a generator that yields waits and returns its exit code. Ctrl-C throws `Interrupted` into it.
+ */
 export type Run = Generator<Wait, number, Resume>;
 
 export interface SpawnOptions {
-  /** Takes what is printed, standard error included, instead of the program's own output. */
+  /** Receives the command's output, including standard error, instead of the parent's streams. */
   readonly capture?: (text: string) => void;
-  /** Standard error is not captured, but goes where the program's own goes. */
+  /** Excludes standard error from `capture`; it goes to the parent's standard error. */
   readonly leavesErrors?: boolean;
-  /** Exported variables instead of the program's own. */
+  /** Replaces the parent's exported variables. */
   readonly env?: Readonly<Record<string, string>>;
   /**
-   * In a shell of its own with this `$0` (`bash -c`): it knows exported variables alone, no functions and no aliases.
+   * Runs in a new shell with this `$0`, like `bash -c`. It inherits exported variables, but no functions or aliases.
    */
   readonly newShell?: string;
-  /** In a container of this host, in a shell of its own. */
+  /** Runs in a new shell in this container of the host. */
   readonly container?: ContainerView;
 }
 
@@ -250,7 +261,7 @@ export interface BackgroundJob {
   readonly isStopped: boolean;
 }
 
-/** A program's view of the machine it runs on. */
+/** The API available to a running program: arguments, environment, I/O and child processes. */
 export interface Process {
   readonly ctx: ShellContext;
   /** Host it runs on. */
@@ -265,24 +276,24 @@ export interface Process {
   readonly isTty: boolean;
   /** Is standard input a pipe or file (and not the keyboard)? */
   readonly hasPipedInput: boolean;
-  /** Is standard output a pipe? A writer is held up by it until its reader takes more. */
+  /** Whether standard output is a pipe. A full pipe blocks the writer until the reader catches up. */
   readonly hasPipedOutput: boolean;
   readonly columns: number;
   readonly rows: number;
   /**
-   * What the program keeps in the World from now on: what it had when it is resumed in a copy, else what `make` gives.
-   * It may change it at will. From here on each wait, and each command it spawns, must be one that the program comes to
-   * again when it is run with the same arguments and this memory, without having done anything that shows.
+   * Makes the program resumable and returns its mutable state, which is stored in the World: the saved state after a
+   * resume, or else the result of `make`. From then on, rerunning the program with the same arguments and this state
+   * must reach the same wait or spawned command without any visible side effect.
    */
   memory<K extends MemoryKind>(kind: K, make: () => MemoryOf<K> & Memory): MemoryOf<K>;
-  /** The same for a program that has to know first whether it is resumed: undefined when it is not. */
+  /** Returns the saved state if the program is being resumed, and undefined otherwise. */
   recall<K extends MemoryKind>(kind: K): MemoryOf<K> | undefined;
-  /** From now on it cannot be resumed: it waits in the middle of something. */
+  /** Makes the program non-resumable, for a wait in the middle of an operation. */
   forget(): void;
   out(text: string): void;
   /**
-   * Lets the file that standard output goes to share the blocks of another one (`copy_file_range()`); false where that
-   * cannot be, and nothing has been written.
+   * Clones the blocks of `path` into the file that standard output is redirected to (`copy_file_range()`). Returns
+   * false and writes nothing if that is not possible.
    */
   shareOut(path: string): boolean;
   err(text: string): void;
@@ -290,13 +301,13 @@ export interface Process {
   readAll(): Generator<Wait, string, Resume>;
   /** The next line without its line feed, null at the end. */
   readLine(): Generator<Wait, string | null, Resume>;
-  /** What has come of standard input, at most so many bytes; null at the end. */
+  /** Reads the available standard input, up to `maxBytes`; null at the end. */
   readSome(maxBytes?: number): Generator<Wait, string | null, Resume>;
-  /** Puts a question on the terminal and waits for the answer (without echo when `secret`). */
+  /** Prompts on the terminal and waits for the answer (without echo if `secret`). */
   ask(prompt: string, secret?: boolean): Generator<Wait, string | null, Resume>;
   /**
-   * An interactive shell on another host, or in a container, in this terminal, until it ends; gives its exit code.
-   * It has the variables of a login, or these.
+   * Runs an interactive shell on another host or in a container, in this terminal, and returns its exit code. `env`
+   * replaces the default login variables.
    */
   login(host: string, container?: ContainerView, env?: Process['env']): Run;
   /** Commands in the background of this terminal that have not ended. */
@@ -305,13 +316,13 @@ export interface Process {
   signal(pid: number, signal: number): boolean;
   /** Makes signals to this task's worker end the command, and SIGKILL to the command end the worker. */
   ownTask(upid: string): void;
-  /** Hears which task of Proxmox VE the program begins. */
+  /** Called when the program starts a Proxmox VE task. */
   readonly begunTask?: (upid: string) => void;
-  /** Runs another command line on a host (for `watch`, `ssh HOST command`, `xargs`); gives its exit code. */
+  /** Runs another command line on a host (for `watch`, `ssh HOST command`, `xargs`) and returns its exit code. */
   spawn(host: string, line: string, options?: SpawnOptions): Run;
 }
 
-/** A file name, an option, a word: one possible completion and whether a blank follows it. */
+/** One tab completion candidate. If `isFinal` is set, a space follows it. */
 export interface Completion {
   readonly text: string;
   readonly isFinal: boolean;
@@ -330,8 +341,8 @@ export interface Program {
   };
   readonly run: (process: Process) => Run;
   /**
-   * Words that may stand at the cursor; file names are offered when this is absent. `words` begins with the
-   * program's name and ends with what is typed of the word in hand.
+   * Returns the completions at the cursor; without this function, file names are offered. `words` begins with the
+   * program's name and ends with the partial word being completed.
    */
   readonly complete?: (
     process: Pick<Process, 'ctx' | 'host'>,
@@ -339,6 +350,9 @@ export interface Program {
   ) => readonly Completion[];
   /** One line for `help`, by language. */
   readonly summary: { readonly de: string; readonly en: string };
-  /** Body of its manual page in English, our own words, plain text (sections in capitals, 7 blanks indentation). */
+  /**
+   * The body of its manual page, written for this project: English plain text, headings in capitals, indented by 7
+   * spaces.
+   */
   readonly manual?: string;
 }

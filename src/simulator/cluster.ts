@@ -1,4 +1,4 @@
-/** Puts the rooms together: one World, one list of rules. */
+/** Combines the simulator's subsystems and defines `World`, the complete state of the simulated cluster. */
 import { cephRoom } from './ceph/room.ts';
 import type { CephWorld } from './ceph/types.ts';
 import { guestsRoom } from './guests/room.ts';
@@ -17,7 +17,7 @@ import type { ZfsWorld } from './zfs/types.ts';
 
 export interface World extends HaWorld, ZfsWorld, CephWorld {}
 
-/** The rules of every room, lower rooms first: they hear of an event before the higher ones. */
+/** All subsystems, lowest layer first. Events are delivered in this order. */
 export const clusterRooms: readonly RoomFactory<World>[] = [
   osRoom,
   zfsRoom,

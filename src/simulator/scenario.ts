@@ -29,7 +29,7 @@ import type { OpenZfsVersion, ZfsHost } from './zfs/types.ts';
 
 export interface NetworkSpec {
   readonly name: string;
-  /** For people. */
+  /** The display name. */
   readonly label: string;
   readonly prefixLength: number;
   /** Name of the network card that each host has in it. */
@@ -39,23 +39,23 @@ export interface NetworkSpec {
 export interface HostSpec {
   readonly name: string;
   readonly role: HostRole;
-  /** Proxmox VE of a `pve` host; 9.1 when absent. */
+  /** The Proxmox VE release of a `pve` host. Default: 9.1. */
   readonly release?: PveRelease;
   /** Network → address of this host; the first one is what the host's name resolves to. */
   readonly addresses: Readonly<Record<string, string>>;
-  /** Versions by package name, beyond what every host of the role has. */
+  /** Versions of extra packages, in addition to the role's standard set. */
   readonly packages?: Readonly<Record<string, string>>;
   /** Units that do not start at boot although their package would have them start. */
   readonly disabledUnits?: readonly string[];
   /** Units that start at boot although their package leaves that to the administrator. */
   readonly enabledUnits?: readonly string[];
-  /** RAM; when absent, what a lab node or a small witness has. */
+  /** RAM. The default depends on the role. */
   readonly memoryBytes?: number;
   /** Disks for data; none when absent. */
   readonly disks?: readonly Disk[];
   /** Root on ZFS: two of `disks`, by device name. When absent, the system has a disk of its own. */
   readonly bootMirror?: readonly [string, string];
-  /** OpenZFS of a `pve` host; that of its Proxmox VE release when absent. */
+  /** The OpenZFS version of a `pve` host. Defaults to that of its Proxmox VE release. */
   readonly zfs?: { readonly version: OpenZfsVersion; readonly hostId?: string };
   /** The directories that a `storage` host serves over NFS, to every node that reaches it. */
   readonly exports?: readonly string[];
@@ -63,38 +63,38 @@ export interface HostSpec {
   readonly isOff?: boolean;
 }
 
-/** The rack's uninterruptible supply: Proxmox VE nodes and switches hang on it, a witness stands elsewhere. */
+/** The rack's UPS. It powers the Proxmox VE nodes and the switches, but not a witness. */
 const FEED = 'ups';
 
 export interface ClusterSpec {
   readonly name: string;
-  /** What the clock on the wall says when the scenario begins: milliseconds since 1970, UTC. */
+  /** The wall-clock time when the scenario begins, in milliseconds since 1970 (UTC). */
   readonly startEpochMs: number;
   readonly networks: readonly NetworkSpec[];
   /** The network in which clients reach the guests. Default: the first one. */
   readonly clientNetwork?: string;
   readonly hosts: readonly HostSpec[];
-  /** The cluster of the hosts in its node list. All other hosts stand alone. */
+  /** The corosync configuration. Hosts outside its node list are standalone. */
   readonly cluster?: CorosyncConfig;
   /** Hosts with a QDevice package have matching certificates; by default, if a configuration names a device. */
   readonly hasDeviceCertificates?: boolean;
-  /** A host that differs: another configuration text, or another key. Undefined text = no file. */
+  /** Per-host overrides of corosync.conf and the authkey. An explicit undefined means that the file is missing. */
   readonly clusterFiles?: Readonly<Record<string, { readonly config?: string; readonly authkey?: string }>>;
   /** Files below `/etc/pve` that every node of the cluster has from the beginning: path → text. */
   readonly pveFiles?: Readonly<Record<string, string>>;
   /** A Ceph cluster on these hosts. */
   readonly ceph?: CephSpec;
-  /** How long the hosts have been running; enough for everything to settle. */
+  /** The hosts' uptime when the scenario begins. The default is long enough for everything to settle. */
   readonly runningForMs?: number;
   /** Time from the start of a VM until it answers clients. Default: 40 s. */
   readonly vmBootMs?: number;
 }
 
-/** Boot, services, membership, first rounds of everything that looks around. */
+/** Long enough to boot, start services, form a membership and run the first round of every periodic task. */
 const SETTLED_AFTER_MS = 180_000;
 const AUTHKEY = 'key of this cluster';
 
-/** A locally administered address that is the same for the same place in the description. */
+/** A deterministic MAC address, derived from the host's and the NIC's index. */
 function macOf(hostIndex: number, nicIndex: number): string {
   const part = (value: number) => value.toString(16).toUpperCase().padStart(2, '0');
   return `BC:24:11:${part(0x3a)}:${part(hostIndex + 1)}:${part(nicIndex + 1)}`;
@@ -131,7 +131,7 @@ function buildHost(spec: ClusterSpec, host: HostSpec, hostIndex: number): Host {
 }
 
 const RELEASE: PveRelease = '9.1';
-/** What each Proxmox VE brings. */
+/** The OpenZFS version shipped with each Proxmox VE release. */
 const ZFS_VERSIONS: Readonly<Record<PveRelease, OpenZfsVersion>> = {
   '7.3': '2.1',
   '8.4': '2.2',
@@ -209,7 +209,7 @@ function parentsOf(path: string): string[] {
   return parts.map((_, at) => parts.slice(0, at + 1).join('/'));
 }
 
-/** The World at the moment before any host is switched on. Every room's empty state is made here and nowhere else. */
+/** Builds the World before any host is powered on. Every subsystem's initial state is created here and nowhere else. */
 function assembleWorld(spec: ClusterSpec, seed: number): World {
   const hosts = spec.hosts.map((host, index) => buildHost(spec, host, index));
   for (const { host, device } of spec.ceph?.disks ?? []) {
@@ -271,8 +271,8 @@ function assembleWorld(spec: ClusterSpec, seed: number): World {
 }
 
 /**
- * The World a scenario begins with: every host has been switched on before, has booted and joined, by the same rules
- * that hold later. Virtual time is then 0; what happened before has negative times. Equal arguments give equal Worlds.
+ * Creates a scenario's initial World by simulating each host's boot and cluster join. Virtual time is then reset to
+ * 0, so earlier events have negative times. The result is deterministic.
  */
 export function createWorld(spec: ClusterSpec, seed: number): World {
   return runSync(bootWorld(spec, seed));
@@ -282,7 +282,7 @@ export function createWorld(spec: ClusterSpec, seed: number): World {
 export function* bootWorld(spec: ClusterSpec, seed: number): Generator<number, World, void> {
   const runningForMs = spec.runningForMs ?? SETTLED_AFTER_MS;
   const world = assembleWorld(spec, seed);
-  // What is written meanwhile says when it was written by the clock on the wall.
+  // Move the epoch back, so that timestamps written during the boot show the right wall-clock time.
   world.kernel.startEpochMs -= runningForMs;
   const engine = createEngine(
     world,

@@ -1,4 +1,4 @@
-/** Times with units: reads `8 h`, `52,6 min`, `3 a`, `2 min 10 s`; writes them with a no-break space. */
+/** Parses durations such as `8 h`, `52,6 min`, `3 a` and `2 min 10 s`, and formats them with a no-break space. */
 
 import { type Lang, LOCALES, noBreakSpace } from '../../i18n/language.ts';
 import { accepted, type Checked, type Range } from '../issue.ts';
@@ -8,8 +8,9 @@ import { type Duration, durationIn, hoursOf, readableUnit, type TimeUnit } from 
 import { isTimeUnit, type Quantity } from './units.ts';
 
 /**
- * Reads a time; a number without unit has `defaultUnit`. Several parts are added (`1 h 30 min`) and given in the
- * unit of the last one. `hours` limits the whole, in hours. Issues: those of the number, unknown-unit, the range's.
+ * Parses a duration; a number without a unit has `defaultUnit`. Several parts (`1 h 30 min`) are summed in the unit
+ * of the last one. `hours` is the allowed range of the total. Fails on an invalid number, an unknown unit or a value
+ * out of range.
  */
 export function readDuration(
   text: string,
@@ -32,7 +33,7 @@ function symbolOf(unit: TimeUnit, lang: Lang): string {
   return unit === 'a' && lang === 'en' ? 'yr' : unit;
 }
 
-/** A time in its own unit, e.g. `52,6 min`. */
+/** Formats a duration with its unit symbol: `52,6 min`. */
 export function formatDuration({ value, unit }: Duration, lang: Lang, digits: Digits = exact): string {
   return `${formatNumber(value, lang, digits)}${noBreakSpace}${symbolOf(unit, lang)}`;
 }
@@ -47,7 +48,7 @@ const INTL_UNITS: Readonly<Record<TimeUnit, string>> = {
   a: 'year',
 };
 
-/** A time with its unit as a word: `1 year`, `2,5 Stunden`. */
+/** Formats a duration with its unit spelled out: `1 year`, `2,5 Stunden`. */
 export function spellDuration({ value, unit }: Duration, lang: Lang): string {
   return value
     .toLocaleString(LOCALES[lang], {
@@ -59,7 +60,7 @@ export function spellDuration({ value, unit }: Duration, lang: Lang): string {
     .replace(' ', noBreakSpace);
 }
 
-/** Hours in the unit that reads best, with three significant digits unless told otherwise. */
+/** Formats hours in the most readable unit, by default with three significant digits. */
 export function formatHours(hours: number, lang: Lang, digits: Digits = significant(3)): string {
   return formatDuration(durationIn(readableUnit(hours), hours), lang, digits);
 }

@@ -1,9 +1,9 @@
-/** Numbers as the reader's language writes them. */
+/** Locale-aware number formatting. */
 
 import type { Lang } from '../../i18n/language.ts';
 import { LOCALES } from '../../i18n/language.ts';
 
-/** How many digits to write. `exact` writes as many as it takes to read the same number again. */
+/** The precision to format with. `exact` prints enough digits to parse back to the same number. */
 export type Digits =
   | { readonly kind: 'exact' }
   | { readonly kind: 'decimals'; readonly minimum?: number; readonly maximum: number }

@@ -1,4 +1,4 @@
-/** A fixed set of tasks, as a trainer passes it around. */
+/** The assignment file format: a fixed set of tasks that a trainer hands out. */
 import * as z from 'zod/mini';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import { OLDEST_REVISION } from '../exercise/revision.ts';
@@ -35,7 +35,7 @@ const draw = {
   seed: z.int(),
 };
 
-/** Of the exercise. It has no default here, because that would change the id of a released assignment. */
+/** The exercise's revision. It has no default here, because that would change the id of a released assignment. */
 const revision = z.optional(z.int().check(z.gte(1)));
 
 export const taskSchema = z.discriminatedUnion('kind', [
@@ -45,7 +45,7 @@ export const taskSchema = z.discriminatedUnion('kind', [
     kind: z.literal('lab'),
     lab: text(64),
     revision,
-    /** A lab without a cluster has none. */
+    /** Absent for a lab without a cluster. */
     start: z.optional(z.custom<Start>((start) => parseStart(start).ok)),
   }),
   z.object({ ...common, kind: z.literal('drill'), case: z.int(), revision }),
@@ -59,7 +59,7 @@ export const taskSchema = z.discriminatedUnion('kind', [
 const schema = z.object({
   title: text(ASSIGNMENT_LIMITS.title),
   note: z.string().check(z.maxLength(ASSIGNMENT_LIMITS.note)),
-  /** In milliseconds since 1970. It tells the same tasks for two classes apart. */
+  /** In milliseconds since 1970. Distinguishes assignments that give the same tasks to different classes. */
   createdAt: z.int().check(z.gte(0), z.lte(8.64e15)),
   tasks: z.array(taskSchema).check(
     z.minLength(1),
@@ -72,7 +72,7 @@ export type Assignment = z.infer<typeof schema>;
 export type AssignedTask = z.infer<typeof taskSchema>;
 export type TaskOf<Kind extends AssignedTask['kind']> = Extract<AssignedTask, { kind: Kind }>;
 
-/** Follows from the content, so a hand-in fits only the assignment that it was made for. */
+/** A hash of the content, so a hand-in matches only the assignment that it was made for. */
 export function assignmentId({ title, note, createdAt, tasks }: Assignment): string {
   return fingerprintOf({ title, note, createdAt, tasks });
 }
@@ -80,7 +80,7 @@ export function assignmentId({ title, note, createdAt, tasks }: Assignment): str
 /** The revision that a task is played and graded by. */
 export const assignedRevision = (task: TaskOf<'lab' | 'drill'>): number => task.revision ?? OLDEST_REVISION;
 
-/** A reader of version 1 would drop the revisions and so change the id. Any other assignment is written for it too. */
+/** Writes format version 1 unless a task has a revision, which a version 1 reader would drop, changing the id. */
 export function writeAssignment(assignment: Assignment): string {
   const version = assignment.tasks.some((task) => 'revision' in task) ? ASSIGNMENT_FILE.version : 1;
   return writeVersioned({ ...ASSIGNMENT_FILE, version }, assignment);

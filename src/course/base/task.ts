@@ -24,10 +24,10 @@ export function* waitFor<T>(promise: Promise<T>): Task<T> {
   return result();
 }
 
-/** Carries out a download; a page adds its error message and retry here. */
+/** Runs a dynamic import. A page supplies one that adds an error message and a retry. */
 export type Downloader = (load: () => Promise<unknown>) => Promise<unknown>;
 
-/** Starts the task again each time it needs code that is not loaded, once that code has arrived. */
+/** Runs a task. Each time it throws `NotLoaded`, loads the missing code and restarts the task. */
 export function* withDownloads<T>(start: () => Task<T>, download: Downloader): Task<T> {
   for (;;) {
     try {

@@ -1,4 +1,4 @@
-/** An exercise as it is played: in one language, with its scripts parsed and its checks ready to run. */
+/** The runtime form of an exercise: in one language, with its scripts parsed and its checks ready to run. */
 import type { Lang } from '../../i18n/language.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
@@ -17,7 +17,7 @@ export interface Goal extends Condition {
     | undefined;
 }
 
-/** Its text is shown while it is met and the step, or the named goal, is still open. */
+/** A message shown while its condition is met and the step, or the named goal, is still open. */
 export interface Advice extends Goal {
   readonly goal?: string | undefined;
 }
@@ -25,7 +25,7 @@ export interface Advice extends Goal {
 export interface Question {
   readonly id: string;
   readonly text: string;
-  /** The question with the answer that is right for this World. A paper lab has none. */
+  /** Builds the question with the correct answer for this World. A lab without a cluster passes no World. */
   readonly ask: (world?: World) => LocalQuestion;
 }
 
@@ -50,10 +50,10 @@ export interface Step {
   /** For the presenter. */
   readonly notes: string;
   readonly hints: readonly string[];
-  /** One way to the goals. Any other counts too. */
+  /** A sample solution. Any other way of reaching the goals counts too. */
   readonly solution: readonly ScriptLine[];
   readonly goals: readonly Goal[];
-  /** Must hold as well, but are not listed. Their text is a warning while they do not. */
+  /** Unlisted conditions that must also hold. While one fails, its text is shown as a warning. */
   readonly guards: readonly Goal[];
   readonly advice: readonly Advice[];
   readonly buttons: readonly { readonly label: string; readonly fault: Fault }[];
@@ -61,16 +61,16 @@ export interface Step {
   readonly questions: readonly Question[];
   /** Terminal lines that the step is about. */
   readonly show: readonly RegExp[];
-  /** The same for the web interface, where a demo's lines differ there. */
+  /** Replaces `show` if a demo's lines differ when it is played in the web interface. */
   readonly showClicked?: readonly RegExp[] | undefined;
-  /** Virtual time that a command may take, and the goals after it. */
+  /** The virtual time allowed for a command, and for the goals to be met after it. */
   readonly timeoutMs: number;
   /** How long the clock runs on after a command, if that is not the default. */
   readonly waitMs?: number | undefined;
   readonly clock?: 'manual' | undefined;
   /** The click path is shown only as a hint. */
   readonly hidesPath?: boolean | undefined;
-  /** Commands of the solution that the click path leaves in the Shell. */
+  /** Solution commands that the click path still runs in the Shell. */
   readonly inShell?: readonly string[] | undefined;
   /** A demo plays it once the goals are met, to show the outcome. */
   readonly verify?: readonly ScriptLine[] | undefined;
@@ -82,7 +82,9 @@ export interface Step {
   readonly conceal?: boolean | 'while-asking' | 'guests' | undefined;
 }
 
-/** The mistake that people usually make at the beginning of step `at`. The goals of `step` are the harm. */
+/**
+ * A common mistake at the beginning of step `at`. The goals of `step` describe the damage, and `wayBack` repairs it.
+ */
 export interface Mistake {
   readonly at: string;
   readonly step: Step;
@@ -97,17 +99,17 @@ export interface Exercise {
   readonly minutes?: number | undefined;
   readonly view?: 'cluster' | 'pool' | undefined;
   readonly needsNewest?: boolean | undefined;
-  /** Every step shows its whole way. */
+  /** Every step shows its full solution. */
   readonly guided?: boolean | undefined;
   readonly tool?: 'arena' | 'block-builder' | undefined;
   readonly lang: Lang;
   readonly title: string;
   readonly intro: string;
-  /** What is the same and what differs on real machines. */
+  /** Describes how the exercise compares with real machines. */
   readonly onHardware?: string | undefined;
-  /** A paper lab has none. */
+  /** Absent for a lab without a cluster. */
   readonly start?: Start | undefined;
-  /** By revision: the script that a Start's reference to this exercise stands for. */
+  /** The setup script that runs when a Start refers to this exercise, by revision. */
   readonly setups: Readonly<Record<number, readonly ScriptLine[]>>;
   readonly steps: readonly Step[];
   /** The steps' ids in the order that stored positions refer to. */
@@ -127,7 +129,7 @@ export interface ComputedAnswer {
 
 export type Values = Readonly<Record<string, string | number>>;
 
-/** What the `checks.ts` of a built-in exercise may export. */
+/** The optional exports of a built-in exercise's `checks.ts`. */
 export interface ExerciseCode {
   /** Named by `own: NAME`. */
   readonly checks?: Readonly<Record<string, (world: World) => boolean>>;

@@ -1,4 +1,4 @@
-/** Grades an answer and says why, option by option. */
+/** Grades an answer and explains the result for each option. */
 import type { Lang } from '../../i18n/language.ts';
 import { gradeNumber } from './grade-number.ts';
 import type { LocalOption, LocalQuestion } from './local-question.ts';
@@ -8,34 +8,34 @@ export type Answer =
   /** Options that were chosen. */
   | { readonly kind: 'choice'; readonly chosen: readonly number[] }
   | { readonly kind: 'number'; readonly typed: string }
-  /** The items in the order given to them. */
+  /** The items in the order that the learner chose. */
   | { readonly kind: 'order'; readonly order: readonly number[] }
   /** For each left side the right side chosen; -1 where none was. */
   | { readonly kind: 'match'; readonly rights: readonly number[] };
 
 export interface Note {
-  /** The option, or what belongs at this place of an order or a match. */
+  /** The option, or the correct item at this position of an order or match question. */
   readonly text: string;
   /** The left side of a match. */
   readonly label?: string;
-  /** What the learner put at this place of an order or a match; empty if nothing. */
+  /** The learner's item at this position of an order or match question; empty if none. */
   readonly chosen?: string;
   /** Is that part of the answer right? */
   readonly isRight: boolean;
   readonly why: string;
 }
 
-/** The grade of something that is an answer. */
+/** The grade of a complete, readable answer. */
 export interface SettledGrade {
   readonly verdict: 'right' | 'wrong';
-  /** What to say first. */
+  /** The main explanation, shown first. */
   readonly why: string;
-  /** Part by part. */
+  /** Feedback on each option or item. */
   readonly notes: readonly Note[];
 }
 
 export type Grade =
-  /** Not yet an answer: nothing was chosen, a part is missing, the text is no number or has another unit. */
+  /** Cannot be graded yet: nothing was chosen, a part is missing, or the text is not a number or has the wrong unit. */
   | {
       readonly verdict: 'unclear';
       readonly reason: 'nothing' | 'incomplete' | 'not-a-number' | 'other-unit' | 'ambiguous-unit';
@@ -45,8 +45,8 @@ export type Grade =
 type Of<Type extends LocalQuestion['type']> = Extract<LocalQuestion, { type: Type }>;
 
 /**
- * The grade of an answer.
- * @throws TypeError when the answer is of another kind than the question.
+ * Grades an answer.
+ * @throws TypeError if the answer's kind does not match the question.
  */
 export function grade(question: LocalQuestion, answer: Answer, lang: Lang): Grade {
   switch (question.type) {
@@ -110,8 +110,8 @@ function gradeTyped(question: Of<'numeric'>, typed: string, lang: Lang): Grade {
 }
 
 /**
- * A slip is recognised to half a per cent: people round their wrong values, too. Where all values lie close together, as
- * availabilities do, only to a quarter of its distance from the right one.
+ * The tolerance for recognising a typical mistake: 0.5%, because learners also round wrong values. It is capped at a
+ * quarter of the distance to the right answer, for values that are close together, such as availabilities.
  */
 function slipReach(value: number, right: number): number {
   return Math.min(Math.abs(value) * 0.005, Math.abs(value - right) / 4);

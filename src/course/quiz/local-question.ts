@@ -1,4 +1,4 @@
-/** A question in one language: what a page shows and grades. Plain data, so that it can stand in the page. */
+/** A question in one language, ready to show and grade. Plain data, so that it can be embedded in a page. */
 
 import type { Lang, Translated } from '../../i18n/language.ts';
 import type { Question } from './question.ts';
@@ -24,7 +24,7 @@ interface Common {
   /** For a question of the bank, its key (`key.ts`). */
   readonly id: string;
   readonly lesson: string;
-  /** Heading of the lesson below which the answer stands: `#anchor`, or '' for the lesson's beginning. */
+  /** The lesson heading that covers the answer: `#anchor`, or '' for the top of the lesson. */
   readonly anchor: string;
   readonly question: string;
   readonly place?: Place;
@@ -41,7 +41,7 @@ export type LocalQuestion = Common &
         readonly value: number;
         /** '' for a bare number. */
         readonly unit: AnswerUnit | '';
-        /** Largest accepted distance, in the unit. */
+        /** The largest accepted deviation, in `unit`. */
         readonly tolerance: number;
         readonly why: string;
         readonly typical: readonly { readonly value: number; readonly why: string }[];
@@ -61,10 +61,10 @@ export type LocalQuestion = Common &
 
 type BodyOf<Whole> = Whole extends Question ? Omit<Whole, 'source' | 'slide'> : never;
 
-/** A question without where it comes from. */
+/** A question without its source references. */
 export type QuestionBody = BodyOf<Question>;
 
-/** The question as a reader of that language sees it. */
+/** Localises a question. */
 export function localQuestion(question: QuestionBody, lang: Lang): LocalQuestion {
   const say = (text: Translated): string => text[lang];
   const explained = (part: Translated & { why: Translated }) => ({

@@ -1,4 +1,4 @@
-/** The learner record: sections of entries that merge one by one. */
+/** The learner's saved progress: sections of timestamped entries that are merged individually. */
 import { fits, rankOf, type Section, type Values } from './sections.ts';
 
 export interface Entry {
@@ -90,7 +90,7 @@ function wins(section: string, entry: Entry, other: Entry | undefined): boolean 
   return lead === 0 ? JSON.stringify(entry.value) > JSON.stringify(other.value) : lead > 0;
 }
 
-/** The order of the two makes no difference. */
+/** Merges two records. The argument order does not matter. */
 export function mergeRecords(a: LearnerRecord, b: LearnerRecord): LearnerRecord {
   return recordOf([...listEntries(a), ...listEntries(b)], Math.max(a.clearedAt, b.clearedAt));
 }
@@ -102,7 +102,7 @@ export function isAhead(a: LearnerRecord, b: LearnerRecord): boolean {
   return a.clearedAt > b.clearedAt || listEntries(a).some(isNew);
 }
 
-/** The sections in which `record` holds work that `kept` lacks. Opening a lesson is not work. */
+/** The sections in which `record` holds work that `saved` lacks. Opening a lesson does not count as work. */
 export function sectionsWithNewWork(record: LearnerRecord, kept: LearnerRecord): readonly string[] {
   const isNew = ([section, id, entry]: readonly [string, string, Entry]) => {
     const before = entryIn(kept, section, id)?.value ?? null;
@@ -112,7 +112,10 @@ export function sectionsWithNewWork(record: LearnerRecord, kept: LearnerRecord):
   return [...sections].filter((section) => section !== 'place' && section !== 'visits');
 }
 
-/** Merges a file or a summary. A deletion on either side does not stop it, and it deletes nothing. */
+/**
+ * Merges an imported file or summary. Clearing either record does not block the import, and the import deletes
+ * nothing.
+ */
 export function withImported(record: LearnerRecord, imported: LearnerRecord): LearnerRecord {
   const entries = listEntries(imported).flatMap(([section, id, entry]) => {
     const before = entryIn(record, section, id);

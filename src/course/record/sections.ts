@@ -1,4 +1,7 @@
-/** The sections of the learner record and what their entries hold. Checked by hand: every page loads this file. */
+/**
+ * The sections of the learner record and their value types. Validated without a schema library, because every page
+ * loads this file.
+ */
 import type { Help } from './help.ts';
 
 export interface Score {
@@ -48,7 +51,7 @@ export interface PlacementResult {
   readonly round?: unknown;
 }
 
-/** What a power cut cost a guest, in seconds. */
+/** A guest's downtime and data loss after a power cut, in seconds. */
 export interface Measurement {
   readonly downtimeS: number;
   readonly lostS: number;
@@ -59,13 +62,13 @@ export interface PastedResult {
   readonly checkedAt: number;
   readonly met: readonly string[];
   readonly unmet: readonly string[];
-  /** This output does not show them, but other output could. */
+  /** Goals that this output does not cover, although other output could. */
   readonly unseen: readonly string[];
-  /** No collected output shows them, so they are left to the learner. */
+  /** Goals that no collected output covers, so the learner has to check them. */
   readonly byHand: readonly string[];
 }
 
-/** A value may have more fields than are named here. They are kept, and the code that reads them checks them. */
+/** The value type of each section. Extra fields are preserved, and validated by the code that reads them. */
 export interface Values {
   /** By lesson id: it was read. */
   readonly lessons: true;

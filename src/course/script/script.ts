@@ -11,7 +11,7 @@ export interface Condition {
   readonly isMet: (world: Readonly<ShellWorld>) => boolean;
 }
 
-/** `PMX1# command`: typed, then waited for. */
+/** `PMX1# command`: the script types the command and waits for it. */
 export interface Command {
   readonly kind: 'command';
   readonly host: string;
@@ -24,15 +24,15 @@ export interface Command {
   readonly stopWhen?: Condition;
   /** The terminal is first brought back to its own prompt, from wherever the learner left it. */
   readonly isFresh?: boolean;
-  /** A recording has its own answers and delays as further lines, so the command is waited for only at the end. */
+  /** A recording holds answers and delays as separate lines, so the script waits for the command only at the end. */
   readonly isRecorded?: boolean;
 }
 
 export type ScriptLine = (
   | Command
-  /** `PMX1< answer`: typed into what runs there, without waiting. */
+  /** `PMX1< answer`: input for the program running on that host. The script does not wait. */
   | { readonly kind: 'answer'; readonly host: string; readonly text: string }
-  /** `@ node PMX2`: what follows is shown from there. */
+  /** `@ node PMX2`: shows the following lines from that node. */
   | { readonly kind: 'node'; readonly host: string }
   /** `@ until NAME…`: time passes until all are true. */
   | { readonly kind: 'until'; readonly conditions: readonly Condition[] }
@@ -41,7 +41,7 @@ export type ScriptLine = (
   /** `@ fault power-off PMX2`, `@ advance 10s`, `@ key ctrl-c`. */
   | Directive
 ) & {
-  /** Its place in the script, from 0. */
+  /** The zero-based line number in the script. */
   readonly row?: number;
 };
 
@@ -69,8 +69,8 @@ function inputOf(directive: string): Input | undefined {
 }
 
 /**
- * The meaning of one line; undefined for an empty one and for a remark (`// …`).
- * @throws RangeError when it is none of the kinds above.
+ * Parses one line. Returns undefined for an empty line or a comment (`// …`).
+ * @throws RangeError for invalid syntax.
  */
 export function parseScriptLine(line: string): ScriptLine | undefined {
   if (line.trim() === '' || line.startsWith('//')) return undefined;
@@ -143,7 +143,7 @@ export function scriptEntries(script: string): (string | SetupLine)[] {
 }
 
 /**
- * Its commands must exit with 0 unless their entry says otherwise.
+ * Parses a setup script. Its commands must exit with 0 unless their entry specifies otherwise.
  * @throws ScriptError
  */
 export function parseSetup(
@@ -154,7 +154,7 @@ export function parseSetup(
 }
 
 /**
- * Its commands may fail, since showing an error can be the point, but they must end.
+ * Parses a solution script. Its commands may fail, since showing an error can be the point, but they must end.
  * @throws ScriptError
  */
 export function parseSolution(script: string, find: FindCondition = () => undefined): readonly ScriptLine[] {
@@ -168,7 +168,7 @@ export function parseSolution(script: string, find: FindCondition = () => undefi
   });
 }
 
-/** How long one script of an exercise may wait. */
+/** The maximum total wait in one script of an exercise. */
 export const SCRIPT_MS_MAX = 86_400_000;
 
 export function totalWait(lines: readonly (ScriptLine | Input)[]): number {

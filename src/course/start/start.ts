@@ -1,4 +1,7 @@
-/** The state a run begins in, as plain data. Loads neither the simulator nor the schema. */
+/**
+ * A Start describes the initial state of a simulation, as plain data. This module loads neither the simulator nor the
+ * schema.
+ */
 import type { PveRelease } from '../../simulator/os/pve-releases.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { splitName } from '../../simulator/scenarios/bench-name.ts';
@@ -42,7 +45,7 @@ export interface SetupLine {
   readonly exit: number | 'any';
 }
 
-/** The setup of a built-in lab (revision 1 by default), or the demo up to, but without, a step. */
+/** Refers to the setup of a built-in lab (revision 1 by default), or to the demo steps before the named one. */
 export type StepsReference = { readonly lab: string; readonly revision?: number } | { readonly demo: string };
 
 /** A string is a script line (`PMX1# …`, `PMX1< …`, `@ …`) that must succeed. */
@@ -60,7 +63,7 @@ export interface Start {
   readonly showSetup?: boolean;
   /** Lets `explain` include the faults of the setup. */
   readonly explainSetup?: boolean;
-  /** Makes `explain` refuse, because it would print what an exam asks for. */
+  /** Disables `explain`, which would give away the exam's answers. */
   readonly isExam?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** A button of the web interface, defined once: its dialog, the command that it runs, and the way back from that command. */
+/**
+ * An action defines a button of the web interface: its dialog, the command it runs, and how to map that command back
+ * to clicks.
+ */
 import { clusterResources, type ResourceRow } from '../../shell/api/resources.ts';
 import type { Request, ShellWorld } from '../../shell/types.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
@@ -7,14 +10,14 @@ import { type Form, fieldValue, problemOf, type Values } from './form.ts';
 import type { Label, LabelText } from './labels.ts';
 import type { PageId } from './menus.ts';
 
-/** The World, the node whose interface is open, and the reader's words. */
+/** The World, the node whose interface is open, and the labels in the user's language. */
 export interface Viewer {
   readonly world: ShellWorld;
   readonly host: string;
   readonly text: LabelText;
 }
 
-/** What a button is about: an entry of the tree, and the selected row of its page. */
+/** The object that a button acts on: a resource in the tree, and the selected row of its page. */
 export interface Target {
   readonly resource: string;
   readonly row?: string | undefined;
@@ -29,9 +32,9 @@ export interface Context extends Viewer {
   readonly row: string | undefined;
 }
 
-/** One visit to the interface: a page, and perhaps a button on it with the values for its dialog. */
+/** One step of a click path: a page, and optionally a button on it with the values for its dialog. */
 export interface Click extends Target {
-  /** The browser tab. */
+  /** The node whose browser tab is used. */
   readonly host: string;
   /** Absent for a button in the header or the title bar. */
   readonly page?: PageId | undefined;
@@ -40,16 +43,16 @@ export interface Click extends Target {
   readonly values?: Values | undefined;
 }
 
-/** Stands for the text that an earlier click has copied. */
+/** Placeholder for the text that an earlier click has copied. */
 export const COPIED = '\u0000copied';
 
-/** With neither `form` nor `request`, the button opens a window that only shows something. */
+/** A button. With neither `form` nor `request`, it opens a read-only window. */
 export interface Action {
   readonly id: string;
   readonly label: Label;
-  /** The drop-down button that it is an entry of. */
+  /** The drop-down menu that contains this action. */
   readonly menu?: Label;
-  /** The title of its table, where the page has several or the label alone does not tell what it is for. */
+  /** The title of the button's table, if the page has several or the label alone is ambiguous. */
   readonly section?: Label;
   readonly needsRow?: boolean;
   /** The task viewer opens when its request starts a task. */
@@ -57,7 +60,7 @@ export interface Action {
   readonly isEnabled?: (context: Context) => boolean;
   /** `values` may lack fields. Without a form, the request is sent at once. */
   readonly form?: (context: Context, values: Values) => Form;
-  /** `values` has every field of the form. */
+  /** Builds the request to send. `values` has every field of the form. */
   readonly request?: (context: Context, values: Values) => Request;
   /**
    * The clicks that do what the command does, or undefined if it is another command or has an option without a field.
@@ -68,7 +71,10 @@ export interface Action {
   readonly copiedSample?: (context: Context, values: Values) => string;
   /** Its request joins commands with `&&`, and `recognize` reads all of them. */
   readonly readsChain?: boolean;
-  /** Its request includes this action's, so a path leaves that one out if it follows on the same node. */
+  /**
+   * The id of another action that this request includes. A click path omits that action if it follows on the same
+   * node.
+   */
   readonly alsoDoes?: string;
 }
 
@@ -91,7 +97,7 @@ export function isEnabled(action: Action, context: Context): boolean {
   return (!action.needsRow || context.row !== undefined) && (action.isEnabled?.(context) ?? true);
 }
 
-/** A form that only asks whether the user means it. */
+/** Creates a yes/no confirmation dialog. */
 export function confirmation({ text }: Viewer, question: string): Form {
   return { title: text('confirm'), question, fields: [], submit: text('yes') };
 }
@@ -99,12 +105,12 @@ export function confirmation({ text }: Viewer, question: string): Form {
 export interface FilledForm {
   readonly form: Form;
   readonly values: Values;
-  /** By field name. */
+  /** Validation messages by field name. */
   readonly problems: Values;
   readonly isValid: boolean;
 }
 
-/** A default may depend on other fields, and those on others. */
+/** Maximum passes for resolving defaults, which may depend on other fields' defaults. */
 const DEFAULT_ROUNDS = 4;
 
 /** The action's dialog with what the user has entered; undefined if it has none. */

@@ -1,4 +1,4 @@
-/** What the learner's browser shows, as plain data: one tab for each node's web interface. */
+/** The state of the simulated browser, as plain data: one tab for each node's web interface. */
 import type { Target } from './action.ts';
 import type { Values } from './form.ts';
 import type { PageId, ResourceKind } from './menus.ts';
@@ -11,9 +11,9 @@ export interface OpenDialog extends Target {
   readonly entered: Values;
   readonly tab: number;
   readonly isAdvanced: boolean;
-  /** The user has tried to go on, so empty required fields are marked too. */
+  /** The user has tried to submit, so empty required fields are marked too. */
   readonly isChecked?: boolean;
-  /** The last request failed with these messages, by field name. `''` has what belongs to no field. */
+  /** Error messages of the last request, by field name. The key `''` holds errors that belong to no field. */
   readonly refusals?: Values | undefined;
 }
 
@@ -28,7 +28,7 @@ export interface NodeTab extends Target {
   readonly sent?: { readonly number: number; readonly action: string } | undefined;
   /** The task whose viewer is open. */
   readonly task?: string | undefined;
-  /** The dialog behind that task. It opens again if the task fails. */
+  /** The dialog that started the open task. It reopens if the task fails. */
   readonly retry?: { readonly number: number; readonly dialog: OpenDialog } | undefined;
   /** The text of an error window. */
   readonly error?: string | undefined;
@@ -51,7 +51,7 @@ export function withTab(browser: Browser, host: string, change: Partial<NodeTab>
   return { ...browser, tabs: { ...browser.tabs, [host]: { ...tabOf(browser, host), ...change } } };
 }
 
-/** One click or entry. All but `tab` go to the tab in front. */
+/** One click or field entry. All kinds except `tab` apply to the tab in front. */
 export type Gesture =
   | { readonly kind: 'tab'; readonly host: string }
   | { readonly kind: 'view'; readonly view: TreeView }

@@ -1,4 +1,7 @@
-/** What a dialog is made of. All values are texts: a switch holds `1` or `0`, a list its items joined by commas. */
+/**
+ * Form and field definitions for dialogs. All values are strings: `1` or `0` for a switch, comma-separated items for
+ * a list.
+ */
 import type { LabelText } from './labels.ts';
 
 export type Values = Readonly<Record<string, string>>;
@@ -18,15 +21,15 @@ interface FieldBase {
   /** Its value until the user enters one. */
   readonly initial: string;
   readonly isRequired?: boolean;
-  /** The real message if the value, which is not empty, is invalid. */
+  /** Returns Proxmox VE's error message for an invalid value. Not called for an empty one. */
   readonly validate?: (value: string) => string | undefined;
   /** Greyed out by another field's value, as in Proxmox VE. It keeps `initial`. */
   readonly isDisabled?: boolean;
-  /** Shown for the look of the real dialog. It keeps `initial`. */
+  /** Shown only to match the real dialog. It keeps `initial`. */
   readonly isNotSimulated?: boolean;
   /** Shown only while "Advanced" is ticked. */
   readonly isAdvanced?: boolean;
-  /** While it is empty, an "Add" button stands in its place and gives it this value. */
+  /** While the field is empty, it is replaced by an "Add" button that sets this value. */
   readonly whenAdded?: string | undefined;
   /** A short text beside the field. */
   readonly hint?: string | undefined;
@@ -64,11 +67,11 @@ export type Field = FieldBase &
         readonly numberColumn?: string;
       }
     | { readonly kind: 'switch' }
-    /** To be read only. */
+    /** Read-only text. */
     | { readonly kind: 'fact' }
   );
 
-/** An error disables the dialog's button. */
+/** A message in a dialog. An error disables the submit button. */
 export interface Note {
   readonly mark: 'info' | 'warning' | 'error';
   readonly text: string;
@@ -85,9 +88,9 @@ export interface Form {
   /** A table of settings and their values on the last tab. */
   readonly summary?: readonly (readonly [string, string])[];
   readonly notes?: readonly Note[];
-  /** The label of its button. */
+  /** The label of the submit button. */
   readonly submit: string;
-  /** Its button copies this text and sends nothing. */
+  /** If set, the submit button copies this text instead of sending a request. */
   readonly copies?: string;
 }
 
@@ -103,7 +106,10 @@ export function optionsFor(names: readonly string[]): Option[] {
   return names.map((name) => ({ value: name, label: name }));
 }
 
-/** What a field holds. Blanks around a text are dropped, a number may have a decimal comma, and a choice that is gone is forgotten. */
+/**
+ * Returns a field's normalised value: trims text, accepts a decimal comma and drops choices that are no longer
+ * offered.
+ */
 export function fieldValue(field: Field, entered: Values): string {
   const value = isEditable(field) ? entered[field.name] : undefined;
   if (value === undefined) return field.initial;

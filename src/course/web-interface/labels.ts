@@ -1,4 +1,4 @@
-/** The words of the web interface. `proxmox-ve*.json` has Proxmox VE's own labels, to the letter. */
+/** Label keys of the web interface. `proxmox-ve*.json` holds Proxmox VE's own labels verbatim. */
 import type own from '../../../content/i18n/cluster-view.en.json';
 import type common from '../../../content/i18n/proxmox-ve.en.json';
 import type ceph from '../../../content/i18n/proxmox-ve-ceph.en.json';

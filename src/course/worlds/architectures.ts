@@ -1,3 +1,3 @@
-/** The three ways to run a guest that the course compares. */
+/** The three architectures that the course compares. */
 export const architectures = ['single-node', 'dual-node', 'ceph'] as const;
 export type Architecture = (typeof architectures)[number];

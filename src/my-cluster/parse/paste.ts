@@ -1,4 +1,4 @@
-/** What pasted output says, before anything is assumed. All strings are untrusted. */
+/** The facts parsed from pasted command output, before any assumptions are applied. All strings are untrusted. */
 
 import type { Node, Tie } from '../inventory.ts';
 import { LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
@@ -67,7 +67,7 @@ export interface PastedNode {
   isDead?: boolean;
 }
 
-/** What a machine says about itself. It need not be a node. */
+/** Facts from a host's own output. The host need not be a cluster node. */
 export interface PastedHost {
   version?: number;
   memoryBytes?: number;
@@ -117,7 +117,7 @@ export interface PastedStorage {
   holdsGuests: boolean;
 }
 
-/** From a guest's configuration. */
+/** The resources that a guest depends on, from its configuration. */
 export interface GuestNeeds {
   /** The system disk comes first. */
   disks: {
@@ -128,7 +128,7 @@ export interface GuestNeeds {
     skipsBackup: boolean;
     size?: string;
   }[];
-  /** ISO images and snippets, which are ties unless their storage is shared. */
+  /** ISO images and snippets, which pin the guest to its node unless their storage is shared. */
   files: (Tie & { storage: string })[];
   ties: Tie[];
   bridges: string[];
@@ -149,7 +149,7 @@ export interface PastedGuest {
   haRequest?: string;
   haGroup?: string;
   isNeverRelocated?: boolean;
-  /** Empty if it is in none. */
+  /** Empty if the guest is in no resource pool. */
   resourcePool?: string;
   isRunning?: boolean;
   isTemplate?: boolean;
@@ -239,7 +239,7 @@ export interface PastedSettings {
   masterState?: 'active' | 'gone' | 'unknown';
   fencing?: 'armed' | 'disarmed' | 'unknown';
   scheduler?: string;
-  /** Also disabled ones. */
+  /** Whether any HA rules exist, including disabled ones. */
   hasRules?: boolean;
 }
 
@@ -275,7 +275,7 @@ export interface PastedTopic {
   readonly host?: string;
 }
 
-/** Overrides a `PastedTopic`. With a guest, it concerns only that guest. */
+/** A problem in the pasted text. It overrides a `PastedTopic`, or affects only `guest` if that is set. */
 export interface PastedFlaw {
   readonly kind: 'unclear' | 'failed' | 'unreachable' | 'cutOff' | 'flat';
   readonly line: number;
@@ -283,14 +283,14 @@ export interface PastedFlaw {
   readonly host?: string;
   readonly guest?: number;
   readonly text?: string;
-  /** The command whose output has it. A later, complete output of that command mends it. */
+  /** The command whose output has the problem. A later, complete output of that command clears it. */
   readonly source?: string;
 }
 
 export interface Paste {
   readonly topics: PastedTopic[];
   flaws: PastedFlaw[];
-  /** By name; the empty name is the machine of output without a prompt. */
+  /** By host name. Output without a prompt is filed under the empty name. */
   readonly hosts: Map<string, PastedHost>;
   readonly settings: PastedSettings;
   nodes: PastedNode[];
@@ -325,7 +325,7 @@ export interface Paste {
       readonly inactiveOn: Set<string | undefined>;
     }
   >;
-  /** What time it was, in seconds on a node's wall clock. */
+  /** Readings of the current time, in seconds on a node's wall clock. */
   readonly clocks: { readonly line: number; readonly host?: string; readonly seconds: number }[];
   /** The ids of the known commands whose output is complete. */
   readonly shownCommands: Set<string>;

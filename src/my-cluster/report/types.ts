@@ -25,7 +25,7 @@ export interface Failure {
 
 export interface StorageImpact {
   readonly id: string;
-  /** The nodes that feel it. */
+  /** The affected nodes. */
   readonly nodes: readonly string[];
   /** `paused`: I/O resumes by itself. `stalled`: I/O hangs until the repair. `lost`: data is gone. */
   readonly state: 'paused' | 'stalled' | 'lost' | 'unknown';
@@ -33,14 +33,14 @@ export interface StorageImpact {
 }
 
 export interface Impact {
-  /** `holds` if any node keeps it. `unknown` if it depends on votes or links that were not read. */
+  /** `holds` if any node keeps quorum. `unknown` if that depends on votes or links that were not read. */
   readonly quorum: 'holds' | 'lost' | 'unknown';
   /** Nodes that are on but have no quorum in the end. */
   readonly withoutQuorum: readonly string[];
   /** Nodes that their watchdog has reset. */
   readonly fenced: readonly string[];
   readonly wasMaster: boolean;
-  /** The ZFS pools of the failure's node. The state is `UNKNOWN` if the layout is. */
+  /** The ZFS pools of the failure's node. The state is `UNKNOWN` if the layout is unknown. */
   readonly pools: readonly { readonly name: string; readonly state: string }[];
   /** Nodes that clients no longer reach; with `bridges`, only the guests on those. */
   readonly cutOff: readonly { readonly node: string; readonly bridges?: readonly string[] }[];
@@ -50,6 +50,7 @@ export interface Impact {
   readonly failoverS?: number;
 }
 
+/** The reason why a guest stays down. */
 export type DownReason =
   | 'notHa'
   | 'noQuorum'
@@ -77,6 +78,7 @@ export type DownReason =
   /** Its Ceph or external storage hangs or has lost data. */
   | 'storage';
 
+/** The uncertainty that makes a guest's outcome unknown. */
 export type Doubt =
   | 'quorum'
   /** Whether it is an HA resource, or whether HA works. */
@@ -117,11 +119,11 @@ export type Outcome =
       readonly kind: 'back';
       readonly node: string;
       readonly downtimeS: number;
-      /** The most that can be lost; absent if the age of the replica is unknown. */
+      /** The maximum data loss in seconds; absent if the age of the replica is unknown. */
       readonly lossS?: number;
       /** The replica is older than its schedule allows. */
       readonly isStale?: boolean;
-      /** Other nodes that HA may pick on another day, and on which it would not start. */
+      /** Other nodes that HA might pick instead, and on which the guest would not start. */
       readonly badTargets?: readonly string[];
     }
   /** `isOnlyCopy`: no other node or storage has its disks, so they are lost unless the failed part can be repaired. */
@@ -132,7 +134,7 @@ export type Outcome =
 export interface Row {
   readonly failure: Failure;
   readonly impact: Impact;
-  /** The guests that notice the failure. Other running guests are unaffected. */
+  /** The affected guests. All other running guests are unaffected. */
   readonly guests: readonly { readonly id: number; readonly outcome: Outcome }[];
   /** Affected nodes that may have guests which the text does not show. */
   readonly unseen: readonly string[];

@@ -37,7 +37,7 @@ const seconds = z.int().check(z.gte(0), z.lte(LIMITS.seconds));
 const id = z.string().check(z.regex(/^slide-[a-z0-9-]{1,30}$/));
 const own = { id, seconds, notes: text(LIMITS.notes) };
 
-/** How the slide with the course's live demo shows it. */
+/** The steps and layouts to use on the slide with the course's live demo. */
 const demoPlan = z.object({
   steps: z.optional(z.array(text(64)).check(z.minLength(1), z.maxLength(STEPS_MAX))),
   layouts: z.optional(z.record(text(64), z.enum(LAYOUTS))),

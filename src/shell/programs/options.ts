@@ -1,20 +1,23 @@
-/** Options of GNU programs from one declaration: short, long, bundled, abbreviated, `--`; with getopt's messages. */
+/**
+ * A GNU-style option parser with getopt's error messages. Supports short, long, bundled and abbreviated options, and
+ * `--`.
+ */
 import { expandNames, ignoredNote, rejectIfListed } from '../not-simulated.ts';
 import type { Process } from '../types.ts';
 
 export interface OptionSpec {
-  /** What the program asks for; the long name when there is one. */
+  /** The key that the program looks the option up by: the long name, if there is one. */
   readonly name: string;
   readonly short?: string;
   readonly long?: string;
   readonly argument?: 'required' | 'optional';
 }
 
-/** Options as given, in order, and the words that are none. */
+/** The parsed options and operands. */
 export interface Options {
   readonly operands: readonly string[];
   has(name: string): boolean;
-  /** Value of the last use; undefined when it was not given. */
+  /** The value of the last occurrence; undefined if the option was not given. */
   value(name: string): string | undefined;
   values(name: string): readonly string[];
   /** Which of these was given last. */
@@ -23,7 +26,7 @@ export interface Options {
 
 export type ParsedOptions =
   | { readonly ok: true; readonly options: Options }
-  /** Why not, as getopt says it after the program's name. */
+  /** The error, as getopt prints it after the program's name. */
   | { readonly ok: false; readonly message: string };
 
 interface Use {
@@ -57,7 +60,7 @@ class Given implements Options {
   }
 }
 
-/** Why a word is no option, as getopt prints it after the program's name. */
+/** An invalid option. The message is the one that getopt prints after the program's name. */
 class OptionFault extends Error {}
 
 class UnknownOption extends OptionFault {
@@ -72,7 +75,7 @@ class UnknownOption extends OptionFault {
 }
 
 interface ParseSettings {
-  /** The first word that is no option ends them (`env`, `xargs`), instead of options anywhere. */
+  /** Stop parsing options at the first operand, as `env` and `xargs` do. */
   readonly stopsAtOperand?: boolean;
   /** Options of the real program that are not simulated. */
   readonly missing?: string;
@@ -123,8 +126,8 @@ function takeShort(specs: readonly OptionSpec[], letters: string, rest: string[]
 }
 
 /**
- * Reads a program's words.
- * @throws NotSimulated for an option that is listed as missing
+ * Parses a program's arguments.
+ * @throws NotSimulated for an option that is listed in `missing`
  */
 export function parseOptions(
   specs: readonly OptionSpec[],
@@ -158,8 +161,8 @@ export function parseOptions(
 }
 
 /**
- * Declares options in short: `-n`, `--lines`, `-n/--lines=`; `=` wants an argument, `=?` may have one. They are
- * asked for by their long name, or by their letter when they have none.
+ * Declares options in a compact notation: `-n`, `--lines`, `-n/--lines=`. `=` marks a required argument, `=?` an
+ * optional one. An option is looked up by its long name, or by its letter if it has none.
  */
 export function declareOptions(...texts: readonly string[]): OptionSpec[] {
   return texts.map((text) => {

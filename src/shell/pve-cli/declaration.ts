@@ -1,10 +1,13 @@
-/** How a Proxmox VE tool is declared: parser, usage, refusals and completion all come from this. */
+/**
+ * Declarations of Proxmox VE command-line tools. Parsing, usage text, validation and completion are all derived from
+ * them.
+ */
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import type { Completion, Process, Run } from '../types.ts';
 
-/** What not every release of Proxmox VE has. */
+/** The Proxmox VE releases that have a command or parameter. */
 interface Dated {
-  /** The first that has it: `8` or `9.1`; all when absent. */
+  /** The first release that has it, such as `8` or `9.1`. Absent if it has always existed. */
   readonly since?: string;
   /** The first release that no longer has it in this form. */
   readonly until?: string;
@@ -13,62 +16,65 @@ interface Dated {
 export interface ParameterDeclaration extends Dated {
   readonly name: string;
   readonly type: 'string' | 'integer' | 'boolean';
-  /** Of an integer. */
+  /** The range of an integer. */
   readonly minimum?: number;
   readonly maximum?: number;
-  /** Of a string, in characters. */
+  /** The maximum length of a string, in characters. */
   readonly maxLength?: number;
-  /** A list: items are separated by commas, and the option may be given several times. `refuse` judges each item. */
+  /** Items are separated by commas, and the option may be repeated. Each item is validated separately. */
   readonly isList?: boolean;
-  /** What the usage shows as value: `[address=]<IP>`; `<string>` and the like when absent. */
+  /** The value placeholder in the usage text, such as `[address=]<IP>`. Defaults to the type, such as `<string>`. */
   readonly valueText?: string;
-  /** Says what is wrong with a value of the right type, in the tool's words; undefined when it is fine. `name` is how the parameter was called: `net0`. */
+  /**
+   * Validates a value of the right type. Returns the tool's error message, or undefined if it is valid. `name` is the
+   * concrete parameter name, such as `net0`.
+   */
   readonly refuse?: (value: string, name: string) => string | undefined;
-  /** Values offered by completion, as this host knows them. */
+  /** Returns the values that tab completion offers on this host. */
   readonly candidates?: (process: Pick<Process, 'ctx' | 'host'>) => readonly string[];
   readonly description: string;
 }
 
 interface ArgumentDeclaration extends ParameterDeclaration {
   readonly isOptional?: boolean;
-  /** Takes all words that are left. */
+  /** Takes all remaining arguments. */
   readonly isRest?: boolean;
 }
 
 export interface OptionDeclaration extends ParameterDeclaration {
   readonly isRequired?: boolean;
-  /** Not simulated: it is refused as such, with or without a value. */
+  /** The option is rejected as not simulated, with or without a value. */
   readonly isMissing?: boolean;
-  /** `link[n]` stands for `link0` to `linkN` with this highest number. */
+  /** The highest index of a numbered option: with 7, `link[n]` expands to `link0` to `link7`. */
   readonly highestNumber?: number;
 }
 
-/** Values by parameter name, verified. A rest argument comes as one text per word under `rest`. */
+/** Validated values by parameter name. `rest` holds the values of a rest argument. */
 export interface Parameters {
   readonly text: Readonly<Record<string, string>>;
   readonly rest: readonly string[];
 }
 
 export interface CommandDeclaration extends Dated {
-  /** `['qdevice', 'setup']`; one word for a plain command. */
+  /** The command's name: `['qdevice', 'setup']`, or one word for a plain command. */
   readonly words: readonly string[];
-  /** Words of the command it is another name of: an alias is typed in full and not listed. */
+  /** The command that this is an alias of. An alias cannot be abbreviated and is not listed. */
   readonly aliasOf?: readonly string[];
-  /** Class that implements it: the usage lists commands class by class, in this order. */
+  /** The upstream class that implements the command. The usage text groups and orders commands by class. */
   readonly implementedBy: string;
   readonly arguments: readonly ArgumentDeclaration[];
   readonly options: readonly OptionDeclaration[];
-  /** Of a command that is not simulated: the end of its usage line. Nothing that is typed behind it is judged. */
+  /** Set for a command that is not simulated: the rest of its usage line. Its arguments are not validated. */
   readonly pendingUsage?: string;
-  /** Its result is a table, laid out as FORMAT_OPTIONS ask for. */
+  /** The result is a table, formatted according to `FORMAT_OPTIONS`. */
   readonly hasFormatOptions?: boolean;
-  /** What is wrong with values that are fine by themselves: lines in the schema's words. */
+  /** Validates combinations of individually valid values. Returns error lines in the upstream schema's wording. */
   readonly verifyTogether?: (parameters: Parameters) => readonly string[];
   readonly description: string;
   readonly run: (process: Process, parameters: Parameters) => Run;
 }
 
-/** The commands, and those that go by another name too: `move-disk` for `disk move`. */
+/** Returns the commands plus their aliases, such as `move-disk` for `disk move`. */
 export function withAliases(
   commands: readonly CommandDeclaration[],
   aliases: Readonly<Record<string, string>>,
@@ -81,7 +87,7 @@ export function withAliases(
   return [...commands, ...others];
 }
 
-/** A word that is not in a list, in the schema's words. */
+/** Creates a validator for an enumeration, with the upstream schema's error message. */
 export function refuseUnlessIn(words: readonly string[]): (value: string) => string | undefined {
   return (value) =>
     words.includes(value)
@@ -91,7 +97,7 @@ export function refuseUnlessIn(words: readonly string[]): (value: string) => str
 
 const FORMATS = ['json', 'json-pretty', 'text', 'yaml'];
 
-/** Options of how a result is laid out. */
+/** The output format options. */
 const FORMAT_OPTIONS: readonly OptionDeclaration[] = [
   {
     name: 'human-readable',
@@ -115,7 +121,7 @@ export interface ToolDeclaration {
   readonly commands: readonly CommandDeclaration[];
 }
 
-/** Options that came with a release, whatever the command. */
+/** The release that introduced each of these options, for all commands. */
 const SINCE: Readonly<Record<string, string>> = {
   'allow-ksm': '9.1',
   'amd-sev': '8',
@@ -137,7 +143,7 @@ const SINCE: Readonly<Record<string, string>> = {
   'zfs-base-path': '9.1',
 };
 
-/** A tool with the commands and options that a host's release has. */
+/** Restricts a tool to the commands and options of the host's release. */
 export function toolOn({ ctx, host }: Pick<Process, 'ctx' | 'host'>, tool: ToolDeclaration): ToolDeclaration {
   const isAtLeast = (release: string) => isPveAtLeast(ctx.world.os[host], release);
   const has = ({ since, until }: Dated) =>
@@ -149,19 +155,19 @@ export function toolOn({ ctx, host }: Pick<Process, 'ctx' | 'host'>, tool: ToolD
   return { ...tool, commands };
 }
 
-/** All option names a declaration stands for: `link[n]` gives link0 to link7. */
+/** Expands a declaration to its option names: `link[n]` gives link0 to link7. */
 export function optionNames(option: OptionDeclaration): string[] {
   if (option.highestNumber === undefined) return [option.name];
   const stem = option.name.replace('[n]', '');
   return Array.from({ length: option.highestNumber + 1 }, (_, number) => `${stem}${number}`);
 }
 
-/** All options of a command, those of the layout included. */
+/** All options of a command, including the format options. */
 export function optionsOf({ options, hasFormatOptions }: CommandDeclaration): readonly OptionDeclaration[] {
   return hasFormatOptions ? [...options, ...FORMAT_OPTIONS] : options;
 }
 
-/** The option a full name belongs to. */
+/** Finds an option by its full name. */
 export function findOption(command: CommandDeclaration, name: string): OptionDeclaration | undefined {
   return optionsOf(command).find((option) => optionNames(option).includes(name));
 }

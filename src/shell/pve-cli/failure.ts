@@ -1,16 +1,19 @@
 import type { Process, Run } from '../types.ts';
 
-/** What a Perl `die` of a Proxmox VE tool says. Thrown inside the tool, printed at its edge, never seen outside. */
+/**
+ * The equivalent of a Perl `die` in a Proxmox VE tool. It is caught and printed at the tool's top level and never
+ * escapes.
+ */
 export class Failure extends Error {}
 
 export function fail(message: string): never {
   throw new Failure(message);
 }
 
-/** A parameter that is refused only when it is put to use. The tool adds how the command is called. */
+/** A parameter error that is found only while the command runs. The tool appends the command's usage. */
 export class ParameterFailure extends Failure {}
 
-/** Refuses a parameter in the words of the schema. */
+/** Rejects a parameter with the upstream schema's error message. */
 export function failParameter(name: string, problem: string): never {
   throw new ParameterFailure(`400 Parameter verification failed.\n${name}: ${problem}`);
 }
@@ -18,7 +21,7 @@ export function failParameter(name: string, problem: string): never {
 /** Exit status of an uncaught error of the Proxmox VE tools. */
 const FAILURE_EXIT = 255;
 
-/** Runs a command; a `Failure` becomes its message on standard error and exit status 255. */
+/** Runs a command. A `PveError` is printed to standard error and gives exit status 255. */
 export function* catchFailure(process: Process, run: () => Run): Run {
   try {
     return yield* run();

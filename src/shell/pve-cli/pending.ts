@@ -1,9 +1,11 @@
-/** What the real tool has and the simulator has not: known by name, and said so instead of being called unknown. */
+/**
+ * Declares real options and commands that are not simulated, so that they are reported as such instead of as unknown.
+ */
 import { immediate } from '../immediate.ts';
 import type { CommandDeclaration, OptionDeclaration } from './declaration.ts';
 import { catchFailure, fail } from './failure.ts';
 
-/** Declares such an option: refused when it is given. */
+/** Declares an option that is rejected as not simulated. */
 export function pendingOption(name: string, type: OptionDeclaration['type'] = 'string'): OptionDeclaration {
   return {
     name,
@@ -14,12 +16,15 @@ export function pendingOption(name: string, type: OptionDeclaration['type'] = 's
   };
 }
 
-/** An option whose effect nobody can see here: it is taken, and makes no difference. */
+/** Declares an option that is accepted but has no visible effect in the simulator. */
 export function idleOption(name: string, type: OptionDeclaration['type'] = 'boolean'): OptionDeclaration {
   return { name, type, description: 'Makes no difference here.' };
 }
 
-/** Declares such a command by its usage line without the tool: `scan cifs <server> [OPTIONS]`. */
+/**
+ * Declares a command that is not simulated, from its usage line without the tool's name:
+ * `scan cifs <server> [OPTIONS]`.
+ */
 export function pendingCommand(tool: string, implementedBy: string, usage: string): CommandDeclaration {
   const [, command = '', pendingUsage = ''] = /^([a-z- ]*[a-z])\b\s*(.*)$/.exec(usage) ?? [];
   return {

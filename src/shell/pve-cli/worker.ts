@@ -1,20 +1,20 @@
-/** Commands that a worker process does as a task: what it prints goes to the terminal and into the task's log. */
+/** Runs a command as a Proxmox VE worker task, whose output goes to both the terminal and the task log. */
 import { takePid } from '../../simulator/os/units.ts';
 import { endTask, startTask, type TaskSpec, writeTaskLog } from '../../simulator/tasks/tasks.ts';
 import type { Process, Run } from '../types.ts';
 import { Failure } from './failure.ts';
 
-/** A task that a tool of this name does. */
+/** The task's type and id, and the name of the tool that starts it. */
 interface WorkerSpec extends Pick<TaskSpec, 'type' | 'id'> {
   readonly tool: string;
 }
 
-/** What a worker says that was told to end: by Ctrl-C, or by whoever waited for the command. */
+/** The task status when the worker is interrupted by Ctrl-C or by its caller. */
 const INTERRUPTED = 'received interrupt';
 
 /**
- * Runs something as a task of root, in the foreground. Its log streams to the terminal, all of it to standard output;
- * of the closing line only an error is shown, by whoever catches the `Failure`.
+ * Runs `run` as a foreground task of root. The whole log streams to standard output. The final status line is not
+ * printed; an error is printed by the code that catches the `PveError`.
  */
 export function* asTask(
   process: Process,

@@ -1,4 +1,4 @@
-/** A shell at work: where it runs, what it remembers, where its text goes. */
+/** The context in which a shell executes commands, and the exceptions it uses for control flow. */
 
 import { detached, type FrameSlot } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
@@ -11,20 +11,23 @@ import type { Scheduler } from './strands.ts';
 import type { Output, Streams } from './streams.ts';
 import type { Terminal } from './terminal.ts';
 
-/** What all shells of a run share. It lives outside the World, which keeps what it needs to be made again. */
+/** The services shared by all shells of a simulation. They are not part of the World, but can be rebuilt from it. */
 export interface Machine {
-  /** Of the rule in hand. */
+  /** The context of the handler that is currently running. */
   ctx: ShellContext;
   readonly programs: ProgramTable;
   readonly builtins: ReadonlyMap<string, Builtin>;
   readonly scheduler: Scheduler;
   readonly terminal: Terminal;
   readonly jobs: Jobs;
-  /** Runs commands given as text in this shell; a syntax error is printed and gives 2, `exit` ends only this text. */
+  /**
+   * Parses and runs `source` in this shell. A syntax error is printed and gives exit code 2; `exit` ends only
+   * `source`.
+   */
   readonly interpret: (shell: Shell, source: string) => Run;
   /** Runs a parsed list in this shell; `exit` throws `ShellExit`. */
   readonly execute: (shell: Shell, list: List) => Run;
-  /** Sends a signal to a service's process by its id; false (and a complaint) when there is none. */
+  /** Sends a signal to a service's process. Prints an error and returns false if there is no such process. */
   readonly killProcess: (shell: Shell, pid: number, signal: number) => boolean;
 }
 
@@ -33,13 +36,13 @@ export interface Shell {
   readonly session: SessionState;
   readonly environment: ShellEnvironment;
   readonly streams: Streams;
-  /** What error messages begin with: `-bash` for a login shell, `bash: line 1` for one that was given its commands. */
+  /** The prefix of error messages: `-bash` for a login shell, `bash: line 1` for a non-interactive one. */
   readonly label: string;
-  /** Is the exit code being looked at, so that `set -e` must not act on it? */
+  /** Whether the exit code is being tested, so that `set -e` must ignore it. */
   readonly isGuarded: boolean;
-  /** Functions in functions, `$(…)` in `$(…)`: how deep. */
+  /** The nesting depth of function calls and `$(…)`. */
   readonly depth: number;
-  /** Below which frame what runs next has its own. */
+  /** The slot in which the next command stores its frame, so that it can be resumed. */
   readonly frame: FrameSlot;
 }
 
@@ -47,11 +50,11 @@ export interface Shell {
 export interface Builtin {
   readonly name: string;
   readonly run: (shell: Shell, args: readonly string[]) => Run;
-  /** Does it nothing that shows before it waits, or runs other commands, so that it can be begun again there? */
+  /** Whether it can safely be restarted on resume: it has no visible effect before it waits or runs other commands. */
   readonly isResumable?: boolean;
 }
 
-/** `exit`: ends the shell (a subshell only itself). */
+/** Thrown by `exit`. Ends the current shell or subshell. */
 export class ShellExit extends Error {
   readonly exitCode: number;
 
@@ -61,10 +64,10 @@ export class ShellExit extends Error {
   }
 }
 
-/** `return`, `break`, `continue` on their way to the function or loop they mean. */
+/** Thrown by `return`, `break` and `continue` to unwind to the enclosing function or loop. */
 export class Jump extends Error {
   readonly kind: 'return' | 'break' | 'continue';
-  /** Exit code of `return`; number of loops left to leave for the others. */
+  /** The exit code for `return`; otherwise the number of loops still to unwind. */
   readonly count: number;
 
   constructor(kind: Jump['kind'], count: number) {
@@ -74,7 +77,7 @@ export class Jump extends Error {
   }
 }
 
-/** The host a command runs on over the network has gone. */
+/** Thrown when the connection to a remote command's host is lost. */
 export class ConnectionLost extends Error {
   readonly host: string;
 
@@ -100,7 +103,7 @@ export function complain(shell: Shell, text: string): void {
   shell.streams.stderr.write(`${shell.label}: ${text}\n`);
 }
 
-/** Streams that lead to the session's own terminal. */
+/** Creates streams connected to the session's terminal. */
 export function terminalStreams(machine: Machine, session: string): Streams {
   const output = (stream: 'stdout' | 'stderr'): Output => ({
     isTty: true,
@@ -116,7 +119,7 @@ export function terminalStreams(machine: Machine, session: string): Streams {
   return { stdin: 'terminal', stdout: output('stdout'), stderr: output('stderr') };
 }
 
-/** The shell a session types into. What it runs cannot be resumed unless it is given a frame. */
+/** Creates a session's interactive shell. Its commands can be resumed only if `frame` is given. */
 export function sessionShell(machine: Machine, session: SessionState, frame: FrameSlot = detached()): Shell {
   return {
     machine,

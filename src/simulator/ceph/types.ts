@@ -5,31 +5,34 @@ import type { PmxcfsWorld } from '../pmxcfs/types.ts';
 /** A monitor; it has the name of its host. */
 export interface Monitor {
   readonly host: string;
-  /** On the public network: monitors are ranked by it. */
+  /** The address on the public network, which determines the monitor's rank. */
   readonly address: string;
 }
 
-/** The process that keeps one disk. */
+/** An object storage daemon (OSD), which manages one disk. */
 export interface Osd {
   readonly id: number;
   readonly host: string;
   readonly device: string;
   readonly deviceClass: string;
   readonly sizeBytes: number;
-  /** Absent = it was there from the beginning. */
+  /** The creation time; absent if it existed when the scenario began. */
   readonly madeAtMs?: number;
-  /** By the monitors' map: nothing is written to one that is down. */
+  /** Its state in the OSD map. Nothing is written to an OSD that is down. */
   isUp: boolean;
-  /** Does data belong on it? */
+  /** Whether it is `in`, so that data is placed on it. */
   isIn: boolean;
-  /** Since when nobody hears it; the map may not know that yet. */
+  /** When it stopped responding. The OSD map may not reflect that yet. */
   silentSinceMs?: number;
-  /** Its process has ended and its host lets the others know (`osd_fast_fail_on_connection_refused`): nobody waits for it. */
+  /**
+   * Its process has exited and its host refuses connections, so no timeout applies
+   * (`osd_fast_fail_on_connection_refused`).
+   */
   hasEnded?: true;
   downSinceMs?: number;
   /** It receives a placement group, or waits for one. */
   isRecovering?: true;
-  /** Somebody has taken it out: it stays out when it comes up. */
+  /** An administrator has marked it out, so it stays out when it comes up. */
   isOutByHand?: true;
 }
 
@@ -39,7 +42,7 @@ export type AutoscaleMode = 'on' | 'warn' | 'off';
 export interface PoolSettings {
   /** Copies of each object. */
   readonly size: number;
-  /** With fewer copies at hand nothing is read or written. */
+  /** With fewer copies available, all I/O blocks. */
   readonly minSize: number;
   readonly pgCount: number;
   readonly application: PoolApplication;
@@ -51,9 +54,9 @@ export interface Pool extends PoolSettings {
   readonly name: string;
   readonly objects: number;
   readonly storedBytes: number;
-  /** What its clients write over and over, as long as they can. */
+  /** The clients' continuous rewrite rate while I/O is possible. */
   readonly writtenObjectsPerSecond: number;
-  /** Version of the OSD map that brought it. */
+  /** The OSD map epoch in which the pool was created. */
   readonly epoch: number;
 }
 
@@ -63,16 +66,16 @@ export interface RbdSnapshot {
   readonly content: string;
 }
 
-/** A disk of a guest, cut into objects that lie in a pool. */
+/** A guest disk, stored as objects in a pool. */
 export interface RbdImage {
   readonly pool: string;
   readonly name: string;
   readonly createdAtMs: number;
-  /** As long as the disk is. */
+  /** The disk's content, at its full length. */
   readonly content: string;
   /** Oldest first. */
   readonly snapshots: readonly RbdSnapshot[];
-  /** `base-100-disk-0@__base__`: what it is a clone of. */
+  /** The snapshot that it was cloned from, such as `base-100-disk-0@__base__`. */
   readonly parent?: string;
   /** The guest that writes to it, and its host. */
   readonly writer?: SteadyWriter & { readonly host: string };
@@ -93,16 +96,16 @@ type CheckCode =
   | 'SLOW_OPS'
   | 'TOO_FEW_OSDS';
 
-/** Something that is not as it should be. */
+/** A failing Ceph health check. */
 export interface HealthCheck {
   readonly code: CheckCode;
-  /** Something does not work at all: HEALTH_ERR instead of HEALTH_WARN. */
+  /** HEALTH_ERR instead of HEALTH_WARN. */
   readonly isError?: true;
   readonly summary: string;
   readonly details: readonly string[];
 }
 
-/** What one OSD holds of a placement group. Both values are shares of the group's objects, from 0 to 1. */
+/** One OSD's copy of a placement group. Both values are fractions of the group's objects, from 0 to 1. */
 export interface Copy {
   readonly osd: number;
   /** Not backfilled yet. Only a copy without such objects can serve the group. */
@@ -126,9 +129,9 @@ export interface GroupRecord {
   readonly takesWrites: boolean;
   /** Changes whenever the group has to peer again. */
   readonly interval: string;
-  /** Why its latest writes are out of reach. */
+  /** The reason why its latest writes are unavailable. */
   readonly blocker?: 'down' | 'incomplete' | 'recovery_unfound';
-  /** No OSD reports on it, so the rest of this record is the last that was heard. */
+  /** Set while no OSD reports on it. The rest of this record is then the last known state. */
   readonly staleSinceMs?: number;
   readonly inactiveSinceMs?: number;
   readonly undersizedSinceMs?: number;
@@ -137,17 +140,17 @@ export interface GroupRecord {
 export interface CephCluster {
   readonly fsid: string;
   monitors: readonly Monitor[];
-  /** Hosts whose monitors agreed last, by rank; empty before the first time and without a majority. */
+  /** The hosts of the monitors in quorum, by rank. Empty before the first election and without a majority. */
   quorum: readonly string[];
   quorumSinceMs: number;
-  /** Since when other monitors could agree than did. */
+  /** When the set of monitors that can form a quorum began to differ from `quorum`. */
   electionSinceMs?: number;
-  /** Hosts with a manager; the first one that is there does the work. */
+  /** Hosts with a manager. The first available one is active. */
   managers: readonly string[];
   managerSinceMs: number;
   /** Hosts with a metadata server. */
   metadataServers: readonly string[];
-  /** Names of the CephFS, the first one made first; `cephfs` has the pools `cephfs_data` and `cephfs_metadata`. */
+  /** CephFS names, oldest first. `cephfs` has the pools `cephfs_data` and `cephfs_metadata`. */
   fileSystems: readonly string[];
   osds: Osd[];
   /** Hosts of the CRUSH map; one whose OSDs were removed stays in it. */
@@ -163,13 +166,13 @@ export interface CephCluster {
   reportersSinceMs?: number;
   /** By pool and name: `vm_nvme/vm-100-disk-0`. */
   images: Record<string, RbdImage>;
-  /** Host → pools whose clients there have to wait; hosts where none has to are not in it. */
+  /** The pools whose I/O is blocked, by client host. Hosts without blocked pools are omitted. */
   stalled: Readonly<Record<string, readonly string[]>>;
-  /** `ceph osd set noout`: none is taken out by itself. */
+  /** `ceph osd set noout`: no OSD is marked out automatically. */
   isNoout?: boolean;
   /** Version of the OSD map. */
   epoch: number;
-  /** Codes of what was wrong the last time it was told. */
+  /** The health check codes that were last reported. */
   told: readonly string[];
   timer?: number;
 }
@@ -181,11 +184,11 @@ export interface CephWorld extends PmxcfsWorld {
 
 declare module '../kernel/types.ts' {
   interface EventMap {
-    /** Other monitors have a majority than before; an empty list = none has one, and no client gets a map. */
+    /** The monitor quorum has changed. An empty list means no quorum, so no client gets a map. */
     'ceph.quorum': { monitors: readonly string[] };
-    /** Other checks fail than before; none = HEALTH_OK. */
+    /** The failing health checks have changed. An empty list means HEALTH_OK. */
     'ceph.health': { checks: readonly string[] };
-    /** On this host clients of these pools have to wait from now on; an empty list = nobody has to any more. */
+    /** The pools whose I/O is blocked on this host have changed. An empty list means that all I/O has resumed. */
     'ceph.io': { stalled: readonly string[] };
     'ceph.osd': { osd: number; state: 'up' | 'down' | 'in' | 'out' | 'recovered' };
   }

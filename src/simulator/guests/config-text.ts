@@ -1,40 +1,40 @@
 /**
- * The text of a guest's file: its settings, what is to change at its next start, then a section for each snapshot
+ * Parses and formats a guest's configuration file: its settings, its pending changes, then one section per snapshot
  * (`PVE::AbstractConfig`, `write_vm_config`).
  */
 import { decodeText, encodeText } from '../os/files/encoded-text.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
 
-/** Keys and values of a guest. */
+/** A guest's settings, by key. */
 export type GuestConfig = Readonly<Record<string, string>>;
 
 export interface GuestText {
   readonly config: GuestConfig;
-  /** What the settings were when each snapshot was taken, by its name. */
+  /** The settings at the time of each snapshot, by snapshot name. */
   readonly snapshots: Readonly<Record<string, GuestConfig>>;
-  /** Changes that wait for the next start; `delete` lists the settings that go. */
+  /** Changes that take effect at the next start. `delete` lists the settings to remove. */
   readonly pending?: GuestConfig;
-  /** What cloud-init in a running VM was told, where that is no longer so. */
+  /** The cloud-init values that a running VM was given, where they differ from the current settings. */
   readonly cloudInit?: GuestConfig;
 }
 
-/** The file with this lock, or without any. */
+/** Returns a copy with the lock set, or removed if `lock` is undefined. */
 export function withLock(text: GuestText, lock: string | undefined): GuestText {
   const { lock: _, ...config } = text.config;
   return { ...text, config: lock === undefined ? config : { ...config, lock } };
 }
 
-/** Is there to be an agent in the VM? */
+/** Whether the QEMU guest agent is enabled. */
 export function hasAgent({ agent = '' }: GuestConfig): boolean {
   return /^(?:enabled=)?1\b/.test(agent);
 }
 
-/** The section of the changes that wait. */
+/** The title of the pending section, by guest type. */
 const PENDING_TITLES = { qemu: 'PENDING', lxc: 'pve:pending', openvz: 'pve:pending' } as const;
 
 const CLOUD_INIT_TITLE = '[special:cloudinit]';
 
-/** Keys and values of a section. Lines that begin with `#` are the notes of the guest. */
+/** Parses one section. Lines that begin with `#` are the guest's notes. */
 function readLines(text: string): GuestConfig {
   const pairs = text.split('\n').flatMap((line) => {
     const [, key, value] = /^([a-z][a-z_0-9]*):\s*(.*)$/.exec(line.trimEnd()) ?? [];
@@ -44,7 +44,7 @@ function readLines(text: string): GuestConfig {
   return { ...Object.fromEntries(pairs), ...(notes ? { description: notes.join('') } : {}) };
 }
 
-/** Reads a whole file. */
+/** Parses a whole configuration file. */
 export function readGuestText(text: string): GuestText {
   const [head = '', ...all] = text.split(/^(?=\[)/m);
   const isPending = (section: string) => /^\[(?:PENDING|pve:pending)\]/i.test(section);
@@ -72,7 +72,7 @@ function formatLines({ description, ...config }: GuestConfig): string {
   return [...(description ? notes.map((note) => `#${encodeText(note)}\n`) : []), ...lines].join('');
 }
 
-/** Writes a whole file: keys and snapshots in the order of their names. */
+/** Formats a whole configuration file, with keys and snapshots sorted by name. */
 export function formatGuestText(
   type: GuestFile['type'],
   { config, snapshots, pending, cloudInit = {} }: GuestText,

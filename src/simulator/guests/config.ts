@@ -11,28 +11,28 @@ export type { GuestConfig } from './config-text.ts';
 
 const DIRECTORIES = { qemu: 'qemu-server', lxc: 'lxc', openvz: 'openvz' } as const;
 const MIB = 2 ** 20;
-/** Memory of a guest whose file names none, in MiB (qm.conf(5)). */
+/** The default memory of a guest (qm.conf(5)). */
 const DEFAULT_MEMORY_MIB = 512;
 
-/** Where a guest's file lies below `/etc/pve`. */
+/** The path of a guest's configuration file, relative to `/etc/pve`. */
 export function guestPath(node: string, type: GuestFile['type'], vmid: Vmid): string {
   return `nodes/${node}/${DIRECTORIES[type]}/${vmid}.conf`;
 }
 
 const knownText = remembering(readGuestText, 4096);
 
-/** All guests as this host's `/etc/pve` knows them, by VMID. Empty while it is not mounted. */
+/** All guests in this host's `/etc/pve`, ordered by VMID. Empty while it is not mounted. */
 export function clusterGuests(world: GuestsWorld, host: string): readonly GuestFile[] {
   const running = runningPmxcfs(world, host);
   return running === undefined ? [] : guestsOf(running.pmxcfs.database);
 }
 
-/** Where a guest belongs, as this host's `/etc/pve` knows it. */
+/** Looks up a guest's node and type in this host's `/etc/pve`. */
 export function findGuest(world: GuestsWorld, host: string, vmid: Vmid): GuestFile | undefined {
   return clusterGuests(world, host).find((guest) => guest.vmid === vmid);
 }
 
-/** The same from the first host that knows it, whose name is `host`. */
+/** Like `findGuest`, but tries every host. The result's `host` is the first one that lists the guest. */
 export function locateGuest(
   world: GuestsWorld,
   vmid: Vmid,
@@ -55,7 +55,7 @@ function fileOf(
   return entry?.kind === 'file' ? entry.content : undefined;
 }
 
-/** The file of a guest of this host (or of another node, as this host knows it); undefined when it does not lie there. */
+/** A guest's parsed configuration file, as read on `host`; undefined if the guest is not on `node`. */
 export function guestText(
   world: GuestsWorld,
   host: string,
@@ -67,12 +67,12 @@ export function guestText(
   return content === undefined ? undefined : knownText(content);
 }
 
-/** By what Proxmox VE sees whether the file of a guest of this host was changed meanwhile: its SHA-1. */
+/** The SHA-1 of a local guest's configuration file, which Proxmox VE uses to detect concurrent changes. */
 export function guestDigest(world: GuestsWorld, host: string, type: GuestFile['type'], vmid: Vmid): string {
   return contentSha1(fileOf(world, host, type, vmid, host) ?? '');
 }
 
-/** The settings of a guest of this host, or of another node; undefined when its file does not lie there. */
+/** A guest's settings, as read on `host`; undefined if the guest is not on `node`. */
 export function guestConfig(
   world: GuestsWorld,
   host: string,

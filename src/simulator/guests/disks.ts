@@ -1,4 +1,4 @@
-/** Disks of guests: what their configuration says, and what lies behind it on a host. */
+/** Parses the disk entries of a guest's configuration and resolves them to volumes on a host. */
 
 import { activateVolume } from '../storage/activate.ts';
 import { usableStorage } from '../storage/config.ts';
@@ -9,7 +9,7 @@ import { findVolume } from '../storage/volumes.ts';
 import { type GuestConfig, guestConfig } from './config.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
-/** Keys that name a disk: of VMs, of containers, and volumes that are attached nowhere. */
+/** Configuration keys for VM disks, container volumes and unused volumes. */
 const DISK_KEY = /^(?:(?:scsi|virtio|ide|sata|unused|mp)\d+|efidisk0|tpmstate0|rootfs)$/;
 
 export interface GuestDisk {
@@ -23,7 +23,7 @@ export interface GuestDisk {
   readonly isReplicated: boolean;
 }
 
-/** `name=eth0,bridge=vmbr0` as names and values. */
+/** Parses a property string such as `name=eth0,bridge=vmbr0`. */
 export function readOptions(text: string): Readonly<Record<string, string>> {
   const options = text.split(',').filter(Boolean);
   return Object.fromEntries(
@@ -34,7 +34,7 @@ export function readOptions(text: string): Readonly<Record<string, string>> {
   );
 }
 
-/** `vmdata:vm-100-disk-0,discard=on,size=32G` */
+/** Parses a disk entry such as `vmdata:vm-100-disk-0,discard=on,size=32G`. */
 export function readDisk(key: string, text: string): GuestDisk {
   const [first = '', ...rest] = text.split(',');
   const named = /^(?:file|volume)=(.*)$/.exec(first)?.[1];
@@ -49,13 +49,13 @@ export function readDisk(key: string, text: string): GuestDisk {
   };
 }
 
-/** The text of a disk in the configuration: the volume, then its options by name. */
+/** Formats a disk entry: the volume, then its options sorted by name. */
 export function writeDisk({ volume, options }: Pick<GuestDisk, 'volume' | 'options'>): string {
   const words = Object.keys(options).sort();
   return [volume, ...words.map((word) => `${word}=${options[word]}`)].join(',');
 }
 
-/** The size of a disk as its options have it: `32G`, `4100M`. */
+/** Formats a size for the `size` option: `32G`, `4100M`. */
 export function diskSizeText(bytes: number): string {
   const units = ['', 'K', 'M', 'G', 'T'];
   let [size, unit] = [bytes, 0];
@@ -63,7 +63,7 @@ export function diskSizeText(bytes: number): string {
   return `${size}${units[unit]}`;
 }
 
-/** All disks of a configuration, by key. */
+/** All disks of a configuration, sorted by key. */
 export function guestDisks(config: GuestConfig): readonly GuestDisk[] {
   return Object.entries(config)
     .filter(([key]) => DISK_KEY.test(key))
@@ -71,7 +71,7 @@ export function guestDisks(config: GuestConfig): readonly GuestDisk[] {
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** Disks with a volume that the guest uses: no drives, nothing unused, no bind mounts. */
+/** The storage volumes that the guest uses. Excludes CD-ROM drives, unused volumes and bind mounts. */
 export function attachedDisks(config: GuestConfig): readonly GuestDisk[] {
   return guestDisks(config).filter(
     ({ key, isCdrom, volume }) => !isCdrom && !key.startsWith('unused') && volume.includes(':'),
@@ -92,7 +92,7 @@ export function storageWithoutImages(
     });
 }
 
-/** The first disk that is not there on this host, and why; undefined when all are. */
+/** Returns the first disk that is unavailable on this host, with the reason; undefined if all are available. */
 export function missingDisk(
   world: StorageWorld,
   host: string,
@@ -106,14 +106,14 @@ export function missingDisk(
   return undefined;
 }
 
-/** The disk that a guest boots from, as this host has it: the first that holds a file system or an operating system. */
+/** The guest's boot volume on this host: the first attached disk that is not an EFI disk, TPM state or mount point. */
 export function systemVolume(world: StorageWorld, host: string, config: GuestConfig): Volume | undefined {
   const [first] = attachedDisks(config).filter(({ key }) => !/^(?:efidisk|tpmstate|mp)\d+$/.test(key));
   const found = first && findVolume(world, host, first.volume);
   return found?.ok === true ? found.value : undefined;
 }
 
-/** The guest that has this volume open: one of this host, or of any where all of them see it. Undefined when none has. */
+/** Returns the running guest that has this volume open, if any. Checks this host, or all hosts for shared storage. */
 export function openedBy(world: GuestsWorld, host: string, volume: VolumeId): Vmid | undefined {
   const storage = usableStorage(world, host, storageOf(volume));
   const isEverywhere = storage.ok && isShared(storage.value);

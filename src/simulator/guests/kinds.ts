@@ -1,22 +1,22 @@
-/** VMs and containers: what Proxmox VE calls them where the same thing happens to both. */
+/** The names that Proxmox VE uses for VMs and for containers, for code that handles both. */
 import type { GuestFile } from '../pmxcfs/guests.ts';
 
 export interface GuestKind {
   readonly type: GuestFile['type'];
-  /** The tool that looks after them. */
+  /** The command-line tool that manages this kind of guest. */
   readonly tool: 'qm' | 'pct';
-  /** In sentences. */
+  /** The name used in messages. */
   readonly noun: 'VM' | 'CT';
-  /** Type of their HA resources. */
+  /** The HA resource type. */
   readonly service: 'vm' | 'ct';
-  /** What the types of their tasks begin with. */
+  /** The prefix of task types, as in `qmstart`. */
   readonly task: 'qm' | 'vz';
 }
 
 export const VM: GuestKind = { type: 'qemu', tool: 'qm', noun: 'VM', service: 'vm', task: 'qm' };
 export const CT: GuestKind = { type: 'lxc', tool: 'pct', noun: 'CT', service: 'ct', task: 'vz' };
 
-/** What kind a guest is whose file lies in a directory of this type. */
+/** Returns the kind for a guest type such as `qemu` or `lxc`. */
 export function kindOf(type: GuestFile['type']): GuestKind {
   return type === 'qemu' ? VM : CT;
 }

@@ -1,4 +1,4 @@
-/** Starts, ends and loses the processes of guests. */
+/** Starts, stops, resets and shuts down guests. */
 
 import { PROCESSORS } from '../hardware/processors.ts';
 import type { Context } from '../kernel/types.ts';
@@ -20,8 +20,9 @@ import type { EndReason, GuestsWorld, RunningGuest, Vmid } from './types.ts';
 import { makePendingChanges } from './vm-changes-at-start.ts';
 
 /**
- * `start`: from the command to a guest that runs (devices, memory, the process); `stop`: until a killed one is gone;
- * `shutdown`: its operating system ends its services. Milliseconds; containers share the kernel of their host.
+ * Durations in milliseconds. `start`: from the command until the guest runs (devices, memory, process). `stop`: until
+ * a killed guest is gone. `shutdown`: until its operating system has stopped its services. Containers are faster
+ * because they share the host's kernel.
  */
 const DURATIONS = {
   qemu: { start: 1800, stop: 700, shutdown: 6000 },
@@ -34,11 +35,11 @@ function durationsOf(type: GuestFile['type']): (typeof DURATIONS)[keyof typeof D
   return type === 'qemu' ? DURATIONS.qemu : DURATIONS.lxc;
 }
 
-/** Why a guest cannot be started or ended. */
+/** The reason why a guest cannot be started or stopped. */
 export type GuestRefusal =
   | { readonly reason: 'no-config' }
   | { readonly reason: 'disk-missing'; readonly disk: string; readonly refusal: StorageRefusal }
-  /** A card hangs on a bridge that the host does not have. */
+  /** A NIC is attached to a bridge that the host does not have. */
   | { readonly reason: 'no-bridge'; readonly bridge: string }
   | { readonly reason: 'wrong-content'; readonly storage: string }
   | { readonly reason: 'locked'; readonly lock: string }
@@ -58,19 +59,19 @@ function refuse(
   return { ok: false, reason };
 }
 
-/** What runs of a guest on a host. */
+/** The guest's process on this host, if it is running there. */
 export function runningGuest(world: GuestsWorld, host: string, vmid: Vmid): RunningGuest | undefined {
   return world.guests.running[host]?.[vmid];
 }
 
-/** Puts the process of a guest on a host. */
+/** Registers a guest's process on a host. */
 export function putProcess<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: RunningGuest): void {
   const running = ctx.world.guests.running[host] ?? {};
   running[guest.vmid] = guest;
   ctx.world.guests.running[host] = running;
 }
 
-/** What a host lacks to run a guest, whether it starts there or arrives by live migration. */
+/** Returns the reason why a host cannot run a guest, if any. Applies to both starts and incoming live migrations. */
 export function hostRefusal(
   world: GuestsWorld,
   host: string,
@@ -96,7 +97,7 @@ export function runOomKiller<W extends GuestsWorld>(ctx: Context<W>, host: strin
   }
 }
 
-/** `qm start`: the process is there after a moment, the operating system answers after its boot. */
+/** `qm start`: the process runs after a short delay, and the guest responds once it has booted. */
 export function startGuest<W extends GuestsWorld>(ctx: Context<W>, host: string, vmid: Vmid): GuestResult {
   const os = ctx.world.os[host];
   const file = findGuest(ctx.world, host, vmid);
@@ -125,7 +126,7 @@ export function startGuest<W extends GuestsWorld>(ctx: Context<W>, host: string,
   return DONE;
 }
 
-/** The same process as when something was begun with it? */
+/** Returns the running guest only if it still has this PID, that is, it has not been restarted since. */
 export function sameProcess(
   world: GuestsWorld,
   { host, vmid, pid }: { host: string; vmid: Vmid; pid: number },
@@ -139,12 +140,12 @@ export function startToAnswerMs(type: GuestFile['type'], vmBootMs: number): numb
   return durationsOf(type).start + (type === 'qemu' ? vmBootMs : CONTAINER_BOOT_MS);
 }
 
-/** How long its operating system boots, in milliseconds. */
+/** The boot time of the guest's operating system, in milliseconds. */
 export function bootMsOf({ guests }: GuestsWorld, { type }: Pick<RunningGuest, 'type'>): number {
   return type === 'qemu' ? guests.bootMs : CONTAINER_BOOT_MS;
 }
 
-/** Its operating system begins to boot. */
+/** Begins booting the guest's operating system. */
 function boot<W extends GuestsWorld>(
   ctx: Context<W>,
   guest: RunningGuest,
@@ -159,7 +160,7 @@ function boot<W extends GuestsWorld>(
   });
 }
 
-/** The process of a starting guest is there. */
+/** Called when a starting guest's process is running; begins the boot. */
 export function finishStart<W extends GuestsWorld>(
   ctx: Context<W>,
   of: { host: string; vmid: Vmid; pid: number },
@@ -168,7 +169,7 @@ export function finishStart<W extends GuestsWorld>(
   if (guest?.phase === 'starting') boot(ctx, guest, of);
 }
 
-/** The operating system of a guest has booted: its clients are answered from now on. */
+/** Called when the guest's operating system has booted; it serves clients from now on. */
 export function finishBoot<W extends GuestsWorld>(
   ctx: Context<W>,
   of: { host: string; vmid: Vmid; pid: number },
@@ -182,7 +183,7 @@ export function finishBoot<W extends GuestsWorld>(
   runOomKiller(ctx, of.host);
 }
 
-/** Takes a guest's process away at once. */
+/** Removes a guest's process immediately. */
 export function endGuest<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -217,13 +218,13 @@ export function resetGuest<W extends GuestsWorld>(ctx: Context<W>, host: string,
 }
 
 /**
- * `qm shutdown`: asks the guest to end. One whose operating system is not up yet does not hear it: it has to be asked
- * again, or stopped. One that hangs does not hear it either.
+ * `qm shutdown`: asks the guest to shut down. A guest that is hanging or still booting ignores the request, and has
+ * to be asked again or stopped.
  */
 export function shutDownGuest<W extends GuestsWorld>(ctx: Context<W>, host: string, vmid: Vmid): GuestResult {
   const guest = runningGuest(ctx.world, host, vmid);
   if (guest === undefined) return refuse('not-running');
-  // The init of a container is there from the first moment.
+  // A container's init process runs from the start.
   const isListening = guest.phase === 'up' || (guest.type === 'lxc' && guest.phase === 'booting');
   const config = guestConfig(ctx.world, host, guest.type, vmid) ?? {};
   const hasPowerButton = config.acpi !== '0' || hasAgent(config);
@@ -240,7 +241,7 @@ export function shutDownGuest<W extends GuestsWorld>(ctx: Context<W>, host: stri
   return DONE;
 }
 
-/** The host lost its power, or was reset: everything in its memory is gone. */
+/** Ends all guests of a host that has lost power or was reset. */
 export function loseGuests<W extends GuestsWorld>(ctx: Context<W>, host: string): void {
   for (const vmid of Object.keys(ctx.world.guests.running[host] ?? {}))
     endGuest(ctx, host, vmid, 'host-lost');

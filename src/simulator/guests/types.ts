@@ -1,4 +1,7 @@
-/** Guests of a host: what runs, and what a client sees of it. Their configuration is a file below `/etc/pve`. */
+/**
+ * The runtime state of guests: their processes and their availability to clients. Their configuration is stored in
+ * `/etc/pve`.
+ */
 import type { GuestFile } from '../pmxcfs/guests.ts';
 import type { StorageWorld, VolumeId } from '../storage/types.ts';
 
@@ -11,9 +14,9 @@ export interface RunningGuest {
   readonly pid: number;
   readonly startedAtMs: number;
   phase: 'starting' | 'booting' | 'up' | 'shutting-down';
-  /** While it boots or shuts down: the timer of the end of that. */
+  /** The timer that ends the current boot or shutdown. */
   phaseTimer?: number;
-  /** It stands still: its disk does not answer, or somebody has paused it. */
+  /** The guest is frozen, because its disk does not respond or it has been paused. */
   isHanging?: true;
   isPaused?: true;
   /** While it hangs: how much of its boot or shutdown is left. */
@@ -22,31 +25,31 @@ export interface RunningGuest {
   disk?: VolumeId;
 }
 
-/** A span in which a guest answered its clients. */
+/** A period during which a guest responded to its clients. */
 export interface Answering {
   readonly host: string;
   readonly sinceMs: number;
-  /** Absent while it goes on. */
+  /** Absent while the period lasts. */
   untilAtMs?: number;
 }
 
-/** What a guest had written and its client had been told is safe, and was not on the disk it started from. */
+/** Writes that a guest had acknowledged to its client, but that were missing from the disk it restarted from. */
 export interface LostData {
   readonly foundAtMs: number;
   /** When it made the first of the missing writes. */
   readonly fromMs: number;
-  /** Up to when it had written. */
+  /** The time of the last missing write. */
   readonly untilMs: number;
   /** The disk held nothing that the guest had ever written. */
   readonly isEverything: boolean;
 }
 
 export interface GuestsState {
-  /** Host → what runs there, by VMID. */
+  /** Running guests by host and VMID. */
   running: Record<string, Record<Vmid, RunningGuest>>;
-  /** What a client of each guest saw, oldest first. */
+  /** The periods in which each guest responded to clients, oldest first. */
   answering: Record<Vmid, Answering[]>;
-  /** Oldest first; guests that lost nothing are not in it. */
+  /** Data losses by guest, oldest first. Guests without any are omitted. */
   lostData: Record<Vmid, readonly LostData[]>;
   /** How long a guest's operating system takes to boot, in milliseconds. */
   bootMs: number;
@@ -67,7 +70,7 @@ declare module '../kernel/types.ts' {
     'guests.started': { vmid: string };
     /** Its operating system is up and answers. */
     'guests.booted': { vmid: string };
-    /** Its disk does not answer: neither does it. */
+    /** The guest hangs because its disk does not respond. */
     'guests.hanging': { vmid: string };
     /** The host ran out of memory and its kernel killed this VM. */
     'guests.oom-killed': { vmid: string; pid: number };
@@ -76,7 +79,7 @@ declare module '../kernel/types.ts' {
     'guests.resumed': { vmid: string };
     'guests.shutting-down': { vmid: string };
     'guests.ended': { vmid: string; reason: EndReason };
-    /** It started from a disk that lacks what it had written from `fromMs` to `untilMs`. */
+    /** It started from a disk that lacks its writes from `fromMs` to `untilMs`. */
     'guests.data-lost': { vmid: string; fromMs: number; untilMs: number };
   }
   interface TimerMap {

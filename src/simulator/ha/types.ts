@@ -1,6 +1,6 @@
 /**
- * What the parts of the HA stack share. Names of properties are those of the files below `/etc/pve/ha`
- * (manager_status, lrm_status, resources.cfg), so that what is shown can be what is kept. Times are seconds.
+ * Types and constants shared by the HA stack. Property names match the files in `/etc/pve/ha` (manager_status,
+ * lrm_status, resources.cfg), so the same data can be stored and displayed. Times are in seconds.
  */
 import { sameText } from '../kernel/remembering.ts';
 
@@ -29,24 +29,24 @@ const INACTIVE: ReadonlySet<ServiceState> = new Set([
   'request_start',
 ] satisfies ServiceState[]);
 
-/** Does a service in this state give its node's local resource manager something to look after? */
+/** Whether a service in this state counts as work for its node's local resource manager (LRM). */
 export function isActiveState(state: ServiceState): boolean {
   return !INACTIVE.has(state);
 }
 
-/** What an administrator asks for. `enabled` in a file means `started`. */
+/** The state requested by the administrator. `enabled` in a file means `started`. */
 export type RequestedState = 'started' | 'stopped' | 'disabled' | 'ignored';
 
 export type MoveKind = 'migrate' | 'relocate';
 
-/** A request of an administrator that waits for the service's next transition. */
+/** An administrator's command, queued until the service's next transition. */
 export type RememberedCommand = { kind: MoveKind; target: string } | { kind: 'stop'; timeout: number };
 
-/** What the manager knows of a service. */
+/** A service's entry in the manager status. */
 export interface ServiceStatus {
   state: ServiceState;
   node: string;
-  /** Names one order to the local resource manager: it is carried out once. */
+  /** Identifies one command to the LRM, so that it is executed only once. */
   uid: string;
   target?: string;
   timeout?: number;
@@ -75,9 +75,9 @@ export interface ManagerStatus {
 export type LrmStateName = 'wait_for_agent_lock' | 'active' | 'maintenance' | 'lost_agent_lock';
 export type LrmMode = 'active' | 'restart' | 'shutdown' | 'maintenance' | 'disarm';
 
-/** How the local resource manager carried out the last order for a service. */
+/** The result of the LRM's last command for a service. */
 export interface LrmResult {
-  /** The order's. */
+  /** The uid of the command. */
   readonly uid: string;
   readonly state: ServiceState;
   readonly exit_code: number;
@@ -86,7 +86,7 @@ export interface LrmResult {
 export interface LrmStatus {
   state: LrmStateName;
   mode: LrmMode;
-  /** By service; the file has them by the uid of the order. */
+  /** Keyed by service. In the file, results are keyed by command uid. */
   results: Record<Sid, LrmResult>;
   timestamp: number;
 }
@@ -97,15 +97,15 @@ export interface ServiceConfig {
   readonly state: RequestedState;
   readonly group?: string;
   readonly failback: boolean;
-  /** Further tries on the same node. */
+  /** The maximum number of restart attempts on the same node. */
   readonly max_restart: number;
-  /** Further nodes to be tried. */
+  /** The maximum number of other nodes to try. */
   readonly max_relocate: number;
 }
 
 export type ServiceConfigs = Readonly<Record<Sid, ServiceConfig>>;
 
-/** Exit codes of orders to the local resource manager (pve-ha-manager, specification 5.4). */
+/** Exit codes of LRM commands (pve-ha-manager, specification 5.4). */
 export const EXIT = {
   ok: 0,
   error: 1,
@@ -120,17 +120,17 @@ export const MANAGER_LOCK = 'ha_manager_lock';
 /** The lock a node's local resource manager holds while it has work. */
 export const agentLock = sameText((node) => `ha_agent_${node}_lock`);
 
-/** A master or agent is dead for the others when its lock is older than this. Seconds. */
+/** A master or agent counts as dead when its lock is older than this. */
 export const LOCK_LIFETIME_S = 120;
 /** A node that was not seen for this long is offline. Seconds. */
 export const OFFLINE_DELAY_S = 60;
 
-/** The type of a service: what stands before the colon. */
+/** The part of a service id before the colon, such as `vm`. */
 export function serviceType(sid: Sid): string {
   return sid.slice(0, sid.indexOf(':'));
 }
 
-/** Ids and names in plain string order: the order in which everything is worked on. */
+/** Returns the keys in plain string order, the order in which the HA stack processes services and nodes. */
 export function sortedKeys(record: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(record).sort();
 }

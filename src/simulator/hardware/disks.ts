@@ -1,15 +1,15 @@
-/** Disks of a host: finding them, taking them out and putting them back, letting them fail. */
+/** A host's disks: lookup, hot-plugging, fault injection and partition tables. */
 import type { Context } from '../kernel/types.ts';
 import './events.ts';
 import type { Disk, HardwareWorld, Partition, PartitionTable } from './types.ts';
 
-/** All disks of a host: those for data, then the one that its system lives on. */
+/** All disks of a host: the data disks, then the system disk. */
 export function disksOf(world: HardwareWorld, host: string): readonly Disk[] {
   const machine = world.hardware.hosts[host];
   return machine?.systemDisk ? [...machine.disks, machine.systemDisk] : (machine?.disks ?? []);
 }
 
-/** A disk by the name of its device node (`sda`); one that is pulled is found as well. */
+/** Finds a disk by device name (`sda`), even if it has been pulled. */
 export function findDisk(world: HardwareWorld, host: string, device: string): Disk | undefined {
   const machine = world.hardware.hosts[host];
   const found = machine?.disks.find((disk) => disk.device === device);
@@ -28,7 +28,7 @@ export function pullDisk(ctx: Context<HardwareWorld>, host: string, device: stri
   ctx.emit('hardware.disk-pulled', { disk: device }, host);
 }
 
-/** The disk is back under its old name, with what is on it. */
+/** Reinserts a pulled disk, with its old name and content. */
 export function plugDisk(ctx: Context<HardwareWorld>, host: string, device: string): void {
   const disk = findDisk(ctx.world, host, device);
   if (!disk?.isPulled) return;
@@ -38,7 +38,8 @@ export function plugDisk(ctx: Context<HardwareWorld>, host: string, device: stri
 }
 
 /**
- * Shares in percent; 0 = it answers as it should. Told before it is so: who writes all the time has written until now.
+ * Sets a disk's error rates in percent; 0 is healthy. The event is emitted before the change, so that continuous
+ * workloads can first account for their writes up to now.
  */
 export function setDiskErrors(
   ctx: Context<HardwareWorld>,
@@ -70,7 +71,7 @@ export function randomGuid(ctx: Pick<Context<HardwareWorld>, 'randomInt'>): stri
   return [...groups, variant + digits.slice(17, 20), digits.slice(20)].join('-').toUpperCase();
 }
 
-/** Writes a partition table in the place of the one before, or takes it away. The kernel goes on by what it has read. */
+/** Replaces or removes the partition table on the disk. The kernel keeps using the table it last read. */
 export function writeTable(
   ctx: Context<HardwareWorld>,
   host: string,
@@ -84,15 +85,15 @@ export function writeTable(
 }
 
 /**
- * The partitions that the kernel finds on a disk: it goes by the main copy, and only behind a protective MBR
- * (`find_valid_gpt()` of block/partitions/efi.c).
+ * The partitions that the kernel finds on a disk. It requires a protective MBR and reads the main GPT
+ * (`find_valid_gpt()` in block/partitions/efi.c).
  */
 export function readablePartitions({ table }: Pick<Disk, 'table'>): readonly Partition[] {
   const isReadable = table?.intact.includes('protective-mbr') && table.intact.includes('main');
   return isReadable ? (table?.partitions ?? []) : [];
 }
 
-/** The kernel knows these partitions of the disk from now on. */
+/** Sets the kernel's view of the disk's partitions. */
 export function setKnownPartitions(
   ctx: Context<HardwareWorld>,
   host: string,
@@ -106,7 +107,7 @@ export function setKnownPartitions(
   ctx.emit('hardware.partitioned', { disk: device }, host);
 }
 
-/** The kernel reads the partition table anew. Whether it may while something uses the disk is up to the caller. */
+/** Makes the kernel reread the partition table. The caller decides whether that is allowed while the disk is in use. */
 export function rereadTable(ctx: Context<HardwareWorld>, host: string, device: string): void {
   const disk = findDisk(ctx.world, host, device);
   if (disk && (disk.table || disk.partitions))

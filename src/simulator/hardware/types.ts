@@ -1,7 +1,9 @@
-/** What stands in the rack and can break: hosts, NICs, cables, switches, power. Plain data, no logic. */
+/**
+ * The simulated hardware and its faults: hosts, disks, NICs, cables, switches and power feeds. Plain data, no logic.
+ */
 import type { KernelWorld } from '../kernel/types.ts';
 
-/** What a machine is there for. Only `pve` hosts run the Proxmox VE services. */
+/** The purpose of a host. Only `pve` hosts run the Proxmox VE services; a `witness` is the QDevice host. */
 export type HostRole = 'pve' | 'witness' | 'storage';
 
 export interface Nic {
@@ -22,12 +24,12 @@ export interface Nic {
   isDown?: boolean;
 }
 
-/** An entry of a disk's GUID partition table. Sectors are those of 512 bytes. */
+/** An entry of a disk's GUID partition table, in 512-byte sectors. */
 export interface Partition {
   readonly number: number;
   readonly firstSector: number;
   readonly sectors: number;
-  /** Four hexadecimal digits, as `sgdisk` has them: `BF01`, `EF00`. */
+  /** The `sgdisk` type code, four hexadecimal digits: `BF01`, `EF00`. */
   readonly type: string;
   readonly name: string;
   /** Its own GUID, in capitals. */
@@ -42,20 +44,20 @@ export interface PartitionTable {
   /** In capitals. */
   readonly diskGuid: string;
   readonly partitions: readonly Partition[];
-  /** What of it can still be read. */
+  /** The parts that are still readable. */
   readonly intact: readonly TablePart[];
 }
 
 export interface FileNode {
   readonly kind: 'file' | 'directory' | 'symlink';
-  /** What is in a file (see content.ts), target of a symlink. */
+  /** A file's content (see `content.ts`) or a symlink's target. */
   readonly content: string;
-  /** Its zeros are holes that take no room (`truncate`). */
+  /** Its zeros are holes that take no space (`truncate`). */
   readonly isSparse?: true;
   readonly mode: number;
   readonly owner: string;
   readonly group: string;
-  /** Virtual millisecond of the last change; negative = before the scenario began. */
+  /** The virtual modification time; negative if before the scenario began. */
   readonly modifiedAtMs: number;
 }
 
@@ -67,7 +69,7 @@ export interface DiskFileSystem {
   readonly sizeBytes: number;
   readonly uuid: string;
   readonly label: string;
-  /** By path from its root, `/a/b`; while it is mounted, the host has them. */
+  /** Files by path from the file system's root, such as `/a/b`. While it is mounted, the host's state holds them. */
   readonly files: Readonly<Record<string, FileNode>>;
 }
 
@@ -79,30 +81,30 @@ export interface Disk {
   readonly sizeBytes: number;
   /** Logical sector size. */
   readonly sectorBytes: number;
-  /** Absent = the logical one. */
+  /** Defaults to the logical sector size. */
   readonly physicalSectorBytes?: number;
   readonly serial?: string;
   readonly model?: string;
   readonly isRotational?: boolean;
   /** Not in the machine: no device node, every request fails. */
   isPulled?: boolean;
-  /** What is written on it; absent = no table. */
+  /** The partition table on the disk, if any. */
   table?: PartitionTable;
-  /** What the kernel goes by: the table as it was when the kernel read it last. */
+  /** The kernel's view: the partitions as of the last time it read the table. */
   partitions?: readonly Partition[];
   fileSystems?: readonly DiskFileSystem[];
   /** LVM on one of its partitions. */
   group?: VolumeGroup;
-  /** What an installer left on its partitions and volumes. */
+  /** The signatures that the installer wrote to its partitions and volumes. */
   installed?: readonly InstalledPart[];
-  /** An OSD of Ceph has all of it, on a volume of LVM (`osdGroup`). */
+  /** A Ceph OSD uses the whole disk, through an LVM volume (`osdGroup`). */
   isOsd?: true;
   /** A program wrote over the OSD's volume, which Ceph and LVM do not notice here. */
   isOsdOverwritten?: true;
-  /** Shares of requests, in percent, that it answers with an error. */
+  /** The percentage of requests that fail. */
   readErrorPercent?: number;
   writeErrorPercent?: number;
-  /** How long it takes for each request, in milliseconds, beyond the usual. */
+  /** The extra latency per request. */
   slowMs?: number;
   /** SMART self-tests, the newest first. */
   selfTests?: readonly {
@@ -116,27 +118,27 @@ export interface Disk {
 export interface LogicalVolume {
   readonly name: string;
   readonly uuid: string;
-  /** From the start of the disk it lies on. */
+  /** The offset from the start of the disk. */
   readonly startBytes: number;
   readonly sizeBytes: number;
 }
 
-/** A volume group of LVM that lies on one partition, or on a whole disk. */
+/** An LVM volume group on one partition or on a whole disk. */
 export interface VolumeGroup {
-  /** Empty while its physical volume belongs to none. */
+  /** Empty while the physical volume belongs to no group. */
   readonly name: string;
   readonly uuid: string;
-  /** Absent = it has the whole disk. */
+  /** Absent if it uses the whole disk. */
   readonly partition?: number;
   /** UUID of the partition or disk as a physical volume. */
   readonly memberUuid: string;
   readonly extentBytes: number;
   readonly extents: number;
-  /** In the order in which they were made. */
+  /** In order of creation. */
   readonly volumes: readonly LogicalVolume[];
 }
 
-/** What the installer left on a partition or volume. */
+/** A file system, swap area or LVM label that the installer created on a partition or volume. */
 export interface InstalledPart {
   readonly type: 'LVM2_member' | 'ext4' | 'swap' | 'vfat';
   /** From the start of the disk. */
@@ -146,7 +148,7 @@ export interface InstalledPart {
   readonly loader?: 'uefi' | 'grub';
 }
 
-/** The disk that the operating system lives on. Its files are not here: the host has them. */
+/** The disk that holds the operating system. Its files are stored in the host's state, not here. */
 export interface SystemDisk extends Disk {
   /** Device of the root file system: `/dev/mapper/pve-root`. */
   readonly root: string;
@@ -158,25 +160,25 @@ export interface SystemDisk extends Disk {
 export interface Host {
   readonly name: string;
   readonly role: HostRole;
-  /** Key of the feed it hangs on in `HardwareState.feeds`; absent = on none that can fail here. */
+  /** The key of its power feed in `HardwareState.feeds`; absent if its feed cannot fail in the simulation. */
   readonly feed?: string;
   power: 'on' | 'off';
-  /** Virtual millisecond of the last power-on or reset; meaningless while off. */
+  /** The virtual time of the last power-on or reset; meaningless while off. */
   poweredOnAtMs: number;
   readonly nics: Nic[];
-  /** Disks for data: those that can fail here. */
+  /** The data disks, which can be made to fail. */
   readonly disks: Disk[];
-  /** Absent with root on ZFS: the system then lies on some of `disks`. */
+  /** Absent with root on ZFS, where the system is on some of `disks`. */
   systemDisk?: SystemDisk;
-  /** RAM that is built in. */
+  /** The installed RAM. */
   readonly memoryBytes: number;
-  /** Of a storage server: the directories that it serves over NFS. */
+  /** The directories that a storage server exports over NFS. */
   readonly exports?: readonly string[];
 }
 
 interface Network {
   readonly name: string;
-  /** For people: `Corosync 1`, `LAN`. */
+  /** The display name: `Corosync 1`, `LAN`. */
   readonly label: string;
   /** Key of the switch in `HardwareState.switches`. */
   readonly switch: string;
@@ -188,11 +190,11 @@ interface Switch {
   power: 'on' | 'off';
 }
 
-/** The power of several machines, behind one uninterruptible supply: they all go out with it. */
+/** A power feed: several machines behind one UPS, which all lose power if it fails. */
 export interface Feed {
   readonly name: string;
   power: 'on' | 'off';
-  /** What was running when it failed: that comes back with it, the rest stays off. */
+  /** The machines that were running when the feed failed. Only these power on again when it returns. */
   fellWithIt: { readonly hosts: readonly string[]; readonly switches: readonly string[] };
 }
 
@@ -217,7 +219,7 @@ export interface HardwareWorld extends KernelWorld {
   hardware: HardwareState;
 }
 
-/** Everything that can be broken or repaired by hand, as data: the view's clicks, the labs and the screenplay use it. */
+/** A fault or repair that can be injected, as data. Used by the user interface, the labs and the demo script. */
 export type Fault =
   | { kind: 'power-off'; host: string }
   | { kind: 'power-on'; host: string }
@@ -230,9 +232,9 @@ export type Fault =
   | { kind: 'feed-on'; feed: string }
   | { kind: 'cut-path'; from: string; to: string; network: string }
   | { kind: 'restore-path'; from: string; to: string; network: string }
-  /** Hosts of different groups do not hear each other any more, on every network. Unnamed hosts hear all. */
+  /** Isolates the groups from each other on every network. Hosts in no group are unaffected. */
   | { kind: 'partition'; groups: string[][] }
-  /** Takes back every path cut. */
+  /** Removes all path cuts. */
   | { kind: 'heal' }
   | { kind: 'latency'; network: string; ms: number }
   /** SIGKILL to the process of a unit. */
@@ -240,8 +242,10 @@ export type Fault =
   /** The disk is taken out of the running machine, or put back. `disk`: its device name. */
   | { kind: 'pull-disk'; host: string; disk: string }
   | { kind: 'plug-disk'; host: string; disk: string }
-  /** It answers these shares of requests with an error, and takes so much longer; zeros heal it. */
+  /**
+   * Makes a percentage of the disk's requests fail; `disk-slow` adds latency instead. Zeros restore normal operation.
+   */
   | { kind: 'disk-errors'; host: string; disk: string; readPercent: number; writePercent: number }
   | { kind: 'disk-slow'; host: string; disk: string; ms: number }
-  /** What the disk holds in this stretch, in MiB from its start, is something else now, and the disk does not know it. */
+  /** Silently corrupts a range of the disk, given in MiB from its start. */
   | { kind: 'corrupt-disk'; host: string; disk: string; fromMib: number; mib: number };

@@ -1,15 +1,15 @@
-/** Pure functions that remember what they gave: nothing of it belongs to a World. */
+/** Memoisation for pure functions. The caches are not part of any World. */
 
-/** A pure function that knows its latest answers. What it gives is shared: not to be changed. */
+/** A memoised function. Its results are shared, so do not modify them. */
 export interface Remembering<Q, T> {
   (question: Q): T;
-  /** What it would give is known already. */
+  /** Adds a known result to the cache. */
   know(question: Q, answer: T): void;
 }
 
 /**
- * The same function of a text, or of an object that is not changed, with the answers to at least its last `size` different
- * questions kept.
+ * Memoises a function of a string or an immutable object. Keeps the results for at least the last `size` distinct
+ * arguments.
  */
 export function remembering<T extends object, Q = string>(
   answerTo: (question: Q) => T,
@@ -34,7 +34,10 @@ export function remembering<T extends object, Q = string>(
   return Object.assign(ask, { know });
 }
 
-/** A text made of another, one and the same each time: names that are looked up again and again are found faster so. */
+/**
+ * Memoises a function that builds a string, so that it returns the same instance each time. That speeds up repeated
+ * lookups by the string.
+ */
 export function sameText(make: (text: string) => string): (text: string) => string {
   const made = remembering((text) => ({ made: make(text) }));
   return (text) => made(text).made;

@@ -1,33 +1,34 @@
+/** Runs a simulation: applies inputs, records them in a journal, and rewinds by replaying from checkpoints. */
 import { createEngine, type Engine } from './engine.ts';
 import { NotLoaded } from './not-loaded.ts';
 import type { Input, KernelWorld, ParsedInput, RoomFactory } from './types.ts';
 
-/** How often a copy of the World is kept: after this much virtual time, or this many inputs. */
+/** A checkpoint (a copy of the World) is taken after this much virtual time, or this many inputs. */
 const CHECKPOINT_EVERY_MS = 30_000;
 const CHECKPOINT_EVERY_INPUTS = 16;
-/** When none could be kept, it is tried again after this much virtual time. */
+/** If a checkpoint could not be taken, retry after this much virtual time. */
 const CHECKPOINT_RETRY_MS = 250;
 /** A long run spaces its checkpoints by this share of its length, which keeps their number bounded. */
 const CHECKPOINT_SHARE = 1 / 24;
 const CHECKPOINTS_MAX = 64;
 
-/** What a run starts from. `start` must give an equal World at each call. */
+/** The initial state and subsystems of a simulation. `start` must return an equal World on every call. */
 export interface Definition<W extends KernelWorld> {
   readonly start: () => W;
   /** Does the work of the first `start` in advance, and yields its progress wherever it may be paused. */
   readonly prepare?: () => Generator<number, void, void>;
   readonly rooms: readonly RoomFactory<W>[];
-  /** A copy that shares nothing that can change (see `cloneWorld`). */
+  /** Returns a copy that shares no mutable state (see `cloneWorld`). */
   readonly clone: (world: W) => W;
 }
 
-/** One input and the virtual millisecond at which it came. */
+/** One input and the virtual time at which it was applied. */
 export interface JournalEntry {
   readonly atMs: number;
   readonly input: Input;
 }
 
-/** Everything that happened from outside, and how far time went: start + this = the same World. */
+/** All inputs and the end time of a run. Replaying them from the same start reproduces the World. */
 export interface Journal {
   readonly entries: readonly JournalEntry[];
   readonly endMs: number;
@@ -42,8 +43,8 @@ interface Checkpoint<W> {
 }
 
 /**
- * A copy of plain data, in which what is one object in several places is one again: rules may compare by identity. Texts
- * are shared, since they cannot change: a long one costs a checkpoint nothing. `made`: what was copied already.
+ * Deep-copies plain data. Shared references stay shared, because handlers may compare by identity. Strings are
+ * immutable and not copied, so long ones cost a checkpoint nothing. `copies` maps objects to their existing copies.
  */
 function copyOf<T>(value: T, made: Map<object, unknown>): T;
 function copyOf(value: unknown, made: Map<object, unknown>): unknown {
@@ -58,8 +59,7 @@ function copyOf(value: unknown, made: Map<object, unknown>): unknown {
 }
 
 /**
- * A copy of a World. Arrays named in `appendOnly` are long lists of unchangeable entries: the copy has its own
- * list of the same entries. Everything else is copied deeply.
+ * Deep-copies a World. The arrays named in `appendOnly` are long lists of immutable entries and are copied shallowly.
  */
 export function cloneWorld<W extends KernelWorld>(world: W, appendOnly: readonly (keyof W)[]): W {
   const shared: Partial<W> = {};
@@ -77,7 +77,9 @@ export function cloneWorld<W extends KernelWorld>(world: W, appendOnly: readonly
   return copy;
 }
 
-/** One run: the World, its journal, and the way back. `apply` is the only door. */
+/**
+ * One run of the simulator: the World, its journal and the checkpoints for rewinding. All inputs go through `apply`.
+ */
 export class Simulation<W extends KernelWorld> {
   /** Virtual time of the first World. Nothing before it can be reached. */
   readonly startMs: number;
@@ -86,7 +88,7 @@ export class Simulation<W extends KernelWorld> {
   #engine: Engine<W>;
   #entries: JournalEntry[] = [];
   #checkpoints: Checkpoint<W>[] = [];
-  /** How many entries of the journal the World in hand has seen; fewer than all after a rewind. */
+  /** The number of journal entries applied to the current World; fewer than all after a rewind. */
   #applied = 0;
   #endMs = 0;
   #isStepping = false;
@@ -99,7 +101,7 @@ export class Simulation<W extends KernelWorld> {
     this.startMs = this.nowMs;
   }
 
-  /** The World now. Read it; change it through `apply` alone. */
+  /** The current World. Change it only through `apply`. */
   get world(): Readonly<W> {
     return this.#engine.world;
   }
@@ -108,7 +110,7 @@ export class Simulation<W extends KernelWorld> {
     return this.#engine.world.kernel.nowMs;
   }
 
-  /** Virtual time of the last moment known: later than `nowMs` after a rewind. */
+  /** The virtual time at which the run ends; later than `nowMs` after a rewind. */
   get endMs(): number {
     return Math.max(this.#endMs, this.nowMs);
   }
@@ -117,19 +119,19 @@ export class Simulation<W extends KernelWorld> {
     return { entries: this.#entries, endMs: this.endMs };
   }
 
-  /** How many inputs of the journal the World in hand has seen. */
+  /** The number of journal entries applied to the current World. */
   get position(): number {
     return this.#applied;
   }
 
-  /** Does the World in hand lie before the end of the journal? */
+  /** Whether the run has been rewound to before the end of the journal. */
   get isInPast(): boolean {
     return this.#applied < this.#entries.length || this.nowMs < this.#endMs;
   }
 
   /**
-   * Carries out one input. In the past this cuts off the future first: what was rewound is then gone. Letting time
-   * pass in the past plays the journal again instead.
+   * Applies one input. After a rewind, this first discards the rest of the journal, except for `advance`, which
+   * replays it.
    */
   apply(input: Input): void {
     if (input.kind === 'advance') {
@@ -145,12 +147,12 @@ export class Simulation<W extends KernelWorld> {
     this.#keepCheckpointIfDue();
   }
 
-  /** Reads an input that comes from outside (a link, a saved run): never throws. */
+  /** Parses an untrusted input, such as one from a link or a saved run. Never throws. */
   parseInput(kind: string, data: unknown): ParsedInput {
     return this.#engine.parseInput(kind, data);
   }
 
-  /** Lets time run to the next instant at which a timer fires, at most `limitMs` ahead. Gives the milliseconds run. */
+  /** Advances to the next timer, by at most `limitMs`. Returns the milliseconds advanced. */
   advanceToNextTimer(limitMs: number): number {
     const next = this.#engine.world.kernel.timers[0]?.atMs ?? Number.POSITIVE_INFINITY;
     const ms = Math.min(limitMs, Math.max(0, next - this.nowMs));
@@ -158,20 +160,20 @@ export class Simulation<W extends KernelWorld> {
     return ms;
   }
 
-  /** Shows the World as it was at `atMs`: inputs up to and at that time included. The journal stays whole. */
+  /** Restores the World at `atMs`, including inputs at exactly that time. The journal is unchanged. */
   rewindToTime(atMs: number): void {
     const target = Math.min(Math.max(this.startMs, Math.round(atMs)), this.endMs);
     const count = this.#entries.findIndex((entry) => entry.atMs > target);
     this.#restore(count < 0 ? this.#entries.length : count, target);
   }
 
-  /** Shows the World right after the first `count` inputs. 0 = the start. */
+  /** Restores the World right after the first `count` inputs; 0 is the start. */
   rewindToPosition(count: number): void {
     const kept = Math.min(Math.max(0, count), this.#entries.length);
     this.#restore(kept, this.#entries[kept - 1]?.atMs ?? this.startMs);
   }
 
-  /** Takes back the last input: the World just before it, the journal without it. False when there is none. */
+  /** Undoes the last input and removes it from the journal. Returns false if there is none. */
   undo(): boolean {
     const last = this.#entries[this.#applied - 1];
     if (!last) return false;
@@ -179,7 +181,10 @@ export class Simulation<W extends KernelWorld> {
     return true;
   }
 
-  /** Ends the run after `count` inputs, at `atMs`. Starts from a checkpoint, so it also recovers from a rule that threw. */
+  /**
+   * Ends the run after `count` inputs, at `atMs`. Starts from a checkpoint, so it also recovers from a handler that
+   * threw.
+   */
   truncate(count: number, atMs: number): void {
     this.truncateToCheckpoint(count, atMs);
     this.#restore(count, atMs);
@@ -206,13 +211,13 @@ export class Simulation<W extends KernelWorld> {
     return copy;
   }
 
-  /** Plays a journal from the start of this run's definition. Whatever this run did before is forgotten. */
+  /** Replays a journal from the initial state, discarding this run's history. */
   replay(journal: Journal): void {
     this.load(journal);
     this.#restore(this.#entries.length, journal.endMs);
   }
 
-  /** Goes back to the start, with this journal as the future. */
+  /** Resets to the initial state and loads a journal without replaying it. */
   load(journal: Journal): void {
     this.#entries = [...journal.entries];
     this.#endMs = journal.endMs;
@@ -291,7 +296,7 @@ export class Simulation<W extends KernelWorld> {
     }
   }
 
-  /** Ends the run at the World in hand. */
+  /** Discards the journal and checkpoints after the current position. */
   forgetFuture(): void {
     if (!this.isInPast) return;
     this.#entries.length = this.#applied;
@@ -322,7 +327,7 @@ export class Simulation<W extends KernelWorld> {
     this.#runTo(atMs);
   }
 
-  /** The World in hand becomes that of a checkpoint, or that of the start. */
+  /** Replaces the current World with a checkpoint's, or with the initial one. */
   #wakeCheckpoint(from: Checkpoint<W> | undefined): void {
     this.#engine = this.#enliven(from ? this.#definition.clone(from.world) : this.#definition.start());
     this.#applied = from?.entriesApplied ?? 0;

@@ -1,19 +1,21 @@
-/** The shapes every room builds on: World, timers, events, inputs. No logic here. */
+/**
+ * Core types of the simulator: the World (all simulated state, as plain data), timers, events, inputs and subsystems.
+ */
 import type { ZodMiniType } from 'zod/mini';
 
 /** Anything that survives `JSON.parse(JSON.stringify(x))` unchanged. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**
- * Payload of each timer kind. A room adds its kinds by declaration merging:
+ * The payload of each timer kind. A subsystem adds its kinds by declaration merging:
  * `declare module '../kernel/types.ts' { interface TimerMap { 'quorum.token-lost': { host: string } } }`.
  */
 export interface TimerMap {}
 
-/** Data of each event type, added by the rooms in the same way. */
+/** The data of each event type. Subsystems extend it by declaration merging. */
 export interface EventMap {}
 
-/** Data of each input kind (what comes through the only door), added by the rooms in the same way. */
+/** The data of each input kind. Subsystems extend it by declaration merging. */
 export interface InputMap {
   /** Let `ms` milliseconds of virtual time pass. Handled by the simulation itself; never in the journal. */
   advance: { ms: number };
@@ -23,7 +25,7 @@ export type TimerKind = keyof TimerMap & string;
 export type EventType = keyof EventMap & string;
 export type InputKind = keyof InputMap & string;
 
-/** A timer is data: at `atMs` (virtual milliseconds) the rule registered for `kind` is called with `payload`. */
+/** A timer, as plain data: at virtual time `atMs`, the handler registered for `kind` is called with `payload`. */
 export interface Timer<K extends TimerKind = TimerKind> {
   readonly id: number;
   readonly atMs: number;
@@ -33,7 +35,7 @@ export interface Timer<K extends TimerKind = TimerKind> {
   readonly cause?: number;
 }
 
-/** Something that happened, with its cause: the log, the timeline and the explanations are made of these. */
+/** An event and its cause. The log, the timeline and the explanations are built from events. */
 export interface SimEvent<K extends EventType = EventType> {
   readonly seq: number;
   readonly atMs: number;
@@ -47,9 +49,9 @@ export interface SimEvent<K extends EventType = EventType> {
 
 type InputTable = { readonly [K in InputKind]: { readonly kind: K } & InputMap[K] };
 export type InputOf<K extends InputKind> = InputTable[K];
-/** One thing done to the World from outside. The journal is a list of these. */
+/** An external action on the World. The journal is a list of these. */
 export type Input = InputOf<InputKind>;
-/** An input read from outside, or a sentence why it is none. */
+/** A validated input, or the reason why it is invalid. */
 export type ParsedInput =
   | { readonly ok: true; readonly input: Input }
   | { readonly ok: false; readonly reason: string };
@@ -57,7 +59,7 @@ export type ParsedInput =
 export interface KernelState {
   /** Virtual milliseconds since the scenario began. */
   nowMs: number;
-  /** What the clock on the wall says at `nowMs` 0: milliseconds since 1970, UTC. */
+  /** The wall-clock time at `nowMs` 0, in milliseconds since 1970 (UTC). */
   startEpochMs: number;
   seed: number;
   nextTimerId: number;
@@ -68,7 +70,7 @@ export interface KernelState {
   streams: Record<string, readonly number[]>;
 }
 
-/** The part of World the kernel knows. Each room adds its own part: `interface XWorld extends YWorld { x: XState }`. */
+/** The kernel's part of the World. Each subsystem adds its own: `interface XWorld extends YWorld { x: XState }`. */
 export interface KernelWorld {
   kernel: KernelState;
   /** Append-only; the entries are never changed, so snapshots share them. */
@@ -79,56 +81,60 @@ export interface KernelWorld {
   firstRunAtMs?: number;
 }
 
-/** What a rule may do. Rooms receive it as the first argument of every operation that changes the World. */
+/** The API available to handlers. It is the first argument of every operation that changes the World. */
 export interface Context<W extends KernelWorld> {
   readonly world: W;
   /** Virtual milliseconds since the scenario began. */
   readonly nowMs: number;
   /**
-   * Calm: since some moment only what rooms call `steady` has happened, so hosts, networks, units and memberships are
-   * as they were. The same object as long as it lasts; undefined while anything else is at work. See `whileCalm`.
+   * A cache token that stays the same object while the topology (hosts, networks, units, memberships) cannot have
+   * changed. Undefined while a timer or event that is not listed in `keepsTopology` is being handled. See
+   * `cacheByTopology`.
    */
   readonly calm?: object | undefined;
-  /** Record an event and call its listeners at once. Gives its `seq`. */
+  /** Records an event, calls its listeners synchronously and returns its `seq`. */
   emit<K extends EventType>(type: K, data: EventMap[K], host?: string): number;
   /**
-   * Does something as a consequence of this event: it is the cause of whatever is told and scheduled meanwhile. For rules
-   * that look around by themselves, and find what another event has led to.
+   * Runs `act` with event `seq` as the cause of everything it emits or schedules. For handlers that poll and discover
+   * the consequences of an earlier event.
    */
   because<T>(seq: number | undefined, act: () => T): T;
-  /** Call the rule of `kind` in `delayMs` (0 = after the current rule, same instant). Gives the timer's id. */
+  /**
+   * Schedules the handler for `kind` and returns the timer's id. A delay of 0 fires after the current handler, at the
+   * same time.
+   */
   schedule<K extends TimerKind>(delayMs: number, kind: K, payload: TimerMap[K]): number;
-  /** Forget a timer. Unknown or already fired ids are ignored. */
+  /** Cancels a timer. Unknown or already fired ids are ignored. */
   cancel(timerId: number | undefined): void;
-  /** Whole number in [min, max], from the named stream. Streams do not disturb each other. */
+  /** Returns an integer in [min, max] from the named random stream. Streams are independent of each other. */
   randomInt(stream: string, min: number, max: number): number;
 }
 
-/** How one kind of input is checked and carried out. */
+/** Validates and applies one kind of input. */
 export interface InputRule<W extends KernelWorld, K extends InputKind> {
-  /** Checks data that comes from outside (a link, a saved run); the same shape as `InputMap[K]`. */
+  /** Validates untrusted data, such as that from a link or a saved run. */
   readonly schema: ZodMiniType<InputMap[K]>;
   readonly apply: (ctx: Context<W>, input: InputOf<K>) => void;
 }
 
-/** What a room adds to the simulation: rules for its timers, listeners on events, handlers of inputs. */
+/** One part of the simulator, such as ZFS or HA: its timer handlers, event listeners and input handlers. */
 export interface Room<W extends KernelWorld> {
   readonly name: string;
   readonly timers?: { readonly [K in TimerKind]?: (ctx: Context<W>, payload: TimerMap[K]) => void };
-  /** Timers and events that come all the time and leave the calm as it is (`Context.calm`). */
+  /** Frequent timers and events that do not change the topology, and so keep `Context.topologyToken` valid. */
   readonly steady?: readonly (TimerKind | EventType)[];
   readonly listeners?: { readonly [K in EventType]?: (ctx: Context<W>, event: SimEvent<K>) => void };
-  /** Told of every event, after the listeners of its type. May schedule; must not emit. */
+  /** Called for every event, after the listeners for its type. May schedule timers, but must not emit. */
   readonly onEvent?: (ctx: Context<W>, event: SimEvent) => void;
   readonly inputs?: { readonly [K in InputKind]?: InputRule<W, K> };
   /**
-   * False while something is under way that is not kept in the World: no checkpoint is taken then, since it could not
-   * be continued from a copy.
+   * False while the subsystem has work in progress that is not stored in the World. No checkpoint is taken then,
+   * because it could not be resumed from a copy.
    */
   readonly isRestorable?: () => boolean;
-  /** Called once with the World that is gone on from: makes again what the room holds outside it. Changes nothing. */
+  /** Called once when an engine starts on a World, to rebuild the state held outside it. Must not change the World. */
   readonly resume?: (ctx: Context<W>) => void;
 }
 
-/** Rooms are made anew for each run, so that what they keep outside the World never leaks into another run. */
+/** Subsystems are created afresh for each run, so that state outside the World never leaks into another run. */
 export type RoomFactory<W extends KernelWorld> = () => Room<W>;

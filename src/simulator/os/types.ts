@@ -4,7 +4,7 @@ import type { SteadyWriter } from './steady-writer.ts';
 
 export type { FileNode } from '../hardware/types.ts';
 
-/** What comes after the end of a service; nothing when somebody stops it alone. */
+/** The action that follows a service's stop; `nothing` if only that service is being stopped. */
 export type EndedFor = 'power-off' | 'reboot' | 'nothing';
 
 export interface UnitState {
@@ -15,25 +15,25 @@ export interface UnitState {
   active: 'active' | 'activating' | 'deactivating' | 'inactive' | 'failed';
   /** Process id while active. */
   pid?: number;
-  /** Virtual millisecond of the last change of `active`. */
+  /** The virtual time of the last change of `active`. */
   sinceMs: number;
   /** Why it failed, as systemd names it: `exit-code`, `signal`. */
   result?: string;
-  /** It was told to stop, and brings its work to an end first. */
+  /** It was asked to stop, and is finishing its work first. */
   isEndingWork?: boolean;
 }
 
-/** A file system of a disk in the tree of files. */
+/** A mounted disk file system. */
 export interface DiskMount {
   /** Path of its device. */
   readonly source: string;
   readonly target: string;
   readonly type: DiskFileSystem['type'];
-  /** Files that were below the target before. */
+  /** The files that the mount hides. */
   readonly hidden: Readonly<Record<string, FileNode>>;
 }
 
-/** A directory that shows what lies elsewhere. */
+/** A bind mount. */
 export interface Bind {
   readonly at: string;
   readonly source: string;
@@ -43,12 +43,12 @@ export interface Bind {
 export type SshdSettings = Readonly<Record<string, readonly string[]>>;
 
 export interface OsHost {
-  /** As the kernel knows it: from /etc/hostname at boot, until somebody sets another one. */
+  /** The kernel's host name: read from /etc/hostname at boot, and changeable at run time. */
   hostname: string;
-  /** What `pveversion` is built from; undefined on a plain Debian host. */
+  /** The version that `pveversion` reports; undefined on a plain Debian host. */
   readonly pveVersion?: string;
   boot: 'off' | 'booting' | 'up' | 'shutting-down';
-  /** Virtual millisecond at which the last boot began. */
+  /** The virtual time at which the last boot began. */
   upSinceMs: number;
   /** Counts boots; a boot id is made from it. */
   bootCount: number;
@@ -58,14 +58,16 @@ export interface OsHost {
   zfsRoot?: { readonly poolGuid: string; readonly parameters: Readonly<Record<string, number>> };
   nextPid: number;
   units: Record<string, UnitState>;
-  /** Absolute path → node. `/etc/pve` is not here: it belongs to the pmxcfs room. */
-  /** Changed by `placeFile` and `dropFile` alone, which keep count of the room they take. */
+  /**
+   * Files by absolute path, except `/etc/pve`, which belongs to pmxcfs. Change them only through `placeFile` and
+   * `dropFile`, which track the space used.
+   */
   files: Readonly<Record<string, FileNode>>;
-  /** How much its files may take, in bytes; absent = what the installed system leaves of the root disk. */
+  /** The space available for files. Defaults to the space that the installed system leaves free on the root disk. */
   roomBytes?: number;
   /** Mounted file systems of disks, in the order in which they were mounted; absent = none. */
   mounts?: readonly DiskMount[];
-  /** Directories that show another directory, or the files in an image; absent = none. */
+  /** Bind mounts of directories and images, if any. */
   binds?: readonly Bind[];
   /** Files that running guests write to as their disks, by path; absent = none. */
   guestImages?: Record<
@@ -74,7 +76,7 @@ export interface OsHost {
   >;
   /** Installed package → version. */
   packages: Record<string, string>;
-  /** What sshd read at its last start or reload. */
+  /** The settings that sshd read at its last start or reload. */
   sshd?: SshdSettings;
   /** root's password, for `ssh` and `pvecm add`. */
   rootPassword: string;
@@ -115,15 +117,15 @@ export type FileResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly errno: Errno };
 
-/** What `stat` tells of one path. */
+/** The result of `stat` for one path. */
 export interface FileStat extends FileNode {
   readonly path: string;
   readonly sizeBytes: number;
-  /** Blocks of 512 bytes it takes; absent = the size in whole blocks of 4 KiB. */
+  /** Allocated 512-byte blocks. Defaults to the size rounded up to 4 KiB. */
   readonly blocks?: number;
   readonly inode: number;
   readonly links: number;
-  /** Of a device node; its `kind` is `file`. */
+  /** Set for a device node, whose `kind` is `file`. */
   readonly device?: DeviceNumber;
 }
 
@@ -134,8 +136,8 @@ export interface DeviceNumber {
 }
 
 /**
- * One file system as seen from one host. The local one (os/filesystem.ts) and `/etc/pve` (pmxcfs/) both have this
- * shape; the shell picks one by the path. Paths are absolute, normalised, below the mount point included.
+ * A file system as seen from one host. The local one (os/filesystem.ts) and `/etc/pve` (pmxcfs/) both implement this
+ * interface, and the shell picks one by path. Paths are absolute and normalised, and include the mount point.
  */
 export interface FileSystem<C> {
   /** Only for a disk image, where the cost of an operation grows with the whole content. */
@@ -143,13 +145,13 @@ export interface FileSystem<C> {
   stat(ctx: C, host: string, path: string, followLink: boolean): FileResult<FileStat>;
   list(ctx: C, host: string, path: string): FileResult<readonly string[]>;
   read(ctx: C, host: string, path: string): FileResult<string>;
-  /** Creates the file if it is not there; `append` keeps what is there. */
+  /** Writes or appends to a file, creating it if necessary. */
   write(ctx: C, host: string, path: string, text: string, append: boolean): FileResult<void>;
-  /** Replaces what lies from byte `at` on, without cutting off what follows. Gives how many bytes it took. */
+  /** Overwrites from byte `at`, without truncating. Returns the number of bytes written. */
   writeAt(ctx: C, host: string, path: string, at: number, part: string): FileResult<number>;
-  /** Sets a file's length: cut off, or with a hole at its end. A file that is not there is made. */
+  /** Truncates a file or extends it with a hole, creating it if necessary. */
   resize(ctx: C, host: string, path: string, sizeBytes: number): FileResult<void>;
-  /** Lets `to` share the blocks of `from`; undefined when these two cannot. Absent: no file can here. */
+  /** Makes `to` share the blocks of `from`; returns undefined if these two cannot. Absent if cloning is unsupported. */
   clone?(ctx: C, host: string, from: string, to: string): FileResult<void> | undefined;
   makeDirectory(ctx: C, host: string, path: string): FileResult<void>;
   remove(ctx: C, host: string, path: string): FileResult<void>;

@@ -1,11 +1,11 @@
-/** What `systemctl` does to the services of one host. */
+/** Starts, stops and queries the systemd units of a host. */
 import type { Context } from '../kernel/types.ts';
 import './events.ts';
 import type { EndedFor, OsHost, OsWorld, UnitState } from './types.ts';
 import { type UnitDefinition, unitDefinition, unitTable } from './unit-table.ts';
 
 export type StartResult =
-  /** Runs (or ran already). */
+  /** Started, already running, or skipped because the file `skippedFor` is missing. */
   | { readonly ok: true; readonly skippedFor?: string }
   /** `failed`: its process ended with an error at once. */
   | { readonly ok: false; readonly reason: 'no-such-unit' | 'not-booted' | 'masked' | 'failed' };
@@ -27,7 +27,7 @@ function isRunning({ active }: UnitState): boolean {
   return active === 'active' || active === 'activating';
 }
 
-/** A process id that no process of this host had since its boot. */
+/** Allocates a process id that is unique since the host's boot. */
 export function takePid(os: OsHost): number {
   const pid = os.nextPid;
   os.nextPid += 1;
@@ -43,7 +43,7 @@ function settle(state: UnitState, active: UnitState['active'], nowMs: number, re
   else state.result = result;
 }
 
-/** The file a unit waits for, when it is not there. */
+/** Returns the unit's condition path if that file is missing. */
 function missingCondition(os: OsHost, definition: UnitDefinition | undefined): string | undefined {
   const path = definition?.conditionPath;
   return path === undefined || os.files[path] ? undefined : path;
@@ -99,7 +99,7 @@ export function launchUnit(ctx: Context<OsWorld>, host: string, unit: string): S
   return { ok: true };
 }
 
-/** For a listener of `os.unit-started`: the process of a one-shot unit takes a while, until `completeStart`. */
+/** Call from an `os.unit-started` listener to keep a one-shot unit activating until `completeStart`. */
 export function holdStart(ctx: Context<OsWorld>, host: string, unit: string, pid: number): void {
   const state = unitState(ctx.world, host, unit);
   if (!state) return;
@@ -124,7 +124,10 @@ export function completeStart(ctx: Context<OsWorld>, host: string, unit: string)
     if (after === unit && os.units[name]?.enabled) startUnit(ctx, host, name);
 }
 
-/** Tells a service once that it is to end. False while it still brings its work to an end. */
+/**
+ * Emits `os.unit-stopping` unless the service is already stopping. Returns false while it is still finishing its
+ * work.
+ */
 export function isReadyToStop(ctx: Context<OsWorld>, host: string, unit: string, then: EndedFor): boolean {
   const state = unitState(ctx.world, host, unit);
   if (state?.active === 'active' && state.isEndingWork === undefined)
@@ -161,8 +164,8 @@ export function restartUnit(ctx: Context<OsWorld>, host: string, unit: string): 
 }
 
 /**
- * A service's process ended by itself: with an exit status other than 0, or by a signal. systemd starts it again
- * when the unit says so; `stays-down`: it would fail again at once until systemd gives up.
+ * Marks a unit as failed after a non-zero exit or a signal. systemd restarts it if the unit is configured to. Pass
+ * `stays-down` if it would keep failing until systemd gives up.
  */
 export function failUnit(
   ctx: Context<OsWorld>,
@@ -200,7 +203,7 @@ export function killUnit(ctx: Context<OsWorld>, host: string, unit: string): boo
   return true;
 }
 
-/** systemd starts a failed unit again, unless somebody did something with it meanwhile or what it requires is down. */
+/** Restarts a failed unit automatically, unless its state has changed meanwhile or a required unit is down. */
 export function restartFailedUnit(
   ctx: Context<OsWorld>,
   host: string,
@@ -224,7 +227,7 @@ export function enableUnit(ctx: Context<OsWorld>, host: string, unit: string, en
   return true;
 }
 
-/** All processes of a host are gone at once: power loss or reset. Nobody is told; the files stay. */
+/** Marks all units inactive after a power loss or reset. Emits no events and keeps the files. */
 export function loseProcesses(os: OsHost, nowMs: number): void {
   for (const state of Object.values(os.units)) settle(state, 'inactive', nowMs);
 }

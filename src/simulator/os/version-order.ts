@@ -1,4 +1,7 @@
-/** Compares versions of Debian packages as far as Proxmox VE's use it: numbers, dots, and `~` for what comes before. */
+/**
+ * Compares Debian package versions. Supports the subset that Proxmox VE uses: numbers, dots, and `~` for
+ * pre-releases.
+ */
 import type { OsHost } from './types.ts';
 
 function parts(version: string): (number | '~')[] {
@@ -21,7 +24,7 @@ export function isVersionAtLeast(version: string, needed: string): boolean {
   return true;
 }
 
-/** Does a host run this release of Proxmox VE, or a newer one? `8` or `9.1`. */
+/** Whether a host runs at least this Proxmox VE release, such as `8` or `9.1`. */
 export function isPveAtLeast(os: Pick<OsHost, 'pveVersion'> | undefined, release: string): boolean {
   return isVersionAtLeast(os?.pveVersion?.replace(/\/.*/, '') ?? '', release);
 }

@@ -1,4 +1,4 @@
-/** Virtual milliseconds as the clock on a host's wall, in its time zone. */
+/** Converts virtual time to a host's local date and time, and formats it. */
 import { remembering } from '../kernel/remembering.ts';
 import type { OsWorld } from './types.ts';
 
@@ -25,7 +25,10 @@ const QUARTER_MS = 15 * MINUTE_MS;
 
 /** The zone of every scenario's hosts. It is computed, because a page's first `Intl` object takes long to create. */
 export const DEFAULT_TIMEZONE = 'Europe/Berlin';
-/** Since then, its summer time has lasted from the last Sunday in March to the last Sunday in October. */
+/**
+ * Since this year, summer time in the default zone has run from the last Sunday in March to the last Sunday in
+ * October.
+ */
 const EU_RULE_YEAR = 1996;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
@@ -64,13 +67,13 @@ export function two(value: number): string {
   return String(value).padStart(2, '0');
 }
 
-/** `+0100`. */
+/** Formats a UTC offset: `+0100`. */
 export function offsetText(minutes: number, separator = ''): string {
   const size = Math.abs(minutes);
   return `${minutes < 0 ? '-' : '+'}${two(Math.floor(size / 60))}${separator}${two(size % 60)}`;
 }
 
-/** How far a zone is from UTC, and what it is called then. */
+/** A zone's UTC offset and abbreviation at a given time. */
 interface ZoneTime {
   readonly offsetMs: number;
   readonly name: string;
@@ -105,13 +108,16 @@ function readZone(epochMs: number, timezone: string): ZoneTime {
   return { offsetMs: asUtc - epochMs, name: parts.get('timeZoneName') ?? 'UTC' };
 }
 
-/** Clocks are changed at full quarters of an hour: the zone is asked once for each. `QUARTER ZONE` */
+/**
+ * Caches zone lookups per quarter of an hour, since clocks change only on those boundaries. The key is
+ * `QUARTER ZONE`.
+ */
 const zoneIn = remembering((quarter): ZoneTime => {
   const at = quarter.indexOf(' ');
   return readZone(Number(quarter.slice(0, at)) * QUARTER_MS, quarter.slice(at + 1));
 });
 
-/** Breaks a moment (milliseconds since 1970) down in a time zone. */
+/** Converts milliseconds since 1970 to calendar fields in a time zone. */
 export function breakDown(epochMs: number, timezone: string): WallTime {
   const { offsetMs, name } = zoneIn(`${Math.floor(epochMs / QUARTER_MS)} ${timezone}`);
   const shown = new Date(epochMs + offsetMs);
@@ -135,17 +141,17 @@ export function timezoneOf(world: OsWorld, host: string): string {
   return isTimezone(timezone) ? timezone : 'UTC';
 }
 
-/** Milliseconds since 1970 of a virtual millisecond. */
+/** Converts virtual time to milliseconds since 1970. */
 export function epochMsOf(world: OsWorld, atMs: number): number {
   return world.kernel.startEpochMs + atMs;
 }
 
-/** Seconds since 1970 of a virtual millisecond. */
+/** Converts virtual time to seconds since 1970. */
 export function secondsAt(world: OsWorld, atMs: number): number {
   return Math.floor(epochMsOf(world, atMs) / 1000);
 }
 
-/** A virtual millisecond on the wall of a host. */
+/** Converts virtual time to a host's local time. */
 export function wallTime(world: OsWorld, host: string, atMs: number): WallTime {
   return breakDown(epochMsOf(world, atMs), timezoneOf(world, host));
 }
@@ -160,12 +166,12 @@ export function clockText(time: WallTime): string {
   return `${two(time.hour)}:${two(time.minute)}:${two(time.second)}`;
 }
 
-/** `Sun 2026-11-22 07:00:12 CET`, as systemd writes moments. */
+/** systemd's timestamp format: `Sun 2026-11-22 07:00:12 CET`. */
 export function stampText(time: WallTime): string {
   return `${time.weekday} ${dateText(time)} ${clockText(time)} ${time.zone}`;
 }
 
-/** `Nov 22 07:00:12`, as log lines begin. */
+/** The timestamp of a log line: `Nov 22 07:00:12`. */
 export function logStamp(time: WallTime): string {
   return `${MONTHS[time.month - 1] ?? ''} ${two(time.day)} ${clockText(time)}`;
 }

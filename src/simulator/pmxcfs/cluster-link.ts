@@ -1,4 +1,7 @@
-/** What pmxcfs hears from corosync, through its quorum, cmap and cpg connections. */
+/**
+ * Queries on a host's pmxcfs: whether it is mounted and writable, and the membership it gets from corosync (quorum,
+ * cmap, cpg).
+ */
 import { isQuorate, nodeName, type ShownRing, shownRing } from '../quorum/views.ts';
 import type { PmxcfsHost, PmxcfsProcess, PmxcfsWorld } from './types.ts';
 
@@ -8,7 +11,7 @@ export interface RunningPmxcfs {
   readonly process: PmxcfsProcess;
 }
 
-/** pmxcfs of a host, undefined while pve-cluster does not run there. */
+/** Returns a host's pmxcfs, or undefined while pve-cluster is not running. */
 export function runningPmxcfs(world: PmxcfsWorld, host: string): RunningPmxcfs | undefined {
   const pmxcfs = world.pmxcfs.hosts[host];
   return pmxcfs?.process === undefined ? undefined : { host, pmxcfs, process: pmxcfs.process };
@@ -19,12 +22,12 @@ export function isMounted(world: PmxcfsWorld, host: string): boolean {
   return world.pmxcfs.hosts[host]?.process !== undefined;
 }
 
-/** The membership this host's corosync shows, as far as its pmxcfs is connected to it. */
+/** The membership reported by this host's corosync, if pmxcfs is connected to it. */
 function connectedRing(world: PmxcfsWorld, host: string): ShownRing | undefined {
   return runningPmxcfs(world, host)?.process.isConnected === true ? shownRing(world, host) : undefined;
 }
 
-/** May this host change files now? A stand-alone node always, a clustered one in a quorate partition only. */
+/** Whether `/etc/pve` is writable: always on a standalone node, and only with quorum in a cluster. */
 export function isWritable(world: PmxcfsWorld, host: string): boolean {
   const process = world.pmxcfs.hosts[host]?.process;
   if (process === undefined) return false;
@@ -45,8 +48,8 @@ function hasMember(ring: ShownRing, nodeId: number, name: string): boolean {
 }
 
 /**
- * Hosts whose pmxcfs share this host's process group now, by node id; the host alone when it is not connected. Rings of
- * two clusters may have the same number: a member is known by its name too.
+ * The hosts now in this host's pmxcfs process group, ordered by node id; only the host itself if it is not connected.
+ * Rings of two clusters may have the same id, so members are also matched by name.
  */
 export function groupOf(world: PmxcfsWorld, host: string): string[] {
   const own = connectedRing(world, host);
@@ -61,8 +64,8 @@ export function groupOf(world: PmxcfsWorld, host: string): string[] {
 }
 
 /**
- * The group as this host's pmxcfs knows it. A member whose process ended while its corosync runs leaves at once; one
- * whose corosync or host is gone stays until this host's own corosync has formed a membership without it.
+ * The process group as this host's pmxcfs sees it. A member whose pmxcfs exits while its corosync runs leaves at
+ * once. One whose corosync or host is gone stays until this host's corosync has formed a membership without it.
  */
 export function knownGroupOf(world: PmxcfsWorld, host: string): string[] {
   const own = connectedRing(world, host);
@@ -78,7 +81,7 @@ export function knownGroupOf(world: PmxcfsWorld, host: string): string[] {
   return [...live, ...silent].sort((a, b) => order(a) - order(b));
 }
 
-/** Node id as corosync on this host knows itself; 0 without a running corosync. */
+/** This host's corosync node id; 0 if corosync is not running. */
 export function nodeIdOf(world: PmxcfsWorld, host: string): number {
   return shownRing(world, host)?.nodeId ?? 0;
 }

@@ -18,7 +18,7 @@ function readProperties(lines: readonly string[]): Record<string, string> {
   return Object.fromEntries(pairs);
 }
 
-/** The sections of a text; lines that belong to none are left out, as Proxmox VE does with a warning. */
+/** Parses the sections of a file. Lines outside any section are skipped, as Proxmox VE does (with a warning). */
 export function readSections(text: string): Section[] {
   const blocks = text.split(/\n(?=\S)/).map((block) => block.split('\n'));
   return blocks.flatMap(([heading = '', ...lines]) => {
@@ -27,7 +27,7 @@ export function readSections(text: string): Section[] {
   });
 }
 
-/** The text of sections whose properties are written in their order; an empty value leaves the name alone on its line. */
+/** Formats sections, keeping the order of their properties. An empty value prints only the name. */
 export function formatSections(sections: readonly Section[]): string {
   return sections
     .map(({ type, id, properties }) => {
@@ -37,12 +37,12 @@ export function formatSections(sections: readonly Section[]): string {
     .join('');
 }
 
-/** Words of a list, which commas, semicolons or blanks part. */
+/** Splits a list at commas, semicolons or white space. */
 export function readList(text: string | undefined): string[] {
   return (text ?? '').split(/[,;\s]+/).filter((word) => word !== '');
 }
 
-/** A boolean property, as its text says it; a name alone on its line means yes. */
+/** Parses a boolean property. A name without a value means true. */
 export function isSet(value: string | undefined): boolean {
   return value !== undefined && ['', '1', 'yes', 'on', 'true'].includes(value);
 }

@@ -1,12 +1,12 @@
-/** /etc/pve: what each host's cluster file system keeps on disk and, while it runs, in memory. */
+/** The state of pmxcfs, the cluster file system behind /etc/pve: each host's database and running process. */
 import type { QuorumWorld } from '../quorum/types.ts';
 
-/** One file or directory of the data base. Paths are relative to the mount point: `nodes/pve1`. */
+/** A file or directory in the database. Paths are relative to the mount point: `nodes/pve1`. */
 export interface DatabaseEntry {
   readonly kind: 'file' | 'directory';
   readonly content: string;
   readonly inode: number;
-  /** Data base version at which it was last changed. */
+  /** The database version of its last change. */
   readonly version: number;
   /** Node id of the host whose write it was; 0 on a stand-alone node. */
   readonly writer: number;
@@ -15,31 +15,31 @@ export interface DatabaseEntry {
 
 /** `/var/lib/pve-cluster/config.db`: survives restarts of the daemon and of the host. */
 export interface Database {
-  /** Counts changes; the highest one wins when replicas meet. */
+  /** Counts changes. The highest version wins when replicas synchronise. */
   version: number;
-  /** Virtual millisecond of the last change: decides between equal versions. */
+  /** The virtual time of the last change, which breaks ties between equal versions. */
   modifiedAtMs: number;
   entries: Record<string, DatabaseEntry>;
 }
 
-/** Name, version and nodes of the cluster as pmxcfs last heard them from corosync. */
+/** The cluster's name, configuration version and nodes, as last received from corosync. */
 interface ClusterInfo {
   readonly name: string;
   readonly configVersion: number;
   readonly nodes: readonly { readonly name: string; readonly nodeId: number }[];
 }
 
-/** Kept while pve-cluster runs. Counters are this process's own: they differ between hosts. */
+/** The in-memory state while pve-cluster runs. Counters are per process, so they differ between hosts. */
 export interface PmxcfsProcess {
   readonly pid: number;
   readonly startedAtMs: number;
-  /** Since when it has had the data base it works with: its start, or when it took over that of another. */
+  /** When it loaded its current database: at its start, or when it adopted another node's. */
   filesSinceMs: number;
-  /** What the host's name resolved to at the start. */
+  /** The address that the host name resolved to at startup. */
   readonly address: string;
   /** `pmxcfs -l`: it ignores corosync.conf. */
   isForcedLocal?: true;
-  /** Was there a corosync.conf in the data base at the start? Without one the host stands alone. */
+  /** Whether the database had a corosync.conf at startup. Without one, the host is standalone. */
   readonly isClustered: boolean;
   /** Is there a connection to a running corosync? */
   isConnected: boolean;
@@ -55,7 +55,7 @@ export interface PmxcfsProcess {
   clusterInfoVersion: number;
   /** `version` of `.vmlist`. */
   guestListVersion: number;
-  /** Feeds the version of single guests. */
+  /** The counter from which `guestVersions` are assigned. */
   guestCounter: number;
   /** VMID → version in `.vmlist`. */
   guestVersions: Record<string, number>;
@@ -68,7 +68,7 @@ export interface PmxcfsProcess {
   /** Writes whose wait ended without quorum: they fail with EPERM. */
   failedWrites: number;
   isDebugging: boolean;
-  /** Number of the last line this process gave to the cluster log. */
+  /** The uid of this process's last cluster log entry. */
   clusterLogUid: number;
 }
 
@@ -87,18 +87,18 @@ export interface ClusterLogEntry {
 export interface PmxcfsHost {
   database: Database;
   process?: PmxcfsProcess;
-  /** Cluster log as this host has it: in memory, so that a start empties it; newest last. */
+  /** This host's copy of the cluster log, newest last. It is held in memory, so a restart empties it. */
   clusterLog: ClusterLogEntry[];
 }
 
 export interface PmxcfsState {
   /** Host → its cluster file system; absent until pve-cluster ran there for the first time. */
   hosts: Record<string, PmxcfsHost>;
-  /** Is a look at memberships and quorum already scheduled? */
+  /** Whether a refresh of membership and quorum is already scheduled. */
   isRefreshDue: boolean;
-  /** Host → number of the last event its corosync told, until pmxcfs there has looked. */
+  /** The `seq` of each host's last corosync event that its pmxcfs has not yet processed. */
   corosyncNews: Record<string, number>;
-  /** Expired lock that nobody has taken yet → its last renewal. Only explanations use it. */
+  /** The last renewal time of each expired lock that has not been taken over. Used only for explanations. */
   expiredLocks?: Record<string, number>;
 }
 
@@ -112,7 +112,7 @@ export type StartRefusal =
   | { readonly kind: 'locked' }
   | { readonly kind: 'mount-point-not-empty' };
 
-/** One thing pmxcfs tells its log; `log.ts` writes the lines. */
+/** A structured pmxcfs log message. `log.ts` formats it. */
 export type PmxcfsLogEntry =
   | { readonly kind: 'address'; readonly name: string; readonly address: string }
   | { readonly kind: 'cluster-info'; readonly name: string; readonly version: number }
@@ -128,7 +128,7 @@ export type PmxcfsLogEntry =
       readonly epoch: string;
       readonly leader: string;
       readonly synced: readonly string[];
-      /** What this host did: sent or got this many changed inodes, or had nothing to do. */
+      /** This host's role: it sent `updates` changed inodes, had nothing to do, or received them. */
       readonly role: 'leader' | 'up-to-date' | 'updated';
       readonly updates: number;
     }

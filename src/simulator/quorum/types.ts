@@ -1,4 +1,4 @@
-/** What corosync, votequorum and the QDevice know, per host; and what their tools read. */
+/** The per-host state of corosync, votequorum and the QDevice, and the views that their tools display. */
 import type { OsWorld } from '../os/types.ts';
 import type { RingId } from './config-types.ts';
 import type { QuorumState } from './state.ts';
@@ -24,7 +24,7 @@ export interface QuorumMember {
   readonly device?: { readonly isAlive: boolean; readonly hasVote: boolean; readonly masterWins: boolean };
 }
 
-/** What `corosync-quorumtool` on one host shows at this moment: that host's own view, not the truth. */
+/** The data shown by `corosync-quorumtool` on one host. It is that host's own view, which may be out of date. */
 export interface QuorumView {
   readonly nodeId: number;
   readonly ringId: RingId;

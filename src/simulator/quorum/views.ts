@@ -1,4 +1,4 @@
-/** What the tools of corosync and the QDevice show on one host at this moment. Nothing is changed here. */
+/** Read-only queries for the status that the corosync and QDevice tools show on one host. */
 import { resolveName } from '../os/network/names.ts';
 import { canReachQnetd, configuredNode, isUsable, localAddress, parseLinkKey, runningOn } from './paths.ts';
 import { QNETD_PORT } from './qdevice-requirements.ts';
@@ -15,7 +15,7 @@ import type {
 } from './types.ts';
 import { highestExpected, ownNode, totalVotes } from './votequorum.ts';
 
-/** Packet size of an encrypted link on a network of 1500 bytes, and right after the link came up. */
+/** The MTU of an encrypted link on a 1500-byte network, and its initial value before path MTU discovery. */
 const MTU = 1397;
 const MTU_UNPROBED = 469;
 
@@ -81,11 +81,11 @@ export function quorumView(world: QuorumWorld, host: string): QuorumView | undef
   };
 }
 
-/** Who corosync of a host says is in its membership: the part of `quorumView` that is asked for all the time. */
+/** The membership that a host's corosync reports: the frequently used subset of `quorumView`. */
 export interface ShownRing {
   readonly nodeId: number;
   readonly ringId: RingId;
-  /** Rising. */
+  /** In ascending order. */
   readonly memberIds: readonly number[];
   readonly config: CorosyncConfig;
 }
@@ -100,8 +100,8 @@ export function shownRing(world: QuorumWorld, host: string): ShownRing | undefin
 }
 
 /**
- * Does corosync of this host look for a new membership, or are its members still bringing themselves in step? Nothing is
- * delivered meanwhile, whatever ring it shows.
+ * Whether this host's corosync is forming a membership or still synchronising its members. No messages are delivered
+ * meanwhile, whichever ring it reports.
  */
 export function isRegrouping(world: QuorumWorld, host: string): boolean {
   const process = runningOn(world, host)?.process;
@@ -113,7 +113,7 @@ export function nodeName({ config }: ShownRing, nodeId: number): string {
   return config.nodes.find((node) => node.nodeId === nodeId)?.name ?? '';
 }
 
-/** May this host's services act for the cluster? False while corosync does not run or has not enough votes. */
+/** Whether the host has quorum. False while corosync is not running. */
 export function isQuorate(world: QuorumWorld, host: string): boolean {
   const process = world.quorum.corosync[host];
   return process?.isReady === true && process.shown.isQuorate;
@@ -143,7 +143,7 @@ export function linkViews(world: QuorumWorld, host: string): LinkView[] {
     }));
 }
 
-/** What `corosync-qdevice-tool -s` shows. */
+/** The data shown by `corosync-qdevice-tool -s`. */
 export interface QdeviceView {
   readonly nodeId: number;
   readonly configVersion: number;
@@ -178,7 +178,7 @@ export function qdeviceView(world: QuorumWorld, host: string): QdeviceView | und
   };
 }
 
-/** What `corosync-qnetd-tool` shows. */
+/** The data shown by `corosync-qnetd-tool`. */
 export interface QnetdView {
   readonly port: number;
   readonly clusters: readonly {

@@ -5,10 +5,10 @@ import { entryAt } from '../pmxcfs/database.ts';
 import { isSet, readList, readSections, type Section } from '../pmxcfs/section-config.ts';
 import type { Storage, StorageResult, StorageWorld } from './types.ts';
 
-/** Its path below `/etc/pve`. */
+/** The path relative to `/etc/pve`. */
 export const STORAGE_CFG = 'storage.cfg';
 
-/** What a storage holds when its entry does not say (`plugindata()` of each plugin). */
+/** The default content types (`plugindata()` of each plugin). */
 const DEFAULT_CONTENT: Readonly<Record<string, readonly string[]>> = {
   cephfs: ['backup'],
   dir: ['images', 'rootdir'],
@@ -27,7 +27,7 @@ function storageOf({ type, id, properties }: Section): Storage {
   };
 }
 
-/** `local` is there whatever the file says, at this path and on all nodes. */
+/** The storage `local` always exists, at this path and on all nodes, regardless of the file. */
 const LOCAL_PATH = '/var/lib/vz';
 const LOCAL: Section = {
   type: 'dir',
@@ -44,7 +44,7 @@ function withContent(section: Section): Section {
   return { ...section, properties: { content, ...section.properties } };
 }
 
-/** The sections of a text as Proxmox VE takes them, in their order. */
+/** Parses `storage.cfg` and applies Proxmox VE's defaults, keeping the order. */
 export function storageSections(text: string): readonly Section[] {
   const sections = readSections(text).map(withContent);
   const local = sections.find(({ id }) => id === 'local');
@@ -55,7 +55,7 @@ export function storageSections(text: string): readonly Section[] {
   return sections.map((section) => (section === local ? kept : section));
 }
 
-/** The storages of a text, by name. */
+/** Parses `storage.cfg` into storages, sorted by name. */
 const readStorages = remembering((text): readonly Storage[] =>
   storageSections(text)
     .map(storageOf)
@@ -69,7 +69,7 @@ export function storageText(world: StorageWorld, host: string): string | undefin
   return running && (entry?.kind === 'file' ? entry.content : '');
 }
 
-/** The storages as this host's `/etc/pve` knows them, by name. Empty while it is not mounted. */
+/** The storages in this host's `/etc/pve`, sorted by name. Empty while it is not mounted. */
 export function storagesOf(world: StorageWorld, host: string): readonly Storage[] {
   const text = storageText(world, host);
   return text === undefined ? [] : readStorages(text);
@@ -80,7 +80,7 @@ export function isForNode(storage: Storage, node: string): boolean {
   return storage.nodes === undefined || storage.nodes.includes(node);
 }
 
-/** The storage of this name, when this node may use it. */
+/** Looks up a storage and checks that it is enabled and available on this node. */
 export function usableStorage(world: StorageWorld, host: string, id: string): StorageResult<Storage> {
   const storage = storagesOf(world, host).find((other) => other.id === id);
   if (!storage) return { ok: false, refusal: { rule: 'storage.unknown', storage: id } };

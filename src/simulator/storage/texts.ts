@@ -1,4 +1,4 @@
-/** Refusals of storages as Proxmox VE words them. */
+/** Returns Proxmox VE's error message for a refused storage operation. */
 import type { StorageRefusal } from './types.ts';
 
 export function storageRefusalText(refusal: StorageRefusal): string {

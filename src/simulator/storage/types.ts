@@ -1,4 +1,4 @@
-/** Storages of Proxmox VE: entries of `/etc/pve/storage.cfg`, each seen by every node in its own way. */
+/** Types for Proxmox VE storages (the entries of `/etc/pve/storage.cfg`), their volumes and their errors. */
 
 import type { CephWorld } from '../ceph/types.ts';
 import type { Errno } from '../os/types.ts';
@@ -16,40 +16,40 @@ export interface Storage {
   /** Nodes it is restricted to; absent = all. */
   readonly nodes?: readonly string[];
   readonly isDisabled: boolean;
-  /** As written. */
+  /** The raw properties from the file. */
   readonly properties: Readonly<Record<string, string>>;
 }
 
-/** `vm-100-disk-0` on a storage, as guests name it: `vmdata:vm-100-disk-0`. */
+/** A volume id in the form `STORAGE:NAME`, such as `vmdata:vm-100-disk-0`. */
 export type VolumeId = string;
 
-/** A volume that is there. */
+/** An existing volume. */
 export interface Volume {
   readonly id: VolumeId;
   readonly storage: string;
-  /** `raw`, `subvol`, `iso`, `tzst`; of a backup its ending: `vma.zst`. */
+  /** `raw`, `subvol`, `iso`, `tzst`, or a backup's extension, such as `vma.zst`. */
   readonly format: string;
   readonly content: Content;
   readonly sizeBytes: number;
-  /** Guest it belongs to, where its name says so. */
+  /** The owning guest, if the name contains a VMID. */
   readonly vmid?: string;
-  /** Full name of the data set, on a ZFS storage. */
+  /** The full dataset name, on a ZFS storage. */
   readonly dataset?: string;
   /** Pool and name of the image, on an RBD storage. */
   readonly image?: string;
   /** File or device on its host. */
   readonly path: string;
-  /** On an RBD storage: the device that the kernel of a host has of it while it is mapped. */
+  /** On an RBD storage: the kernel device while the image is mapped. */
   readonly device?: string;
 }
 
-/** Why a storage does not do what it is asked for. */
+/** The reason why a storage operation failed. */
 export type StorageRefusal =
   | { readonly rule: 'storage.unknown'; readonly storage: string }
   | { readonly rule: 'storage.not-on-node'; readonly storage: string; readonly node: string }
   | { readonly rule: 'storage.disabled'; readonly storage: string }
   | { readonly rule: 'storage.no-such-content'; readonly storage: string; readonly content: Content }
-  /** It cannot be used on this node as it is: the pool is not there, … */
+  /** The storage cannot be activated on this node, for example because its pool is missing. */
   | { readonly rule: 'storage.inactive'; readonly warnings: readonly string[]; readonly problem: string }
   | {
       readonly rule: 'storage.type-not-simulated';
@@ -59,11 +59,11 @@ export type StorageRefusal =
     }
   | { readonly rule: 'volume.bad-id'; readonly volume: VolumeId }
   | { readonly rule: 'volume.missing'; readonly volume: VolumeId }
-  /** A ZFS volume without a device: the tools look for it this long before they give up. */
+  /** A ZFS volume has no device link. The tools wait `timeoutS` for it before giving up. */
   | { readonly rule: 'volume.no-device'; readonly volume: VolumeId; readonly timeoutS: number }
   | { readonly rule: 'volume.exists'; readonly dataset: string }
   | { readonly rule: 'volume.not-removed'; readonly path: string; readonly errno: Errno }
-  /** Nothing on this storage can have any. */
+  /** The storage does not support snapshots. */
   | { readonly rule: 'volume.no-snapshots' }
   | { readonly rule: 'volume.too-small' | 'volume.base-in-use'; readonly volume: VolumeId }
   | {
@@ -71,7 +71,7 @@ export type StorageRefusal =
       readonly volume: VolumeId;
       readonly snapshot: string;
     }
-  /** What `rbd` or `zfs` say. */
+  /** An error message from `rbd` or `zfs`. */
   | { readonly rule: 'storage.rbd-error'; readonly message: string }
   | { readonly rule: 'storage.zfs-error'; readonly message: string };
 
@@ -83,7 +83,7 @@ export interface StorageWorld extends TasksWorld, ZfsWorld, CephWorld {}
 
 declare module '../kernel/types.ts' {
   interface EventMap {
-    /** On this host whoever reads or writes on these storages has to wait from now on; an empty list = nobody has to. */
+    /** The storages whose I/O is blocked on this host have changed. An empty list means that all I/O has resumed. */
     'storage.io': { stalled: readonly string[] };
   }
 }

@@ -1,4 +1,4 @@
-/** Which volumes there are on a storage of a host, and what their names mean. */
+/** Lists and looks up the volumes of a storage on a host. */
 
 import { storagesOf, usableStorage } from './config.ts';
 import { onDatasetRefusal } from './directory/disks.ts';
@@ -6,13 +6,13 @@ import type { DiskPlugin } from './plugin.ts';
 import { pluginOf } from './plugins.ts';
 import type { Storage, StorageResult, StorageWorld, Volume, VolumeId } from './types.ts';
 
-/** All volumes of a storage as this host has them, by name. */
+/** All volumes of a storage on this host, sorted by id. */
 export function volumesOf(world: StorageWorld, host: string, storage: Storage): readonly Volume[] {
   const volumes = pluginOf(storage)?.volumes(world, host, storage) ?? [];
   return volumes.toSorted((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** The volume that a guest names, as this host has it. */
+/** Looks up a volume by id on this host. */
 export function findVolume(world: StorageWorld, host: string, id: VolumeId): StorageResult<Volume> {
   const [, name, rest] = /^([A-Za-z][\w.-]*):(\S+)$/.exec(id) ?? [];
   if (name === undefined || rest === undefined) {
@@ -26,19 +26,19 @@ export function findVolume(world: StorageWorld, host: string, id: VolumeId): Sto
     : { ok: false, refusal: { rule: 'volume.missing', volume: id } };
 }
 
-/** The name of its data set, where it has one; its own name otherwise. */
+/** The volume's ZFS dataset name, or its id if it has no dataset. */
 export function datasetOf(world: StorageWorld, host: string, id: VolumeId): string {
   const found = findVolume(world, host, id);
   return found.ok ? (found.value.dataset ?? id) : id;
 }
 
-/** A disk of a guest, and who keeps it. */
+/** A guest disk and the storage plugin that manages it. */
 interface Disk {
   readonly volume: Volume;
   readonly plugin: DiskPlugin;
 }
 
-/** The disk with this name; a refusal for what is not there or no guest can have its data on. */
+/** Looks up a guest disk. Fails if the volume is missing or cannot hold guest data. */
 export function findGuestDisk(world: StorageWorld, host: string, id: VolumeId): StorageResult<Disk> {
   const found = findVolume(world, host, id);
   if (!found.ok) return found;

@@ -1,24 +1,24 @@
-/** Data sets, snapshots, bookmarks. Everything here is replaced, never changed. */
+/** Types for ZFS datasets, snapshots and bookmarks. All of them are immutable. */
 import type { ObjectTree } from './blocks/types.ts';
 
 export interface Snapshot {
-  /** The part behind `@`. */
+  /** The part after `@`. */
   readonly name: string;
   readonly guid: string;
   readonly createTxg: number;
   readonly createdAtMs: number;
   readonly tree: ObjectTree;
-  /** User holds: tag → virtual millisecond. */
+  /** User holds: the virtual time at which each tag was placed. */
   readonly holds: Readonly<Record<string, number>>;
   readonly properties: Readonly<Record<string, string>>;
-  /** `zfs destroy -d`: goes when the last hold or clone does. */
+  /** `zfs destroy -d`: destroyed once the last hold or clone is gone. */
   readonly isDeferred: boolean;
 }
 
 export interface Bookmark {
-  /** The part behind `#`. */
+  /** The part after `#`. */
   readonly name: string;
-  /** Of the snapshot it was made from. */
+  /** The GUID of the source snapshot. */
   readonly guid: string;
   readonly createTxg: number;
   readonly createdAtMs: number;
@@ -26,17 +26,17 @@ export interface Bookmark {
 }
 
 export interface Encryption {
-  /** Name of the data set whose key wraps this one's. */
+  /** The encryption root: the dataset whose key wraps this one's. */
   readonly root: string;
   readonly suite: string;
   readonly keyFormat: 'passphrase' | 'hex' | 'raw';
   readonly keyLocation: string;
-  /** Digest of the wrapping key: what `zfs load-key` compares with. */
+  /** The digest of the wrapping key, which `zfs load-key` checks against. */
   readonly keyDigest: string;
   readonly isLoaded: boolean;
 }
 
-/** Permissions by whom they are given to: `ul$0` = the user with number 0, on the data set itself (`dsl_deleg`). */
+/** Delegated permissions by grantee, keyed as in `dsl_deleg`: `ul$0` is user 0, on the dataset itself. */
 export type Delegations = Readonly<Record<string, readonly string[]>>;
 
 export interface Dataset {
@@ -44,9 +44,9 @@ export interface Dataset {
   readonly type: 'filesystem' | 'volume';
   readonly createTxg: number;
   readonly createdAtMs: number;
-  /** Set here, as zfsprops(7) spells the value; numbers as exact decimals. */
+  /** Locally set properties, spelled as in zfsprops(7). Numbers are exact decimals. */
   readonly properties: Readonly<Record<string, string>>;
-  /** Came with `zfs receive`. */
+  /** Properties set by `zfs receive`. */
   readonly received: Readonly<Record<string, string>>;
   readonly head: ObjectTree;
   /** Oldest first. */
@@ -66,6 +66,6 @@ export interface ResumableReceive {
   readonly token: string;
   readonly toGuid: string;
   readonly receivedBytes: number;
-  /** What has arrived beside the head (`%recv`); absent where the head itself is what arrives. */
+  /** The partial data in the temporary clone (`%recv`); absent if the receive writes to the dataset itself. */
   readonly tree?: ObjectTree;
 }

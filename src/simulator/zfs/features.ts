@@ -1,4 +1,4 @@
-/** Feature flags of pools: which version of OpenZFS brought them, and what that means for a pool. */
+/** Pool feature flags: the OpenZFS versions that support them, and their states in a pool. */
 import { FEATURES, type Feature } from './features-table.ts';
 import type { OpenZfsVersion } from './types.ts';
 
@@ -13,12 +13,12 @@ export function isAtLeast(version: OpenZfsVersion, since: OpenZfsVersion): boole
   return OPENZFS_VERSIONS.indexOf(version) >= OPENZFS_VERSIONS.indexOf(since);
 }
 
-/** The features a version knows, in the order in which it lists them. */
+/** The features that a version supports, in its listing order. */
 export function featuresOf(version: OpenZfsVersion): readonly Feature[] {
   return FEATURES.filter(({ since }) => isAtLeast(version, since));
 }
 
-/** States of a new pool's features when these are wanted. Some are in use from the first transaction group on. */
+/** The feature states of a new pool. Some features are active from the first transaction group. */
 export function newFeatures(version: OpenZfsVersion, isWanted: (feature: string) => boolean): FeatureStates {
   const state = ({ name, isActiveFromStart }: Feature): FeatureState => {
     if (!isWanted(name)) return 'disabled';
@@ -27,24 +27,24 @@ export function newFeatures(version: OpenZfsVersion, isWanted: (feature: string)
   return Object.fromEntries(featuresOf(version).map((feature) => [feature.name, state(feature)]));
 }
 
-/** May something be used that needs this feature? */
+/** Whether a feature is enabled or active. */
 export function isEnabled(features: FeatureStates, name: string): boolean {
   return (features[name] ?? 'disabled') !== 'disabled';
 }
 
-/** The states after something began to use a feature. */
+/** Returns the states with these features moved from enabled to active. */
 export function activated(features: FeatureStates, ...names: string[]): FeatureStates {
   const changed = names.filter((name) => features[name] === 'enabled');
   if (changed.length === 0) return features;
   return { ...features, ...Object.fromEntries(changed.map((name) => [name, 'active' as const])) };
 }
 
-/** Nothing uses this feature any more. */
+/** Returns the states with this feature moved from active back to enabled. */
 export function deactivated(features: FeatureStates, name: string): FeatureStates {
   return features[name] === 'active' ? { ...features, [name]: 'enabled' } : features;
 }
 
-/** The states after features were enabled; what is active from the start becomes so now. */
+/** Returns the states with these features enabled, or active if they become so at once. */
 export function enabled(features: FeatureStates, names: readonly string[]): FeatureStates {
   const states = FEATURES.filter(({ name }) => names.includes(name) && !isEnabled(features, name)).map(
     ({ name, isActiveFromStart }) => [name, isActiveFromStart ? 'active' : 'enabled'] as const,
@@ -52,20 +52,20 @@ export function enabled(features: FeatureStates, names: readonly string[]): Feat
   return { ...features, ...Object.fromEntries(states) };
 }
 
-/** `openzfs-2.1-linux`: what a file of compatible features means; undefined for one that is not known here. */
+/** The features in a compatibility file such as `openzfs-2.1-linux`; undefined for an unknown file. */
 function featuresOfFile(file: string): readonly Feature[] | undefined {
   const [, version] = /^openzfs(?:onlinux)?-(\d\.\d)(?:-linux)?$/.exec(file) ?? [];
   const known = OPENZFS_VERSIONS.find((candidate) => candidate === version);
   return known && featuresOf(known);
 }
 
-/** `off`, `legacy`, or files that are there. */
+/** Whether the value is `off`, `legacy` or a list of known compatibility files. */
 export function isKnownCompatibility(compatibility: string): boolean {
   const isWord = ['off', 'legacy', ''].includes(compatibility);
   return isWord || compatibility.split(',').every((file) => featuresOfFile(file) !== undefined);
 }
 
-/** The features that a pool with this `compatibility` shall have: those that all its files name. */
+/** The features allowed by a `compatibility` value: the intersection of its files. */
 export function wantedFeatures(version: OpenZfsVersion, compatibility: string): ReadonlySet<string> {
   const all = featuresOf(version).map(({ name }) => name);
   if (compatibility === 'legacy') return new Set();

@@ -1,12 +1,12 @@
-/** Looking up pools, and the parts of a pool that its state implies. */
+/** Helpers for looking up a host's ZFS state and its imported pools. */
 import type { Context } from '../kernel/types.ts';
 import type { Pool, ZfsHost, ZfsWorld } from './types.ts';
 
 export type ZfsContext = Context<ZfsWorld>;
-/** All that a view of a pool needs. */
+/** The part of the context that read-only queries need. */
 export type ZfsMoment = Pick<ZfsContext, 'world' | 'nowMs'>;
 
-/** What OpenZFS knows on this host; an empty one that nothing can be added to where there is none. */
+/** The host's ZFS state; undefined if it has no OpenZFS. */
 export function zfsOf(world: ZfsWorld, host: string): ZfsHost | undefined {
   return world.zfs[host];
 }
@@ -22,17 +22,17 @@ export function poolByName(world: ZfsWorld, host: string, name: string): Pool | 
   return importedPools(world, host).find((pool) => pool.name === name);
 }
 
-/** An imported pool by its guid: what timers name. */
+/** Finds an imported pool by GUID, which is how timers refer to pools. */
 export function poolByGuid(world: ZfsWorld, host: string, guid: string): Pool | undefined {
   return importedPools(world, host).find((pool) => pool.guid === guid);
 }
 
-/** The pool a data set, snapshot or bookmark name belongs to: the part before the first `/`, `@` or `#`. */
+/** The pool of a dataset, snapshot or bookmark name: the part before the first `/`, `@` or `#`. */
 export function poolNameOf(name: string): string {
   return name.split(/[/@#]/, 1)[0] ?? '';
 }
 
-/** A guid as ZFS draws them: 64 bits, not 0, in decimal. */
+/** Generates a random ZFS GUID: 64 bits, non-zero, in decimal. */
 export function newGuid(ctx: Pick<ZfsContext, 'randomInt'>): string {
   const part = () => BigInt(ctx.randomInt('zfs.guid', 0, 0x7fffffff));
   const guid = ((part() << 33n) ^ (part() << 11n) ^ part()) & 0xffff_ffff_ffff_ffffn;

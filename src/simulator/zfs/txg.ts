@@ -1,4 +1,4 @@
-/** Transaction groups: what was changed reaches the disks together, or not at all. */
+/** ZFS transaction groups: changes accumulate in memory and reach the disks atomically. */
 
 import { overwriteDamage } from './blocks/damage.ts';
 import { DedupTable } from './blocks/dedup-table.ts';
@@ -24,13 +24,13 @@ import { type TableChange, writeMetadata, writeTree } from './write-dataset.ts';
 /** An open transaction group is written after this long (`zfs_txg_timeout`). */
 export const TXG_TIMEOUT_MS = 5000;
 /**
- * Or as soon as so much waits in memory: 20 % (`zfs_dirty_data_sync_percent`) of what may wait at all, which is 10 % of the
- * RAM (`zfs_dirty_data_max_percent`), but no more than 4 GiB (`zfs_dirty_data_max_max`).
+ * A group is also synced once dirty data reaches 20% (`zfs_dirty_data_sync_percent`) of its limit. That limit is 10%
+ * of RAM (`zfs_dirty_data_max_percent`), at most 4 GiB (`zfs_dirty_data_max_max`).
  */
 const DIRTY = { percentOfMemory: 10, mostBytes: 4 * 2 ** 30, syncPercent: 20 } as const;
 /**
- * Blocks of the pool's own tables: of an empty pool, for each top-level vdev (its metaslabs are listed), for each metaslab
- * that is in use (its space map), and for each data set and snapshot. Fitted to recorded pools.
+ * The number of pool metadata blocks: for an empty pool, per top-level vdev (its metaslab list), per metaslab in use
+ * (its space map), and per dataset and snapshot. Fitted to recorded pools.
  */
 const TABLES = {
   own: 18.5,
@@ -42,7 +42,7 @@ const TABLES = {
   copies: 3,
 } as const;
 
-/** What is in force for blocks of this data set that are written now. */
+/** The settings that apply to newly written blocks of a dataset. */
 export function writeSettings(pool: Pool, name: string): WriteSettings {
   return {
     compression: propertyValue(pool, name, 'compression'),
@@ -52,7 +52,7 @@ export function writeSettings(pool: Pool, name: string): WriteSettings {
   };
 }
 
-/** The same with the table that blocks are looked up in, where they are. */
+/** Like `writeSettings`, plus the dedup table if deduplication is on. */
 function settingsNow(pool: Pool, name: string, table: DedupTable): WriteSettings {
   const settings = writeSettings(pool, name);
   if (propertyValue(pool, name, 'dedup') === 'off') return settings;
@@ -60,12 +60,12 @@ function settingsNow(pool: Pool, name: string, table: DedupTable): WriteSettings
   return { ...settings, deduplication: { table, family } };
 }
 
-/** Heads as they are on disk, by the guid of their data set: a data set may have another name by now. */
+/** The on-disk head of each dataset, keyed by GUID because it may have been renamed since. */
 function headsOnDisk(content: PoolContent): ReadonlyMap<string, ObjectTree> {
   return new Map(Object.values(content.datasets).map(({ guid, head }) => [guid, head]));
 }
 
-/** What a receive that was cut off left beside the head is written like a head. */
+/** Writes the partial data of an interrupted receive in the same way as a head. */
 function withArriving(allocator: Allocator, settings: WriteSettings, dataset: Dataset): Dataset {
   const { resume } = dataset;
   const isOpen = Object.values(resume?.tree?.objects ?? {}).some(({ dirty }) => dirty.length > 0);
@@ -109,21 +109,24 @@ function lacking(leaf: LeafVdev, txg: number): LeafVdev {
   return { ...leaf, missingTxgs: uniteRanges(leaf.missingTxgs, [{ from: txg, to: txg + 1 }]) };
 }
 
-/** Leaves that could not be written to lack this transaction group from now on. */
+/** Records this transaction group as missing on all unavailable leaves. */
 function recordMissing(pool: Pool, txg: number): void {
   changeLeaves(pool, (leaf) =>
     leaf.state === 'online' || leaf.state === 'degraded' ? leaf : lacking(leaf, txg),
   );
 }
 
-/** Devices it needs refuse to be written: whoever hears of it suspends the pool, and what is open stays so. */
+/**
+ * If a required device rejects writes, emits `zfs.write-refused` and returns true. A listener then suspends the pool,
+ * and the group stays open.
+ */
 function isRefused(ctx: ZfsContext, host: string, pool: Pool): boolean {
   const leaf = unwritable(ctx.world, host, pool);
   if (leaf) ctx.emit('zfs.write-refused', { pool: pool.name, leaf: leaf.guid }, host);
   return leaf !== undefined;
 }
 
-/** Leaves that refused some of the writes lack this transaction group, as those do that are not there. */
+/** Records this transaction group as missing on leaves where some writes failed. */
 function recordRefused(ctx: ZfsContext, host: string, pool: Pool, txg: number): void {
   if (!refusesAny(ctx.world, host, pool, 'write')) return;
   const written = [...allReachableRuns(pool)].filter(({ birthTxg }) => birthTxg === txg);
@@ -131,7 +134,7 @@ function recordRefused(ctx: ZfsContext, host: string, pool: Pool, txg: number): 
   changeLeaves(pool, (leaf) => (leaves.has(leaf.guid) ? lacking(leaf, txg) : leaf));
 }
 
-/** Writes what is open, at once: one transaction group. A pool that is suspended or read-only keeps it. */
+/** Writes the open transaction group now. It stays open if the pool is suspended or read-only. */
 export function syncPool(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.syncTimer);
   delete pool.syncTimer;
@@ -159,14 +162,14 @@ export function syncPool(ctx: ZfsContext, pool: Pool): void {
   if (host !== undefined) beginDueResilver(ctx, host, pool);
 }
 
-/** A resilver that was asked for begins within a transaction group; one that is not needed any more becomes a scrub. */
+/** Starts a requested resilver during a sync. If it is no longer needed, a scrub runs instead. */
 function beginDueResilver(ctx: ZfsContext, host: string, pool: Pool): void {
   if (pool.isResilverDue !== true || isRebuilding(pool)) return;
   delete pool.isResilverDue;
   beginScan(ctx, host, pool, isResilverNeeded(pool) ? 'resilver' : 'scrub');
 }
 
-/** Lets a resilver begin with the next transaction group, if a device lacks data (`SPA_ASYNC_RESILVER`). */
+/** Schedules a resilver for the next transaction group if a device lacks data (`SPA_ASYNC_RESILVER`). */
 export function requestResilver(ctx: ZfsContext, host: string, pool: Pool): void {
   if (!isResilverNeeded(pool) || isScanning(pool, 'resilver') || pool.isSuspended) return;
   pool.isResilverDue = true;
@@ -184,8 +187,8 @@ function mostOpenBytes({ world }: ZfsContext, host: string): number {
 }
 
 /**
- * Changes the content of a pool; it reaches the disks with the transaction group that is open now. `writtenBytes`: of files
- * and volumes; when they have become many, the group is written at once.
+ * Changes a pool's content in the open transaction group. `writtenBytes` of file or volume data count towards the
+ * dirty data threshold, at which the group is synced immediately.
  */
 export function changeContent(
   ctx: ZfsContext,
@@ -201,7 +204,7 @@ export function changeContent(
   else awaitGroup(ctx, host, pool);
 }
 
-/** The same for an administrative change, which waits until it is on disk. */
+/** Like `changeContent`, but syncs immediately, as administrative changes do. */
 export function changeContentNow(
   ctx: ZfsContext,
   host: string,
@@ -212,13 +215,13 @@ export function changeContentNow(
   syncPool(ctx, pool);
 }
 
-/** The timer of the open transaction group. */
+/** Handles the timeout of the open transaction group. */
 export function syncOpenGroup(ctx: ZfsContext, host: string, guid: string): void {
   const pool = poolByGuid(ctx.world, host, guid);
   if (pool?.onDisk || pool?.isResilverDue) syncPool(ctx, pool);
 }
 
-/** Power is gone: what was not written never happened. */
+/** Discards all unsynced changes after a power loss. */
 export function loseOpenGroup(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.syncTimer);
   delete pool.syncTimer;

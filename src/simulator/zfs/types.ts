@@ -1,4 +1,4 @@
-/** What OpenZFS knows on each host: pools, and the labels on devices. Plain data, no logic. */
+/** The OpenZFS state of each host: pools and device labels. Plain data, no logic. */
 import type { SteadyWriter } from '../os/steady-writer.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { BlockRun } from './blocks/types.ts';
@@ -10,7 +10,7 @@ export type { Progress } from './vdev/types.ts';
 
 export type OpenZfsVersion = '0.7' | '0.8' | '2.1' | '2.2' | '2.3' | '2.4';
 
-/** What a device carries at its ends. It stays when the pool goes, until something overwrites it. */
+/** A vdev label, stored at both ends of a device. It outlives its pool until it is overwritten. */
 export interface Label {
   readonly poolGuid: string;
   readonly poolName: string;
@@ -20,14 +20,14 @@ export interface Label {
   readonly hostId: string;
   readonly hostname: string;
   readonly writtenAtMs: number;
-  /** Of the device it was written to: where it begins on its disk or file, and its size. */
+  /** The labelled device's offset on its disk or file, and its size. */
   readonly startBytes: number;
   readonly sizeBytes: number;
-  /** Which of its four copies are overwritten; with the last one it is gone. */
+  /** The overwritten copies. The label is gone once all four are. */
   readonly lostCopies?: readonly number[];
 }
 
-/** A scrub or resilver, running or the last one. */
+/** The running or most recent scrub or resilver. */
 export interface Scan {
   readonly function: 'scrub' | 'resilver';
   readonly state: 'running' | 'paused' | 'finished' | 'canceled';
@@ -39,22 +39,22 @@ export interface Scan {
   /** Bytes repaired or resilvered. */
   readonly repairedBytes: number;
   readonly errors: number;
-  /** Transaction groups that a resilver brings, or a scrub reads: those before it began. */
+  /** The scan covers the transaction groups from before it began, up to this one. */
   readonly upToTxg: number;
 }
 
-/** A sequential resilver of one top-level vdev, running or the last one. */
+/** The running or most recent sequential resilver of one top-level vdev. */
 export interface Rebuild {
   readonly topLevel: number;
   readonly state: 'running' | 'finished' | 'canceled';
   readonly startedAtMs: number;
   readonly endedAtMs?: number;
   readonly progress: Progress;
-  /** Written to members that lacked them. */
+  /** Bytes written to members that lacked them. */
   readonly rebuiltBytes: number;
-  /** Transaction groups that it brings: those before it began. */
+  /** The rebuild covers the transaction groups from before it began, up to this one. */
   readonly upToTxg: number;
-  /** Timer of its end. */
+  /** The completion timer. */
   readonly timer?: number;
 }
 
@@ -74,11 +74,14 @@ export interface Removal {
   readonly startedAtMs: number;
   readonly endedAtMs?: number;
   readonly progress: Progress;
-  /** Pieces that it is copied in: so many entries has the mapping that stays. */
+  /** The number of segments copied, and so of entries in the permanent indirect mapping. */
   readonly mappings: number;
 }
 
-/** A block that could not be read or repaired. Names are looked up when it is shown: files are renamed and removed. */
+/**
+ * A block that could not be read or repaired. Names are looked up on display, because files may be renamed or
+ * removed.
+ */
 export interface DamagedBlock {
   readonly datasetGuid: string;
   readonly objectId: number;
@@ -87,7 +90,9 @@ export interface DamagedBlock {
   readonly birthTxg: number;
 }
 
-/** Found since the last complete scrub, and found by the scrub that runs: at its end it takes the place of the former. */
+/**
+ * Errors found since the last complete scrub, and by the running scrub. When that finishes, `scrub` replaces `last`.
+ */
 export interface ErrorLog {
   readonly last: readonly DamagedBlock[];
   readonly scrub: readonly DamagedBlock[];
@@ -98,11 +103,11 @@ export interface HistoryEntry {
   readonly line: string;
 }
 
-/** The part of a pool that a transaction group writes as one. */
+/** The part of a pool that a transaction group writes atomically. */
 export interface PoolContent {
   /** By full name; the pool's root has the pool's name. */
   readonly datasets: Readonly<Record<string, Dataset>>;
-  /** The pool's own tables (meta object set), three copies. */
+  /** The pool's metadata (meta object set), in three copies. */
   readonly tables: readonly BlockRun[];
 }
 
@@ -118,14 +123,14 @@ export interface Pool {
   name: string;
   /** `exported` and `destroyed` pools are found by `zpool import` on their devices. */
   state: 'active' | 'exported' | 'destroyed';
-  /** Active on no host: it was not exported when its host stopped. */
+  /** Whether a host has the pool open. An `active` pool is not loaded if its host stopped without exporting it. */
   isLoaded: boolean;
   isReadOnly: boolean;
   /** Too many devices failed while it was in use: all I/O waits. */
   isSuspended: boolean;
-  /** Last one that is on disk. */
+  /** The last transaction group on disk. */
   txg: number;
-  /** Virtual millisecond in which that was written; absent = never here. */
+  /** The virtual time of the last sync; absent if there has been none here. */
   writtenAtMs?: number;
   topLevels: readonly (TopLevel | FormerTopLevel)[];
   spares: readonly AuxiliaryVdev[];
@@ -134,18 +139,18 @@ export interface Pool {
   properties: Readonly<Record<string, string>>;
   features: Readonly<Record<string, 'disabled' | 'enabled' | 'active'>>;
   content: PoolContent;
-  /** `content` as it is on disk while something is not yet written; a power failure brings it back. */
+  /** The on-disk `content` while there are unsynced changes. A power failure reverts to it. */
   onDisk?: PoolContent;
   /** Bytes written to files and volumes since the last transaction group; absent = none. */
   openBytes?: number;
   /** Timer that writes the open transaction group. */
   syncTimer?: number;
   scan?: Scan;
-  /** Timer of its end. */
+  /** The scan's completion timer. */
   scanTimer?: number;
   /** A device is back and lacks data: a resilver begins with the next transaction group. */
   isResilverDue?: boolean;
-  /** By top-level vdev; absent = never one. */
+  /** One entry per top-level vdev; absent if there has never been a rebuild. */
   rebuilds?: readonly Rebuild[];
   expansion?: Expansion;
   expansionTimer?: number;
@@ -155,8 +160,8 @@ export interface Pool {
   errorLog: ErrorLog;
   history: readonly HistoryEntry[];
   /**
-   * Where allocation goes on: the next byte of each top-level vdev (`id.copy`, since copies lie far apart), and how much
-   * of its share each was denied.
+   * The allocator's state. `cursors`: the next offset on each top-level vdev, keyed `id.copy` because copies are
+   * stored far apart. `credits`: how much of its share each vdev is still owed.
    */
   allocation: {
     readonly cursors: Readonly<Record<string, number>>;
@@ -167,51 +172,54 @@ export interface Pool {
   /** `spa_slop_shift` of the host that imported it; absent = the default. */
   slopShift?: number;
   createdAtMs: number;
-  /** What its host has read of it since the import. Absent = it was made here, and all of it passed through the memory. */
+  /**
+   * Reads since the import, for the ARC model. Absent if the pool was created here, so that all its data passed
+   * through memory.
+   */
   reads?: PoolReads;
 }
 
 export interface PoolReads {
-  /** What was written later than this transaction group passed through the memory too. */
+  /** Data written after this transaction group has also passed through memory. */
   readonly sinceTxg: number;
-  /** By guid of the data set and id of the object. */
+  /** By dataset GUID and object id. */
   readonly objects: Record<string, ObjectReads>;
 }
 
 export interface ObjectReads {
-  /** From its beginning: so many bytes were read at least once. */
+  /** The length of the prefix that has been read at least once. */
   readonly upToBytes: number;
-  /** It was in memory already when it was read again. */
+  /** It was read again while cached. */
   readonly isFrequent: boolean;
 }
 
-/** Blocks that were read, by where they were found. */
+/** ARC hit and miss counters, in blocks. */
 export interface ArcAccesses {
-  /** In memory for the first time since they came there. */
+  /** First hits since a block was cached. */
   readonly recent: number;
-  /** In memory again. */
+  /** Repeated hits. */
   readonly frequent: number;
   readonly misses: number;
 }
 
-/** Sizes in bytes that the read cache (ARC) moves between. */
+/** The minimum and maximum size of the read cache (ARC). */
 export interface ArcLimits {
   readonly minBytes: number;
   readonly maxBytes: number;
 }
 
-/** What the event daemon knows of the errors of one device. */
+/** The ZFS event daemon's record of one device's errors. */
 export interface DiagnosisCase {
-  /** Guids of its pool and of the group it is in: the pool's where it is in none. */
+  /** The GUIDs of its pool and its parent vdev. Without a parent vdev, both are the pool's. */
   readonly pool: string;
   readonly parent: string;
-  /** When the last of them happened. */
+  /** The times of the most recent errors. */
   readonly times: { readonly checksum?: readonly number[]; readonly io?: readonly number[] };
-  /** Of which kind there were too many. */
+  /** The kinds of error that exceeded their threshold. */
   readonly fired: readonly ('checksum' | 'io')[];
   /** The device was taken out of use; further errors do not matter. */
   readonly isSolved?: boolean;
-  /** Timer of what follows from it. */
+  /** The timer for the resulting action. */
   readonly timer?: number;
 }
 
@@ -221,20 +229,20 @@ export interface ZfsHost {
   hostId: string;
   /** By guid: every pool whose members this host has. */
   pools: Record<string, Pool>;
-  /** What is written on disks and files (`BlockDevice.medium`), the latest last. */
+  /** The labels on each disk or file, by `BlockDevice.medium`, newest last. */
   labels: Record<string, readonly Label[]>;
   /** `/sys/module/zfs/parameters`. */
   parameters: Record<string, number>;
-  /** Absent = as OpenZFS has them without any setting. */
+  /** Absent for OpenZFS's defaults. */
   arcLimits?: ArcLimits;
   /** Since the boot; absent = nothing was read. */
   arcAccesses?: ArcAccesses;
-  /** What `zpool events` shows, the oldest first; bounded. */
+  /** The events that `zpool events` shows, oldest first. The list is bounded. */
   kernelEvents: readonly KernelEvent[];
   nextKernelEventId: number;
-  /** Of the event daemon, by guid of the device. */
+  /** The event daemon's cases, by device GUID. */
   cases: Record<string, DiagnosisCase>;
-  /** By data set; absent = no guest writes here. */
+  /** Guest workloads by dataset; absent if no guest writes here. */
   writers?: Record<string, SteadyWriter>;
 }
 

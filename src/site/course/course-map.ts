@@ -10,7 +10,7 @@ import {
 
 export type { CourseLesson, CourseModule } from './course-schema.ts';
 
-/** The modules as the file has them now. Build plugins use this, because the dev server does not reload them. */
+/** Reads the modules from the current file. Build plugins use this, because the dev server does not reload them. */
 export const readCourse = contentFile(COURSE_FILE, parseCourse);
 
 /** In the order of the talk's agenda. */
@@ -32,7 +32,7 @@ export function quizSlug(module: CourseModule): string {
   return `${module.slug}/quiz`;
 }
 
-/** The module and lesson behind a page below the language root; undefined when the page is no lesson. */
+/** Finds the module and lesson for a page slug; undefined if the page is not a lesson. */
 export function findLesson(slug: string): { module: CourseModule; lesson: CourseLesson } | undefined {
   for (const module of readCourse()) {
     const lesson = module.lessons.find((one) => lessonSlug(module, one) === slug);

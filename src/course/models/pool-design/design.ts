@@ -1,27 +1,27 @@
-/** What is being built: a rack of disks, and the vdevs that some of them form. Plain data. */
+/** A ZFS pool design as plain data: a rack of disks, and the vdevs built from them. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { benchLimits } from '../../../simulator/scenarios/bench-name.ts';
 import { OPENZFS_VERSIONS } from '../../../simulator/zfs/features.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 
-/** Places in the rack. */
+/** The number of slots in the rack. */
 export const rackLimit = benchLimits.disks;
-/** Limits of a disk, in bytes. */
+/** The allowed disk size, in bytes. */
 export const diskRange = { minimum: benchLimits.minimum, maximum: benchLimits.maximum } as const;
 export const ashiftRange = { minimum: 9, maximum: 16 } as const;
 export const ratioRange = { minimum: 1, maximum: 100 } as const;
 
 export const versions = OPENZFS_VERSIONS;
 
-/** One vdev, or for `disk` several single disks side by side: a stripe. */
+/** One vdev or, for the layout `disk`, a stripe of single disks. */
 export interface DesignVdev {
   readonly layout: Layout;
-  /** Places in the rack. */
+  /** Rack slot indices. */
   readonly disks: readonly number[];
 }
 
-/** Whose block is drawn and counted: that of a file (`recordsize`) or of a VM's disk (`volblocksize`). */
+/** Selects the block size to draw and calculate with: a file's `recordsize` or a VM disk's `volblocksize`. */
 export type BlockOwner = 'file' | 'volume';
 export const blockOwners = ['file', 'volume'] as const satisfies readonly BlockOwner[];
 
@@ -35,22 +35,22 @@ export const blockSizes: Readonly<Record<BlockOwner, readonly number[]>> = {
 
 export interface Design {
   readonly pool: string;
-  /** `-f`. */
+  /** Whether the pool is created with `-f`. */
   readonly isForced: boolean;
   readonly ashift: number;
-  /** Bytes of the disk in each place; 0 for an empty place. */
+  /** The size in bytes of the disk in each slot; 0 for an empty slot. */
   readonly rack: readonly number[];
   readonly vdevs: readonly DesignVdev[];
   readonly owner: BlockOwner;
-  /** Both in bytes, powers of two. */
+  /** `recordsize` and `volblocksize` in bytes. Both are powers of two. */
   readonly recordBytes: number;
   readonly volumeBlockBytes: number;
-  /** How far the data can be compressed. */
+  /** The data's compression ratio. */
   readonly ratio: number;
   readonly version: OpenZfsVersion;
 }
 
-/** Sizes of the disks of the recordings, as sold: what the rack offers. */
+/** The disk sizes on offer, in bytes: the retail sizes of the disks in the recordings. */
 export const catalogue = {
   ssd960: 960_197_124_096,
   hdd4: 4_000_787_030_016,
@@ -59,7 +59,7 @@ export const catalogue = {
 export type CatalogueDisk = keyof typeof catalogue;
 export const catalogueDisks = ['ssd960', 'hdd4', 'hdd8'] as const satisfies readonly CatalogueDisk[];
 
-/** Place of the disk that is called so; undefined where the rack has none. */
+/** Returns the slot of the named disk, or undefined if it is not in the rack. */
 export function placeOfDisk({ rack }: Pick<Design, 'rack'>, name: string): number | undefined {
   const place = rack.findIndex((bytes, at) => bytes > 0 && diskName(at) === name);
   return place < 0 ? undefined : place;
@@ -69,13 +69,13 @@ export function blockBytes({ owner, recordBytes, volumeBlockBytes }: Design): nu
   return owner === 'file' ? recordBytes : volumeBlockBytes;
 }
 
-/** Places of the disks that no vdev has. */
+/** Returns the slots of the disks that belong to no vdev. */
 export function freePlaces({ rack, vdevs }: Pick<Design, 'rack' | 'vdevs'>): readonly number[] {
   const taken = new Set(vdevs.flatMap(({ disks }) => disks));
   return rack.flatMap((bytes, place) => (bytes > 0 && !taken.has(place) ? [place] : []));
 }
 
-/** The word of the command line that begins a vdev; undefined for single disks. */
+/** The vdev's keyword in `zpool create`, such as `mirror`; undefined for single disks. */
 export function layoutWord({ layout, disks }: DesignVdev): string | undefined {
   if (layout.type === 'disk') return undefined;
   if (layout.type === 'mirror') return 'mirror';

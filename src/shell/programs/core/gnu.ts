@@ -1,4 +1,4 @@
-/** The frame of a GNU program: options, `--help`, `--version`, and how it says that something is wrong. */
+/** Shared scaffolding for GNU programs: option parsing, `--help`, `--version` and error reporting. */
 
 import { immediate } from '../../immediate.ts';
 import { isListed, NotSimulated } from '../../not-simulated.ts';
@@ -17,19 +17,21 @@ export interface GnuDeclaration {
   /** Options in the notation of `declareOptions`. */
   readonly options?: readonly string[];
   readonly stopsAtOperand?: boolean;
-  /** Real options that are not simulated; those of the core utilities are in missing-options.ts. */
+  /**
+   * Real options that are not simulated. Defaults to the program's entry in the shared table for the core utilities.
+   */
   readonly missing?: string;
-  /** Exit code of a wrong option; most have 1. */
+  /** The exit code for an invalid option. Default: 1. */
   readonly usageExitCode?: number;
   readonly complete?: Program['complete'];
   readonly manual?: string;
 }
 
-/** Programs with this frame that are not part of coreutils, and so have another version. */
+/** Programs that use this scaffolding but are not part of coreutils, and so have a different version. */
 const OTHER_PACKAGES = `
   arc* awk cmp diff dmesg find free grep hostname last less lscpu more sed update-initramfs uptime w xargs zarc*`;
 
-/** A complaint with an exit code: thrown anywhere in a program, printed by its frame. */
+/** An error with an exit code. Throw it anywhere in a program; `gnuProgram` prints it. */
 export class Failure extends Error {
   readonly exitCode: number;
 
@@ -44,7 +46,7 @@ export function warn(process: Process, name: string, text: string): void {
   process.err(`${name}: ${text}\n`);
 }
 
-/** The text with shell quotes around it, as GNU programs show file names in messages. */
+/** Shell-quotes a text, as GNU programs do with file names in messages. */
 export function quoted(text: string): string {
   return text.includes("'") && !/["$`\\]/.test(text) ? `"${text}"` : `'${text.replaceAll("'", "'\\''")}'`;
 }
@@ -65,7 +67,7 @@ function* guarded(declaration: GnuDeclaration, process: Process, run: () => Run)
   }
 }
 
-/** A program whose options are parsed before it runs. */
+/** Defines a program whose options are parsed before it runs. */
 export function gnuProgram(
   declaration: GnuDeclaration,
   run: (process: Process, options: Options) => Run,
@@ -104,7 +106,7 @@ export function gnuProgram(
   };
 }
 
-/** A program that waits for nothing. */
+/** Like `gnuProgram`, for a program that never waits. */
 export function promptProgram(
   declaration: GnuDeclaration,
   act: (process: Process, options: Options) => number,
@@ -112,7 +114,7 @@ export function promptProgram(
   return gnuProgram(declaration, (process, options) => immediate(() => act(process, options)));
 }
 
-/** GNU's complaint about too few operands. */
+/** Creates GNU's error for too few operands. */
 export function missingOperand(name: string, exitCode = 1): Failure {
   return new Failure(`missing operand\nTry '${name} --help' for more information.`, exitCode);
 }

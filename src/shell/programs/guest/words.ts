@@ -1,4 +1,4 @@
-/** Guests as `qm` and `pct` are told of them: which one, where it is, and whether HA looks after it. */
+/** Helpers shared by `qm` and `pct`: the VMID argument, precondition checks, HA lookups and configuration writes. */
 import {
   clusterGuests,
   type GuestConfig,
@@ -20,7 +20,7 @@ import type { Process, Run } from '../../types.ts';
 
 type Where = Pick<Process, 'ctx' | 'host'>;
 
-/** Guests of this kind whose file lies on this node, by number. */
+/** Returns the VMIDs of this node's guests of the given kind, in order. */
 export function ownGuests({ ctx, host }: Where, kind: GuestKind): string[] {
   return clusterGuests(ctx.world, host)
     .filter(({ node, type }) => node === host && type === kind.type)
@@ -39,17 +39,26 @@ export function vmidArgument(kind: GuestKind) {
   } as const;
 }
 
-/** The file of a guest of this node. @throws Failure when it does not lie here */
+/**
+ * Returns the parsed configuration file of a guest.
+ * @throws PveError if the guest is not on this node
+ */
 export function requireText({ ctx, host }: Where, kind: GuestKind, vmid: string): GuestText {
   return guestText(ctx.world, host, kind.type, vmid) ?? fail(missingConfigText(host, kind, vmid));
 }
 
-/** The settings of a guest of this node. @throws Failure when its file does not lie here */
+/**
+ * Returns the settings of a guest.
+ * @throws PveError if the guest is not on this node
+ */
 export function requireGuest(where: Where, kind: GuestKind, vmid: string): GuestConfig {
   return requireText(where, kind, vmid).config;
 }
 
-/** The settings of a guest that nothing has locked. @throws Failure when something has */
+/**
+ * Returns the settings of a guest.
+ * @throws PveError if the guest is locked
+ */
 export function requireUnlocked(where: Where, kind: GuestKind, vmid: string): GuestConfig {
   const config = requireGuest(where, kind, vmid);
   return config.lock === undefined ? config : fail(`${kind.noun} is locked (${config.lock})`);
@@ -61,7 +70,7 @@ const CHANGED = {
   openvz: '',
 } as const;
 
-/** @throws Failure when a guest's file is no longer the one that was read: the one with this digest, if one is given */
+/** @throws PveError if `digest` is given and the guest's configuration file no longer matches it */
 export function requireUnchanged(
   { ctx, host }: Where,
   { type }: GuestKind,
@@ -81,7 +90,7 @@ export const digestOption: OptionDeclaration = {
   description: 'Only if the file still has this SHA-1.',
 };
 
-/** @throws Failure when a guest of this number exists anywhere in the cluster */
+/** @throws PveError if the VMID is in use anywhere in the cluster */
 export function requireFreeVmid({ ctx, host }: Where, kind: GuestKind, vmid: string): void {
   const taken = clusterGuests(ctx.world, host).find((guest) => guest.vmid === vmid);
   if (taken === undefined) return;
@@ -93,36 +102,42 @@ function haResource({ ctx, host }: Where, kind: GuestKind, vmid: string): Resour
   return resourcesOf(ctx.world, host).find(({ sid }) => sid === `${kind.service}:${vmid}`);
 }
 
-/** Is a guest an HA resource, even one that is ignored? */
+/** Whether the guest is an HA resource, even an ignored one. */
 export function isHaConfigured(where: Where, kind: GuestKind, vmid: string): boolean {
   return haResource(where, kind, vmid) !== undefined;
 }
 
-/** Is a guest an HA resource that is not ignored? Then its tool only hands the request on. */
+/** Whether the guest is an HA resource that is not ignored. If so, `qm` and `pct` only forward requests to HA. */
 export function isHaManaged(where: Where, kind: GuestKind, vmid: string): boolean {
   const resource = haResource(where, kind, vmid);
   return resource !== undefined && resource.properties.state !== 'ignored';
 }
 
-/** Does HA keep a guest running? */
+/** Whether the guest's requested HA state is `started`. */
 export function isKeptRunning(where: Where, kind: GuestKind, vmid: string): boolean {
   const { state = 'started' } = haResource(where, kind, vmid)?.properties ?? { state: 'ignored' };
   return state === 'started' || state === 'enabled';
 }
 
-/** @throws Failure without quorum */
+/** @throws PveError without quorum */
 export function requireQuorum({ ctx, host }: Where): void {
   if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
 }
 
-/** Call it before anything is done that only makes sense once it is written down. @throws Failure without quorum */
+/**
+ * Call this before any change that must then be saved in the guest's configuration.
+ * @throws PveError without quorum
+ */
 export function requireWritable({ ctx, host }: Where, kind: GuestKind, vmid: string): void {
   if (isWritable(ctx.world, host)) return;
   const pid = ctx.world.os[host]?.nextPid ?? 0;
   fail(`unable to open file '/etc/pve/${guestPath(host, kind.type, vmid)}.tmp.${pid}' - Permission denied`);
 }
 
-/** Writes a guest's file. @throws Failure without quorum */
+/**
+ * Writes a guest's whole configuration file.
+ * @throws PveError without quorum
+ */
 export function writeText(where: Where, kind: GuestKind, vmid: string, of: GuestText): void {
   const { ctx, host } = where;
   requireWritable(where, kind, vmid);
@@ -131,19 +146,25 @@ export function writeText(where: Where, kind: GuestKind, vmid: string, of: Guest
   commitFile(ctx, host, path, text, text);
 }
 
-/** Writes the settings of a guest; its snapshots stay. @throws Failure without quorum */
+/**
+ * Writes the settings of a guest, keeping its snapshots.
+ * @throws PveError without quorum
+ */
 export function writeGuest(where: Where, kind: GuestKind, vmid: string, config: GuestConfig): void {
   const before = guestText(where.ctx.world, where.host, kind.type, vmid) ?? { snapshots: {} };
   writeText(where, kind, vmid, { ...before, config });
 }
 
-/** Takes a guest's file away, and what it had of permissions. */
+/** Removes a guest's configuration file and its permissions. */
 export function dropGuest({ ctx, host }: Where, kind: GuestKind, vmid: string): void {
   commitRemoval(ctx, host, guestPath(host, kind.type, vmid));
   removeGuestAccess(ctx, host, vmid);
 }
 
-/** Runs `ha-manager` with these words, as the Proxmox VE daemons do. @throws Failure when it fails */
+/**
+ * Runs `ha-manager` with these arguments, as the Proxmox VE daemons do.
+ * @throws PveError if it fails
+ */
 export function* handToHa(process: Process, words: string): Run {
   const command = `ha-manager ${words}`;
   const exit = yield* process.spawn(process.host, command);

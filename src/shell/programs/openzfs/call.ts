@@ -1,10 +1,10 @@
-/** One call of a subcommand: its words, and the ways it may end. */
+/** One invocation of a `zfs` or `zpool` subcommand: argument parsing, output and exit. */
 import type { Process, ShellContext } from '../../types.ts';
 import { type OptionUse, readOptions } from './getopt.ts';
 import type { PropertyList, SubcommandShape, ToolShape } from './shape.ts';
 import { usageText } from './usage.ts';
 
-/** Ends a command wherever it is, as exit(3) does. */
+/** Thrown to end a command from anywhere, like exit(3). */
 export class CommandEnd extends Error {
   readonly exitCode: number;
 
@@ -14,15 +14,15 @@ export class CommandEnd extends Error {
   }
 }
 
-/** Exit status of a command line that makes no sense. */
+/** The exit status for a usage error. */
 const USAGE_EXIT = 2;
 
 export type Handlers = Readonly<Record<string, (value: string) => void>>;
 
-/** How a command words what getopt complains about, where it differs from the others. */
+/** Overrides for a subcommand whose getopt error messages differ from the default. */
 export interface Complaints {
   readonly missing?: string;
-  /** A whole word that getopt_long does not know is named, instead of a letter it has not. */
+  /** Report the whole argument for an unknown long option, which has no option letter. */
   readonly namesWord?: boolean;
 }
 
@@ -30,9 +30,9 @@ export class Call {
   readonly tool: ToolShape;
   readonly subcommand: SubcommandShape;
   readonly process: Process;
-  /** Behind the name of the subcommand. */
+  /** The arguments after the subcommand's name. */
   readonly args: readonly string[];
-  /** Which properties its usage lists (zpool). */
+  /** The properties to list in the usage text (zpool). */
   properties: PropertyList | undefined;
 
   constructor(tool: ToolShape, subcommand: SubcommandShape, process: Process, args: readonly string[]) {
@@ -54,30 +54,30 @@ export class Call {
     this.process.out(text);
   }
 
-  /** One line on standard error. */
+  /** Prints one line to standard error. */
   err(line: string): void {
     this.process.err(`${line}\n`);
   }
 
-  /** Says what is wrong, how the command is called, and ends. */
+  /** Prints the message and the usage text, then exits. */
   usage(message?: string): never {
     if (message !== undefined) this.err(message);
     this.process.err(usageText(this.tool, this.subcommand, this.properties));
     throw new CommandEnd(USAGE_EXIT);
   }
 
-  /** Ends without another word. */
+  /** Exits without a message. */
   end(exitCode: number): never {
     throw new CommandEnd(exitCode);
   }
 
-  /** Says what is wrong and ends. */
+  /** Prints an error and exits. */
   fail(message: string, exitCode = 1): never {
     this.err(message);
     throw new CommandEnd(exitCode);
   }
 
-  /** Reads the options: `handlers` hear of each use as it comes; a wrong one ends the command. */
+  /** Parses the options, calling `handlers` for each in order. An invalid option ends the command. */
   options(handlers: Handlers = {}, complaints: Complaints = {}): Given {
     const given: { key: string; value: string }[] = [];
     const uses = readOptions(this.subcommand.options, this.args);
@@ -99,7 +99,7 @@ export class Call {
   }
 }
 
-/** Options in the order of their use, and what is none. */
+/** The parsed options, in command-line order, and the operands. */
 export class Given {
   readonly uses: readonly { readonly key: string; readonly value: string }[];
   readonly operands: readonly string[];
@@ -113,7 +113,7 @@ export class Given {
     return this.uses.some((use) => use.key === key);
   }
 
-  /** Of the last use. */
+  /** The value of the option's last occurrence. */
   value(key: string): string | undefined {
     return this.uses.findLast((use) => use.key === key)?.value;
   }

@@ -1,4 +1,7 @@
-/** Subcommands that can be run (their shape: shape.ts). */
+/**
+ * Types for the OpenZFS tools and their subcommands. They add a `run` function to the syntax declarations in
+ * `shape.ts`.
+ */
 import type { Run } from '../../types.ts';
 import type { Call } from './call.ts';
 import type { SubcommandShape, ToolShape } from './shape.ts';

@@ -1,4 +1,4 @@
-/** Options and subcommands that the real programs have and the simulator lacks. See `expandNames`. */
+/** Real options and subcommands that are not simulated, by program. See `expandNames` for the notation. */
 
 export const MISSING = {
   apt: `

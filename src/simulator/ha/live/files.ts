@@ -19,7 +19,7 @@ export const COMMANDS = 'ha/crm_commands';
 /** Where a node's local resource manager writes its status. */
 export const lrmStatusPath = sameText((node) => `nodes/${node}/lrm_status`);
 
-/** Both are written and read in every round. */
+/** Parse caches, because both status files are written and read in every round. */
 const managerStatuses = remembering(({ content }: DatabaseEntry) => parseManagerStatus(content));
 const lrmStatuses = remembering(({ content }: DatabaseEntry) => parseLrmStatus(content));
 
@@ -35,7 +35,7 @@ export function readText(world: HaWorld, host: string, path: string): string | u
 }
 
 /**
- * Gives the file as it was written.
+ * Writes a file and returns its new database entry.
  * @throws ClusterFileError without quorum, or while `/etc/pve` is not mounted
  */
 export function writeText<W extends HaWorld>(
@@ -62,8 +62,8 @@ export function removeFile<W extends HaWorld>(ctx: Context<W>, host: string, pat
 }
 
 /**
- * The manager's status as this host has it; an empty one before there was a manager. Not to be changed.
- * @throws ClusterFileError when the file is damaged or `/etc/pve` is not mounted
+ * Reads the manager status on this host; it is empty before the first manager has run. Do not modify the result.
+ * @throws ClusterFileError if the file is damaged or `/etc/pve` is not mounted
  */
 export function readManagerStatus(world: HaWorld, host: string): ManagerStatus {
   if (!isMounted(world, host)) throw clusterFileError('cfs connection refused - not mounted?');
@@ -80,14 +80,14 @@ export function managerStatusOrEmpty(world: HaWorld, host: string): ManagerStatu
   return (file && managerStatuses(file).status) ?? { node_status: {}, service_status: {} };
 }
 
-/** What a node's local resource manager wrote last; undefined when it never wrote or the file is damaged. */
+/** Reads a node's last LRM status; undefined if it was never written or the file is damaged. */
 export function readLrmStatus(world: HaWorld, host: string, node: string): LrmStatus | undefined {
   const file = fileAt(world, host, lrmStatusPath(node));
   return file && lrmStatuses(file).status;
 }
 
 /**
- * Writes the manager's status, which is not to be changed any more.
+ * Writes the manager status. `status` is cached, so do not modify it afterwards.
  * @throws ClusterFileError without quorum, or while `/etc/pve` is not mounted
  */
 export function writeManagerStatus<W extends HaWorld>(

@@ -8,25 +8,25 @@ import type { OsWorld } from '../types.ts';
 import { groupOn, mapperPath, volumeLinks } from './logical-volumes.ts';
 
 export interface BlockDevice {
-  /** The disk or file it lies on, under a name that stays: its serial number, `file:<path>`. */
+  /** A stable id of the underlying disk or file: its serial number, or `file:<path>`. */
   readonly medium: string;
-  /** Where it begins on the medium. */
+  /** The offset on the medium. */
   readonly startBytes: number;
-  /** What programs call it: `/dev/sda`, `/dev/sda1`, `/dev/mapper/pve-root`, `/root/d1`. */
+  /** The path that programs use: `/dev/sda`, `/dev/sda1`, `/dev/mapper/pve-root`, `/root/d1`. */
   readonly path: string;
   readonly kind: 'disk' | 'partition' | 'volume' | 'file';
   readonly sizeBytes: number;
   readonly logicalSectorBytes: number;
   readonly physicalSectorBytes: number;
   readonly isRotational: boolean;
-  /** Device name of the disk it is or lies on. */
+  /** The device name of the underlying disk. */
   readonly disk?: string;
 }
 
-/** Bytes of the sectors that partitions are counted in. */
+/** The sector size used in partition tables. */
 export const SECTOR = 512;
 
-/** What a disk is called where its device name must not matter. */
+/** A stable id for a disk: its serial number, or its device name if it has none. */
 export function diskKey({ serial, device }: Disk): string {
   return serial ?? device;
 }
@@ -45,7 +45,7 @@ function diskDevice(disk: Disk): BlockDevice {
   };
 }
 
-/** A partition of a disk, as the kernel knows it. */
+/** The block device of a partition. */
 export function partitionDevice(disk: Disk, { number, firstSector, sectors }: Partition): BlockDevice {
   return {
     ...diskDevice(disk),
@@ -59,7 +59,7 @@ export function partitionDevice(disk: Disk, { number, firstSector, sectors }: Pa
 /** A device node and the links that udev makes to it. */
 export interface DeviceNode {
   readonly device: BlockDevice;
-  /** The node itself, where the device is called by one of the links: `/dev/dm-0`; counted on its own disk. */
+  /** The real node, if `device.path` is a link: `/dev/dm-0`. Numbered per disk. */
   readonly path?: string;
   readonly links: readonly string[];
   readonly partition?: Partition;
@@ -83,7 +83,10 @@ function volumeNodes(disk: Disk): readonly DeviceNode[] {
   });
 }
 
-/** Device nodes of a disk that is in the machine: itself, its partitions as the kernel knows them, its volumes. */
+/**
+ * The device nodes of a disk, its partitions (as the kernel sees them) and its LVM volumes. Empty if the disk is
+ * pulled.
+ */
 export function nodesOf(disk: Disk): readonly DeviceNode[] {
   if (disk.isPulled) return [];
   const byId = `/dev/disk/by-id/${disk.byId.replace('/dev/disk/by-id/', '')}`;
@@ -97,12 +100,12 @@ export function nodesOf(disk: Disk): readonly DeviceNode[] {
   return [{ device: diskDevice(disk), links: [byId, ...memberLinks()] }, ...parts, ...volumeNodes(disk)];
 }
 
-/** Are these the same place on the same disk or file? */
+/** Whether both refer to the same location on the same disk or file. */
 export function isSameDevice(one: BlockDevice, other: BlockDevice): boolean {
   return one.medium === other.medium && one.startBytes === other.startBytes && one.kind === other.kind;
 }
 
-/** Tells whoever lives on a device that bytes [from, to) of it are overwritten. */
+/** Emits `device.overwritten` for bytes [from, to) of a device. */
 export function tellOverwritten(
   ctx: Context<OsWorld>,
   host: string,
@@ -113,7 +116,7 @@ export function tellOverwritten(
   ctx.emit('device.overwritten', { medium, from: startBytes + from, to: startBytes + to }, host);
 }
 
-/** A regular file that can be used as a device, links followed. */
+/** Treats a regular file as a device, following symlinks. */
 function fileDevice(world: OsWorld, host: string, path: string): BlockDevice | undefined {
   const node = world.os[host]?.files[path];
   if (node?.kind === 'symlink') return fileDevice(world, host, normalise(node.content, `${path}/..`));
@@ -130,7 +133,7 @@ function fileDevice(world: OsWorld, host: string, path: string): BlockDevice | u
   };
 }
 
-/** The device of this path or link on a disk that is in the machine. */
+/** Resolves a device path or udev link on one disk, unless it is pulled. */
 function deviceOn(disk: Disk, path: string): BlockDevice | undefined {
   const group = disk.isOsd ? undefined : disk.group?.name;
   const isVolume = group && (path.startsWith(`/dev/${group}/`) || path.startsWith('/dev/mapper/'));
@@ -142,7 +145,7 @@ function deviceOn(disk: Disk, path: string): BlockDevice | undefined {
   return found && partitionDevice(disk, found);
 }
 
-/** The device of the system disk that this path or link leads to. */
+/** Resolves a device path or udev link on the system disk. */
 function systemDevice(disk: SystemDisk, path: string): BlockDevice | undefined {
   const isNamed = path.startsWith(`/dev/${disk.device}`) || OF_SYSTEM.test(path) || path.includes(disk.byId);
   if (!isNamed) return undefined;
@@ -152,10 +155,10 @@ function systemDevice(disk: SystemDisk, path: string): BlockDevice | undefined {
 /** Links to the volume of an OSD. */
 const OF_OSD = /^\/dev\/(?:mapper\/)?ceph-/;
 
-/** Links that only volumes and partitions have: a look that spares most paths the rest. */
+/** Links that only volumes and partitions have. A quick test that avoids the full search for most paths. */
 const OF_SYSTEM = /^\/dev\/(?:dm-|mapper\/|pve\/|disk\/by-(?:part|id\/(?:dm|lvm)-))/;
 
-/** The device a path leads to; undefined when there is none (a wrong name, a disk that was pulled). */
+/** Resolves a path to a block device; undefined if there is none, as for a wrong name or a pulled disk. */
 export function blockDevice(world: OsWorld, host: string, path: string): BlockDevice | undefined {
   const plain = normalise(path);
   if (!plain.startsWith('/dev/')) return fileDevice(world, host, plain);
@@ -167,7 +170,7 @@ export function blockDevice(world: OsWorld, host: string, path: string): BlockDe
   return machine?.systemDisk && systemDevice(machine.systemDisk, plain);
 }
 
-/** Bytes a second of a disk that reads or writes in one go; a file lies on a solid one. */
+/** Sequential throughput in bytes per second. Files count as solid-state. */
 const SPEED = { rotational: 180_000_000, solid: 500_000_000 } as const;
 
 export function bytesPerSecond({ isRotational }: Pick<BlockDevice, 'isRotational'>): number {
@@ -176,7 +179,7 @@ export function bytesPerSecond({ isRotational }: Pick<BlockDevice, 'isRotational
 
 declare module '../../kernel/types.ts' {
   interface EventMap {
-    /** Something wrote over a medium, behind the back of what lies on it: bytes [from, to) from its start. */
+    /** Bytes [from, to) of a medium were overwritten directly, bypassing any file system or pool on it. */
     'device.overwritten': { medium: string; from: number; to: number };
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What a file contains. Small content is the text itself; big content has *bulk pieces* in it that stand for bytes which
- * are not kept: random ones, zeros, a repeated text, a stream of `zfs send`.
+ * File content, encoded as a string. Small content is the text itself. Large content contains bulk pieces,
+ * placeholders for bytes that are not stored: random data, zeros, repeated text or a `zfs send` stream.
  */
 import { contentFrom, OPEN, type Piece, piecesOf, piecesOfBytes, rawBytes } from './content-pieces.ts';
 import { isAscii, utf8Bytes, utf8Length } from './utf8.ts';
@@ -16,23 +16,23 @@ export function zeroContent(bytes: number): string {
   return contentFrom([{ kind: 'zero', bytes }]);
 }
 
-/** The text again and again, beginning with its byte `from`, until there are so many bytes. */
+/** Repeats `text`, starting at its byte `from`, to a length of `bytes`. */
 export function repeatedContent(text: string, bytes: number, from = 0): string {
   if (text === '') return '';
   return contentFrom([{ kind: 'repeated', text, from: from % utf8Length(text), bytes }]);
 }
 
-/** A record of a stream: `json` says what it is, `bytes` how long the real one is. */
+/** One record of a stream: `json` describes it, and `bytes` is the real record's length. */
 export function recordContent(json: string, bytes: number): string {
   return contentFrom([{ kind: 'record', json, total: bytes, from: 0, bytes }]);
 }
 
-/** Content of bytes that are all there. */
+/** Encodes literal bytes as content. */
 export function contentOfBytes(bytes: Uint8Array): string {
   return contentFrom(piecesOfBytes(bytes));
 }
 
-/** Does it stand for bytes that are not there? */
+/** Whether the content contains bulk pieces. */
 export function isBulk(content: string): boolean {
   return content.includes(OPEN);
 }
@@ -90,25 +90,25 @@ export function sliceContent(content: string, from: number, to = Number.POSITIVE
   return contentFrom(parts);
 }
 
-/** A content with more at its end. Plain text is added without a look at what is there, however long that has grown. */
+/** Appends content. Plain text is appended without parsing the existing content, however long that is. */
 export function appendContent(content: string, more: string): string {
   const isPlain = !more.startsWith(OPEN) && !more.includes('\0');
   return isPlain ? content + more : contentFrom([...piecesOf(content), ...piecesOf(more)]);
 }
 
-/** Several contents one after the other. */
+/** Concatenates contents. */
 export function joinContent(...contents: readonly string[]): string {
   return contents.reduce(appendContent, '');
 }
 
-/** The content with `part` in place of what lies from byte `at` on; a gap before it is filled with zeros. */
+/** Overwrites the content with `part` from byte `at`. A gap before it is filled with zeros. */
 export function overwriteContent(content: string, at: number, part: string): string {
   const length = byteLength(content);
   const before = at <= length ? sliceContent(content, 0, at) : joinContent(content, zeroContent(at - length));
   return joinContent(before, part, sliceContent(content, at + byteLength(part)));
 }
 
-/** Cut off, or filled up with zeros, to this length. */
+/** Truncates the content, or pads it with zeros, to this length. */
 export function resizeContent(content: string, bytes: number): string {
   const length = byteLength(content);
   if (bytes <= length) return sliceContent(content, 0, bytes);

@@ -1,6 +1,8 @@
-/** Absolute paths as text: joining, taking apart, putting in their plain form. */
+/** String operations on absolute paths: join, split and normalise. */
 
-/** The absolute path without `.`, `..` and doubled slashes. A relative one is taken from `directory`. */
+/**
+ * Returns the absolute path without `.`, `..` and repeated slashes. A relative path is resolved against `directory`.
+ */
 export function normalise(path: string, directory = '/'): string {
   const names: string[] = [];
   for (const name of (path.startsWith('/') ? path : `${directory}/${path}`).split('/')) {
@@ -10,7 +12,7 @@ export function normalise(path: string, directory = '/'): string {
   return `/${names.join('/')}`;
 }
 
-/** The directory a normalised path lies in; `/` lies in itself. */
+/** The parent directory of a normalised path. The parent of `/` is `/`. */
 export function parentOf(path: string): string {
   return path.slice(0, Math.max(1, path.lastIndexOf('/')));
 }

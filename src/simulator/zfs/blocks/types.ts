@@ -1,70 +1,75 @@
-/** Blocks and what refers to them. Everything here is replaced, never changed: heads and snapshots share it. */
+/**
+ * ZFS blocks and the objects that refer to them. All of these are immutable, because live datasets and snapshots
+ * share them.
+ */
 
-/** Where one copy of the blocks of a run lies. */
+/** A data virtual address (DVA): the location of one copy of a block run. */
 export interface Dva {
   /** `id` of the top-level vdev. */
   readonly vdev: number;
-  /** Of the first block, in bytes from the start of the vdev's space. */
+  /** The byte offset of the first block within the vdev's allocatable space. */
   readonly offset: number;
-  /** Raw bytes a block, parity and padding included. The blocks of a run follow each other without gaps. */
+  /** Raw bytes per block, including parity and padding. The blocks of a run are contiguous. */
   readonly allocatedBytes: number;
 }
 
-/** Equal blocks in a row: block `first + i` lies `i · allocatedBytes` behind the offset of each copy. */
+/** Consecutive blocks of equal size. In each copy, block `first + i` is at `offset + i · allocatedBytes`. */
 export interface BlockRun {
   readonly first: number;
   readonly count: number;
-  /** Of one block, before and after compression. */
+  /** The size of one block before and after compression. */
   readonly logicalBytes: number;
   readonly physicalBytes: number;
-  /** Transaction group in which they were written, or in which the reference to them was. */
+  /** The logical birth: the transaction group in which the blocks, or this reference to them, were written. */
   readonly birthTxg: number;
-  /** In which they were written, where that was before (`BP_GET_PHYSICAL_BIRTH()`). */
+  /** The physical birth, if it is earlier than `birthTxg` (`BP_GET_PHYSICAL_BIRTH()`). */
   readonly writtenTxg?: number;
-  /** One entry a copy, 1 to 3; none when the content is kept inside the block pointer. */
+  /** One entry per copy, 1 to 3; none if the data is embedded in the block pointer. */
   readonly dvas: readonly Dva[];
-  /** What a data set is charged for one block, all copies: raw bytes scaled by the deflate ratio at birth. */
+  /**
+   * The space charged to a dataset for one block with all its copies: raw bytes scaled by the deflate ratio at birth.
+   */
   readonly chargedBytes: number;
-  /** The blocks belong to a dedup table or were cloned: others may refer to the same place. */
+  /** The blocks are deduplicated or cloned, so other objects may refer to them too. */
   readonly shared?: 'dedup' | 'clone';
 }
 
 export interface StoredObject {
-  /** Its number in the object set, and of a file its inode number; stays the same when the file is renamed. */
+  /** The object number, which is a file's inode number. It survives a rename. */
   readonly id: number;
   readonly kind: 'file' | 'directory' | 'symlink' | 'volume';
   /** File or volume: its content (see os/content.ts); symlink: the target; directory: empty. */
   readonly content: string;
-  /** Size of a full block: recordsize or volblocksize; of a small file its only block. */
+  /** The block size: recordsize or volblocksize, or the size of a small file's only block. */
   readonly blockBytes: number;
-  /** Blocks that are on disk, by `first`; what lies between is a hole. */
+  /** The blocks on disk, sorted by `first`. Gaps between runs are holes. */
   readonly runs: readonly BlockRun[];
-  /** Indirect blocks, written anew with each change. */
+  /** Indirect blocks, rewritten on every change. */
   readonly metadata: readonly BlockRun[];
-  /** Byte ranges written since the last transaction group; no block stands for them yet. */
+  /** Byte ranges written since the last transaction group, which have no blocks yet. */
   readonly dirty: readonly { readonly from: number; readonly to: number }[];
-  /** Its blocks are those of another file, and the indirect blocks above them are not written yet. */
+  /** The blocks were cloned from another file, and their indirect blocks are not written yet. */
   readonly isCloned?: boolean;
   readonly mode: number;
   readonly owner: string;
   readonly group: string;
   readonly modifiedAtMs: number;
-  /** Last change of its name or rights; absent = not since its content was changed. */
+  /** The last change of name or permissions; absent if there was none since the content changed. */
   readonly changedAtMs?: number;
-  /** Last noted access; absent = not since it was made or changed. */
+  /** The last recorded access; absent if there was none since it was created or changed. */
   readonly accessedAtMs?: number;
 }
 
-/** All objects of a data set at one moment. */
+/** All objects of a dataset at one point in time. */
 export interface ObjectTree {
   /** By path below the mount point without a leading slash; '' is the root directory. A volume has only ''. */
   readonly objects: Readonly<Record<string, StoredObject>>;
   readonly nextObjectId: number;
-  /** What the data set needs for itself: object set, dnodes, directories' tables. */
+  /** The dataset's own metadata: object set, dnodes and directory tables. */
   readonly metadata: readonly BlockRun[];
 }
 
-/** Transaction group in which what lies on the disks was written. */
+/** The transaction group in which the blocks were physically written. */
 export function writtenTxg(run: Pick<BlockRun, 'birthTxg' | 'writtenTxg'>): number {
   return run.writtenTxg ?? run.birthTxg;
 }

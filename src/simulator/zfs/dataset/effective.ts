@@ -1,4 +1,4 @@
-/** Which value of a property is in force for a data set, and where it comes from. */
+/** Resolves the effective value of a dataset property and its source. */
 
 import { findDatasetProperty } from '../dataset-properties.ts';
 import type { DatasetProperty } from '../dataset-property-kinds.ts';
@@ -11,12 +11,12 @@ export type PropertySource =
   | { readonly kind: 'inherited'; readonly from: string };
 
 export interface EffectiveValue {
-  /** As it is stored: numbers as exact decimals. */
+  /** The stored form. Numbers are exact decimals. */
   readonly value: string;
   readonly source: PropertySource;
 }
 
-/** A value that is set on this very data set. */
+/** The dataset's own local or received value. */
 function ownValue(dataset: Dataset | undefined, property: string): EffectiveValue | undefined {
   const local = dataset?.properties[property];
   if (local !== undefined) return { value: local, source: { kind: 'local' } };
@@ -28,7 +28,7 @@ function isInherited({ attribute }: DatasetProperty): boolean {
   return attribute === 'inherit' || attribute === 'onetime';
 }
 
-/** `name` has it from itself, from the nearest ancestor that sets it, or by default. User properties are inherited. */
+/** Returns the dataset's own value, else the nearest ancestor's, else the default. User properties are inherited. */
 export function effectiveValue(pool: Pool, name: string, property: string): EffectiveValue {
   const known = findDatasetProperty(property);
   const places = !known || isInherited(known) ? lineage(name) : [name];
@@ -39,7 +39,7 @@ export function effectiveValue(pool: Pool, name: string, property: string): Effe
   return { value: known?.default ?? '', source: { kind: known?.default === undefined ? 'none' : 'default' } };
 }
 
-/** The value alone. */
+/** The effective value without its source. */
 export function propertyValue(pool: Pool, name: string, property: string): string {
   return effectiveValue(pool, name, property).value;
 }
@@ -50,7 +50,7 @@ export function sizeProperty(pool: Pool, name: string, property: string): number
   return value === 'none' || value === '' ? 0 : Number(value);
 }
 
-/** Where the data set is mounted: a path, `legacy`, `none`, or `-` for a volume. */
+/** The dataset's mount point: a path, `legacy`, `none`, or `-` for a volume. */
 export function mountpointOf(pool: Pool, name: string): string {
   if (pool.content.datasets[name]?.type === 'volume') return '-';
   const { value, source } = effectiveValue(pool, name, 'mountpoint');

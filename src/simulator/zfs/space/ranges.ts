@@ -3,7 +3,7 @@ import type { Range } from '../vdev/types.ts';
 
 export type Ranges = readonly Range[];
 
-/** The same set, sorted, without overlaps and empty ranges; neighbours become one. */
+/** Sorts the ranges, drops empty ones and merges those that overlap or touch. */
 export function normaliseRanges(ranges: Ranges): Ranges {
   const sorted = ranges.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from);
   const merged: Range[] = [];
@@ -21,7 +21,7 @@ export function uniteRanges(a: Ranges, b: Ranges): Ranges {
   return normaliseRanges([...a, ...b]);
 }
 
-/** What is in `a` and not in `b`. Both are sorted and disjoint. */
+/** The set difference `a` minus `b`. Both must be sorted and disjoint. */
 export function subtractRanges(a: Ranges, b: Ranges): Ranges {
   if (b.length === 0) return a;
   const left: Range[] = [];
@@ -40,7 +40,7 @@ export function subtractRanges(a: Ranges, b: Ranges): Ranges {
   return left;
 }
 
-/** What is in both. Both are sorted and disjoint. */
+/** The intersection of `a` and `b`. Both must be sorted and disjoint. */
 export function intersectRanges(a: Ranges, b: Ranges): Ranges {
   const shared: Range[] = [];
   let [i, j] = [0, 0];

@@ -1,7 +1,7 @@
-/** The shape of a top-level vdev, as far as space depends on it. */
+/** The redundancy layout and geometry of a top-level vdev, as needed for space calculations. */
 
 export type Layout =
-  /** One device without redundancy; several of them side by side are a stripe. */
+  /** One device without redundancy. Several of them form a stripe. */
   | { readonly type: 'disk' }
   | { readonly type: 'mirror' }
   /** `parity`: 1 to 3. */
@@ -11,18 +11,18 @@ export type Layout =
 
 export interface Geometry {
   readonly layout: Layout;
-  /** Members, distributed spares included. */
+  /** The number of member disks, including distributed spares. */
   readonly disks: number;
   /** 2^ashift. */
   readonly sectorBytes: number;
 }
 
 export interface TopLevelVdev extends Geometry {
-  /** The smallest member: partition 1 of a whole disk, or a file. */
+  /** The size of the smallest member: partition 1 of a whole disk, or a file. */
   readonly memberBytes: number;
 }
 
-/** What one block takes, in sectors. */
+/** The space that one block occupies, in sectors. */
 export interface BlockAllocation {
   readonly data: number;
   readonly parity: number;

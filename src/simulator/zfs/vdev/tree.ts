@@ -1,4 +1,4 @@
-/** Walking the tree of vdevs, and what of its shape space depends on. */
+/** Traverses and updates a pool's vdev tree, and derives a vdev's layout and geometry. */
 
 import type { Pool } from '../types.ts';
 import type { Geometry, Layout } from './layout.ts';
@@ -8,7 +8,7 @@ export function isTopLevel(place: TopLevel | FormerTopLevel): place is TopLevel 
   return 'vdev' in place;
 }
 
-/** Top-level vdevs that exist, in the order of their ids. */
+/** The top-level vdevs that have not been removed, ordered by id and optionally filtered by class. */
 export function liveTopLevels(
   pool: Pick<Pool, 'topLevels'>,
   ...classes: AllocationClass[]
@@ -29,7 +29,7 @@ export function poolLeaves(pool: Pick<Pool, 'topLevels'>): readonly LeafVdev[] {
   return liveTopLevels(pool).flatMap(({ vdev }) => leavesOf(vdev));
 }
 
-/** The vdev with every leaf replaced by what `change` makes of it; the very same object where nothing changed. */
+/** Applies `change` to every leaf. Returns the same object if nothing changed. */
 export function mapLeaves<T extends Vdev>(vdev: T, change: (leaf: LeafVdev) => LeafVdev): T;
 export function mapLeaves(vdev: Vdev, change: (leaf: LeafVdev) => LeafVdev): Vdev {
   if (vdev.type === 'leaf') return change(vdev);
@@ -52,7 +52,7 @@ export function changeLeaves(pool: Pool, change: (leaf: LeafVdev) => LeafVdev): 
   });
 }
 
-/** How the vdev spreads blocks; `replacing` and `spare` count as the leaf they stand for. */
+/** The vdev's redundancy layout. `replacing` and `spare` groups count as a single disk. */
 export function layoutOf(vdev: Vdev): Layout {
   if (vdev.type === 'raidz') return { type: 'raidz', parity: vdev.parity };
   if (vdev.type === 'draid') {
@@ -65,12 +65,12 @@ function geometry(top: TopLevel, disks: number): Geometry {
   return { layout: layoutOf(top.vdev), disks, sectorBytes: 2 ** top.ashift };
 }
 
-/** The shape it was created with: what space is told by, for ever (`vdev_set_deflate_ratio()`). */
+/** The geometry at creation, which space accounting uses permanently (`vdev_set_deflate_ratio()`). */
 export function createdGeometry(top: TopLevel): Geometry {
   return geometry(top, top.createdDisks);
 }
 
-/** The shape that blocks born in this transaction group are written in. */
+/** The geometry used for blocks born in this transaction group. */
 export function geometryAt(top: TopLevel, txg: number): Geometry {
   const width = top.widths.filter(({ fromTxg }) => fromTxg <= txg).at(-1);
   return geometry(top, width?.disks ?? top.createdDisks);

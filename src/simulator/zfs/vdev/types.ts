@@ -1,6 +1,6 @@
 /** The tree of vdevs of a pool, as its labels describe it. Plain data. */
 
-/** Half-open: `from` belongs to it, `to` does not. Bytes or transaction groups, as the field says. */
+/** A half-open range [from, to) of bytes or transaction groups. */
 export interface Range {
   readonly from: number;
   readonly to: number;
@@ -17,7 +17,7 @@ export type VdevCause =
   | 'forced'
   /** Its device is not there. */
   | 'open-failed'
-  /** A device is there, but its label is missing, damaged or another one's. */
+  /** The device exists, but its label is missing, damaged or belongs to another vdev. */
   | 'bad-label'
   /** Smaller than it was. */
   | 'too-small'
@@ -52,15 +52,15 @@ export interface LeafVdev {
   readonly errors: ErrorCounts;
   /** Transaction groups whose data it lacks (the dirty time log). */
   readonly missingTxgs: readonly Range[];
-  /** Byte ranges, counted from the start of its space for blocks, that hold something else than what was written. */
+  /** Corrupted byte ranges, relative to the start of its allocatable space. */
   readonly damaged: readonly Range[];
-  /** Bytes of its device when it was last opened. */
+  /** The device's size when it was last opened. */
   readonly deviceBytes: number;
-  /** It could not be opened when the pool was imported: it goes by its guid until it is back. */
+  /** It could not be opened at import, so it is shown by GUID until it returns. */
   readonly isNotPresent?: boolean;
-  /** It is complete again or replaced: what stands beside it in a spare group goes (`vdev_unspare`). */
+  /** It has recovered or been replaced, so its sibling in the spare group will be detached (`vdev_unspare`). */
   readonly isRelieving?: boolean;
-  /** It lacks data, but waits until the resilver that runs is over. */
+  /** It lacks data, but its resilver is deferred until the running one ends. */
   readonly isDeferred?: boolean;
   /** Spare space of a dRAID vdev, spread over all its disks; it has no device of its own. */
   readonly isDistributed?: boolean;
@@ -72,14 +72,14 @@ export interface LeafVdev {
 
 export interface BackgroundPass {
   readonly state: 'active' | 'suspended' | 'canceled' | 'complete';
-  /** Virtual millisecond of the last change of state. */
+  /** The virtual time of the last state change. */
   readonly sinceMs: number;
   readonly progress: Progress;
-  /** Timer of its end. */
+  /** The completion timer. */
   readonly timer?: number;
 }
 
-/** Work up to `atMs`; from there it goes on at `bytesPerSecond` while it is running. */
+/** The work done up to `atMs`. While running, it continues from there at `bytesPerSecond`. */
 export interface Progress {
   readonly atMs: number;
   readonly doneBytes: number;
@@ -87,7 +87,10 @@ export interface Progress {
   readonly bytesPerSecond: number;
 }
 
-/** `replacing` and `spare` stand in the place of a leaf while it has a successor or a stand-in. */
+/**
+ * An interior vdev. `replacing` and `spare` take a leaf's position during a replacement or while a hot spare is in
+ * use.
+ */
 export type GroupVdev = {
   readonly guid: string;
   readonly children: readonly Vdev[];
@@ -105,36 +108,36 @@ export type GroupVdev = {
 
 export type Vdev = LeafVdev | GroupVdev;
 
-/** What a top-level vdev is for (`log`, `special` and `dedup` of zpoolconcepts(7)). */
+/** The role of a top-level vdev (see `log`, `special` and `dedup` in zpoolconcepts(7)). */
 export type AllocationClass = 'normal' | 'log' | 'special' | 'dedup';
 
 export interface TopLevel {
-  /** Place in the pool; a place is never used again for another vdev (but a hole for a new log). */
+  /** Its index in the pool. Indices are never reused, except that a new log may fill a hole. */
   readonly id: number;
   readonly allocationClass: AllocationClass;
   readonly ashift: number;
-  /** 2^this bytes are one metaslab; fixed at creation. */
+  /** The log2 of the metaslab size, fixed at creation. */
   readonly metaslabShift: number;
   /** How many metaslabs it has now; grows when its devices grow. */
   readonly metaslabs: number;
-  /** Raw bytes it uses of its devices, metaslabs and the rest behind them (`vdev_asize`). */
+  /** The raw size in use: the metaslabs plus the remainder after them (`vdev_asize`). */
   readonly spaceBytes: number;
-  /** Raw bytes it could use of them as they were when last opened (`vdev_max_asize`). */
+  /** The raw size that its devices allowed when last opened (`vdev_max_asize`). */
   readonly largestBytes: number;
-  /** Members when it was created: the share of raw space that data sets are told of stays at that width. */
+  /** The number of members at creation. The usable space reported to datasets keeps this width's ratio. */
   readonly createdDisks: number;
   /** Widths that later expansions gave it, with the first transaction group that is written in that width. */
   readonly widths: readonly { readonly fromTxg: number; readonly disks: number }[];
   readonly vdev: Vdev;
 }
 
-/** The place of a vdev that was removed: an `indirect` one remembers where its blocks went, a `hole` was a log. */
+/** The placeholder for a removed vdev. `indirect` maps its blocks to their new locations; a `hole` was a log. */
 export interface FormerTopLevel {
   readonly id: number;
   readonly former: 'indirect' | 'hole';
   /** Entries of the mapping that stays in memory. */
   readonly mappings: number;
-  /** What was kept on it; normal when absent. */
+  /** The removed vdev's class. Default: normal. */
   readonly allocationClass?: AllocationClass;
 }
 

@@ -2,7 +2,7 @@
 import type { AnchorHTMLAttributes, ButtonHTMLAttributes, Ref } from 'preact';
 
 interface Look {
-  /** The next move. A screen has at most one. */
+  /** The main action. A screen has at most one. */
   readonly isPrimary?: boolean | undefined;
   /** Without a border, for toolbars. */
   readonly isQuiet?: boolean | undefined;

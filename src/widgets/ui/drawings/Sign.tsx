@@ -1,4 +1,4 @@
-/** The shape that accompanies each state's colour. */
+/** Status icons: each state has a shape as well as a colour. */
 import type { ComponentChildren } from 'preact';
 import type { Tone } from '../../../course/base/tone.ts';
 import './drawing.css';
@@ -10,7 +10,7 @@ export function Sign({ tone }: { readonly tone?: Tone }) {
   return <span class="sign" data-tone={tone} aria-hidden="true" />;
 }
 
-/** A state as colour, sign and words. */
+/** Shows a state as colour, icon and text. */
 export function Status({ tone, children }: { readonly tone?: Tone; readonly children: ComponentChildren }) {
   return (
     <span class="draw-status" data-tone={tone}>

@@ -1,4 +1,4 @@
-/** An error in one widget never takes the page down: it becomes a sentence and a way to start again. */
+/** Catches a widget's errors and shows a message with a retry button, so that the rest of the page keeps working. */
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { Component } from 'preact';
 import de from '../../../../content/i18n/frame.de.json' with { type: 'json' };
@@ -37,7 +37,7 @@ export class ErrorBoundary extends Component<Props, State> {
   }
 }
 
-/** Wraps a whole widget, hooks included. Use it for every island: `export default guarded(Calculator)`. */
+/** Wraps a whole widget, hooks included. Use it for every island: `export default withErrorBoundary(Calculator)`. */
 export function guarded<Props extends { lang: Lang }>(
   Widget: FunctionComponent<Props>,
 ): FunctionComponent<Props> {

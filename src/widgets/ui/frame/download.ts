@@ -1,7 +1,9 @@
-/** Downloads code on demand. All failures on a page share one message and one retry. */
+/**
+ * Dynamic imports that can be retried after a network error. All failures on a page share one message and one retry.
+ */
 import { waitForRetry } from './download-notice.ts';
 
-/** What Chromium, Firefox, Safari and Vite's preloader report when a file does not arrive. */
+/** The messages that Chromium, Firefox, Safari and Vite's preloader give for a failed download. */
 const NETWORK_ERROR = /dynamically imported module|module script failed|MIME type|Unable to preload/i;
 
 export function isDownloadError(error: unknown): boolean {
@@ -23,5 +25,5 @@ export async function download<T>(load: () => Promise<T>, canRetry = isDownloadE
   }
 }
 
-/** The same for a data file or a worker, where `load` rejects only if the download has failed. */
+/** Like `importWithRetry`, for a data file or a worker. Every rejection of `load` counts as a failed download. */
 export const downloadFile = <T>(load: () => Promise<T>) => download(load, () => true);

@@ -1,6 +1,6 @@
 /**
- * The one codec of the URL fragment: `#heading-id?widget=name:value,name:value&other=…`.
- * The heading's anchor comes first, then one part per widget. Parts nobody knows are kept as they are.
+ * Parses and formats the URL fragment: `#heading-id?widget=name:value,name:value&other=…`. The heading's anchor comes
+ * first, then one part per widget. Unknown parts are preserved.
  */
 
 /** Settings of one widget as plain text fields. */
@@ -47,7 +47,7 @@ export function trimPunctuation(hash: string): string {
   return text;
 }
 
-/** The fragment as text with its `#`; '' when there is nothing to say. */
+/** Formats the fragment, including its `#`; '' if it is empty. */
 export function formatFragment(fragment: Fragment): string {
   const parts = [...fragment.parts].map(([id, part]) => `${id}=${part}`).join('&');
   if (parts === '') return fragment.anchor === '' ? '' : `#${fragment.anchor}`;
@@ -85,12 +85,12 @@ export function withPart(fragment: Fragment, widget: string, fields: Fields | nu
   return { anchor: fragment.anchor, parts };
 }
 
-/** The fragment that leads to a widget and gives it these settings, and no other widget any. */
+/** Builds a fragment that jumps to a widget and holds only that widget's settings. */
 export function fragmentTo(widget: string, fields: Fields): string {
   return formatFragment(withPart({ anchor: widget, parts: new Map() }, widget, fields));
 }
 
-/** A heading link replaces the whole fragment: this gives the new anchor the parts that it would have lost. */
+/** Carries the previous widget parts over, because following a heading link replaces the whole fragment. */
 export function keepParts(next: Fragment, previous: Fragment): Fragment {
   return { anchor: next.anchor, parts: new Map([...previous.parts, ...next.parts]) };
 }

@@ -1,4 +1,7 @@
-/** A widget's settings that live in the link: server-rendered with the first values, then read from the address. */
+/**
+ * Keeps a widget's settings in the URL fragment. The server renders the initial values; the browser then reads the
+ * URL.
+ */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { linkWith, onAddressChange, partInAddress, writePart } from './address.ts';
 import { encodeFields, type Fields } from './fragment.ts';
@@ -7,12 +10,12 @@ import { usePrinting } from './usePrinting.ts';
 export interface SettingsCodec<Settings> {
   /** The widget's id on this page: also its key in the fragment and the id of its frame. */
   readonly id: string;
-  /** What print, slides, tools and embeds show, and the base of a link. */
+  /** The default settings, shown in print, slides, tools and embeds. Links build on them. */
   readonly initial: Settings;
-  /** What a lesson shows instead, until the reader acts: the healthy state. */
+  /** The healthy state that a lesson shows instead of `initial`, until the reader changes something. */
   readonly opening?: Settings;
   encode(settings: Settings): Fields;
-  /** null when the fields do not make sense: the reader is told and the initial values apply. */
+  /** Returns null for invalid fields. The widget then shows a notice and uses the initial values. */
   decode(fields: Fields): Settings | null;
 }
 
@@ -22,7 +25,10 @@ interface BoundField<Value> {
   readonly onChange: (value: Value) => void;
 }
 
-/** `still`: as the build rendered it. `opening`: in a lesson, untouched. `linked`: a link gave the settings. */
+/**
+ * The origin of the settings. `still`: the static build. `opening`: a lesson's untouched opening state. `changed`:
+ * the reader. `linked`: a link.
+ */
 export type Phase = 'still' | 'opening' | 'changed' | 'linked';
 
 export interface LinkedSettings<Settings> {
@@ -31,9 +37,9 @@ export interface LinkedSettings<Settings> {
   readonly settings: Settings;
   /** Undefined for a widget without an `opening`. */
   readonly phase: Phase | undefined;
-  /** Counts the resets, so that it can be the key of what must start again. */
+  /** The number of resets. Use it as a `key` to remount components on reset. */
   readonly round: number;
-  /** The link carried something unreadable. */
+  /** The link's settings could not be decoded. */
   readonly isDamaged: boolean;
   change(settings: Settings): void;
   update(changes: Partial<Settings>): void;
@@ -42,11 +48,11 @@ export interface LinkedSettings<Settings> {
   /** Would these settings give the same link as the current ones? */
   holds(settings: Settings): boolean;
   reset(): void;
-  /** The address that brings these settings back. Only in the browser. */
+  /** Returns the URL that restores these settings. Browser only. */
   link(): string;
 }
 
-/** Gives the settings, and the ways to change, reset and share them. */
+/** Returns the settings, with functions to change, reset and share them. */
 export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): LinkedSettings<Settings> {
   const [settings, setSettings] = useState(codec.initial);
   const [isDamaged, setDamaged] = useState(false);
@@ -60,13 +66,13 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
     setPhase(opening === undefined ? 'still' : 'opening');
   };
 
-  /** Does the address hold this widget's settings? Without them those of the page apply. */
+  /** Whether the URL holds this widget's settings. If not, the page's defaults apply. */
   const isGiven = useRef(false);
 
-  /** What the reader's last change wrote to the address. A jump to a heading keeps it, and is not a new link. */
+  /** The part last written to the URL by this hook. A jump to a heading keeps it, and must not count as a new link. */
   const ownPart = useRef<string | undefined>(undefined);
 
-  // Before anything can be entered: it would be written over.
+  // A layout effect, so that reading the URL cannot overwrite early user input.
   useLayoutEffect(() => {
     const read = () => {
       const part = partInAddress(codec.id);

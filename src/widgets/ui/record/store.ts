@@ -23,7 +23,7 @@ export type RecordProblem = 'unsaved' | 'newer' | 'damaged';
 
 const RESULTS: readonly Section[] = ['lessons', 'labs', 'scores', 'cards', 'drills', 'exams', 'placement'];
 
-/** More than looking around and trying a widget. */
+/** Whether the record holds real progress, beyond visiting pages and trying widgets. */
 function holdsWork({ sections }: LearnerRecord): boolean {
   const idsIn = (section: Section) => Object.keys(sections[section] ?? {});
   return (
@@ -37,7 +37,7 @@ export class RecordStore {
   #backend: RecordBackend | undefined;
   #stop: (() => void) | undefined;
   #record = EMPTY_RECORD;
-  /** What outlasts the page, in storage or in an exported file. */
+  /** The part of the record that has been saved to storage or exported to a file. */
   #kept = EMPTY_RECORD;
   /** The stored text when it was last read or written. */
   #text: string | null = null;
@@ -67,7 +67,7 @@ export class RecordStore {
     return (this.#isNewer || this.#isUnsaved) && sectionsWithNewWork(this.#record, this.#kept).length > 0;
   }
 
-  /** The record, for a file. What it holds no longer counts as unsaved work. */
+  /** Returns the record for export to a file, after which it no longer counts as unsaved work. */
   export(): LearnerRecord {
     this.#kept = this.record;
     return this.#kept;
@@ -156,7 +156,7 @@ export class RecordStore {
     const parsed = text === null ? undefined : parseRecord(text);
     this.#isNewer = parsed?.kind === 'newer';
     if (text === null) {
-      // The browser's data was deleted, perhaps to make room for the work on this page.
+      // The browser's data was deleted, perhaps to free space for the work on this page.
       this.#kept = EMPTY_RECORD;
       if (!hasUnsavedWork) this.#record = EMPTY_RECORD;
       return hasUnsavedWork;

@@ -33,7 +33,10 @@ function marked([whole, strong, emphasis, label, href, lineBreak]: RegExpExecArr
   return lineBreak ? <br /> : mapCode(whole, (piece) => <Code key={piece} text={piece} />);
 }
 
-/** A text of a question or exercise: Markdown with code, emphasis, links and line breaks. HTML stays text. */
+/**
+ * Renders the inline Markdown of a question or exercise: code, emphasis, links and line breaks. HTML is shown as
+ * text.
+ */
 export function Words({ text }: { readonly text: string }) {
   let from = 0;
   const parts = [...text.matchAll(MARKUP)].map((match) => {

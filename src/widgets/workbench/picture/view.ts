@@ -1,4 +1,7 @@
-/** What the pictures show, as plain data in the reader's language. Built in `model/`, rendered by the components. */
+/**
+ * View models of the cluster and pool diagrams, as localised plain data. Built in `model/`, rendered by the
+ * components.
+ */
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { Tone } from '../../ui/drawings/Sign.tsx';
 
@@ -88,7 +91,7 @@ export interface ClusterView {
 }
 
 export interface PoolDisk extends Item {
-  /** False for a file or a device that is no data disk of the host. */
+  /** False for a file, or a device that is not one of the host's data disks. */
   readonly canFail: boolean;
   readonly notes: readonly string[];
 }

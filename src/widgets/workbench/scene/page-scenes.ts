@@ -1,4 +1,6 @@
-/** The scenes of this page by name: widgets that name the same scene get the same one. */
+/**
+ * The page's registry of scenes. A scene is a running simulation, shared by all widgets that use the same scene name.
+ */
 
 import { effect, signal } from '@preact/signals';
 import { type Start, toStart } from '../../../course/start/start.ts';
@@ -14,7 +16,7 @@ import { Scene } from './scene.ts';
 export type ClusterScene = Scene<ShellWorld>;
 
 export interface SceneOptions {
-  /** Where the page begins: a Start, or the name of a cluster without setup. */
+  /** The initial state: a Start, or the name of a cluster without setup. */
   readonly scenario: string | Start;
   readonly seed?: number;
   /** Language of the page. */
@@ -24,7 +26,7 @@ export interface SceneOptions {
   readonly programs?: 'all' | 'on-demand';
   /** Loads the packed World of `scenario`, for a page that does not contain it. */
   readonly loadWorld?: () => Promise<string | undefined>;
-  /** Loads what else must be there when the first run begins. */
+  /** Loads any other dependencies before the first run begins. */
   readonly loadMore?: () => Promise<unknown>;
 }
 
@@ -35,7 +37,10 @@ export const onDemandScenes = new WeakSet<ClusterScene>();
 /** Each scene of this page with its name. */
 export const pageScenes = announced<{ readonly name: string; readonly scene: ClusterScene }>();
 
-/** The page's scene of that name; asleep until a widget wakes it. The first caller decides where it starts. */
+/**
+ * Returns the named scene, creating it if necessary. It loads only when a widget activates it. The first caller's
+ * options apply.
+ */
 export function openScene(name: string, options: SceneOptions): ClusterScene {
   const existing = scenes.get(name);
   if (existing) return existing;
@@ -51,7 +56,7 @@ export function openScene(name: string, options: SceneOptions): ClusterScene {
 
 const areProgramsLoaded = signal(false);
 
-/** A script that is played at once, such as a solution, cannot wait for a download halfway. */
+/** Loads all shell programs. Needed before a script runs synchronously, since it cannot wait for a download halfway. */
 export async function loadAllPrograms(): Promise<void> {
   await download(() => import('../../../shell/programs/index.ts'));
   areProgramsLoaded.value = true;
@@ -89,7 +94,7 @@ function makeScene({
   });
 }
 
-/** Runs the page clock exactly while the scene's time runs. */
+/** Drives the scene from the page clock whenever it is ready and running. */
 function keepTime(scene: ClusterScene): void {
   effect(() => {
     const isResting = scene.pace.value === 'paused' || scene.isLed.value || scene.isSuspended.value;

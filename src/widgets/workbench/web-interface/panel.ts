@@ -1,23 +1,23 @@
-/** What panels are made of: pages with tiles and tables, and buttons with what they lead to. */
+/** The building blocks of the web interface's pages: tables, tiles, logs, messages and toolbar buttons. */
 import type { Action, Context } from '../../../course/web-interface/action.ts';
 import type { Label } from '../../../course/web-interface/labels.ts';
 import type { PageId, ResourceKind } from '../../../course/web-interface/menus.ts';
 import type { Mark } from './marks.ts';
 
-/** A button that is there for the look of the real interface, and says that it is not simulated. */
+/** A button shown only to match the real interface. It is marked as not simulated. */
 interface DisabledTool {
   readonly label: string;
-  /** The drop-down button that it is an entry of. */
+  /** The drop-down menu that contains it. */
   readonly menu?: Label;
 }
 
-/** Tools with the same `menu` share one drop-down button, at the place of the first. */
+/** A toolbar button. Tools with the same `menu` share one drop-down, at the position of the first. */
 export type Tool = Action | DisabledTool;
 
 export interface Value {
   readonly text: string;
   readonly mark?: Mark;
-  /** A part of a whole, 0 to 1: drawn as a bar. */
+  /** A fraction from 0 to 1, drawn as a bar. */
   readonly share?: number;
 }
 
@@ -46,7 +46,7 @@ export interface Table {
   readonly open?: Action;
   /** The title is only the accessible name, as for a grid that fills its page. */
   readonly hidesTitle?: boolean;
-  /** Columns by their numbers that a phone goes without. */
+  /** The indices of the columns to hide on a phone. */
   readonly minor?: readonly number[];
 }
 
@@ -56,7 +56,7 @@ interface Count {
   readonly count: number;
 }
 
-/** One part of a summary: a big sign with its sentence, how many are in which state, or a part of a whole. */
+/** One tile of a summary: a large status icon with text, counts by state, or a usage bar. */
 export interface Tile {
   readonly title: string;
   readonly mark?: Mark;
@@ -71,7 +71,7 @@ export interface Tiles {
   readonly tiles: readonly Tile[];
 }
 
-/** Lines in a monospace font. It follows its end. */
+/** Lines in a monospace font that scroll to the end automatically. */
 export interface Log {
   readonly kind: 'log';
   readonly title: string;
@@ -96,10 +96,10 @@ export interface WindowContent {
 
 type ByKind<T> = Partial<Readonly<Record<ResourceKind, T>>>;
 
-/** What one subject adds to the interface. A menu entry that no area has a page for is not simulated. */
+/** The pages and buttons of one feature area. A menu entry without a page in any area is not simulated. */
 export interface Area {
   readonly pages: ByKind<Partial<Readonly<Record<PageId, (context: Context) => readonly Part[]>>>>;
-  /** For the actions that only show something, by their ids. */
+  /** The content of read-only windows, by action id. */
   readonly windows?: Readonly<Record<string, (context: Context) => WindowContent>>;
   readonly headerTools?: readonly Tool[];
   readonly titleTools?: ByKind<(context: Context) => readonly Tool[]>;
