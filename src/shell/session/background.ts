@@ -9,7 +9,7 @@ import { inOwnStrand } from './subshell.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
-    /** What a background command's strand begins with. */
+    /** The root frame of a background command's coroutine. */
     job: {
       readonly andOr: AndOr;
       readonly label: string;
@@ -26,7 +26,10 @@ function hasOwnTerminal({ streams }: Shell): boolean {
   return stdin === 'terminal' && stdout.terminal === 'stdout' && stderr.terminal === 'stderr';
 }
 
-/** Starts a command in the background; `jobs` knows it then. It can be resumed when it has the terminal's streams. */
+/**
+ * Starts a command in the background and registers it as a job. It is resumable only if it uses the terminal's
+ * streams.
+ */
 export function startBackground(shell: Shell, item: ListItem, runAndOr: RunAndOr): void {
   const { jobs, ctx } = shell.machine;
   const os = ctx.world.os[shell.environment.host];
@@ -45,13 +48,13 @@ export function startBackground(shell: Shell, item: ListItem, runAndOr: RunAndOr
     isForeground: false,
   });
   shell.environment.lastBackgroundPid = pid;
-  // Only those hear of it who have begun it: the shell at the prompt, and not a process that it has started.
+  // Report the job only if the interactive shell started it, rather than one of its child processes.
   const isOwn = strand.ancestors.length <= 1 && shell.environment === shell.session;
   const job = jobs.add(shell.session.id, { pid, source: item.source, strand, isReported: !isOwn });
   if (shell.depth === 0 && isOwn) shell.streams.stderr.write(`[${job.number}] ${pid}\n`);
 }
 
-/** Goes on with a background command in a copy of the World. */
+/** Resumes a background command in a copy of the World. */
 export function resumeBackground(
   machine: Machine,
   session: SessionState,

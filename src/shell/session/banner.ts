@@ -1,4 +1,4 @@
-/** What a host says to someone who logs in. */
+/** The login banner. */
 
 import { release } from '../../simulator/os/release.ts';
 import { readFile } from '../files.ts';

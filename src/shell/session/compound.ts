@@ -1,4 +1,4 @@
-/** Loops, conditions, groups, functions. */
+/** Executes compound commands: loops, conditionals, groups and function definitions. */
 import { setVariable } from '../environment.ts';
 import { begin, enter, recall } from '../frames.ts';
 import { evaluateSource, expandToArguments, expandToField, expandToText } from '../language/expansion.ts';
@@ -14,7 +14,7 @@ declare module '../frames.ts' {
   interface FrameMap {
     for: { readonly words: readonly string[]; index: number; isInBody: boolean; exitCode: number };
     loop: { isInBody: boolean; exitCode: number };
-    /** `branch` behind the last one is `else`. */
+    /** A `branch` index past the last branch means `else`. */
     if: { branch: number; isInBody: boolean };
     case: { readonly arm: number };
   }
@@ -55,7 +55,7 @@ export function* executeCompound(shell: Shell, command: Compound, runList: RunLi
 
 interface Round {
   readonly exitCode: number;
-  /** Is the loop to be left? */
+  /** Whether the body ended with `break`. */
   readonly isLeft: boolean;
 }
 
@@ -118,7 +118,7 @@ function* executeIf(shell: Shell, command: Compound & { kind: 'if' }, runList: R
   return command.otherwise ? yield* runList(inner, command.otherwise) : 0;
 }
 
-/** Index of the first arm that fits the subject; -1 when none does. */
+/** The index of the first `case` arm that matches the subject, or -1. */
 function* armOf(shell: Shell, command: Compound & { kind: 'case' }): Generator<Wait, number, Resume> {
   const subject = yield* expandToText(surroundings(shell), command.subject);
   for (const [index, { patterns }] of command.arms.entries()) {

@@ -1,4 +1,4 @@
-/** What `test`, `[` and `[[` find out: files, strings, numbers. */
+/** Evaluates the file, string and number tests of `test`, `[` and `[[`. */
 
 import { getVariable } from '../environment.ts';
 import { type Place, statFile } from '../files.ts';
@@ -79,7 +79,7 @@ export function isComparison(operator: string): boolean {
   return Object.hasOwn(COMPARISONS, operator);
 }
 
-/** Compares whole numbers; the caller has made sure that the operator is one of them. */
+/** Compares integers. The operator must satisfy `isComparison`. */
 export function compareNumbers(operator: string, left: bigint, right: bigint): boolean {
   return COMPARISONS[operator]?.(left, right) ?? false;
 }
@@ -94,7 +94,7 @@ export function compareFiles(shell: Shell, operator: string, left: string, right
   return operator === '-nt' ? one > other : one < other;
 }
 
-/** The truth of what stands between `[[` and `]]`. */
+/** Evaluates a `[[ … ]]` expression. */
 export function* isTrue(shell: Shell, expression: TestExpression): Generator<Wait, boolean, Resume> {
   const around = surroundings(shell);
   switch (expression.kind) {

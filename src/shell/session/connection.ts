@@ -1,4 +1,4 @@
-/** Logging in and being cut off. */
+/** Opens, closes and reconnects terminal sessions. */
 
 import type { Lang } from '../../i18n/language.ts';
 import { takePid } from '../../simulator/os/units.ts';
@@ -12,7 +12,7 @@ import { showPrompt } from './typing.ts';
 
 declare module '../../simulator/kernel/types.ts' {
   interface TimerMap {
-    /** A host's sessions end: it has gone, or it is shutting down. */
+    /** Ends a host's sessions because it has failed or is shutting down. */
     'shell.hang-up': { host: string; reason: 'lost' | 'closed' };
     'shell.reconnect': { host: string };
   }
@@ -51,7 +51,7 @@ export function newSession(
   };
 }
 
-/** Logs in as root. A session that is open only takes the language; a host that is not up refuses with a line of text. */
+/** Logs in as root. An open session is reused with the new language. If the host is not up, prints a note instead. */
 export function openSession(machine: Machine, opening: Opening): void {
   const { world } = machine.ctx;
   const before = world.shell.sessions[opening.session];
@@ -107,7 +107,7 @@ export function reconnect(machine: Machine, host: string): void {
   greet(machine, session);
 }
 
-/** Ends a session: what ran in it is gone, nothing more can be typed. */
+/** Ends a session and kills everything running in it. */
 export function closeSession(machine: Machine, session: SessionState): void {
   machine.scheduler.kill(machine.ctx, machine.scheduler.of(session.id), 129);
   machine.jobs.forget(session.id);
@@ -118,7 +118,7 @@ export function closeSession(machine: Machine, session: SessionState): void {
   session.typedAhead = [];
 }
 
-/** A host has gone or is going: its own sessions end, and so does what runs on it over the network. */
+/** Ends the sessions of a host that has failed or is shutting down, and interrupts remote commands running on it. */
 export function loseHost(machine: Machine, host: string, reason: 'lost' | 'closed'): void {
   const { world } = machine.ctx;
   for (const session of Object.values(world.shell.sessions)) {

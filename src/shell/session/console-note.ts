@@ -1,4 +1,4 @@
-/** What a tab says about the state of its host. A tab is the host's console, not an SSH connection. */
+/** Notes about the host's state, printed in its terminal tab. A tab is the host's console, not an SSH connection. */
 import type { SessionState } from '../types.ts';
 
 const NOTES = {

@@ -1,4 +1,4 @@
-/** Carries out lists and pipelines: what runs after what, what runs side by side, what the exit code is. */
+/** The shell interpreter: executes command lists and pipelines and determines their exit codes. */
 
 import { begin, enter, recall, waitIn } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
@@ -29,10 +29,10 @@ declare module '../frames.ts' {
   }
 }
 
-/** Lets others run, and lets time pass for a loop that never ends. */
+/** Yields to other coroutines, and lets virtual time pass during an endless loop. */
 const TURN = { for: 'condition', isMet: () => true, isBetweenCommands: true } as const;
 
-/** Runs a list; the exit code of its last command. */
+/** Runs a list and returns the exit code of its last command. */
 export function* executeList(shell: Shell, list: List): Run {
   const frame = enter(shell, 'list', () => ({ kind: 'list', index: 0, exitCode: 0 }));
   const inner = { ...shell, frame };
@@ -76,7 +76,7 @@ function* executePipeline(shell: Shell, pipeline: Pipeline, isLast: boolean): Ru
   return exitCode;
 }
 
-/** Runs the commands of a pipeline. If `time` stands before it, an interruption is no reason to say nothing. */
+/** Runs the commands of a pipeline. With `time`, the timing is printed even if the pipeline is interrupted. */
 function* executeTimed(shell: Shell, pipeline: Pipeline, startedAtMs: number): Run {
   const stop = () => printTimes(shell, pipeline, shell.machine.ctx.nowMs - startedAtMs);
   try {
@@ -95,7 +95,7 @@ function* executeCommands(shell: Shell, commands: readonly Command[]): Run {
   return second ? yield* executeStages(shell, commands, executeCommand) : yield* executeCommand(shell, first);
 }
 
-/** Runs one command with its redirections. A fault in its words is printed; the exit code is then 1. */
+/** Runs one command with its redirections. An expansion error is printed and gives exit code 1. */
 function* executeCommand(shell: Shell, command: Command): Run {
   try {
     if (command.kind === 'simple') return yield* executeSimple(shell, command);
@@ -121,7 +121,7 @@ function* executeRedirected(shell: Shell, command: Exclude<Command, { kind: 'sim
   return flushOutput(inner, shell.label, yield* executeCompound(inner, command, executeList));
 }
 
-/** See `Machine.interpret`. */
+/** Parses and runs `source`. A syntax error is printed and gives exit code 2; `exit` ends only `source`. */
 export function* interpret(shell: Shell, source: string): Run {
   if (shell.depth > DEPTH_MAX) {
     complain(shell, 'maximum nesting level exceeded');

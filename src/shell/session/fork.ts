@@ -1,16 +1,16 @@
-/** New processes of a command line, and the end of them. */
+/** Starts child processes, and aborts a command line that exceeds a limit. */
 
 import { Interrupted } from '../interrupted.ts';
 import type { LimitExceeded } from '../limits.ts';
 import { complain, type Shell } from './shell.ts';
 import type { Start, Strand } from './strand.ts';
 
-/** So many at a time may come from one typed line: more than anybody needs, and few enough for a page. */
+/** The maximum number of concurrent processes per command line: ample for real use, and few enough for a browser. */
 const PROCESSES_MAX = 400;
 
 /**
- * Starts a process. If there are too many already, it fails as it does where a limit of the kernel is reached, and all
- * that the typed line has started ends: otherwise `:(){ :|:& };:` would take the page's time as it takes a machine's.
+ * Starts a process. At the limit, it fails with the kernel's error and aborts the whole command line. Otherwise a
+ * fork bomb such as `:(){ :|:& };:` would freeze the page.
  */
 export function fork(shell: Shell, start: Start): Strand {
   const { scheduler, ctx } = shell.machine;
@@ -20,7 +20,7 @@ export function fork(shell: Shell, start: Start): Strand {
   return abortLine(shell, 126);
 }
 
-/** Names the limit on the terminal, whatever is redirected, and ends all that the typed line has started. */
+/** Prints the exceeded limit to the terminal, bypassing redirections, and aborts the whole command line. */
 export function stopAtLimit(shell: Shell, { message }: LimitExceeded): never {
   const { terminal, ctx } = shell.machine;
   terminal.show(
@@ -33,7 +33,7 @@ export function stopAtLimit(shell: Shell, { message }: LimitExceeded): never {
 }
 
 function abortLine({ machine: { scheduler, ctx } }: Shell, exitCode: number): never {
-  // Those that wait for this one learn it from what is thrown.
+  // Ancestors are not killed here; the exception propagates to them.
   const waiting = scheduler.current?.ancestors ?? [];
   scheduler.kill(
     ctx,

@@ -24,7 +24,7 @@ function changedFiles(ctx: ShellContext, host: string): string[] {
       ? names.value.filter((name) => pattern.test(name)).map((name) => `${directory}/${name}`)
       : [];
   });
-  // What the installer wrote is older than the start of the run.
+  // Files written by the installer have negative modification times.
   return [...UNREAD_FILES, ...added].filter(
     (path) => files[path] && files[path].kind !== 'symlink' && files[path].modifiedAtMs >= 0,
   );

@@ -91,7 +91,7 @@ function localSettings(world: World, host: string): string[] {
   ];
 }
 
-/** Prints a note for each such setting, once in a run. Called at the end of a command line. */
+/** Prints a note for each ignored setting, once per run. Called at the end of a command line. */
 export function noteIgnoredSettings({ machine, session, streams }: Shell): void {
   const { world } = machine.ctx;
   const settings = [clusterSettings, haWorkers, ignoredProperties, localSettings, lostRoot].flatMap((find) =>

@@ -1,4 +1,4 @@
-/** What a terminal may send. */
+/** The inputs that a terminal or the web interface sends to the shell, and their schemas. */
 
 import * as z from 'zod/mini';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
@@ -6,7 +6,7 @@ import { inputName as name } from '../../simulator/kernel/input-name.ts';
 
 import type { Request } from '../types.ts';
 
-/** Keys that are not text: what they do depends on what runs. */
+/** Control keys. Their effect depends on the running program. */
 export type ControlKey = 'ctrl-c' | 'ctrl-d' | 'ctrl-z' | 'ctrl-l';
 
 declare module '../../simulator/kernel/types.ts' {
@@ -16,17 +16,17 @@ declare module '../../simulator/kernel/types.ts' {
     /** A line, ended with Enter: a command, an answer, a line of input; without its line feed. */
     'shell.line': { session: string; text: string };
     'shell.key': { session: string; key: ControlKey };
-    /** Bytes of keys, for a program that reads them one by one; ignored when none does. */
+    /** Raw key bytes for a program that reads single keys; ignored if none does. */
     'shell.type': { session: string; data: string };
     'shell.resize': { session: string; columns: number; rows: number };
-    /** What a click in the web interface does: a command line that runs beside the terminals. */
+    /** A request from the web interface: a command line that runs outside the terminals. */
     'shell.request': Request;
   }
 
   interface EventMap {
-    /** A command line was given at the prompt. */
+    /** A command line was entered at the prompt. */
     'shell.command': { session: string; line: string };
-    /** It has ended and the prompt is back. */
+    /** The command line has ended and the prompt is back. */
     'shell.command-ended': { session: string; line: string; exitCode: number };
   }
 }

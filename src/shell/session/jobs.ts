@@ -7,11 +7,11 @@ export interface Job {
   readonly pid: number;
   readonly source: string;
   readonly strand: Strand;
-  /** Was its end told already? */
+  /** If set, no message is printed when the job ends. */
   isReported: boolean;
 }
 
-/** Text of `jobs` for one state. */
+/** The job's state as `jobs` prints it. */
 function stateOf({ strand }: Job): string {
   if (strand.exitCode === undefined) return strand.isStopped ? 'Stopped' : 'Running';
   if (strand.exitCode === 0) return 'Done';
@@ -27,7 +27,7 @@ export class Jobs {
     return this.#jobs.get(session) ?? [];
   }
 
-  /** Each gets the next number of its kind: those of the prompt, and those that processes have begun. */
+  /** Adds a job. Jobs started at the prompt and jobs started by child processes are numbered separately. */
   add(session: string, begun: Omit<Job, 'number'>): Job {
     const known = this.of(session);
     const alike = known.filter((job) => job.isReported === begun.isReported);
@@ -38,7 +38,7 @@ export class Jobs {
     return job;
   }
 
-  /** The job meant by `%1`, `%+`, `%-`, a number, or nothing (the current one). */
+  /** Finds a job by `%1`, `%+`, `%-`, PID or command prefix. Defaults to the current job. */
   find(session: string, text = '%+'): Job | undefined {
     const own = this.of(session).filter((job) => !job.isReported);
     const jobs = text.startsWith('%') && own.length > 0 ? own : this.of(session);
@@ -64,7 +64,7 @@ export class Jobs {
     return `[${job.number}]${mark}  ${stateOf(job).padEnd(24)}${job.source}${suffix}\n`;
   }
 
-  /** Lines about jobs that ended since the last call; these are then forgotten. */
+  /** Removes the jobs that have ended and returns their status lines. */
   takeEnded(session: string): string {
     const ended = this.of(session).filter((job) => job.strand.exitCode !== undefined);
     const text = ended.map((job) => (job.isReported ? '' : this.describe(session, job))).join('');
@@ -78,7 +78,7 @@ export class Jobs {
     this.#jobs.delete(session);
   }
 
-  /** What the World keeps of them. */
+  /** The jobs as plain data, for storing in the World. */
   get state(): ShellState['jobs'] {
     return Object.fromEntries(
       [...this.#jobs].map(([session, jobs]) => [
@@ -88,7 +88,7 @@ export class Jobs {
     );
   }
 
-  /** Takes over the jobs of a World that was copied. */
+  /** Restores the jobs from a copied World. */
   resume(state: ShellState['jobs'], strandOf: (job: JobState, session: string) => Strand): void {
     for (const [session, jobs] of Object.entries(state)) {
       const resumed = jobs.map((job) => {

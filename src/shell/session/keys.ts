@@ -1,4 +1,4 @@
-/** Ctrl-C, Ctrl-D, Ctrl-Z, Ctrl-L. */
+/** Handles Ctrl-C, Ctrl-D, Ctrl-Z and Ctrl-L. */
 import { Interrupted } from '../interrupted.ts';
 import type { SessionState } from '../types.ts';
 import { closeSession } from './connection.ts';
@@ -7,10 +7,10 @@ import type { Machine } from './shell.ts';
 import type { Strand } from './strand.ts';
 import { showPrompt, typeKeys } from './typing.ts';
 
-/** Clears the screen and what was scrolled out of it. */
+/** Clears the screen and the scrollback. */
 const CLEAR_SCREEN = '\x1b[H\x1b[2J\x1b[3J';
 
-/** What a program that reads single keys gets instead. */
+/** The raw bytes that a program reading single keys receives. */
 const BYTES: Readonly<Record<ControlKey, string>> = {
   'ctrl-c': '\u0003',
   'ctrl-d': '\u0004',
@@ -34,7 +34,7 @@ function interrupt(machine: Machine, session: SessionState): void {
   showPrompt(machine, session);
 }
 
-/** The end of input: for the program that reads, or for the shell itself, which logs out then. */
+/** Sends end of input to the reading program. At the prompt, the shell logs out. */
 function endInput(machine: Machine, session: SessionState): void {
   const { scheduler, terminal, ctx } = machine;
   const reader = scheduler.reader(session.id);
@@ -83,7 +83,7 @@ function suspend(machine: Machine, session: SessionState): void {
   if (scheduler.foreground(session.id).length === 0) showPrompt(machine, session);
 }
 
-/** A key that is not text. */
+/** Handles a control key in a session. */
 export function pressKey(machine: Machine, sessionId: string, key: ControlKey): void {
   const session = machine.ctx.world.shell.sessions[sessionId];
   if (!session || session.mode === 'closed') return;

@@ -1,4 +1,4 @@
-/** Signals to services and to commands in the background. */
+/** Sends signals to jobs, services, VMs and task workers. */
 
 import { residentVms } from '../../simulator/guests/host-memory.ts';
 import { endGuest } from '../../simulator/guests/lifecycle.ts';
@@ -28,7 +28,7 @@ export function runningJobs(shell: Shell): readonly BackgroundJob[] {
     .map(({ pid, source, strand }) => ({ pid, source, isStopped: strand.isStopped }));
 }
 
-/** Lets a stopped job go on. */
+/** Continues a stopped job. */
 export function resumeJob(shell: Shell, job: Job, isForeground: boolean): void {
   for (const strand of shell.machine.scheduler.family(job.strand)) {
     strand.isStopped = false;
@@ -100,7 +100,7 @@ export function signalProcess(shell: Shell, pid: number, signal: number): boolea
   return true;
 }
 
-/** `kill PID`: as `signalUnit`, with bash's complaint. */
+/** `kill PID`: like `signalUnit`, but prints bash's error if there is no such process. */
 export function killProcess(shell: Shell, pid: number, signal: number): boolean {
   const isThere = signalUnit(shell, pid, signal);
   if (!isThere) complain(shell, `kill: (${pid}) - No such process`);

@@ -1,6 +1,6 @@
 /**
- * Names of programs that a real host has and that are not here. Whoever types one is told so, and not that it does not
- * exist. A name that gets its program leaves nothing to do here: programs are looked up first.
+ * Real programs that are not simulated, so that the shell reports them as such instead of "command not found".
+ * Simulated programs are looked up first, so implementing one needs no change here.
  */
 
 import type { Whereabouts } from '../container.ts';
@@ -8,7 +8,7 @@ import { isListed } from '../not-simulated.ts';
 import type { ShellContext } from '../types.ts';
 import type { Shell } from './shell.ts';
 
-/** What every Debian brings (essential, required and important packages, OpenSSH, Perl, Python). */
+/** Programs on every Debian system (essential, required and important packages, OpenSSH, Perl, Python). */
 const OF_DEBIAN = `
   addgroup adduser agetty apropos apt-cache apt-config apt-key apt-mark arch b2sum badblocks base32
   base64 basenc bind blkdiscard bootctl bridge bunzip2 busctl bzcat bzip2 caller cfdisk chage chattr
@@ -37,7 +37,7 @@ const OF_DEBIAN = `
   colrm ctstat dcb lnstat rdma routel setterm sg systemd-{ask-password,id128,path} wtmpdb
 `;
 
-/** What Proxmox VE brings beside. */
+/** Additional programs on a Proxmox VE node. */
 const OF_NODES = `
   arping bc brctl btrfs ceph-{authtool,bluestore-tool,conf,fuse,mds,mgr,mon,objectstore-tool,osd} cgdisk
   chronyc chronyd column corosync-blackbox corosync-cpgtool corosync-keygen crushtool curl dbufstat dig
@@ -68,7 +68,7 @@ export function isRealProgram(ctx: ShellContext, { host, container }: Whereabout
   return isNode && container === null && isListed(OF_NODES, name);
 }
 
-/** Would a program of this name be where the shell is, on a real machine? */
+/** Whether a command that was not found would exist on the shell's real host or container. */
 export function isLeftOut({ machine, environment }: Shell, name: string): boolean {
   return isRealProgram(machine.ctx, environment, name);
 }

@@ -3,7 +3,7 @@ import type { LoginRecord, ShellWorld } from '../types.ts';
 
 const KEPT = 500;
 
-/** Whether the login has not ended, neither in order nor with its host. */
+/** Whether the login is still active: no logout, and its host has not gone down since. */
 function isOpen({ os }: ShellWorld, { host, bootCount, endedAtMs }: LoginRecord): boolean {
   return endedAtMs === undefined && os[host]?.bootCount === bootCount && os[host].boot !== 'off';
 }

@@ -1,13 +1,13 @@
-/** Which program a name stands for on a host, given `PATH` and what is installed. */
+/** Resolves a command name to a program, based on `PATH` and the installed packages. */
 import { runsInContainers, type Whereabouts } from '../container.ts';
 import { getVariable } from '../environment.ts';
 import type { Program, ShellContext } from '../types.ts';
 import type { Shell } from './shell.ts';
 
-/** Where a shell looks when `PATH` is not set. */
+/** The search path when `PATH` is not set. */
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** `/bin` and `/sbin` are links to these. */
+/** Splits a search path, resolving the links `/bin` and `/sbin` to their targets in `/usr`. */
 function directoriesOf(path: string): string[] {
   return path.split(':').map((directory) => directory.replace(/^\/(s?bin)$/, '/usr/$1').replace(/\/$/, ''));
 }
@@ -18,7 +18,7 @@ export function isOnPath(shell: Shell): boolean {
   );
 }
 
-/** Is the program installed where the shell is? */
+/** Whether the program is installed on this host or container. */
 export function isInstalled(ctx: ShellContext, { host, container }: Whereabouts, program: Program): boolean {
   const { role, packageName, isPresent } = program.availability ?? {};
   if (container) return program.availability === undefined && runsInContainers(program);
@@ -32,7 +32,7 @@ export function pathOf(program: Program): string {
   return `${program.directory ?? '/usr/bin'}/${program.name}`;
 }
 
-/** The installed program a command name (or a full path) stands for. */
+/** Finds the installed program for a command name or full path. */
 export function findProgram(shell: Shell, name: string): Program | undefined {
   const baseName = name.slice(name.lastIndexOf('/') + 1);
   const program = shell.machine.programs.get(baseName);

@@ -1,7 +1,7 @@
 import type { Place } from '../files.ts';
 import type { Shell } from './shell.ts';
 
-/** Where a shell looks for files. */
+/** The host, container and working directory against which a shell resolves paths. */
 export function placeOf(shell: Shell): Place {
   const { host, container, cwd } = shell.environment;
   return { ctx: shell.machine.ctx, host, container, cwd };

@@ -1,4 +1,4 @@
-/** Runs one program: gives it its view of the machine, its input and its output. */
+/** Runs one program: builds its `Process` object and connects its input and output. */
 
 import { appendContent } from '../../simulator/os/files/content.ts';
 import { normalise } from '../../simulator/os/files/paths.ts';
@@ -16,7 +16,7 @@ import { BrokenPipe, FileOutput, Pipe } from './streams.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
-    /** A program; without a memory it cannot be resumed. */
+    /** A running program. It can be resumed only if it has saved state in `memory`. */
     program: {
       readonly host: string;
       readonly container: ContainerView | null;
@@ -25,9 +25,9 @@ declare module '../frames.ts' {
       readonly columns: number;
       readonly rows: number;
       memory?: Memory;
-      /** What it has read so far of an input that it wants as a whole. */
+      /** The input that `readAll` has collected so far. */
       input?: string;
-      /** It has what it waited for, and now waits until there is room for what it prints next. */
+      /** Set when the program's wait is over but its output pipe is still full. Holds the value to resume it with. */
       heldUp?: { readonly resume: { readonly line: string | null } | null };
     };
   }
@@ -42,7 +42,7 @@ export function* readLine(shell: Shell, from?: FrameSlot): Generator<Wait, strin
   return stdin.takeLine();
 }
 
-/** What has come of the input, at most so many bytes; null at the end. */
+/** Reads the available input, up to `maxBytes`; null at the end. */
 function* readSome(shell: Shell, maxBytes: number): Generator<Wait, string | null, Resume> {
   const { stdin } = shell.streams;
   if (stdin === 'terminal') {
@@ -57,7 +57,7 @@ function marked(from: FrameSlot | undefined, wait: Wait): Wait {
   return from ? waitIn(from, wait) : wait;
 }
 
-/** Everything up to the end of the input; what has come is kept in the program's frame. */
+/** Reads to the end of the input, saving partial input in the program's frame. */
 function* readAll(shell: Shell, frame: ProgramFrame): Generator<Wait, string, Resume> {
   const { stdin } = shell.streams;
   const { scheduler } = shell.machine;
@@ -78,7 +78,7 @@ function* readAll(shell: Shell, frame: ProgramFrame): Generator<Wait, string, Re
   return text;
 }
 
-/** A question on the terminal; a secret is read from the keyboard even when standard input is a pipe. */
+/** Prompts for a line. A secret is read from the keyboard even when standard input is a pipe. */
 export function* ask(
   shell: Shell,
   prompt: string,
@@ -101,7 +101,7 @@ function memoryOf<K extends MemoryKind>(shell: Shell, frame: ProgramFrame, kind:
 
 function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): Process {
   const { machine, session, streams } = shell;
-  /** What a program without memory starts cannot be resumed, since the program cannot. */
+  /** The shell for child commands. They are resumable only if the program itself is. */
   const below = (): Shell => ({ ...shell, frame: frame.memory ? frame : detached() });
   return {
     ctx: machine.ctx,
@@ -146,7 +146,7 @@ function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): 
   };
 }
 
-/** Carries out what a program waits for; its `line` means its own standard input. */
+/** Performs a program's wait. A `line` wait reads from the program's own standard input. */
 function* await_(shell: Shell, wait: Wait): Generator<Wait, Resume, Resume> {
   const { stdin } = shell.streams;
   if (wait.for !== 'line' || stdin === 'terminal' || wait.secret || wait.fromKeyboard || wait.isCommand)
@@ -154,12 +154,12 @@ function* await_(shell: Shell, wait: Wait): Generator<Wait, Resume, Resume> {
   return { line: wait.prompt ? yield* ask(shell, wait.prompt) : yield* readLine(shell, wait.from) };
 }
 
-/** The wait of a program with a memory is one it can be resumed from; those of what it spawned speak for themselves. */
+/** Marks the wait of a program with saved state as resumable. Waits of its child commands have their own frames. */
 function fromProgram(frame: ProgramFrame, wait: Wait): Wait {
   return frame.memory && !frame.inner && !wait.from ? waitIn(frame, wait) : wait;
 }
 
-/** What a program waits for, and then room for what it prints next. */
+/** Performs a program's wait, then blocks while its output pipe is full. */
 function* awaitTurn(shell: Shell, frame: ProgramFrame, wait: Wait): Generator<Wait, Resume, Resume> {
   const { stdout } = shell.streams;
   const before = shell.machine.scheduler.isResuming ? frame.heldUp : undefined;
@@ -192,14 +192,14 @@ function* drive(shell: Shell, frame: ProgramFrame, run: Run): Run {
   return step.value;
 }
 
-/** Programs that name the stream, as coreutils words it; the others say `write error`. */
+/** Program-specific write error messages, as in coreutils. All other programs print `write error`. */
 const NAMES_THE_STREAM: Readonly<Record<string, string>> = {
   head: "error writing 'standard output'",
   tail: "error writing 'standard output'",
   yes: 'standard output',
 };
 
-/** A program that goes on to write is ended by what it could not write. */
+/** Ends a running program whose output could not be written. */
 class WriteFailure extends Error {
   readonly errno: Errno;
 
@@ -214,7 +214,7 @@ function complainOfWrite(shell: Shell, program: string, errno: Errno): void {
   shell.streams.stderr.write(`${program}: ${failed}: ${strerror(errno)}\n`);
 }
 
-/** Prints why the last of the output could not be written; then the exit code is 1. */
+/** Flushes the output and returns `exitCode`. On a write error, prints it and returns 1. */
 export function flushOutput(shell: Shell, name: string, exitCode: number): number {
   const errno = shell.streams.stdout.flush();
   if (errno !== undefined) complainOfWrite(shell, name, errno);
@@ -222,7 +222,7 @@ export function flushOutput(shell: Shell, name: string, exitCode: number): numbe
   return errno === undefined ? exitCode : 1;
 }
 
-/** Runs a program to its end; gives its exit code. */
+/** Runs a program to completion and returns its exit code. */
 export function* runProgram(
   shell: Shell,
   program: Program,

@@ -1,10 +1,10 @@
-/** From typed lines to a complete command: joins what is unfinished, keeps the history, prints syntax errors. */
+/** Assembles typed lines into a command: joins continuation lines, maintains the history and prints syntax errors. */
 import { SyntaxFault, UnfinishedInput } from '../language/faults.ts';
 import { parse } from '../language/parser.ts';
 import type { List } from '../language/syntax.ts';
 import { complain, type Shell } from './shell.ts';
 
-/** More lines than this are not kept (`HISTSIZE`). */
+/** The maximum number of history entries (`HISTSIZE`). */
 const HISTORY_MAX = 500;
 
 function remember(shell: Shell, source: string): void {
@@ -45,8 +45,8 @@ function expandHistory(shell: Shell, line: string): string | undefined {
 }
 
 /**
- * Takes one typed line. Gives the command once it is complete; undefined while more lines are needed (then
- * `pendingInput` holds what came) or when there is nothing to run.
+ * Processes one typed line and returns the parsed command once it is complete. Returns undefined if there is nothing
+ * to run, or if more lines are needed; `pendingInput` then holds the text so far.
  */
 export function readCommand(shell: Shell, line: string): List | undefined {
   const { session } = shell;

@@ -19,12 +19,12 @@ import {
 } from './streams.ts';
 import { surroundings } from './surroundings.ts';
 
-/** Where a descriptor leads: where one of the shell's own leads, to the terminal, or to a file by its index. */
+/** A descriptor's target: one of the shell's own streams, the terminal, or an index into `files`. */
 type Target = 'stdout' | 'stderr' | 'tty' | number;
 
-/** What a command's descriptors lead to. Plain data, so that it can be kept in a frame. */
+/** A command's opened redirections. Plain data, so that it can be saved in a frame. */
 export interface Opening {
-  /** Null: where the shell's own leads. */
+  /** Null to inherit the shell's standard input. */
   stdin: PipeState | null;
   stdout: Target;
   stderr: Target;
@@ -46,8 +46,7 @@ export function streamsOf(shell: Shell, opening: Opening): Streams {
 }
 
 /**
- * What the descriptors of a command with these redirections lead to, or undefined when one failed; the reason is then
- * on standard error and the command must not run.
+ * Opens a command's redirections. If one fails, prints the error and returns undefined, and the command must not run.
  */
 export function* openRedirects(
   shell: Shell,
@@ -132,7 +131,7 @@ function openFile(shell: Shell, opening: Opening, redirect: Redirect, path: stri
   return assignFile(shell, opening, redirect.descriptor, path, isAppending);
 }
 
-/** Opening an existing file for appending changes nothing; only a directory refuses. */
+/** Opening an existing file for appending changes nothing, and fails only for a directory. */
 function writableFile(shell: Shell, path: string): ReturnType<typeof writeFile> {
   const found = statFile(placeOf(shell), path);
   if (!found.ok) return found;

@@ -1,4 +1,4 @@
-/** `[[ TEXT =~ PATTERN ]]` */
+/** The regular expression test `[[ TEXT =~ PATTERN ]]`. */
 import { setVariable, unsetVariable } from '../environment.ts';
 import type { Field } from '../language/fields.ts';
 import { compileRegex } from '../regex/on-demand.ts';

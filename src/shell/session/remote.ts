@@ -16,19 +16,19 @@ import { CallbackOutput } from './streams.ts';
 declare module '../frames.ts' {
   interface FrameMap {
     spawn: { readonly isLocal: boolean; readonly environment: ShellEnvironment };
-    /** The session's own shell, which it gets back when the login ends. */
+    /** The session's previous environment and history, restored when the login ends. */
     login: { readonly kept: ShellEnvironment; readonly history: string[] };
-    /** The command line that runs; null while one is waited for. */
+    /** The running command line; null while waiting for input. */
     conversation: { list: List | null };
   }
 }
 
 /** `ssh`'s exit code when the connection broke. */
 const CONNECTION_BROKEN = 255;
-/** Of a process that was killed with its container. */
+/** The exit code of a process that was killed with its container. */
 const KILLED = 137;
 
-/** Runs commands on another host or in a container; its loss ends them. */
+/** Runs commands on another host or in a container, and ends them if that goes down. */
 function* across(shell: Shell, host: string, container: ContainerView | null, run: Run): Run {
   const { current, isResuming } = shell.machine.scheduler;
   const remotes = current?.remotes ?? [];
@@ -46,7 +46,7 @@ function* across(shell: Shell, host: string, container: ContainerView | null, ru
   }
 }
 
-/** A subshell knows everything its parent does; a shell of its own and one on another host begin afresh. */
+/** A subshell inherits the whole environment. A new or remote shell starts with a login environment. */
 function environmentOf(shell: Shell, host: string, { newShell, container }: SpawnOptions): ShellEnvironment {
   const { environment } = shell;
   const isLocal = host === environment.host;
@@ -62,7 +62,7 @@ function spawnEnvironment(shell: Shell, host: string, options: SpawnOptions): Sh
   return options.env ? { ...environment, env: { ...options.env } } : environment;
 }
 
-/** One command line on a host, in a shell of its own; gives its exit code. */
+/** Runs one command line in a child shell on a host and returns its exit code. */
 export function* spawn(shell: Shell, host: string, line: string, options: SpawnOptions = {}): Run {
   const frame = enter(shell, 'spawn', () => ({
     kind: 'spawn',
@@ -88,7 +88,7 @@ export function* spawn(shell: Shell, host: string, line: string, options: SpawnO
   }
 }
 
-/** What the session's shell was before somebody logged in to another host in it. */
+/** Saves the session's environment in a frame and replaces it with a new login environment. */
 function enterLogin(
   shell: Shell,
   host: string,

@@ -1,4 +1,4 @@
-/** Runs the web interface's requests, each in a session of its own, so that no terminal is in their way. */
+/** Runs the web interface's requests, each in its own session, so that a busy terminal cannot block them. */
 import { takePid } from '../../simulator/os/units.ts';
 import { endTask, startTask, writeTaskLog } from '../../simulator/tasks/tasks.ts';
 import { nextRequestNumber, requestError, requestOutput, requestSession } from '../requests.ts';
@@ -9,7 +9,7 @@ import type { Machine } from './shell.ts';
 import { typeLine } from './typing.ts';
 
 const KEPT = 50;
-/** As for a command that loses its terminal. */
+/** The exit code of a command that loses its terminal (SIGHUP). */
 const HUNG_UP = 129;
 const QUESTIONS_MAX = 16;
 
@@ -48,7 +48,7 @@ function startedTask(world: ShellWorld, request: RequestState): string | undefin
   return undefined;
 }
 
-/** Answers what the command asks. Without an answer its input ends, and then it is interrupted. */
+/** Answers the command's prompts. Once the answers run out, sends Ctrl-D, and finally Ctrl-C. */
 function answerQuestions(machine: Machine, request: RequestState): readonly string[] {
   const id = requestSession(request);
   const answers = [...(request.answers ?? [])];
@@ -85,7 +85,7 @@ function follow(machine: Machine, before: RequestState): RequestState {
   return ended;
 }
 
-/** Call it whenever commands have run. */
+/** Updates all running requests. Call this whenever commands have run. */
 export function followRequests(machine: Machine): void {
   const { shell } = machine.ctx.world;
   if (!shell.requests?.some(({ exitCode }) => exitCode === undefined)) return;

@@ -1,4 +1,4 @@
-/** The shells as a room: takes what is typed, runs it on virtual time, writes what it prints into the World. */
+/** The shell subsystem: receives terminal input, runs commands in virtual time and writes their output to the World. */
 
 import type { Room } from '../../simulator/kernel/types.ts';
 import { containerPlace } from '../container.ts';
@@ -21,7 +21,7 @@ import { Scheduler } from './strands.ts';
 import { Terminal } from './terminal.ts';
 import { lineSource, runLine, typeKeys, typeLine } from './typing.ts';
 
-/** Shells before anyone has logged in. */
+/** The shell state before the first login. */
 export function emptyShellState(): { shell: ShellState; output: ShellWorld['output'] } {
   return { shell: { sessions: {}, nextChunkSeq: 1, nextStrandId: 1, strands: [], jobs: {} }, output: [] };
 }
@@ -44,7 +44,7 @@ function createMachine(ctx: ShellContext, programs: ProgramTable): Machine {
   return machine;
 }
 
-/** Begins what ran in a World that was copied; stages of pipelines are begun by what started them. */
+/** Resumes the commands that were running in a copied World. Pipeline stages are resumed by their pipeline. */
 function resume(machine: Machine): void {
   const { scheduler, ctx } = machine;
   const { sessions, strands, jobs } = ctx.world.shell;
@@ -63,12 +63,12 @@ function resume(machine: Machine): void {
   });
 }
 
-/** The shell room with these programs installed. */
+/** Creates the shell subsystem with these programs installed. */
 export function shellRoom(programs: ProgramTable | readonly Program[]): Room<ShellWorld> {
   const byName = programs instanceof ProgramTable ? programs : new ProgramTable().add({ programs });
   let kept: Machine | undefined;
 
-  /** Does something with the machine, lets everything run that can, writes out what was printed. */
+  /** Calls `act` with the runtime, runs every runnable coroutine, then flushes the output and saves the state. */
   function enter(ctx: ShellContext, act: (machine: Machine) => void): void {
     kept ??= createMachine(ctx, byName);
     kept.ctx = ctx;

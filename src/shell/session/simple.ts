@@ -1,4 +1,4 @@
-/** Simple commands: expands the words, opens the redirections, finds what the first word names, runs it. */
+/** Executes simple commands: expands the words, opens the redirections, resolves the command name and runs it. */
 
 import { waitBeforeWriting } from '../cluster-wait.ts';
 import { copyEnvironment, getVariable, setVariable, unsetVariable } from '../environment.ts';
@@ -31,9 +31,9 @@ declare module '../frames.ts' {
       readonly opening: Opening | null;
       readonly target: Target;
     };
-    /** A function; `outer`: the parameters of whoever called it. */
+    /** A function call. `outer` holds the caller's positional parameters. */
     call: { readonly outer: readonly string[] };
-    /** A builtin with variables of its own; the values the shell gets back, null for none. */
+    /** A builtin with temporary variables. `kept` holds the values to restore; null means unset. */
     variables: { readonly kept: readonly (readonly [string, string | null])[] };
     script: { readonly environment: ShellEnvironment; readonly text: string };
   }
@@ -41,7 +41,7 @@ declare module '../frames.ts' {
 
 type Simple = Command & { kind: 'simple' };
 
-/** What the first word of a command stands for. */
+/** The result of resolving a command name. */
 type Target =
   | { readonly kind: 'function'; readonly body: Command }
   | { readonly kind: 'program'; readonly name: string }
@@ -69,7 +69,7 @@ function trace(shell: Shell, words: readonly string[]): void {
   shell.streams.stderr.write(`+ ${quoted.join(' ')}\n`);
 }
 
-/** Runs a simple command; gives its exit code. */
+/** Runs a simple command and returns its exit code. */
 export function* executeSimple(shell: Shell, command: Simple): Run {
   const kept = recall(shell, 'simple');
   if (kept) return yield* invoke(shell, kept);
@@ -110,7 +110,7 @@ function targetOf(shell: Shell, name: string): Target {
   return { kind: name.includes('/') ? 'file' : 'nothing' };
 }
 
-/** Runs what a name stands for: a function, a builtin, a program, a script. */
+/** Runs the resolved command: a function, a builtin, a program or a script. */
 function* invoke(outer: Shell, frame: FrameOf<'simple'>): Run {
   const streams = frame.opening ? streamsOf(outer, frame.opening) : outer.streams;
   const shell: Shell = { ...outer, streams, frame };
@@ -129,7 +129,7 @@ function* invoke(outer: Shell, frame: FrameOf<'simple'>): Run {
   }
 }
 
-/** Is it a program of every Debian that only hosts have here? */
+/** Whether this is a standard Debian program that is simulated only on hosts, while the shell is in a container. */
 function isMissingInContainer({ machine, environment }: Shell, name: string): boolean {
   const program = machine.programs.get(name);
   return environment.container !== null && program !== undefined && program.availability === undefined;
@@ -158,7 +158,7 @@ function* startProgram(shell: Shell, name: string, { words, extra }: FrameOf<'si
   return yield* runProgram(shell, program, args, { ...shell.environment.env, ...extra });
 }
 
-/** `IFS=: read a b`: the builtin sees the variable, the shell gets its own back. */
+/** Sets variables only for the duration of a builtin, as in `IFS=: read a b`. */
 function* withVariables(
   shell: Shell,
   extra: Readonly<Record<string, string>>,
@@ -230,7 +230,7 @@ function functionBody(body: Command) {
   return [{ andOr: { first: pipeline, rest: [] }, isBackground: false, source: '' }];
 }
 
-/** A file given by its path: a script, or a reason why it cannot be run. */
+/** Runs a file as a script, or prints why it cannot be run. */
 function* runFile(shell: Shell, path: string, args: readonly string[]): Run {
   const running = recall(shell, 'script');
   if (running) return yield* runScript(shell, path, running);

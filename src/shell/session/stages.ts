@@ -1,4 +1,4 @@
-/** Pipelines: commands side by side, each in a subshell and a strand of its own. */
+/** Runs the stages of a pipeline concurrently, each in its own subshell and coroutine. */
 import { enter, type Frame, type FrameOf, waitIn } from '../frames.ts';
 import type { Command } from '../language/syntax.ts';
 import type { Run } from '../types.ts';
@@ -12,19 +12,19 @@ declare module '../frames.ts' {
   interface FrameMap {
     /** `exits`: null for a stage that still runs. */
     stages: { readonly strands: number[]; readonly pipes: PipeState[]; readonly exits: (number | null)[] };
-    /** What a stage's strand begins with; the pipeline begins it again. */
+    /** The root frame of a stage's coroutine. The pipeline resumes it. */
     stage: Record<never, never>;
   }
 }
 
-/** One stage: its place in the pipeline, and what it runs in the shell it is given. */
+/** One stage: its pipeline's frame, its position and the command to run. */
 interface Stage {
   readonly of: FrameOf<'stages'>;
   readonly index: number;
   readonly run: (shell: Shell) => Run;
 }
 
-/** Runs the stages of a pipeline; gives the last one's exit code, or the first failure with `pipefail`. */
+/** Runs the stages of a pipeline. Returns the last one's exit code or, with `pipefail`, the last non-zero one. */
 export function* executeStages(
   shell: Shell,
   commands: readonly Command[],
@@ -46,7 +46,7 @@ export function* executeStages(
   return yield* join(shell, frame, strands);
 }
 
-/** Starts a stage, or goes on with it as it was. */
+/** Starts a stage, or resumes it from its saved state. */
 function startStage(shell: Shell, stage: Stage, output: Pipe | undefined): Strand {
   const { scheduler } = shell.machine;
   const session = shell.session.id;

@@ -1,4 +1,7 @@
-/** One generator that goes its own way, and how it is kept in the World. */
+/**
+ * A coroutine runs one command or pipeline stage. This module creates coroutines and converts them to and from plain
+ * data.
+ */
 import { type Frame, type FrameSlot, lastFrame } from '../frames.ts';
 import { immediate } from '../immediate.ts';
 import type { Resume, Run, StrandState, Wait } from '../types.ts';
@@ -7,50 +10,50 @@ export interface Strand {
   readonly id: number;
   readonly session: string;
   run: Run;
-  /** Ids of the strands that started it, the nearest first. */
+  /** The ids of its ancestor coroutines, parent first. */
   readonly ancestors: readonly number[];
-  /** `seq` of the event that told of its command line: what it does follows from that. */
+  /** The `seq` of its command line's event, which is the cause of everything it does. */
   readonly cause: number | undefined;
   isForeground: boolean;
   isStopped: boolean;
-  /** Hosts it is logged in to over the network: their loss ends that part of it. */
+  /** The remote hosts it is logged in to. Losing one ends the commands running there. */
   readonly remotes: string[];
   wait: Wait | undefined;
   /** The frame that its last wait came from. */
   from: FrameSlot | undefined;
-  /** Where it is; undefined when it was started by something that cannot be resumed. */
+  /** Its root frame; undefined if it was started by something that cannot be resumed. */
   readonly root: Frame | undefined;
-  /** What its frames hang below when it cannot be resumed from them. */
+  /** The slot that holds its frames when it is not resumable. */
   readonly detached?: FrameSlot;
   /** The task whose worker dies with it. Not kept in the World: a command with a task cannot be resumed. */
   task?: { readonly host: string; readonly upid: string };
   resume: Resume;
-  /** What ends or interrupts it at its next step. */
+  /** An error to throw into it at its next step. */
   signal: Error | undefined;
   timer: number | undefined;
   isPaused: boolean;
   steps: number;
   stepsAtMs: number;
-  /** How often in a row it used up its steps. */
+  /** The number of consecutive times it has used up its step budget. */
   exhaustions: number;
   /** Set when it has ended. */
   exitCode: number | undefined;
   fault: Error | undefined;
 }
 
-/** What a strand needs to begin with. */
+/** Options for starting a coroutine. */
 export interface Start {
   readonly session: string;
   readonly run: Run;
   readonly root: Frame | undefined;
   readonly detached?: FrameSlot;
-  /** As the strand that starts it when absent. */
+  /** Defaults to the parent's value. */
   readonly isForeground?: boolean;
-  /** As the strand that starts it when absent. */
+  /** Defaults to the parent's value. */
   readonly cause?: number;
 }
 
-/** A strand before its first step. */
+/** Creates a coroutine that has not run yet. */
 export function newStrand(id: number, nowMs: number, start: Start, parent: Strand | undefined): Strand {
   return {
     id,
@@ -77,12 +80,12 @@ export function newStrand(id: number, nowMs: number, start: Start, parent: Stran
   };
 }
 
-/** Can it be gone on with in a copy of the World: is all that waits kept in its frames? */
+/** Whether it can be resumed in a copy of the World, which requires all its state to be in its frames. */
 export function isResumable({ root, from }: Strand): boolean {
   return root !== undefined && from === lastFrame(root);
 }
 
-/** What the World keeps of a strand at rest. */
+/** Converts a suspended coroutine to plain data for the World. */
 export function strandState(strand: Strand): StrandState {
   return {
     id: strand.id,
@@ -104,7 +107,7 @@ export function strandState(strand: Strand): StrandState {
   };
 }
 
-/** A strand as it was; its generator is still to be begun again. */
+/** Restores a coroutine from plain data. Its generator still has to be restarted. */
 export function strandOf(state: StrandState): Strand {
   return {
     ...state,
@@ -122,7 +125,7 @@ export function strandOf(state: StrandState): Strand {
   };
 }
 
-/** A strand of which nothing is known but how it ended. */
+/** Creates a placeholder for a finished coroutine, of which only the exit code is known. */
 export function endedStrand(id: number, session: string, exitCode: number): Strand {
   const start = { session, run: immediate(() => 0), root: undefined, isForeground: false };
   return { ...newStrand(id, 0, start, undefined), exitCode };

@@ -1,4 +1,7 @@
-/** Runs the shells' commands side by side on virtual time. */
+/**
+ * The cooperative scheduler that runs the shells' coroutines in virtual time. Saved state and timers call them
+ * `strands`.
+ */
 
 import type { Frame } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
@@ -7,24 +10,24 @@ import type { Run, ShellContext, StrandState, Wait } from '../types.ts';
 import { isResumable, newStrand, type Start, type Strand, strandOf, strandState } from './strand.ts';
 import { BrokenPipe } from './streams.ts';
 
-/** Steps a strand may make in one instant before it must let time pass, so that no loop hangs the page. */
+/** The steps that a coroutine may take before it must let time pass, so that no loop hangs the page. */
 const STEPS_PER_INSTANT = 2000;
 const STEPS_PER_INSTANT_MIN = 100;
 const BUSY_PAUSE_MS = 10;
 const BUSY_PAUSE_MAX_MS = 1000;
 
-/** What the scheduler asks of the terminal. */
+/** The scheduler's interface to the terminal. */
 export interface LineSource {
-  /** Shows the question and tells whether a line typed ahead is there at once; null = no line will ever come. */
+  /** Shows the prompt. Returns a line that was typed ahead, null if no line will ever come, or undefined to wait. */
   request(strand: Strand, wait: Wait & { readonly for: 'line' }): string | null | undefined;
   ended(strand: Strand): void;
 }
 
 declare module '../../simulator/kernel/types.ts' {
   interface TimerMap {
-    /** A strand's time has come. */
+    /** Wakes a coroutine after a timed wait or a pause. */
     'shell.wake': { strand: number };
-    /** Something happened: strands that wait for an event go on. */
+    /** Wakes the coroutines that are waiting for an event. */
     'shell.events': Record<string, never>;
   }
 }
@@ -41,17 +44,17 @@ export class Scheduler {
     this.#lines = lines;
   }
 
-  /** Can everything that runs be gone on with in a copy of the World? */
+  /** Whether all coroutines can be resumed in a copy of the World. */
   get isResumable(): boolean {
     return this.#strands.every(isResumable);
   }
 
-  /** Are commands just being begun again, to come to where they waited in the World that was copied? */
+  /** Whether coroutines are being rerun up to the point where they were waiting in the copied World. */
   get isResuming(): boolean {
     return this.#isResuming;
   }
 
-  /** What the World keeps of all that runs, once everything waits. */
+  /** The coroutines as plain data for the World. Valid once all of them are waiting. */
   get state(): readonly StrandState[] {
     return this.#strands.map(strandState);
   }
@@ -60,7 +63,7 @@ export class Scheduler {
     return this.#current;
   }
 
-  /** Strands of a session, oldest first. */
+  /** The coroutines of a session, oldest first. */
   of(session: string): readonly Strand[] {
     return this.#strands.filter((strand) => strand.session === session);
   }
@@ -73,24 +76,24 @@ export class Scheduler {
     return this.#strands;
   }
 
-  /** The strand that waits for a line of this session's keyboard. */
+  /** The coroutine that is waiting for keyboard input in this session. */
   reader(session: string): Strand | undefined {
     return this.foreground(session).findLast((strand) => strand.wait?.for === 'line' && !strand.signal);
   }
 
-  /** Starts a strand; what runs now is its parent. */
+  /** Starts a coroutine as a child of the current one. */
   start(ctx: ShellContext, start: Start): Strand {
     const strand = newStrand(ctx.world.shell.nextStrandId++, ctx.nowMs, start, this.#current);
     this.#strands.push(strand);
     return strand;
   }
 
-  /** Takes over what ran in the World that was copied; it cannot go on before it is begun again. */
+  /** Loads the coroutines of a copied World. They cannot run until `resume` is called. */
   load(states: readonly StrandState[]): void {
     this.#strands.push(...states.map(strandOf));
   }
 
-  /** Begins again what was taken over. `begin` gives the generator of a strand that no other one begins. */
+  /** Restarts the loaded coroutines. `begin` returns the generator of each one that is not restarted by its parent. */
   resume(states: readonly StrandState[], begin: (strand: Strand) => Run | undefined): void {
     for (const [index, strand] of this.#strands.entries()) {
       const run = begin(strand);
@@ -99,7 +102,7 @@ export class Scheduler {
     }
   }
 
-  /** Begins a strand that is being resumed; called by whoever started it. */
+  /** Gives a loaded child coroutine its generator. Called by its parent while resuming. */
   adopt(id: number, begin: (root: Frame) => Run): Strand {
     const strand = this.#strands.find((other) => other.id === id);
     if (!strand?.root) throw new Error(`Strand ${id} is not there to be resumed.`);
@@ -121,7 +124,7 @@ export class Scheduler {
     }
   }
 
-  /** Lets every strand go on that can, until all wait. */
+  /** Runs all runnable coroutines until every one is waiting. */
   run(ctx: ShellContext): void {
     if (this.#isRunning) return;
     this.#isRunning = true;
@@ -236,7 +239,7 @@ export class Scheduler {
     this.run(ctx);
   }
 
-  /** Something happened: strands that wait for an event go on once the rule in hand is done. */
+  /** Schedules the coroutines that are waiting for an event to continue after the current handler. */
   noticeEvent(ctx: ShellContext): void {
     if (this.#isEventTimerSet || !this.#strands.some((strand) => strand.wait?.for === 'event')) return;
     this.#isEventTimerSet = true;
@@ -251,7 +254,9 @@ export class Scheduler {
     this.run(ctx);
   }
 
-  /** Throws an error into the strands that really wait or work; those that only wait for others learn it from them. */
+  /**
+   * Throws an error into these coroutines. Those that only wait for others are skipped, since it propagates to them.
+   */
   signal(strands: readonly Strand[], make: () => Error): void {
     for (const strand of strands) {
       if (strand.wait?.for === 'condition' && strand.wait.isJoin) continue;
@@ -260,7 +265,7 @@ export class Scheduler {
     }
   }
 
-  /** Ends strands without a word, their cleaning up included. */
+  /** Ends coroutines silently, running their `finally` blocks. */
   kill(ctx: ShellContext, strands: readonly Strand[], exitCode: number): void {
     for (const strand of [...strands].reverse()) {
       if (strand.exitCode !== undefined || strand === this.#current) continue;
@@ -269,13 +274,13 @@ export class Scheduler {
     }
   }
 
-  /** All that the typed line has started that the current strand comes from, itself included. */
+  /** All coroutines of the current command line, including the current one. */
   relatives(): readonly Strand[] {
     const origin = this.#current?.ancestors.at(-1) ?? this.#current?.id;
     return this.#strands.filter(({ id, ancestors }) => (ancestors.at(-1) ?? id) === origin);
   }
 
-  /** A strand and everything it started. */
+  /** A coroutine and all its descendants. */
   family(root: Strand): readonly Strand[] {
     return this.#strands.filter((strand) => strand === root || strand.ancestors.includes(root.id));
   }

@@ -1,4 +1,4 @@
-/** Where a command's text comes from and goes to. */
+/** A command's standard streams: pipes, files and callbacks. */
 
 import {
   appendContent,
@@ -15,38 +15,38 @@ import { charactersOf } from '../plain-text.ts';
 
 /** Writers wait while a pipe holds more than this (`pipe(7)`). */
 const PIPE_CAPACITY = 65_536;
-/** The same for bytes that are only described: they cost nothing, so fewer turns are taken. */
+/** The capacity for bulk content. Its bytes are not stored, so a larger limit saves context switches at no cost. */
 const BULK_CAPACITY = 2 ** 26;
-/** Lines of bytes that are only described are written out so many at a time. */
+/** The number of lines of bulk content to expand at a time. */
 const LINES_AHEAD = 500;
-/** Text for a file is handed over in pieces of about this length. */
+/** The approximate size of the write buffer for files. */
 const FILE_BUFFER = 65_536;
 
-/** Thrown into a program that writes to a pipe nobody reads any more: SIGPIPE. */
+/** Thrown into a program that writes to a pipe without a reader, like SIGPIPE. */
 export class BrokenPipe extends Error {}
 
 export interface Output {
   readonly isTty: boolean;
   write(text: string): void;
-  /** Hands over what is held back; gives the first error there was. */
+  /** Writes any buffered text and returns the first error that occurred. */
   flush(): Errno | undefined;
-  /** Must a writer wait before it goes on? */
+  /** Whether a writer must wait before continuing. */
   readonly isFull: boolean;
   /** Set when it is the session's own terminal. */
   readonly terminal?: 'stdout' | 'stderr';
 }
 
-/** Standard input: the keyboard, or text that ends. */
+/** Standard input: the keyboard or a pipe. */
 export type Input = 'terminal' | Pipe;
 
-/** What is in a pipe: plain data, so that it can be kept in a frame. */
+/** The state of a pipe, as plain data, so that it can be saved in a frame. */
 export interface PipeState {
   text: string;
   isWriterGone: boolean;
   isReaderGone: boolean;
 }
 
-/** An empty pipe, or one that holds this text and nothing more. */
+/** Creates an empty pipe or, with `text`, a filled one whose writer is closed. */
 export function pipeState(text?: string): PipeState {
   return { text: text ?? '', isWriterGone: text !== undefined, isReaderGone: false };
 }
@@ -59,7 +59,7 @@ export class Pipe implements Output {
     this.#state = state;
   }
 
-  /** A pipe that holds this text and nothing more. */
+  /** Creates a pipe that yields this text and then ends. */
   static of(text: string): Pipe {
     return new Pipe(pipeState(text));
   }
@@ -74,17 +74,17 @@ export class Pipe implements Output {
     return this.#state.isWriterGone;
   }
 
-  /** Is there anything to learn by reading: text, or the end? */
+  /** Whether a read would return at once, with text or end of input. */
   get isReadable(): boolean {
     return this.#state.isWriterGone || this.#state.text !== '';
   }
 
-  /** Can a whole line, or what is left before the end, be taken? */
+  /** Whether a whole line is available, or the input has ended. */
   get hasLine(): boolean {
     return this.#state.isWriterGone || hasLineFeed(this.#state.text);
   }
 
-  /** Is there a line of which every byte is there? */
+  /** Whether the next line is complete and contains no bulk content. */
   get hasPlainLine(): boolean {
     const index = this.#state.text.indexOf('\n');
     return index >= 0 && !isBulk(this.#state.text.slice(0, index));
@@ -119,14 +119,14 @@ export class Pipe implements Output {
     return line;
   }
 
-  /** Puts characters in the place of pieces at the beginning, for the next lines. */
+  /** Expands the bulk content of the next lines into real characters. */
   #writeOut(): void {
     const { first, rest } = splitLines(this.#state.text, LINES_AHEAD);
     spend(LINES_AHEAD * COST.word);
     this.#state.text = joinContent(charactersOf(first), rest);
   }
 
-  /** What is there now, at most so many bytes. */
+  /** Takes the available text, up to `maxBytes`. */
   takeSome(maxBytes: number): string {
     const text = this.takeAll();
     if (text.length <= maxBytes && byteLength(text) <= maxBytes) return text;
@@ -134,7 +134,7 @@ export class Pipe implements Output {
     return sliceContent(text, 0, maxBytes);
   }
 
-  /** Everything that is there now. */
+  /** Takes all available text. */
   takeAll(): string {
     const { text } = this.#state;
     this.#state.text = '';
@@ -146,16 +146,16 @@ export class Pipe implements Output {
 export interface FileState extends Pick<Place, 'host' | 'container'> {
   readonly cwd: string;
   readonly path: string;
-  /** Written, but not handed over yet. */
+  /** The buffered text. */
   held: string;
-  /** Bytes handed over: a device is written from its beginning on, and has no end to append to. */
+  /** The bytes written so far. Used as the offset for a device, which cannot be appended to. */
   handedOver: number;
   errno: Errno | null;
   /** `>>` */
   readonly isAppended: boolean;
 }
 
-/** A file just opened. */
+/** The state of a newly opened file. */
 export function fileState(
   { host, container = null, cwd }: Place,
   path: string,
@@ -182,7 +182,7 @@ export class FileOutput implements Output {
     if (this.#state.held.length > FILE_BUFFER) this.#handOver();
   }
 
-  /** Lets the file, which has to be empty still, share the blocks of the one at this absolute path. */
+  /** Clones the blocks of the file at the absolute path `from` into this one, which must still be empty. */
   share(from: string): boolean {
     const { held, path, isAppended } = this.#state;
     const found = statFile(this.#place, path);
@@ -213,7 +213,7 @@ export class FileOutput implements Output {
   }
 }
 
-/** Calls a function with the text: the terminal, or the shell that wants to know what `$(…)` printed. */
+/** Passes output to a callback, for example to capture the output of `$(…)`. */
 export class CallbackOutput implements Output {
   readonly isTty: boolean;
   readonly isFull = false;

@@ -1,4 +1,4 @@
-/** Commands on a copy of the environment. */
+/** Subshells: commands that run on a copy of the environment. */
 import { copyEnvironment } from '../environment.ts';
 import { enter } from '../frames.ts';
 import type { Run, ShellEnvironment } from '../types.ts';
@@ -10,7 +10,7 @@ declare module '../frames.ts' {
   }
 }
 
-/** Runs something on a copy of the environment; `exit` ends only that. */
+/** Runs `run` in a subshell. `exit` ends only the subshell. */
 export function* inCopy(shell: Shell, run: (inner: Shell) => Run): Run {
   const frame = enter(shell, 'subshell', () => ({
     kind: 'subshell',
@@ -24,7 +24,7 @@ export function* inCopy(shell: Shell, run: (inner: Shell) => Run): Run {
   }
 }
 
-/** The same in a strand of its own: `return`, `break` and `continue` have nothing around them there. */
+/** Like `runInSubshell`, for a separate coroutine, where `return`, `break` and `continue` have nothing to unwind to. */
 export function* inOwnStrand(shell: Shell, run: (inner: Shell) => Run): Run {
   try {
     return yield* inCopy(shell, run);

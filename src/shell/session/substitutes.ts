@@ -1,4 +1,4 @@
-/** What to use in place of a command that the simulator lacks. */
+/** Suggests alternatives to commands that are not simulated. */
 import { isListed } from '../not-simulated.ts';
 import { findProgram } from './lookup.ts';
 import type { Shell } from './shell.ts';

@@ -1,4 +1,4 @@
-/** What the `$(…)` of a command gave, kept so that the command can be gone on from while one of them runs. */
+/** Saves the results of a command's `$(…)` substitutions, so that it can be resumed while one of them is running. */
 import { copyEnvironment, getVariable } from '../environment.ts';
 import { enter, type FrameOf } from '../frames.ts';
 import type { Command, WordPart } from '../language/syntax.ts';
@@ -15,7 +15,7 @@ declare module '../frames.ts' {
   }
 }
 
-/** One `$(…)` at work, and what it has printed. */
+/** A running `$(…)` and its output so far. */
 interface Running {
   readonly environment: ShellEnvironment;
   text: string;
@@ -27,17 +27,17 @@ function partsOf({ words, assignments }: Simple): readonly WordPart[] {
   return [...words, ...assignments.map(({ value }) => value)].flat();
 }
 
-/** Does the command run others to get its words? */
+/** Whether the command contains a command substitution. */
 export function hasSubstitution(command: Simple): boolean {
   return partsOf(command).some(({ kind }) => kind === 'command');
 }
 
-/** Could this text stand for files? Which there are may change before the words are expanded again. */
+/** Whether the text contains glob characters. Their matches may change before the words are expanded again. */
 export function hasWildcard(text: string): boolean {
   return /[*?[]/.test(text);
 }
 
-/** Does a part give the same when it is expanded again a while later? */
+/** Whether a word part expands to the same value later. */
 function isLasting({ environment }: Shell, part: WordPart): boolean {
   switch (part.kind) {
     case 'text':
@@ -54,14 +54,17 @@ function isLasting({ environment }: Shell, part: WordPart): boolean {
   }
 }
 
-/** The frame of a command whose words can be expanded again; undefined for others. */
+/**
+ * Enters the frame that saves substitution results. Undefined if there are none, or the words cannot safely be
+ * expanded again.
+ */
 export function keepSubstitutions(shell: Shell, command: Simple): FrameOf<'substitutions'> | undefined {
   if (!hasSubstitution(command) || !partsOf(command).every((part) => isLasting(shell, part)))
     return undefined;
   return enter(shell, 'substitutions', () => ({ kind: 'substitutions', done: [] }));
 }
 
-/** The `$(…)` that runs now: the one that is gone on with, else a new one on a copy of the environment. */
+/** Returns the `$(…)` being resumed, or starts a new one on a copy of the environment. */
 export function runningIn(shell: Shell, kept: FrameOf<'substitutions'> | undefined): Running {
   const running = kept?.running ?? { environment: copyEnvironment(shell.environment), text: '' };
   if (kept) kept.running = running;

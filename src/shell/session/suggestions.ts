@@ -3,7 +3,7 @@ import { findProgram } from './lookup.ts';
 import type { Shell } from './shell.ts';
 
 const SUGGESTIONS_MAX = 3;
-/** Shorter names are one slip away from too many others. */
+/** Shorter names are one typo away from too many others. */
 const NEAR_MISS_LENGTH_MIN = 3;
 /** A program that takes a subcommand, with the space before it missing. */
 const MISSING_SPACE = /^(pvecm|pvesr|pvesm|ha-manager|qm|pct|zpool|zfs|ceph|systemctl)[-_]?([a-z]{4,})$/;

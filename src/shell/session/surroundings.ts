@@ -1,4 +1,4 @@
-/** What the expansion of words asks of a shell: files, `$(…)`, variables that change by themselves. */
+/** Connects word expansion to a shell: globbing, `$(…)` and dynamic variables such as `RANDOM`. */
 
 import { appendContent } from '../../simulator/os/files/content.ts';
 import { hostnameOf } from '../container.ts';
@@ -39,10 +39,10 @@ function dynamicVariable(shell: Shell, name: string): string | undefined {
   }
 }
 
-/** How deep functions and `$(…)` may be nested in each other. */
+/** The maximum nesting depth of functions and `$(…)`. */
 export const DEPTH_MAX = 40;
 
-/** `kept`: where the command keeps what its `$(…)` gave. */
+/** Creates the expansion context. `saved` is the frame that stores the results of `$(…)` for resuming. */
 export function surroundings(shell: Shell, kept?: FrameOf<'substitutions'>): Surroundings {
   let count = 0;
   return {

@@ -1,4 +1,4 @@
-/** What a terminal shows: text is collected and written to the World as few, whole chunks. */
+/** Buffers terminal output and writes it to the World in as few chunks as possible. */
 import { joinContent } from '../../simulator/os/files/content.ts';
 import { printable } from '../../simulator/os/files/content-text.ts';
 import type { OutputChunk, ShellWorld } from '../types.ts';
@@ -10,7 +10,7 @@ export class Terminal {
   #stream: Stream = 'stdout';
   #text: string[] = [];
 
-  /** Adds text to what a session shows. */
+  /** Appends text to a session's output. */
   show(world: ShellWorld, session: string, stream: Stream, text: string): void {
     if (text === '') return;
     if (session !== this.#session || stream !== this.#stream) this.flush(world);
@@ -19,7 +19,7 @@ export class Terminal {
     this.#text.push(text);
   }
 
-  /** Writes out what is collected; called before the room gives control away. */
+  /** Writes the buffered text to the World. Called before the shell subsystem returns control. */
   flush(world: ShellWorld): void {
     if (this.#text.length === 0) return;
     world.output.push({

@@ -1,9 +1,9 @@
-/** `time`: how long a pipeline took, in bash's words. Computing costs no virtual time, so all of it is `real`. */
+/** The output of bash's `time`. Computation takes no virtual time, so only `real` is non-zero. */
 import { getVariable } from '../environment.ts';
 import type { Pipeline } from '../language/syntax.ts';
 import { complain, type Shell } from './shell.ts';
 
-/** What bash takes when `TIMEFORMAT` is not set, and with `-p`. */
+/** bash's formats when `TIMEFORMAT` is not set, and with `-p`. */
 const FORMATS = {
   bash: '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS',
   posix: 'real %2R\nuser %2U\nsys %2S',
@@ -19,7 +19,7 @@ function duration(ms: number, digits: number, isLong: boolean): string {
   return isLong ? `${Math.floor(seconds / 60)}m${seconds % 60}${fraction}s` : `${seconds}${fraction}`;
 }
 
-/** Prints on the shell's own standard error how long a pipeline took that was timed; nothing for others. */
+/** Prints a timed pipeline's duration to the shell's own standard error. Does nothing for other pipelines. */
 export function printTimes(shell: Shell, { timed }: Pipeline, elapsedMs: number): void {
   if (!timed) return;
   const format =

@@ -1,4 +1,4 @@
-/** Between keyboard and commands: prompts, questions, lines typed ahead. */
+/** Routes keyboard input to the prompt or to a running program, and buffers lines typed ahead. */
 import type { FrameOf } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
@@ -12,7 +12,7 @@ import type { Strand } from './strand.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
-    /** A command line of the prompt; the host it was typed on. */
+    /** A command line entered at the prompt, and the host it was typed on. */
     line: { readonly list: List; readonly source: string; readonly host: string };
   }
 }
@@ -45,7 +45,7 @@ export function showPrompt(machine: Machine, session: SessionState): void {
   }
 }
 
-/** Takes a line as (part of) a command; true when something runs now. */
+/** Processes a line as all or part of a command. Returns true if a command was started. */
 function takeCommand(machine: Machine, session: SessionState, line: string): boolean {
   const shell = sessionShell(machine, session);
   const list = readCommand(shell, line);
@@ -96,7 +96,7 @@ export function typeKeys(machine: Machine, sessionId: string, data: string): boo
   return true;
 }
 
-/** Takes a line from the keyboard: for whoever reads now, or for later. */
+/** Delivers a typed line to the reading program or the prompt, or buffers it. */
 export function typeLine(machine: Machine, sessionId: string, text: string): void {
   const session = machine.ctx.world.shell.sessions[sessionId];
   if (!session || session.mode === 'closed') return;
@@ -114,9 +114,9 @@ export function typeLine(machine: Machine, sessionId: string, text: string): voi
   }
 }
 
-/** How strands get at the keyboard. */
+/** The scheduler's access to the keyboard. */
 export const lineSource = {
-  /** Shows the question. Gives a line that was typed ahead, null for a background command, else undefined: wait. */
+  /** Shows the prompt. Returns a line that was typed ahead, null for a background command, or undefined to wait. */
   request(
     machine: Machine,
     strand: Strand,
@@ -139,7 +139,7 @@ export const lineSource = {
     return line;
   },
 
-  /** A strand has ended: if it was the last in the foreground, the prompt comes back. */
+  /** Shows the prompt again when the last foreground coroutine has ended. */
   ended(machine: Machine, strand: Strand): void {
     const session = machine.ctx.world.shell.sessions[strand.session];
     if (!session || session.mode === 'closed' || !strand.isForeground) return;

@@ -1,13 +1,13 @@
 import type { Context, KernelWorld } from './types.ts';
 
 /**
- * The same question about a host, answered once for as long as it is calm: for what follows from hosts, networks, units
- * and memberships alone. What it gives is shared: not to be changed.
+ * Caches a per-host query until the topology may have changed. The result must depend only on hosts, networks, units
+ * and memberships. It is shared, so do not modify it.
  */
 export function whileCalm<V extends KernelWorld, T>(
   ask: (ctx: Context<V>, host: string) => T,
 ): (ctx: Context<V>, host: string) => T {
-  /** Since when the answers hold. */
+  /** The topology token for which the cache is valid. */
   let since: object | undefined;
   const answers = new Map<string, { readonly answer: T }>();
   return (ctx, host) => {
@@ -20,7 +20,7 @@ export function whileCalm<V extends KernelWorld, T>(
     const before = answers.get(host);
     if (before !== undefined) return before.answer;
     const answer = ask(ctx, host);
-    // What was found while the calm came to an end belongs to neither side.
+    // Do not cache a result if the topology changed while it was being computed.
     if (ctx.calm === calm && since === calm) answers.set(host, { answer });
     return answer;
   };

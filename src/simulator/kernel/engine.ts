@@ -1,3 +1,4 @@
+/** The discrete-event engine: dispatches inputs, timers and events to the subsystems. */
 import { drawInt } from './random.ts';
 import type {
   Context,
@@ -15,20 +16,20 @@ import type {
   TimerMap,
 } from './types.ts';
 
-/** More timers than this in one instant means that two rules wake each other for ever. */
+/** More timers than this at one instant indicate handlers that trigger each other endlessly. */
 const TIMERS_PER_INSTANT_MAX = 100_000;
 
-/** Carries out inputs and timers on one World. Knows rules by name only; owns no state but the cause in hand. */
+/** Applies inputs and fires timers on one World. It looks handlers up by kind and tracks the current cause. */
 export interface Engine<W extends KernelWorld> {
   readonly world: W;
-  /** Carry out one input now, then every timer that is due now. */
+  /** Applies one input, then fires every timer that is due now. */
   apply<K extends InputKind>(input: InputOf<K>): void;
   /** Fire all timers up to and including `atMs`, in order, and set the time to `atMs`. */
   runUntil(atMs: number): void;
   /** Fire every timer of the next instant that has one. False when no timer is left or it is later than `limitMs`. */
   step(limitMs: number): boolean;
   isRestorable(): boolean;
-  /** Reads an input that comes from outside (a link, a saved run): never throws. */
+  /** Parses an untrusted input, such as one from a link or a saved run. Never throws. */
   parseInput(kind: string, data: unknown): ParsedInput;
 }
 
@@ -51,12 +52,12 @@ function insertTimer(timers: Timer[], timer: Timer): void {
 type Listener<W extends KernelWorld, K extends EventType> = (ctx: Context<W>, event: SimEvent<K>) => void;
 type TimerRule<W extends KernelWorld, K extends TimerKind> = (ctx: Context<W>, payload: TimerMap[K]) => void;
 
-/** What is being made and may get a cause. */
+/** An event or timer under construction, whose cause can still be set. */
 interface Caused {
   cause?: number;
 }
 
-/** Joins a World and the rooms' rules to something that runs. */
+/** Creates an engine that runs these subsystems on a World. */
 export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Room<W>[]): Engine<W> {
   const { kernel } = world;
   const steady: ReadonlySet<string> = new Set(rooms.flatMap((room) => room.steady ?? []));
@@ -115,7 +116,7 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
     }
   }
 
-  /** Who wants to hear of events of a type, in the order of the rooms. */
+  /** The listeners for an event type, in subsystem order. */
   function listenersOf<K extends EventType>(type: K): readonly Listener<W, K>[] {
     const known: readonly Listener<W, K>[] | undefined = listeners[type];
     if (known !== undefined) return known;
@@ -139,7 +140,7 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
     }
   }
 
-  /** The rule of the first room that has one for a kind of timer. */
+  /** The timer's handler, from the first subsystem that has one. */
   function ruleOf<K extends TimerKind>(kind: K): TimerRule<W, K> {
     const known: TimerRule<W, K> | undefined = timerRules[kind];
     if (known !== undefined) return known;
@@ -234,7 +235,7 @@ export function createEngine<W extends KernelWorld>(world: W, rooms: readonly Ro
   };
 }
 
-/** The World of a moment before anything happened. */
+/** The kernel's initial state, without timers or events. */
 export function emptyKernelWorld(seed: number, startEpochMs: number): KernelWorld {
   return {
     kernel: { nowMs: 0, startEpochMs, seed, nextTimerId: 1, nextEventSeq: 1, timers: [], streams: {} },

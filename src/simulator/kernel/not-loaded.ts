@@ -1,4 +1,4 @@
-/** Thrown when a rule needs code that has not been downloaded yet. Await `load()`, then repeat the call. */
+/** Thrown when a handler needs code that has not been downloaded yet. Await `load()`, then repeat the call. */
 export class NotLoaded extends Error {
   readonly load: () => Promise<unknown>;
 

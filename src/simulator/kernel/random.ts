@@ -2,7 +2,7 @@ import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus, xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { KernelState } from './types.ts';
 
-/** FNV-1a of a text as a signed 32-bit number: a seed, or the salt of a stream, that is the same everywhere. */
+/** The FNV-1a hash of a text as a signed 32-bit number, for use as a deterministic seed or stream salt. */
 export function textSeed(name: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < name.length; i++) {
@@ -21,7 +21,7 @@ export function drawInt(kernel: Streams, name: string, min: number, max: number)
   return drawInts(kernel, name, 1, min, max)[0] ?? min;
 }
 
-/** The numbers that as many calls of `drawInt` would give. */
+/** Equivalent to `count` calls of `drawInt`. */
 export function drawInts(kernel: Streams, name: string, count: number, min: number, max: number): number[] {
   const state = kernel.streams[name];
   const generator = state ? xoroshiro128plusFromState(state) : xoroshiro128plus(kernel.seed ^ textSeed(name));

@@ -1,4 +1,4 @@
-/** Runs work that could be paused without a pause. It must not wait for a promise. */
+/** Runs a pausable task to completion synchronously. The task must not wait for a promise. */
 export function runSync<T>(task: Iterator<unknown, T, void>): T {
   for (;;) {
     const step = task.next();

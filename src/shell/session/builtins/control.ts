@@ -12,7 +12,7 @@ import { placeOf } from '../place.ts';
 import { runProgram } from '../process.ts';
 import { type Builtin, complain, Jump, type Shell, ShellExit } from '../shell.ts';
 
-/** Exit code given as a word; complains as bash does when it is no number. */
+/** Parses an exit code argument, printing bash's error if it is not a number. */
 function exitCodeOf(shell: Shell, name: string, word: string | undefined): number {
   if (word === undefined) return shell.environment.lastExit;
   if (/^[-+]?\d+$/.test(word)) return Number(BigInt.asUintN(8, BigInt(word.replace('+', ''))));
@@ -61,7 +61,7 @@ function* source(shell: Shell, name: string, args: readonly string[]): Run {
   return yield* shell.machine.interpret({ ...shell, label: path, depth: shell.depth + 1 }, text.value);
 }
 
-/** Runs words as a command, functions left out. */
+/** Runs a builtin or program, bypassing shell functions. */
 function* runCommand(shell: Shell, words: readonly string[]): Run {
   const [name, ...args] = words;
   if (name === undefined) return 0;

@@ -1,4 +1,4 @@
-/** Builtins for people: history, what a name means, reading a line. */
+/** The interactive builtins: `history`, `type`, `which` and `read`. */
 
 import { getVariable, setVariable } from '../../environment.ts';
 import { immediate } from '../../immediate.ts';
@@ -9,7 +9,7 @@ import { findProgram, pathOf } from '../lookup.ts';
 import { ask, readLine } from '../process.ts';
 import { type Builtin, complain, type Shell } from '../shell.ts';
 
-/** Words of the grammar, which `type` calls keywords. */
+/** Reserved words, which `type` reports as keywords. */
 const KEYWORDS = [
   'if',
   'then',
@@ -55,7 +55,7 @@ function* readWords(shell: Shell, prompt: string, isSecret: boolean): Generator<
   return yield* ask(shell, prompt, isSecret, shell.frame);
 }
 
-/** Gives the fields of a line to the names; the last one gets the rest. */
+/** Splits a line at `IFS` and assigns the fields to variables. The last variable gets the rest. */
 function distribute(shell: Shell, names: readonly string[], line: string): void {
   const separators = getVariable(shell.environment, 'IFS') ?? ' \t\n';
   const isSeparator = (char: string) => separators.includes(char);

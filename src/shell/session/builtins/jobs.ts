@@ -10,7 +10,7 @@ declare module '../../frames.ts' {
   interface FrameMap {
     /** `fg`: the job in the foreground. */
     foreground: { readonly pid: number };
-    /** `wait`: the jobs it waits for, null for a word that names none; which one it is at. */
+    /** `wait`: the PIDs to wait for (null for an argument that matches no job) and the current position. */
     waiting: { readonly pids: readonly (number | null)[]; index: number; exitCode: number };
   }
 }
@@ -42,7 +42,7 @@ function* waitFor(frame: FrameSlot, job: Job): Run {
   return job.strand.exitCode ?? 148;
 }
 
-/** Waits for the jobs its words name, one after the other; for all without words. */
+/** Waits for the given jobs in turn, or for all jobs if there are no arguments. */
 function* wait(shell: Shell, args: readonly string[]): Run {
   const { jobs } = shell.machine;
   const { id } = shell.session;
@@ -58,7 +58,7 @@ function* wait(shell: Shell, args: readonly string[]): Run {
   return args.length === 0 ? 0 : frame.exitCode;
 }
 
-/** Brings a job to the front and waits until it ends or is stopped. */
+/** Brings a job to the foreground and waits until it ends or is stopped. */
 function* foreground(shell: Shell, args: readonly string[]): Run {
   const kept = recall(shell, 'foreground');
   const job = kept ? shell.machine.jobs.withPid(shell.session.id, kept.pid) : jobOf(shell, 'fg', args[0]);

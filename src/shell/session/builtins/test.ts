@@ -3,7 +3,7 @@ import { immediate } from '../../immediate.ts';
 import { compareFiles, compareNumbers, isComparison, unaryTest } from '../conditions.ts';
 import { type Builtin, complain, type Shell } from '../shell.ts';
 
-/** What is wrong with the expression, in bash's words after `[: `. */
+/** An invalid expression. The message is the one that bash prints after `[: `. */
 class TestFault extends Error {}
 
 function integer(text: string): bigint {
@@ -29,7 +29,10 @@ function binary(shell: Shell, left: string, operator: string, right: string): bo
   return (left === right) === (operator !== '!=');
 }
 
-/** POSIX's rules go by the number of words; longer expressions are read with `!`, `-a`, `-o` and brackets. */
+/**
+ * POSIX defines short expressions by their argument count. Longer ones are parsed with `!`, `-a`, `-o` and
+ * parentheses.
+ */
 class TestParser {
   readonly #shell: Shell;
   readonly #words: readonly string[];

@@ -1,4 +1,4 @@
-/** Builtins that print, and the ones that only give an exit code. */
+/** The builtins `echo`, `printf`, `:`, `true` and `false`. */
 
 import { setVariable } from '../../environment.ts';
 import { immediate } from '../../immediate.ts';

@@ -1,4 +1,4 @@
-/** Builtins that set, show and forget variables and aliases. */
+/** Builtins that set, show and unset variables and aliases. */
 
 import { exportVariable, getVariable, setVariable, unsetVariable } from '../../environment.ts';
 import { immediate } from '../../immediate.ts';
