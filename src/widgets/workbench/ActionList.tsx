@@ -1,4 +1,4 @@
-/** What a learner did, with the time on the cluster's clock. */
+/** Lists a learner's actions with their simulated times. */
 import type { Journal } from '../../course/assignment/hand-in.ts';
 import { plainText } from '../../course/assignment/plain-text.ts';
 import type { Lang } from '../../i18n/texts.ts';

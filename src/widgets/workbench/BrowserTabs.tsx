@@ -22,7 +22,7 @@ interface Props {
   readonly hasTerminal?: boolean;
   /** Leaves the tab of a node that is down unmarked. */
   readonly hideStates?: boolean;
-  /** Takes the choice of a tab in place of the scene's browser. */
+  /** Handles tab selection instead of the scene's browser. */
   readonly onTab?: (node: string) => void;
   /** Controls at the end of the row. */
   readonly children?: ComponentChildren;

@@ -1,4 +1,4 @@
-/** A workbench for free work: in a lesson's text, on the terminal page and in the sandbox. */
+/** A workbench without an exercise: used in a lesson's text, on the terminal page and in the sandbox. */
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';

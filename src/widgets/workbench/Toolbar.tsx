@@ -1,4 +1,4 @@
-/** The workbench's one bar. On a guided page it also stands in for the site's header. */
+/** The workbench's toolbar. On a guided page it also replaces the site's header. */
 import { X } from 'lucide-preact';
 import type { RenderableProps } from 'preact';
 import { Button } from '../ui/controls/Button.tsx';

@@ -1,4 +1,4 @@
-/** The one place where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
+/** The workbench, where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
@@ -64,7 +64,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const [isExpanded, setExpanded] = useChoice(false, props.paneKey);
   const hasDetails = (isExpanded || pane === 'timeline') && !conceal;
   const ownsClock = props.ownsClock ?? props.isScripted;
-  // Must stop before a script that takes the clock back enters its first command.
+  // A layout effect, so that this stops before a script that has regained the clock enters its first command.
   useLayoutEffect(() => (ownsClock ? undefined : runClockForCommands(scene)), [scene, ownsClock]);
   const isGraded = GRADED_WORK.test(ownerships.get(scene)?.work.key ?? '');
   // A speaker may talk for long beside a running cluster.
@@ -74,7 +74,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   useEffect(() => {
     const element = root.current;
     if (!element || layout !== 'embedded') return undefined;
-    // Working in this cluster closes the docked one, which is another.
+    // Clicking in this workbench closes any other one that is docked.
     const takeOver = () => closeDock(element);
     element.addEventListener('click', takeOver);
     return () => element.removeEventListener('click', takeOver);

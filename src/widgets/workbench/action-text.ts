@@ -5,7 +5,7 @@ import { requestText } from '../../shell/requests.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { faultSentence } from './fault-sentence.ts';
 
-/** A command, click or fault as one line. Any other input has none. */
+/** Describes a command, click or fault in one line. Returns '' for any other input. */
 export function actionText(input: Input, lang: Lang): string {
   const text = textsFor(lang, { de, en });
   if (input.kind === 'shell.line') return `${input.session}# ${input.text}`;

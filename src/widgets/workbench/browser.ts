@@ -1,4 +1,7 @@
-/** The browser of a scene. It is small, so that the workbench and the guides can use it before the web interface has loaded. */
+/**
+ * The simulated browser state of a scene. This module is small, so that the workbench and the guides can use it
+ * before the web interface has loaded.
+ */
 import { type Signal, signal } from '@preact/signals';
 import { type Browser, NEW_BROWSER } from '../../course/web-interface/browser.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';

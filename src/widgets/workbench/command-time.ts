@@ -25,8 +25,8 @@ export function isEndless(line: string): boolean {
 }
 
 /**
- * Call it right after a request. The function tells whether a request, or a task that has begun since, is at work.
- * Such a task can also begin later: HA acts on a request only in its next round.
+ * Call this right after a request. The returned function reports whether a request, or a task started since, is still
+ * running. A task can start later, because HA acts on a request only in its next round.
  */
 export function watchRequest(scene: ClusterScene): () => boolean {
   const tasks = () =>
@@ -50,7 +50,7 @@ function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
   };
 }
 
-/** Tells whether the input still needs time. Undefined if it needs none. */
+/** Returns a function that reports whether the input still needs time, or undefined if it needs none. */
 function needOf(scene: ClusterScene, input: Input): (() => boolean) | undefined {
   if (input.kind === 'shell.request') return untilSettled(scene, input);
   if (input.kind !== 'shell.line' || isEndless(input.text)) return undefined;

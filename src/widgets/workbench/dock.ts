@@ -46,7 +46,7 @@ export function closeDock(anchor?: Element): void {
   if (!anchor) opener?.querySelector('button')?.focus({ preventScroll: true });
 }
 
-/** Lets the reader type on in a workbench. */
+/** Moves the keyboard focus to a workbench's terminal. */
 export function focusTerminal(name: string): void {
   const field = document
     .getElementById(name)

@@ -1,4 +1,4 @@
-/** Loads a built-in exercise on a page, in one language. Import this file lazily: it brings the checks along. */
+/** Loads a built-in exercise on a page, in one language. Import this file lazily, because it pulls in the checks. */
 import loaders from 'virtual:exercises';
 import { bindExercise } from '../../course/exercise/bind.ts';
 import type { CompiledExercise } from '../../course/exercise/compile.ts';

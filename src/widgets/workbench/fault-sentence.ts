@@ -3,7 +3,7 @@ import en from '../../../content/i18n/session.en.json' with { type: 'json' };
 import { type Lang, textsFor } from '../../i18n/texts.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 
-/** "PMX1 loses power." */
+/** Describes a fault in one sentence, such as "PMX1 loses power." */
 export function faultSentence(lang: Lang, fault: Fault): string {
   const groups = fault.kind === 'partition' ? fault.groups.map((group) => group.join(', ')).join(' | ') : '';
   return textsFor(lang, { de, en })(`fault.${fault.kind}`, { ...fault, groups });

@@ -4,9 +4,9 @@ import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
 export const IDLE_MS = 30 * 60_000;
-/** The grader replays about 45 hours of an idle cluster with HA. The rest is room for busier clusters. */
+/** The grader replays about 45 hours of an idle cluster with HA. The difference is headroom for busier clusters. */
 const GRADED_MS = 20 * 3_600_000;
-/** One break may use this share of what is left of a grading limit, so that many breaks do not add up to it. */
+/** One idle period may use this share of the remaining grading limit, so that repeated breaks do not exhaust it. */
 const BREAK_SHARE = 1 / 20;
 /** Close to a limit, a command must still get the time to take effect. */
 const BREAK_SHARE_MIN = 1 / 1000;

@@ -1,4 +1,4 @@
-/** Passes commands of the text to the page's first terminal, and queues them until it has loaded. */
+/** Passes commands from a lesson's Run buttons to the page's first terminal, and queues them until it has loaded. */
 
 export interface RunRequest {
   readonly host: string;

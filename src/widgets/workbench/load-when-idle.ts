@@ -1,4 +1,4 @@
-/** Downloads what a lab does not need for its first answer, while the learner reads. */
+/** Prefetches the code that a lab does not need for its first command, while the learner reads. */
 
 import type { Step } from '../../course/exercise/exercise.ts';
 import { commandsOf } from '../../course/script/script.ts';
@@ -45,6 +45,6 @@ export async function loadWhenIdle(steps: readonly Step[], scene: ClusterScene):
       await load();
     }
   } catch {
-    // What is missing is downloaded when it is used, and a failure is reported then.
+    // Anything still missing is downloaded on first use, and a failure is reported then.
   }
 }

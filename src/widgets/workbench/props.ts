@@ -1,4 +1,4 @@
-/** What an activity (lesson, lab, demo, sandbox) passes to the workbench. */
+/** The props that an activity (lesson, lab, demo, sandbox) passes to the workbench. */
 
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../i18n/texts.ts';
@@ -18,19 +18,19 @@ export interface WorkbenchProps {
   readonly lang: Lang;
   /** The scene's name on this page, and the id of the root element. */
   readonly name: string;
-  /** The caller wakes it. */
+  /** The caller must load it with `wake()`. */
   readonly scene: ClusterScene;
   /** Terminal tabs to show until the simulator has loaded. */
   readonly hosts: readonly string[];
   readonly title: string;
   readonly layout: 'page' | 'embedded' | 'dock' | 'slide';
   readonly back?: { readonly href: string; readonly label: string };
-  /** A page that leads the learner has one bar: it replaces the site's header, and the clock's controls are behind the clock. */
+  /** On a guided page, the toolbar replaces the site's header, and the clock's controls move into a menu. */
   readonly isGuided?: boolean;
   readonly guide?: ComponentChildren;
   /** The workbench switches to this view whenever the value changes. */
   readonly view?: WorkbenchView;
-  /** Likewise for the pane that is in front on a narrow screen. */
+  /** The pane in front on a narrow screen. The workbench switches to it whenever the value changes. */
   readonly pane?: WorkbenchPane;
   /** A new value brings `pane` to the front again. */
   readonly paneKey?: number;
@@ -46,7 +46,7 @@ export interface WorkbenchProps {
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
   /** Chooses the phases on the timeline's strip. Default: all. */
   readonly showsPhase?: (phase: Phase) => boolean;
-  /** Nothing can be taken back or copied out as a run: no undo, reset, timeline or report of a difference. */
+  /** Disables undo, reset, the timeline and difference reports, so that the run cannot be reverted or exported. */
   readonly isFinal?: boolean;
   readonly canFault?: boolean;
   /** Offers older Proxmox VE releases in the menu. */

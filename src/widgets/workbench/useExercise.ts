@@ -33,18 +33,18 @@ export interface ExerciseOptions extends LinkedPlace {
    * `own` does the same, and work that continues from a link replaces the learner's own.
    */
   readonly store?: 'page' | 'own' | AttemptStore | undefined;
-  /** What is saved and linked besides the run. Undefined while nothing may be saved. */
+  /** Extra fields to save and link along with the run. Undefined while nothing may be saved. */
   readonly fields?: () => Fields | undefined;
-  /** The learner took back an input or began again. */
+  /** Called when the learner undoes an input or resets. */
   readonly onHelp?: (kind: HelpKind) => void;
 }
 
 export interface ExerciseSession {
   /** Resolves when the scene has its first run. */
   open(): Promise<void>;
-  /** For a change that is not an input, such as a finished step. */
+  /** Saves after a change that is not an input, such as a finished step. */
   save(): void;
-  /** The address that brings the present run back. */
+  /** Returns a URL that restores the current run. */
   link(): string;
 }
 
@@ -75,7 +75,7 @@ function write(
   const run = isTouched ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
   const kept = run === undefined ? undefined : { [RUN_FIELD]: run, ...more };
   const isAction = reason === 'action';
-  // Work from a link that the tab cannot keep goes into the record, which reports and exports it.
+  // If the tab's storage cannot hold work from a link, save it in the learner record, which reports and exports it.
   if (!keepPart(name, kept, isAction && store === 'own') && kept && isAction) keepPart(name, kept, true);
 }
 
@@ -123,9 +123,9 @@ export function useExercise(options: ExerciseOptions): ExerciseSession {
     link() {
       const run = scene.save();
       const own = latest.current.fields?.();
-      // The fields that came with the run include the run as it was then.
+      // These fields include the run as it was when opened, which is overridden below.
       const linked = own ? undefined : linkedFields(latest.current);
-      // Until the cluster has arrived, the address says what it will be.
+      // Until the cluster has loaded, the current URL already describes the run.
       return run === undefined ? location.href : linkWith(name, { ...linked, [RUN_FIELD]: run, ...own });
     },
   };

@@ -1,4 +1,4 @@
-/** Which browser tab of a workbench is in front. */
+/** Tracks which of a workbench's browser tabs is in front. */
 import { computed } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { rememberByTab, rememberedByTab } from '../ui/browser/browser-memory.ts';
@@ -6,7 +6,7 @@ import { browserOf, showTab } from './browser.ts';
 import { inputMode } from './input-mode.ts';
 import type { WorkbenchProps } from './props.ts';
 
-/** Stands for the terminal in the browser tab's memory. */
+/** The stored value that means the terminal is in front. */
 const NO_NODE = '';
 
 /** The node whose web interface is in front; undefined while the terminal and the picture are. */

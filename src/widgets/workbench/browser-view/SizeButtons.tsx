@@ -1,4 +1,4 @@
-/** Makes room: for a workbench in a lesson, and for a guide that stands above the web interface. */
+/** Buttons that enlarge a workbench embedded in a lesson, or the guide above the web interface. */
 import { Maximize2, Minimize2, PanelTopOpen } from 'lucide-preact';
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';

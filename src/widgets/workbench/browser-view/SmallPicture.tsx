@@ -74,7 +74,7 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
   );
 }
 
-/** Only what a fault has cost. The age of the replica always counts, and is left to the full picture. */
+/** Shows only downtime and data loss. The replica's age changes constantly, so only the full picture shows it. */
 function Counters({ summary }: { readonly summary: Summary }) {
   const counters = summary.counters.filter(({ id, ms }) => id !== 'unreplicated' && ms > 0);
   if (counters.length === 0) return null;

@@ -1,4 +1,4 @@
-/** What the workbench shows while a node's browser tab is in front. It is downloaded when the first one is opened. */
+/** The components shown while a node's browser tab is in front. They are downloaded when the first tab is opened. */
 import './layout.css';
 
 export { BrowserPane } from './BrowserPane.tsx';

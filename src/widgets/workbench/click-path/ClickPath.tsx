@@ -1,3 +1,4 @@
+/** Renders a click path: the steps that perform a task in the web interface. */
 import './click-path.css';
 import { ARROW, type PathStep } from './step.ts';
 
@@ -7,7 +8,7 @@ interface Props {
   readonly detail: 'where' | 'all';
 }
 
-/** Steps in the same place are one hint, with the first note among them. */
+/** Merges steps with the same location into one hint, keeping the first note. */
 function hintsOf(steps: readonly PathStep[]): PathStep[] {
   const hints = new Map<string, PathStep>();
   for (const { tab, crumbs, note } of steps) {

@@ -1,4 +1,4 @@
-/** Puts a click path into words, with the labels of the dialogs themselves. */
+/** Describes a click path as text, using the dialogs' own labels. */
 import de from '../../../../content/i18n/click-path.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/click-path.en.json' with { type: 'json' };
 import {
@@ -34,7 +34,7 @@ function contextFor(click: Click, world: ShellWorld, lang: Lang): Context {
   return contextOf({ world, host, text: clusterViewTexts(lang) }, click, [...rows, ...standIn]);
 }
 
-/** The entry of the resource tree. */
+/** The resource's label in the tree. */
 export function resourceLabel({ selected, text }: Context, resource: string): string {
   const [, first = '', second = ''] = resource.split('/');
   const kind = kindOf(resource);
@@ -85,8 +85,9 @@ export function describeValue(field: Field, value: string, lang: Lang): string {
 }
 
 /**
- * An initial value may come from the World, which can change before the click: all of them in a dialog about something
- * that exists, and otherwise the suggestions in required fields, such as the first node or the next free id.
+ * Whether the value is a default that cannot change before the click. Defaults that come from the World can: all
+ * those in a dialog about an existing object, and suggestions in required fields, such as the first node or the next
+ * free id.
  */
 function isFixedDefault({ resource, row }: Click, field: Field, value: string): boolean {
   const isAboutExisting = row !== undefined || ['qemu', 'lxc'].includes(kindOf(resource));
@@ -94,7 +95,7 @@ function isFixedDefault({ resource, row }: Click, field: Field, value: string): 
   return !isAboutExisting && !isSuggestion && value === field.initial;
 }
 
-/** By tab, and in each tab first what is in view without "Advanced". */
+/** Groups the entered fields by tab, with each tab's "Advanced" fields last. */
 function groupsOf(form: Form, click: Click, context: Context, text: PathTexts): FieldGroup[] {
   const entered = form.fields.flatMap((field) => {
     const value = click.values?.[field.name];

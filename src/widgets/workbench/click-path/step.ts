@@ -22,8 +22,8 @@ export interface PathStep {
   readonly groups: readonly FieldGroup[];
   /** The dialog's final button, after a wizard's last tab. */
   readonly submit?: string | undefined;
-  /** What to type. Only a Shell step has it. */
+  /** The command to type, for a Shell step. */
   readonly command?: string;
-  /** Why it is a Shell step, or what the page does not show. */
+  /** Explains why the step needs the Shell, or what the page does not show. */
   readonly note?: string | undefined;
 }

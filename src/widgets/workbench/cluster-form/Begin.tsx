@@ -1,4 +1,4 @@
-/** Puts together the cluster that a scene begins with. */
+/** The form for building the cluster that a scene starts with. Lessons use it as `<Begin>`. */
 import { useEffect, useId, useState } from 'preact/hooks';
 import { bondsOf, canHaveCeph, NODES_MAX } from '../../../simulator/scenarios/own-cluster-name.ts';
 import { RELEASES, releaseLabel } from '../../../simulator/scenarios/releases.ts';
@@ -106,20 +106,20 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
   const scene = openScene(name, { scenario, lang, programs: 'on-demand' });
   /** Choices that are not built yet; they stay when another run begins. */
   const [chosen, setChosen] = useState<Choices | undefined>();
-  /** What is chosen before the page listens would be lost. */
+  /** The fields are disabled until hydration, because earlier choices would be lost. */
   const [isAwake, setIsAwake] = useState(false);
   const [said, setSaid] = useState<'building' | 'built' | undefined>();
   const run = scene.runs.value;
   const start = chosen ?? choicesOf(isAwake ? scene.start : scene.pageStart);
   useEffect(() => {
-    // A cluster that was built since then has the release that was chosen for it.
+    // Only the first run follows the course-wide release. A cluster built later keeps the release chosen for it.
     if (scene.runs.peek() === 1 && firstPart(name).kind === 'absent') void followRelease(scene);
   }, [run]);
   useEffect(() => setIsAwake(true), []);
 
   const build = (origin: Start) => {
     setSaid('building');
-    // It takes a moment: the page shows first that the button was heard.
+    // Building takes a moment, so let the status message render first.
     setTimeout(async () => {
       await scene.wake();
       await scene.begin(origin);

@@ -1,4 +1,4 @@
-/** What a reader begins with, and what of it goes together. */
+/** Converts between the cluster form's choices and a Start, and keeps the choices consistent. */
 import { GUESTS, HA_GUESTS } from '../../../course/start/presets.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
@@ -40,7 +40,7 @@ export function canHaveGuests({ ceph }: Pick<OwnCluster, 'ceph'>, pool: Choices[
   return ceph === 'running' || pool !== 'none';
 }
 
-/** The start without what the rest of it does not allow. Ceph is there for the newest release alone. */
+/** Resets choices that conflict with the others. Ceph is available only with the newest release. */
 export function fitting(start: Choices): Choices {
   const bond = bondsOf(start.nodes).includes(start.bond) ? start.bond : 'cluster';
   const ceph = canHaveCeph({ ...start, bond }) ? start.ceph : 'none';
@@ -64,7 +64,7 @@ export function startOf(choices: Choices): Start {
   };
 }
 
-/** What the form shows for a running Start. */
+/** Derives the form's choices from a running Start. */
 export function choicesOf({ cluster, release = '9.1', workload, setup }: Start): Choices {
   if (cluster === 'talk-screenshot')
     return fitting({ nodes: 3, bond: 'cluster', ceph: 'running', pool: 'none', hasGuests: true, release });

@@ -9,18 +9,18 @@ interface Props {
   readonly stepKey: string;
   /** The step shows its result, which also starts at the top. */
   readonly isDone?: boolean;
-  /** Stands above the heading: a `StepMenu`, or a line such as the ticket's number. */
+  /** Shown above the heading: a `StepMenu`, or a line such as the ticket's number. */
   readonly position?: ComponentChildren;
   readonly title: string;
   readonly children: ComponentChildren;
-  /** Help first, the next move last. They stay in view. */
+  /** The buttons, with Help first and the main action last. They stay in view. */
   readonly actions?: ComponentChildren;
   readonly class?: string;
   /** The frame replaces another one, so its first step counts as a change too. */
   readonly takesFocus?: boolean;
 }
 
-/** In this order, what takes the focus when the control that had it disappears. */
+/** The elements to try, in order, when the focused control disappears. */
 const FOCUS_HEIRS = ['.question :is(input, select)', '.guide-actions .button-primary', 'h2'];
 
 export function GuideFrame({

@@ -1,4 +1,4 @@
-/** The one Help button. It names the next kind of help before it gives it. */
+/** The Help button. Its label names the kind of help that the next click gives. */
 
 import type { Lang } from '../../../i18n/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';

@@ -1,4 +1,4 @@
-/** Where the learner is among the steps, as a menu and a bar. */
+/** Shows the learner's position among the steps, as a menu and a progress bar. */
 import { Check, ChevronDown, Circle } from 'lucide-preact';
 import { Fragment } from 'preact';
 import type { Lang } from '../../../i18n/texts.ts';

@@ -57,7 +57,7 @@ function Diagram({ view, controls }: { readonly view: ClusterView; readonly cont
 }
 
 interface Props extends PictureProps {
-  /** Shown until the scene is awake, for example a view rendered on the server. */
+  /** Shown until the scene has loaded, for example a view rendered on the server. */
   readonly initial?: ClusterView | undefined;
   readonly adapt?: ((view: ClusterView) => ClusterView) | undefined;
   /** Replaces the counters and the sentence. The caller loads it, so that a page without it stays small. */

@@ -1,4 +1,4 @@
-/** What connects the nodes: the QDevice, the networks and replication. */
+/** Draws the connections between the nodes: the QDevice, the networks and replication. */
 import './links.css';
 import { type Controls, Part, PowerButton, Sign } from './Part.tsx';
 import type { ClusterView, NetworkItem, WitnessItem } from './view.ts';

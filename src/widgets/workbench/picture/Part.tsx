@@ -1,4 +1,7 @@
-/** The building blocks of both pictures: a state sign, a part that opens its fault menu, and a power button. */
+/**
+ * The building blocks of the cluster and pool pictures: a status icon, a part that opens its fault menu, and a power
+ * button.
+ */
 import { Power } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import type { PictureTexts } from './texts.ts';

@@ -1,4 +1,4 @@
-/** When guests that are away come back, reckoned in small pieces so that the page stays responsive. */
+/** Predicts when guests that are down will come back, computing in small steps to keep the page responsive. */
 
 import { useEffect, useState } from 'preact/hooks';
 import type { Forecast } from '../../../shell/forecast.ts';
@@ -6,7 +6,7 @@ import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 
-/** Undefined until it is known, and while nobody is away. What was foretold holds until somebody does something. */
+/** Undefined until it is computed, and while no guest is down. A forecast stays valid until the next input. */
 export function useForecast(scene: ClusterScene, away: readonly string[]): Forecast | undefined {
   const [foreseen, setForeseen] = useState<Forecast | undefined>(undefined);
   const { position } = scene.mark();

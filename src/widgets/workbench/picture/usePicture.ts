@@ -14,7 +14,7 @@ type Model = typeof import('./model/index.ts');
 /** The part of a scene that a picture uses. */
 export interface PictureScene {
   readonly world: World | undefined;
-  /** Changes whenever the picture may have to. */
+  /** Changes whenever the picture may need redrawing. */
   readonly redraws: ReadonlySignal<unknown>;
   wake(): Promise<void>;
   apply(...inputs: readonly Input[]): void;

@@ -1,4 +1,4 @@
-/** For controls of a scene that runs already when the page's script reaches them, because another widget began it. */
+/** Remounts a scene's controls after hydration if another widget has already started the scene. */
 import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { ClusterScene } from './page-scenes.ts';
@@ -8,7 +8,10 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-/** The server drew them for a cluster that sleeps, and hydration leaves attributes as they are: so they are drawn anew. */
+/**
+ * The server rendered the children for an unloaded scene, and hydration does not update attributes, so a remount is
+ * needed.
+ */
 export function Anew({ scene, children }: Props) {
   const [isServed, setIsServed] = useState(scene.status.peek() !== 'asleep');
   useEffect(() => setIsServed(false), []);

@@ -1,4 +1,4 @@
-/** Which Proxmox VE runs on the nodes. */
+/** A drop-down for the Proxmox VE release that runs on the nodes. */
 import { useId } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import { RELEASES, releaseLabel, splitRelease } from '../../../simulator/scenarios/releases.ts';
@@ -9,7 +9,7 @@ import { sceneTexts } from './texts.ts';
 export function ReleaseChoice({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
   const text = sceneTexts(lang);
   const id = useId();
-  // Drawn anew with each run: the scene's scenario is no signal of its own.
+  // Subscribe to `runs`, because `scene.scenario` is not a signal.
   void scene.runs.value;
   const chosen = splitRelease(scene.scenario).release;
   return (

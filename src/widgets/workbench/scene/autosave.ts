@@ -1,4 +1,4 @@
-/** The one rule for when a run is saved. */
+/** Decides when a run is saved automatically. */
 import { effect } from '@preact/signals';
 import { SAVE_EVENT } from '../../ui/frame/unsaved.ts';
 import { onLearnerInput } from './inputs.ts';
@@ -22,7 +22,9 @@ function isWhole(scene: ClusterScene): boolean {
   );
 }
 
-/** Calls back when the run changes in any way other than by the clock that it opened with. */
+/**
+ * Calls back when the run is rewound, reset or stepped, or set to another speed, but not when its clock merely runs.
+ */
 function onSteering(scene: ClusterScene, listener: () => void): () => void {
   const read = () => ({
     isOpen: scene.runs.value > 0,

@@ -1,5 +1,6 @@
 /**
- * A terminal's start state in the link: the bench of its first node, and what is typed there first.
+ * Links that open the terminal on a ZFS sandbox: the first node's disks (field `bench`) and the commands that set up
+ * its pool.
  * `#terminal?terminal=bench:2.4~6*4000787030016,type:zpool%20create%20tank%20raidz2%20sda…`
  */
 
@@ -30,7 +31,7 @@ export type BenchStartReading =
 
 export const benchFields = { bench: 'bench', lines: 'type' } as const;
 const limits = { lines: 8, lineLength: 2_000 } as const;
-/** A link sets up pools and does nothing else: nobody has a foreign command run in a terminal by a click. */
+/** Only pool setup commands are allowed, so that clicking a link cannot run arbitrary commands. */
 const allowedLine = /^zpool (create|add|checkpoint) [\w .:=/@%-]+$/;
 
 /** The start state as fields of the link. */
@@ -41,13 +42,16 @@ export function encodeBenchStart({ bench, lines }: BenchStart): Fields {
 /** The page with the terminal, and the name of the scene there. */
 const terminalPage = 'terminal';
 
-/** The way to the course's terminal, which then begins so. */
+/** Builds a link to the course's terminal with this start state. */
 export function terminalLink(lang: Lang, start: BenchStart): TerminalLink {
   const fragment = fragmentTo(terminalPage, encodeBenchStart(start));
   return { href: `${pagePath(lang, terminalPage)}${fragment}`, lines: start.lines };
 }
 
-/** The page's cluster with these disks. The reader composed the commands, so their output stays, even a refusal. */
+/**
+ * The page's cluster with these disks. The reader composed the commands, so their output stays visible, including
+ * errors.
+ */
 export function startWithBench(page: Start, host: string, { bench, lines }: BenchStart): Start {
   return {
     cluster: benchName(scenarioName(page), bench),
@@ -56,7 +60,7 @@ export function startWithBench(page: Start, host: string, { bench, lines }: Benc
   };
 }
 
-/** Reads what `encodeBenchStart` wrote, or says what of it cannot be. */
+/** Decodes and validates the fields written by `encodeZfsSandboxStart`. */
 export function decodeBenchStart(fields: Fields): BenchStartReading {
   const read = readBench(fields[benchFields.bench] ?? '');
   if (!read.ok) return read;

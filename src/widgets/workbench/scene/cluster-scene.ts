@@ -32,7 +32,10 @@ async function loadSetup(reference: StepsReference, lang: Lang) {
   return exercises.loadSetup(reference, lang);
 }
 
-/** What the setup is likely to run. Loading it first avoids restarting the setup for each family. */
+/**
+ * The programs that the setup is likely to run. Loading them first avoids restarting the setup for each program
+ * family.
+ */
 function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
   const own = setup.flatMap((entry) => {
     if (typeof entry === 'string') return wordsIn(entry);

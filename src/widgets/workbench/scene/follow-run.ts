@@ -1,4 +1,4 @@
-/** Brings a simulation to where another one is that ran elsewhere, and simulates only what is new. */
+/** Synchronises a simulation with one running in another window, simulating only the difference. */
 import type { Start } from '../../../course/start/start.ts';
 import type { JournalEntry, Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
@@ -14,7 +14,7 @@ export interface ShownRun {
 const isSame = (one: JournalEntry | undefined, other: JournalEntry | undefined) =>
   JSON.stringify(one) === JSON.stringify(other);
 
-/** True when what was shown before has changed, too, and not only gone on. */
+/** Returns true if the past changed, rather than the run only advancing. */
 export function followRun<W extends KernelWorld>(simulation: Simulation<W>, shown: ShownRun): boolean {
   const { entries, endMs, nowMs } = shown;
   // A demo that seeks can replace earlier inputs and leave the latest one as it was.

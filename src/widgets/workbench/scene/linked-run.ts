@@ -1,4 +1,4 @@
-/** Plays what the address, or the work that was kept for it, brings for a scene. */
+/** Opens a scene's run from the URL fragment or from the work saved for it. */
 import type { Fields, PartReading } from '../../ui/frame/fragment.ts';
 import { firstPart } from '../../ui/frame/kept-part.ts';
 import { benchFields, decodeBenchStart, startWithBench } from './bench-link.ts';
@@ -9,15 +9,15 @@ export const RUN_FIELD = 'run';
 
 type PresentPart = Exclude<PartReading, { kind: 'absent' }>;
 
-/** Where a run from a link begins, and on which machine its first lines are typed. */
+/** The scene that a link opens in, and the `session` in which its setup commands are typed. */
 export interface LinkedPlace {
   readonly scene: ClusterScene;
-  /** The scene's name: its part of the address. */
+  /** The scene's name, which is its key in the URL fragment. */
   readonly name: string;
   readonly session?: string;
   /** May a saved run begin with any other scenario? */
   readonly isFree?: boolean | undefined;
-  /** The widget itself reads a part that has no run. */
+  /** If set, a fragment part without a run is left to the widget. */
   readonly isRunOptional?: boolean;
 }
 
@@ -26,7 +26,10 @@ function isForScene({ isRunOptional }: LinkedPlace, part: PartReading): part is 
   return !isRunOptional || part.fields[RUN_FIELD] !== undefined;
 }
 
-/** Does what the address says. What cannot be read becomes a text that is no run, so that the scene says so. */
+/**
+ * Opens the run or ZFS sandbox in a fragment part. An unreadable part is passed on as an empty run, so that the scene
+ * reports it.
+ */
 export function follow(place: LinkedPlace, part: PresentPart): Promise<unknown> {
   if (!isForScene(place, part)) return Promise.resolve();
   const { scene, session = '', isFree } = place;
@@ -39,8 +42,8 @@ export function follow(place: LinkedPlace, part: PresentPart): Promise<unknown> 
 }
 
 /**
- * Acts on a part of the address only when it is another one than before: a click on a heading changes the address, too,
- * and must not take away what was typed since.
+ * Returns a handler that calls `act` only when the part has changed. Clicking a heading also changes the URL, and
+ * must not discard the work done since.
  */
 export function newParts(first: PartReading, act: (part: PresentPart) => void): (part: PartReading) => void {
   let before = JSON.stringify(first);
@@ -51,13 +54,13 @@ export function newParts(first: PartReading, act: (part: PresentPart) => void): 
   };
 }
 
-/** Wakes the scene with what was kept or the address says; whichever widget of the page comes first does so. */
+/** Loads the scene from its saved work or the URL. Only the first widget to call this has an effect. */
 export function wakeLinked(place: LinkedPlace): Promise<void> {
   const first = firstPart(place.name);
   return place.scene.wake(isForScene(place, first) ? () => follow(place, first) : undefined);
 }
 
-/** What came with the present run, by a link or from before a reload; undefined when it began here. */
+/** The fields that came with the current run, from a link or from before a reload; undefined for a fresh run. */
 export function linkedFields({ scene, name }: Pick<LinkedPlace, 'scene' | 'name'>): Fields | undefined {
   const part = firstPart(name);
   return part.kind === 'fields' && scene.source !== undefined ? part.fields : undefined;

@@ -1,8 +1,8 @@
-/** What a scene has to tell its reader besides the picture, as data: each widget says it in the reader's language. */
+/** A scene's status and error notices, as data. Widgets format them in the reader's language. */
 import type { ReplayStop } from '../../../course/run/replay.ts';
 import type { SavedRunProblem } from '../../../course/run/saved-run.ts';
 
-/** Why a link could not be used. The `bench-` ones: what of the disks or commands that it brings cannot be. */
+/** The reason why a link could not be used. The `bench-` codes mean invalid ZFS sandbox settings or commands. */
 export type DamagedLink = SavedRunProblem | 'other-scene' | 'bench-version' | 'bench-disks' | 'bench-lines';
 
 export type Notice =
@@ -14,18 +14,18 @@ export type Notice =
   | { readonly code: 'setup-failed'; readonly detail: string }
   /** The reader cancelled a setup. */
   | { readonly code: 'cancelled' }
-  /** The same inputs have led to another outcome than when the link was made: the rules have changed since. */
+  /** The replay's outcome differs from the one in the link, because the simulator has changed since. */
   | { readonly code: 'changed' }
-  /** A rule of the simulator failed; the scene stopped there. */
+  /** The simulator threw an exception, and the scene stopped. */
   | { readonly code: 'stumbled'; readonly detail: string }
   /** The simulator could not be loaded. */
   | { readonly code: 'not-loaded'; readonly detail: string }
   /** The clock ran without an input for too long. */
   | { readonly code: 'idle' }
-  /** "Until something happens" gave up after this much virtual time. */
+  /** "Skip to next event" gave up after this much virtual time. */
   | { readonly code: 'nothing-happened'; readonly hours: number };
 
-/** What an error says, whatever was thrown. */
+/** Returns the message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,4 +1,4 @@
-/** How fast virtual time runs while the page is looked at. Pure: the page clock brings the real milliseconds. */
+/** Advances virtual time at a chosen speed, or to the next event. The page clock supplies the real time. */
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { KernelWorld, SimEvent } from '../../../simulator/kernel/types.ts';
 import type { HasTime } from './page-clock.ts';
@@ -7,21 +7,21 @@ import type { HasTime } from './page-clock.ts';
 export type Pace = 'paused' | '1' | '10' | '60' | 'event';
 
 const FACTOR = { '1': 1, '10': 10, '60': 60 } as const;
-/** A page that was busy or asleep does not make up for more than this in one go. */
+/** The most real time to catch up on in one tick, after the page was busy or suspended. */
 const REAL_MS_PER_TICK_MAX = 250;
-/** Timers run in one go while looking for the next happening, so that the page stays responsive. */
+/** The most timers to fire per tick while skipping to the next event, so that the page stays responsive. */
 const TIMERS_PER_TICK_MAX = 400;
 
-/** Virtual milliseconds that pass at a steady pace in `realMs` milliseconds of the page's time. */
+/** Converts elapsed real time to virtual time at a fixed speed. */
 export function virtualMs(pace: Exclude<Pace, 'event'>, realMs: number): number {
   if (pace === 'paused') return 0;
   return Math.round(Math.min(Math.max(0, realMs), REAL_MS_PER_TICK_MAX) * FACTOR[pace]);
 }
 
-/** Time passes in pieces, between which the page may want to do something else. */
+/** Virtual time advances in steps of this size, between which the page can take over. */
 const PIECE_MS = 500;
 
-/** Lets up to `ms` virtual milliseconds pass, at least one piece of them; gives what is left when the time is up. */
+/** Advances by up to `ms`, and by at least one step. Returns the virtual time still due when the time slice ends. */
 export function passTime<W extends KernelWorld>(
   simulation: Simulation<W>,
   ms: number,
@@ -36,13 +36,13 @@ export function passTime<W extends KernelWorld>(
   return leftMs;
 }
 
-/** What counts as something: events that pass the filter, and text on a terminal. */
+/** Defines the activity that counts as the next event: noteworthy events and terminal output. */
 export interface Happenings<W extends KernelWorld> {
   readonly isNoteworthy: (event: SimEvent, world: Readonly<W>) => boolean;
   readonly outputCount: (world: Readonly<W>) => number;
 }
 
-/** Returns a function that tells whether something has happened since. */
+/** Returns a function that reports whether there has been any activity since this call. */
 export function watchNews<W extends KernelWorld>(
   simulation: Simulation<W>,
   { isNoteworthy, outputCount }: Happenings<W>,

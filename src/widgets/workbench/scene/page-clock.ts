@@ -1,21 +1,24 @@
-/** The only place where real time enters: tells how many milliseconds passed, as long as somebody can see the page. */
+/**
+ * Drives scenes from real time while the page is visible. This is the only place where real time enters the
+ * simulation.
+ */
 
 /**
- * Time is handed over in pieces of this many milliseconds: fast enough for output to appear at once, slow enough to cost
- * little. Inputs then come at round times, which makes links shorter.
+ * Elapsed time is reported in multiples of this: short enough for output to appear at once, long enough to be cheap.
+ * Inputs then have round timestamps, which makes links shorter.
  */
 export const TICK_MS = 50;
 
-/** What may be computed in one go, so that keys and clicks are answered at once. */
+/** The time slice for one tick, short enough to keep keys and clicks responsive. */
 const COMPUTING_MS = 6;
 
-/** False when the work in hand had better go on a moment later. */
+/** Returns false once the current time slice is used up. */
 export type HasTime = () => boolean;
 
 /**
- * Calls `tick` up to 20 times a second with the real milliseconds that have passed, and again with 0 as long as it left
- * work: it says so with `true`. Rests while the page is hidden. Each call is a task of its own and none of a frame's:
- * keys, clicks and pictures come first.
+ * Calls `tick` up to 20 times a second with the elapsed real time, and again at once while it returns true for
+ * unfinished work. Pauses while the page is hidden. Each call is a separate task outside animation frames, so input
+ * and rendering take priority.
  */
 export function runPageClock(tick: (realMs: number, hasTime: HasTime) => boolean): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -16,7 +16,7 @@ const HOUR_MS = 3_600_000;
 /** "Skip to next event" gives up after this much virtual time. */
 const SEARCH_HOURS_MAX = 24;
 
-/** A moment of a run: inputs seen and virtual time. */
+/** A point in a run: the number of inputs applied and the virtual time. */
 export interface SceneMark {
   readonly position: number;
   readonly atMs: number;
@@ -28,15 +28,15 @@ type TakeBack = 'undos' | 'resets';
 
 export class Playback<W extends KernelWorld> {
   readonly status: Signal<SceneStatus> = signal('asleep');
-  /** Rises when the World may look different. */
+  /** Incremented when the World may have changed visibly. */
   readonly version = signal(0);
-  /** Rises when views should follow the World and the clock: with each change, but rarely while only time passes. */
+  /** Incremented when views should update: on each change, but rarely while only time passes. */
   readonly redraws = signal(0);
-  /** Rises when the past changed (rewind, undo, reset): what was drawn before must be drawn anew. */
+  /** Incremented when the past changes (rewind, undo, reset), so views must redraw from scratch. */
   readonly generation = signal(0);
-  /** Rises with each fresh run: start, reset, another saved run. */
+  /** Incremented for each new run: start, reset or another saved run. */
   readonly runs = signal(0);
-  /** Rises when `restore` replaces the journal. */
+  /** Incremented when `restore` replaces the journal. */
   readonly restores = signal(0);
   /** Virtual time at which the setup ended and the run began. */
   readonly startMs = signal(0);
@@ -44,7 +44,7 @@ export class Playback<W extends KernelWorld> {
   readonly endMs = signal(0);
   readonly isInPast = signal(false);
   readonly canUndo = signal(false);
-  /** Another window lets the time of this cluster pass. */
+  /** Another window drives this cluster's clock. */
   readonly isLed = signal(false);
   /** Another tab owns the run. Time stands still here, whatever the pace. */
   readonly isSuspended = signal(false);
@@ -62,7 +62,7 @@ export class Playback<W extends KernelWorld> {
   #paceBeforeRewind: Pace | undefined;
   #paceBeforeIdle: Pace | undefined;
   #searchedMs = 0;
-  /** Virtual time that should have passed already, had there been time to compute it. */
+  /** Virtual time that is due but has not been computed yet. */
   #owedMs = 0;
   #seen = 0;
   #shellWork = NO_WORK;
@@ -71,17 +71,17 @@ export class Playback<W extends KernelWorld> {
     this.#defaultPace = defaultPace;
   }
 
-  /** The World now; undefined until the simulator is there. */
+  /** The current World; undefined until the simulator has loaded. */
   get world(): Readonly<W> | undefined {
     return this.current?.simulation.world;
   }
 
-  /** What the run's commands have cost so far, including those that were undone. */
+  /** The work done by the run's commands so far, including undone ones. */
   get shellWork(): ShellWork {
     return this.#shellWork;
   }
 
-  /** Calls back when an input is taken back or a run with inputs begins again. Returns a function that stops it. */
+  /** Calls back when an input is undone or a run with inputs is reset. Returns a function that unsubscribes. */
   onTakeBack(listener: (kind: TakeBack) => void): () => void {
     this.#takeBackListeners.add(listener);
     return () => this.#takeBackListeners.delete(listener);
@@ -91,7 +91,7 @@ export class Playback<W extends KernelWorld> {
     for (const listener of this.#takeBackListeners) listener(kind);
   }
 
-  /** Does something to the cluster now. In the past this cuts off what came later. */
+  /** Applies inputs now. After a rewind, this discards the rest of the run. */
   apply(...inputs: readonly Input[]): void {
     const left = [...inputs];
     this.current?.runtime.prefetch?.(inputs);
@@ -107,7 +107,7 @@ export class Playback<W extends KernelWorld> {
     }, left);
   }
 
-  /** Lets a number of virtual milliseconds pass, whatever the pace is. */
+  /** Advances virtual time by `ms`, regardless of the speed. */
   advance(ms: number): void {
     let targetMs: number | undefined;
     this.change((simulation) => {
@@ -134,7 +134,7 @@ export class Playback<W extends KernelWorld> {
     this.notice.value = { code: 'idle' };
   }
 
-  /** Shows the cluster as it was at a virtual millisecond, and holds the clock there. */
+  /** Rewinds to a virtual time and pauses there. */
   rewindTo(atMs: number): void {
     const pace = this.#paceBeforeRewind ?? this.#paceBeforeIdle ?? this.pace.peek();
     this.change((simulation) => {
@@ -152,7 +152,7 @@ export class Playback<W extends KernelWorld> {
     this.setPace(pace ?? this.#defaultPace);
   }
 
-  /** Takes back the last thing a person did. */
+  /** Undoes the user's last input. */
   undo(): void {
     this.change((simulation, { isHousekeeping, prepare }) => {
       const done = simulation.journal.entries.slice(0, simulation.position);
@@ -166,12 +166,12 @@ export class Playback<W extends KernelWorld> {
     });
   }
 
-  /** The present moment, to come back to. */
+  /** Returns the current point in the run, for `returnTo`. */
   mark(): SceneMark {
     return { position: this.current?.simulation.position ?? 0, atMs: this.nowMs.peek() };
   }
 
-  /** Makes the run what it was at `mark`; what came later is gone. */
+  /** Truncates the run at a mark, discarding everything after it. */
   returnTo({ position, atMs }: SceneMark): void {
     this.change((simulation) => {
       simulation.truncate(position, atMs);
@@ -188,10 +188,7 @@ export class Playback<W extends KernelWorld> {
     });
   }
 
-  /**
-   * Called by the page clock: `realMs` milliseconds of the page's time have passed. True when the time did not suffice
-   * to compute what they bring: the next call goes on with it.
-   */
+  /** Called by the page clock with the elapsed real time. Returns true if work is left for the next call. */
   tick(realMs: number, hasTime: HasTime = () => true): boolean {
     if (this.pending.peek()) return false;
     const pace = this.pace.peek();

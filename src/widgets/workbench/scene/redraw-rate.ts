@@ -7,12 +7,12 @@ const QUIET_INTERVAL_MS = 1000;
 export class RedrawRate {
   #quietMs = 0;
 
-  /** Call it for anything but a tick without news. */
+  /** Call this for every change other than an idle tick. */
   restart(): void {
     this.#quietMs = 0;
   }
 
-  /** Counts a tick without news, and tells whether to draw it. */
+  /** Counts an idle tick and returns whether to draw it. */
   isDue(realMs: number): boolean {
     const startsInterval = (this.#quietMs % QUIET_INTERVAL_MS) + realMs >= QUIET_INTERVAL_MS;
     this.#quietMs += realMs;

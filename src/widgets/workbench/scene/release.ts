@@ -13,13 +13,13 @@ function chosenRelease(): PveRelease {
   return RELEASES.find((release) => release === stored) ?? '9.1';
 }
 
-/** Begins anew with this release, here and from now on wherever a cluster may have it. */
+/** Restarts the scene with this release, and saves it as the choice for all clusters that support it. */
 export function chooseRelease(scene: ClusterScene, release: PveRelease): Promise<void> {
   storeOrReport(STORAGE_KEY, release);
   return scene.begin({ ...scene.origin, release });
 }
 
-/** A run in which nobody has done anything yet begins with the release chosen for the course. */
+/** Restarts an untouched run with the release chosen for the course. */
 export async function followRelease(scene: ClusterScene): Promise<void> {
   const start = { ...scene.pageStart, release: chosenRelease() };
   const isUntouched =

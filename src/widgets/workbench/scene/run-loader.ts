@@ -17,7 +17,7 @@ export interface LoadedRun<W extends KernelWorld> {
   readonly runtime: SceneRuntime<W>;
   readonly simulation: Simulation<W>;
   readonly start: Start;
-  /** Where `reset` leads. */
+  /** The Start that `reset` returns to. */
   readonly origin: Start;
   /** The saved text it was opened from. */
   readonly source?: string;
@@ -25,7 +25,7 @@ export interface LoadedRun<W extends KernelWorld> {
   readonly shellWork?: ShellWork;
 }
 
-/** The cluster's name without release and bench. */
+/** The cluster's name without its release and ZFS sandbox suffixes. */
 function baseName(start: Start): string {
   return splitRelease(splitName(scenarioName(start)).lab).lab;
 }
@@ -34,7 +34,10 @@ function baseName(start: Start): string {
 const SMALL_INTEGER_MAX = 2 ** 30;
 const EVENTS_PER_STEP = 5000;
 
-/** After that time V8 converts each older event when it is next read. In one task, that takes a second. */
+/**
+ * Beyond `SMALL_INTEGER_MAX`, V8 converts each older event when it is next read. That takes a second, so do it in
+ * steps.
+ */
 function* readAllEvents({ events, kernel }: KernelWorld): Task<void> {
   if (kernel.nowMs < SMALL_INTEGER_MAX) return;
   for (let from = 0; from < events.length; from += EVENTS_PER_STEP) {
@@ -68,7 +71,7 @@ export class RunLoader<W extends KernelWorld> {
     return { runtime: this.#runtime, simulation: yield* this.#runtime.build(start), start, origin: start };
   }
 
-  /** The page's own Start, and why the link was not used. */
+  /** Falls back to the page's own Start, with a notice that explains why the link was not used. */
   *refuse(problem: DamagedLink, detail?: string): Task<LoadedRun<W>> {
     return { ...(yield* this.fresh(this.#pageStart)), notice: { code: 'damaged', problem, detail } };
   }

@@ -1,4 +1,4 @@
-/** What a scene downloads when it wakes: the simulator and the link codec. Types only. */
+/** The interface of the code that a scene loads lazily: the simulator and the link codec. Types only. */
 
 import type { Task } from '../../../course/base/task.ts';
 import type { encodeRun, readRun } from '../../../course/run/saved-run.ts';
@@ -13,11 +13,11 @@ export interface SceneRuntime<W extends KernelWorld> extends Happenings<W> {
   readonly build: (start: Start) => Task<Simulation<W>>;
   /** Starts all downloads that these inputs are likely to need, so that they run in parallel. */
   readonly prefetch?: (inputs: readonly Input[]) => void;
-  /** Applies what every run needs first (logins). */
+  /** Applies the inputs that every run needs first (logins). */
   readonly prepare: (simulation: Simulation<W>) => void;
   /** Inputs that widgets send by themselves: `undo` does not count them. */
   readonly isHousekeeping: (input: Input) => boolean;
-  /** Of all shells on the page. */
+  /** The total work of all shells on the page. */
   readonly totalWork?: ShellWork;
   readonly outcomeOf: (world: Readonly<W>) => string;
   readonly encodeRun: typeof encodeRun;

@@ -1,4 +1,4 @@
-/** The scene of a page as the stage of a play or a lab. */
+/** Adapts a scene so that demo and lab scripts can run against it. */
 import type { Stage } from '../../../course/script/stage.ts';
 import type { ClusterScene } from './page-scenes.ts';
 

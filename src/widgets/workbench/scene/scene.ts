@@ -1,4 +1,6 @@
-/** One running cluster of a page, shared by every widget that names it: starts, opens and saves its runs. */
+/**
+ * A scene is a running simulation, shared by every widget on the page that names it. It starts, opens and saves runs.
+ */
 import { batch, type ReadonlySignal } from '@preact/signals';
 import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { type Task, waitFor } from '../../../course/base/task.ts';
@@ -14,7 +16,7 @@ import type { SceneRuntime } from './runtime.ts';
 import { TaskRunner } from './task-runner.ts';
 
 export interface SceneConfig<W extends KernelWorld> {
-  /** Where the page begins without a link. */
+  /** The initial state when no link applies. */
   readonly start: Start;
   /** The pace a fresh run starts with. */
   readonly pace: Exclude<Pace, 'event'>;
@@ -63,7 +65,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return this.current?.start ?? this.pageStart;
   }
 
-  /** Where `reset` leads. */
+  /** The Start that `reset` returns to. */
   get origin(): Start {
     return this.current?.origin ?? this.pageStart;
   }
@@ -89,7 +91,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return (code === 'partial' || code === 'damaged') && this.mark().position === this.#loadedPosition;
   }
 
-  /** The whole run, also what lies after the moment that is shown; undefined while there is none. */
+  /** The whole run, including the part after a rewind point; undefined while there is none. */
   get run(): SavedRun | undefined {
     if (!this.current) return undefined;
     const { start, simulation } = this.current;
@@ -126,7 +128,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     if (this.#request) await this.begin(this.origin);
   }
 
-  /** Begins at the page's Start and says why the link was not used. */
+  /** Begins at the page's Start, with a notice that explains why the link was not used. */
   refuse(problem: DamagedLink): Promise<void> {
     return this.#replace((loader) => loader.refuse(problem));
   }
@@ -147,7 +149,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return this.#replace((loader) => loader.replay(run, origin));
   }
 
-  /** Shows what the same scene in another window shows. */
+  /** Mirrors the same scene in another window. */
   follow(shown: ShownRun): void {
     const isBuilding = this.#followed && isSameStart(this.#followed.scenario, shown.scenario);
     if (!isBuilding && (this.#runner.isRunning || !isSameStart(shown.scenario, this.start))) {

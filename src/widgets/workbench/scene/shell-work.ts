@@ -1,4 +1,4 @@
-/** What the commands of one run have cost, in the measures of `shell/limits.ts`. */
+/** The work done by one run's commands, in the units of `shell/limits.ts`. */
 export interface ShellWork {
   readonly steps: number;
   readonly units: number;
@@ -6,7 +6,7 @@ export interface ShellWork {
 
 export const NO_WORK: ShellWork = { steps: 0, units: 0 };
 
-/** The returned function adds what `total` has grown by since this call. */
+/** Starts measuring. The returned function adds the growth of `total` since this call to its argument. */
 export function meterWork(total = NO_WORK): (earlier?: ShellWork) => ShellWork {
   const { steps, units } = total;
   return (earlier = NO_WORK) => ({

@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { Pace } from './pace.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-/** A clock that runs fast moves four or five times a second, and not with each picture of the page. */
+/** The display step per speed, so that a fast clock updates four or five times a second instead of on every frame. */
 const STEP_MS: Readonly<Record<Pace, number>> = {
   paused: 1_000,
   '1': 1_000,
@@ -21,7 +21,7 @@ export function useShownTime(scene: ClusterScene): { readonly nowMs: ReadonlySig
       void scene.redraws.value;
       const nowMs = scene.nowMs.peek();
       const roundMs = nowMs - ((nowMs - scene.startMs.value) % STEP_MS[scene.pace.value]);
-      // Larger steps are no reason for a clock to go back.
+      // Switching to a larger step must not make the clock go backwards.
       lastMs.current = lastMs.current <= nowMs ? Math.max(lastMs.current, roundMs) : roundMs;
       return lastMs.current;
     }),

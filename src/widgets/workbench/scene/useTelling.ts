@@ -1,25 +1,27 @@
-/** What a widget tells of its scene, told anew a moment after something has happened. */
+/** Derives a view from a scene's World, and recomputes it at a throttled rate when the World changes. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { download } from '../../ui/frame/download.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-/** Telling may cost more than a frame: so long a pause at least, and where it takes long a longer one. */
+/**
+ * The bounds of the pause between updates. An update can take longer than a frame, and slower ones get longer pauses.
+ */
 const PAUSE_MS = { least: 400, most: 1000 } as const;
-/** Pauses are so many times as long as the telling before them: the rest is for keys and clicks. */
+/** The pause as a multiple of the last update's duration, which leaves the remaining time for input. */
 const REST = 20;
 
 interface Subject {
-  /** What else the telling depends on. */
+  /** Other dependencies of the view. */
   readonly about: readonly unknown[];
-  /** Does it change while time passes and nothing happens? */
+  /** Whether the view changes as time passes, even without events. */
   readonly followsTime?: boolean;
-  /** A hidden widget keeps what it was told last. */
+  /** A hidden widget keeps its last view. */
   readonly isShown?: boolean;
 }
 
-/** `load` brings what is needed to `tell`; it comes to the page with the simulator. Undefined until then. */
+/** `load` imports the module that `compute` needs. Returns undefined until it and the simulator have loaded. */
 export function useTelling<Late, Told>(
   scene: ClusterScene,
   load: () => Promise<Late>,
@@ -27,7 +29,7 @@ export function useTelling<Late, Told>(
   { about, followsTime = false, isShown = true }: Subject,
 ): Told | undefined {
   const [told, setTold] = useState<Told | undefined>(undefined);
-  /** To ask for it each time costs as much as to tell. */
+  /** Cached, because importing it each time costs as much as computing the view. */
   const late = useRef<Late>();
   useEffect(() => {
     if (!isShown) return undefined;
@@ -41,12 +43,12 @@ export function useTelling<Late, Told>(
       const beganMs = performance.now();
       const news = tell(late.current, scene.world);
       const toldMs = performance.now() - beganMs;
-      // To reckon and to draw are a task each: a key that is pressed meanwhile need not wait for both.
+      // Compute and render in separate tasks to keep input responsive.
       await new Promise((resolve) => setTimeout(resolve));
       if (isGone) return;
       const drawnFromMs = performance.now();
       setTold(() => news);
-      // It is drawn before this goes on.
+      // Let the render finish, so that its cost is measured.
       await undefined;
       const costMs = toldMs + performance.now() - drawnFromMs;
       pauseMs = Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, REST * costMs));

@@ -13,7 +13,7 @@ const KEYS = [
   ['keyDown', 'keyDownLabel', plain('ArrowDown')],
 ] as const;
 
-/** The field keeps the focus, and a phone its keyboard. */
+/** Keeps the focus in the field, so that a phone's keyboard stays open. */
 const keepFocus = (event: Event) => event.preventDefault();
 
 interface Props {

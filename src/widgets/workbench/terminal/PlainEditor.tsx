@@ -1,4 +1,4 @@
-/** The file that nano has open, as an ordinary text field: for screen readers, phones, and whoever likes it better. */
+/** Shows the file open in nano as an ordinary text field, for screen readers, phones and users who prefer it. */
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { EditorView } from '../../../shell/programs/nano/editor-view.ts';
@@ -7,7 +7,7 @@ import type { TerminalText } from './texts.ts';
 interface Props {
   readonly text: Texts<TerminalText>;
   readonly editor: EditorView;
-  /** Gives nano the bytes of keys. */
+  /** Sends key bytes to nano. */
   readonly type: (data: string) => void;
 }
 
@@ -77,7 +77,7 @@ function Choice({ text, editor: { question }, type }: Props) {
 function TextField({ text, editor, type }: Props) {
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
-  /** What nano has. The field may hold more: each letter would be an input of its own. */
+  /** The text that nano has. Edits are sent in batches, because each letter would otherwise be a separate input. */
   const known = useRef('');
   useLayoutEffect(() => {
     known.current = editor.text;

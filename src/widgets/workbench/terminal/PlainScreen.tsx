@@ -1,4 +1,4 @@
-/** The terminal as plain HTML: a log and an input field. Works before anything else is loaded, and for everybody. */
+/** The terminal as plain, accessible HTML: a log and an input field. Works before anything else has loaded. */
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
@@ -90,7 +90,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
       translate={false}
     >
       {lines.map((line, at) => (
-        // The position is the identity of a line: what was printed does not move.
+        // The line number is a stable key, because printed lines never move.
         <LogLine key={view.lines.length - lines.length + at} line={line} highlight={highlight} />
       ))}
     </div>

@@ -1,4 +1,4 @@
-/** For whoever knows that the real program answers otherwise: a report for the clipboard. Nothing is sent. */
+/** A form for reporting a difference from the real program. The report is copied to the clipboard; nothing is sent. */
 import { useId, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
@@ -11,7 +11,7 @@ interface Props {
   readonly text: Texts<TerminalText>;
   readonly scene: ClusterScene;
   readonly view: SessionView;
-  /** Address that brings the present run back. */
+  /** Returns a URL that restores the current run. */
   readonly link: () => string;
 }
 

@@ -1,4 +1,4 @@
-/** The full terminal in its place on the page, with a log region that speaks for it. */
+/** Mounts the full (xterm.js) terminal, with live regions for screen readers. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -19,19 +19,19 @@ interface Props extends OutputOptions {
   readonly view: SessionView;
   readonly linesBack: number | undefined;
   readonly mount: ScreenChoice['mount'];
-  /** Was somebody typing into the plain field, which this takes the place of? They go on typing here. */
+  /** Whether to take over the focus from the plain field that this replaces. */
   readonly takesFocus: boolean;
 }
 
-/** Has the plain field the focus? To be asked before it is taken away. */
+/** Whether the plain field has the focus. Call this before it is unmounted. */
 export function isPlainFocused(): boolean {
   return document.activeElement?.matches('.term-entry input') ?? false;
 }
 
-/** What was printed since the last time, for screen readers, in portions that can be listened to. */
+/** Announces new output to screen readers, in portions of limited length. */
 function Speaker({ text, view }: Pick<Props, 'text' | 'view'>) {
   const before = useRef(view.lines);
-  // Each turn has paragraphs of its own: what is said stays as it is until there is more, and is not said again.
+  // Each announcement gets new paragraphs, which stay unchanged until the next one, so nothing is read twice.
   const [{ turn, spoken }, speak] = useState<{ readonly turn: number; readonly spoken: readonly string[] }>({
     turn: 0,
     spoken: [],
@@ -52,7 +52,7 @@ function Speaker({ text, view }: Pick<Props, 'text' | 'view'>) {
   );
 }
 
-/** The line being typed, for screen readers: whoever recalls or completes a command hears which one it is. */
+/** Announces the current line to screen readers after history recall or completion. */
 function LineSpeaker({ desk, host }: { readonly desk: Desk; readonly host: string }) {
   const { text } = desk.shownLine(host);
   const before = useRef(text);
@@ -92,7 +92,7 @@ export function RichScreen({
     if (takesFocus) mounted.focus();
     return () => mounted.dispose();
   }, [mount, scene, desk]);
-  // To make a new screen for each machine would take longer than a click may.
+  // Reuse the terminal across hosts, because creating one is too slow for a tab click.
   useLayoutEffect(
     () => screen.current?.show(host, text('input', { host }), { highlight, outputFrom }),
     [mount, scene, desk, host, String(highlight), outputFrom],

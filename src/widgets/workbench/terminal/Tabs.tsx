@@ -1,4 +1,4 @@
-/** One tab per machine, with the keys that tabs have everywhere: arrows, Home, End. */
+/** One tab per host, with the standard keyboard navigation: arrows, Home, End. */
 import { useComputed } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import '../../ui/drawings/tones.css';
@@ -62,7 +62,7 @@ export function Tabs({ text, scene, hosts, active, panelId, hideStates, onChoose
     const host = index === undefined ? undefined : hosts[index];
     if (host === undefined || index === undefined) return;
     event.preventDefault();
-    // First the focus: after a change the page would have to be laid out for it.
+    // Focus first, because focusing after the change would force a layout.
     list.current?.querySelectorAll('button')[index]?.focus();
     onChoose(host);
   };

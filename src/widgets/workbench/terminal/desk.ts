@@ -1,4 +1,4 @@
-/** What lies before the person at the keyboard: the tab in front, the line being typed on each machine, what Tab offered. */
+/** Controls terminal input: the active tab, the line being edited on each host, and completion hints. */
 
 import { batch, type Signal, signal } from '@preact/signals';
 import { searchLabel } from '../../../shell/lineeditor/history.ts';
@@ -16,13 +16,13 @@ import { loadCompletion, prefetchLine, prefetchWhileTyping, tryComplete } from '
 import type { ShownLine } from './edit-line.ts';
 import { pendingLine } from './pending-line.ts';
 
-/** Something the line being typed has to say. */
+/** A hint about the line being edited. */
 export type Hint =
   | ({ readonly kind: 'paste' } & PasteProblem)
   | { readonly kind: 'candidates'; readonly words: readonly string[] }
   | { readonly kind: 'search'; readonly query: string };
 
-/** What somebody who looks at the terminal sees of the person at the keyboard. */
+/** The visible input state: the active session and its current line. */
 export interface ShownDesk {
   readonly session: string;
   readonly text: string;
@@ -34,12 +34,12 @@ export class Desk {
   readonly isLeaving = signal(false);
   readonly hint: Signal<Hint | undefined> = signal(undefined);
 
-  /** Called when a person types or runs something, before it takes effect. */
+  /** Called when the user types or runs something, before it takes effect. */
   onHands: (() => void) | undefined;
 
   readonly #scene: ClusterScene;
   readonly #lines = new Map<string, Signal<Line>>();
-  /** Lines given before the simulator was there. */
+  /** Inputs queued until the simulator has loaded. */
   readonly #early: (() => void)[] = [];
   #isHeld = false;
   #size = { columns: 80, rows: 24 };
@@ -79,7 +79,7 @@ export class Desk {
     return this.#line(session).value;
   }
 
-  /** The same as the full terminal shows it: nothing of a password, the search in place of the prompt. */
+  /** The line as the full terminal shows it: a password is hidden, and a history search replaces the prompt. */
   shownLine(session: string): ShownLine & { readonly replacesPrompt?: boolean } {
     const line = this.line(session);
     const label = searchLabel(line);
@@ -95,12 +95,12 @@ export class Desk {
     this.hint.value = undefined;
   }
 
-  /** The focus has gone elsewhere: Tab completes again next time. */
+  /** Call this on blur, so that Tab completes again instead of leaving the terminal. */
   stay(): void {
     this.isLeaving.value = false;
   }
 
-  /** The size of the terminal on the page; the session learns it with the next line. */
+  /** Records the terminal's size. It is sent to the session with the next input. */
   resize(columns: number, rows: number): void {
     this.#size = { columns, rows };
   }
@@ -111,7 +111,7 @@ export class Desk {
     this.#line(session).value = withText(this.#line(session).peek(), text, cursor);
   }
 
-  /** Takes over what a field of the browser holds, if it differs. */
+  /** Adopts the text and cursor of an input field if they differ. */
   syncLine(session: string, text: string, cursor: number): void {
     const line = this.#line(session).peek();
     if (line.text !== text || line.cursor !== cursor) this.setLine(session, text, cursor);
@@ -121,7 +121,7 @@ export class Desk {
     return searchLabel(this.#line(session).peek()) !== undefined;
   }
 
-  /** Text at the cursor; while the history is searched, it belongs to the search. */
+  /** Inserts text at the cursor, or into the query during a history search. */
   insert(session: string, typed: string): void {
     if (this.#mode(session) === 'keys') {
       this.#typeRaw(session, typed);
@@ -177,7 +177,7 @@ export class Desk {
 
   press(session: string, key: Key): void {
     if (this.#mode(session) === 'keys') {
-      // The plain field has what was typed before the key; the full terminal gives each key at once.
+      // The plain field buffers the text typed before this key; the full terminal sends each key at once.
       this.#typeRaw(session, this.#line(session).peek().text + bytesOf(key));
       this.#line(session).value = EMPTY_LINE;
       return;
@@ -192,19 +192,19 @@ export class Desk {
     });
   }
 
-  /** Gives the line away, as Enter does. */
+  /** Submits the line, as Enter does. */
   submit(session: string): void {
     this.press(session, { name: 'Enter', ctrl: false, alt: false });
   }
 
-  /** Runs a command of the text: in the tab of its machine, whatever was being typed there stays. */
+  /** Runs a command from the lesson text in its host's tab, keeping any half-typed line. */
   run(session: string, line: string): void {
     this.onHands?.();
     this.choose(session);
     this.#send(session, line);
   }
 
-  /** Shows a line being typed by somebody else than the person at the keyboard, in the tab of its machine. */
+  /** Shows a line typed by a demo or another window in its host's tab. */
   demonstrate(session: string, text: string): void {
     if (this.active.peek() !== session) this.choose(session);
     this.#line(session).value = withText(EMPTY_LINE, text);
@@ -217,7 +217,7 @@ export class Desk {
     return { session, text: this.#mode(session) === 'secret' ? '' : text };
   }
 
-  /** Forgets what was being typed everywhere. */
+  /** Discards the lines being edited in all sessions. */
   clear(): void {
     for (const line of this.#lines.values()) line.value = EMPTY_LINE;
     this.hint.value = undefined;
@@ -233,7 +233,7 @@ export class Desk {
     return fresh;
   }
 
-  /** What the line editor may look at: the history only where a command is typed, words only once they are there. */
+  /** The line editor's context: history only at a command prompt, and completions only once their code has loaded. */
   #surroundings(session: string) {
     const { world } = this.#scene;
     const state = world?.shell.sessions[session];
@@ -311,7 +311,7 @@ export class Desk {
 
 const desks = new WeakMap<ClusterScene, Desk>();
 
-/** Each desk of this page with its scene. */
+/** The page's terminal controllers with their scenes. */
 export const pageDesks = announced<{ readonly scene: ClusterScene; readonly desk: Desk }>();
 
 function keepLineAcrossReload(scene: ClusterScene, desk: Desk): void {
@@ -321,7 +321,7 @@ function keepLineAcrossReload(scene: ClusterScene, desk: Desk): void {
   }
 }
 
-/** The desk of a scene: terminal and player of one scene sit at the same one. */
+/** Returns a scene's controller, which its terminal and its demo player share. */
 export function deskOf(scene: ClusterScene, hosts: readonly string[]): Desk {
   const known = desks.get(scene);
   if (known) return known;

@@ -1,6 +1,6 @@
-/** Escape sequences that show a line being edited, whatever it looked like before; pure. */
+/** Builds the escape sequences that redraw a line being edited. Pure functions. */
 
-/** The line after its prompt, and where the cursor stands in it (characters). */
+/** The line after its prompt, and the cursor's character offset in it. */
 export interface ShownLine {
   readonly text: string;
   readonly cursor: number;
@@ -17,8 +17,8 @@ function right(columns: number): string {
 }
 
 /**
- * Replaces `before` by `after`. `startColumn` is where the prompt ends on its last row, `columns` the width of the
- * terminal. The cursor stands where `before` put it.
+ * Replaces `before` with `after`. `startColumn` is where the prompt ends on its last row, and `columns` is the
+ * terminal's width. The cursor must be at `before.cursor`.
  */
 export function redraw(
   startColumn: number,
@@ -40,7 +40,7 @@ export function redraw(
   return toStart + coloured + wrap + toCursor;
 }
 
-/** What to write before the line is given away (Enter, Ctrl-C): the cursor goes to its end. */
+/** Moves the cursor to the end of the line, before Enter or Ctrl-C. */
 export function leave(startColumn: number, columns: number, line: ShownLine): string {
   return redraw(startColumn, columns, line, { text: line.text, cursor: line.text.length });
 }

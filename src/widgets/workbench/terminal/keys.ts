@@ -1,4 +1,4 @@
-/** Which keys of the browser go to the shell, by name. */
+/** Decides which key presses go to the shell and which to the browser. */
 import type { Key } from '../../../shell/lineeditor/key.ts';
 
 /** The key of a DOM event. */
@@ -9,13 +9,13 @@ export function keyOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey'>):
 }
 
 const NAMED_FOR_DESK = new Set(['Enter', 'ArrowUp', 'ArrowDown', 'Escape']);
-/** Ctrl combinations that a plain field gives to the shell; the others stay the browser's (select all, paste). */
+/** Ctrl combinations that the plain field sends to the shell. The browser handles the others (select all, paste). */
 const CTRL_FOR_DESK = new Set(['c', 'd', 'k', 'l', 'r', 'u', 'z']);
 
 export interface FieldState {
   /** Text is selected: Ctrl-C copies it. */
   readonly hasSelection: boolean;
-  /** After Escape: Tab leaves. */
+  /** Set after Escape, when Tab leaves the terminal. */
   readonly isLeaving: boolean;
   /** While the history is searched, letters belong to the search. */
   readonly isSearching: boolean;

@@ -1,8 +1,8 @@
-/** What has been printed between two looks at a log. */
+/** Finds the lines added to a log since it was last read. */
 
 const LINES_MAX = 20;
 
-/** New lines, at most twenty, and how many more there are. A log that got shorter starts anew and says nothing. */
+/** Returns at most twenty new lines and the number omitted. A log that has become shorter yields none. */
 export function newLines(
   before: readonly string[],
   after: readonly string[],

@@ -1,4 +1,4 @@
-/** Turns a session's output and the line being typed into what a terminal must be sent next. */
+/** Computes the incremental terminal output that displays a session's text and the line being typed. */
 import type { OutputChunk } from '../../../shell/types.ts';
 import { redraw, type ShownLine } from './edit-line.ts';
 import { colourChunk, colourCommandLine, firstChunk, type OutputOptions } from './line-style.ts';
@@ -10,17 +10,17 @@ const CLEAR_ALL = '\u001b[0m\u001b[H\u001b[2J\u001b[3J';
 export interface Picture extends OutputOptions {
   readonly output: readonly OutputChunk[];
   readonly session: string;
-  /** Another number: the output before is not the same any more. */
+  /** Changes when earlier output is no longer valid. */
   readonly generation: number;
   readonly columns: number;
-  /** What stands on the cursor's line behind the prompt; `replacesPrompt` while searching the history. */
+  /** The input after the prompt. `replacesPrompt` is set during a history search. */
   readonly line: ShownLine & { readonly replacesPrompt?: boolean };
 }
 
 export class Painter {
   readonly #send: (text: string) => void;
   #screen: Screen = EMPTY_SCREEN;
-  /** How many chunks of the output are on the screen; undefined = nothing is, not even an empty screen. */
+  /** The number of output chunks already drawn; undefined forces a full repaint. */
   #seen: number | undefined;
   #generation = -1;
   #session = '';
@@ -31,12 +31,12 @@ export class Painter {
     this.#send = send;
   }
 
-  /** Forgets what is on the screen: the next painting starts from an empty one. */
+  /** Makes the next paint start from a cleared screen. */
   forget(): void {
     this.#seen = undefined;
   }
 
-  /** The same picture in another width. */
+  /** Paints the last state again at another width. */
   repaint(columns: number): void {
     if (this.#last) this.paint({ ...this.#last, columns });
   }
@@ -71,7 +71,7 @@ export class Painter {
     if (text !== '') this.#send(text);
   }
 
-  /** The last line as the programs left it. */
+  /** The last output line, without the user's input. */
   #bare(): ShownLine {
     return { text: this.#screen.last, cursor: this.#screen.column };
   }

@@ -1,10 +1,10 @@
-/** The commands that make a pool, in the order in which its vdevs come. */
+/** Builds the `zpool` commands that create a pool from a list of vdevs. */
 
 import { vdevWords } from '../../../simulator/zfs/planner/words.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
 
-/** A vdev of the pool, or a device that stands alone. */
+/** A vdev or a single device of the pool. */
 export interface LineVdev {
   readonly purpose: 'data' | 'special' | 'log' | 'cache' | 'spare';
   readonly layout: Layout;
@@ -13,8 +13,8 @@ export interface LineVdev {
 }
 
 /**
- * Vdevs that one command can bring: of one purpose and one ashift. A single disk behind a mirror or raidz would become
- * one of its members, so it needs a command of its own.
+ * Groups vdevs that one command can add: those with the same purpose and ashift. A single disk after a mirror or
+ * raidz would become one of its members, so it needs its own command.
  */
 function batches(vdevs: readonly LineVdev[]): readonly (readonly LineVdev[])[] {
   const found: LineVdev[][] = [];
@@ -29,7 +29,7 @@ function batches(vdevs: readonly LineVdev[]): readonly (readonly LineVdev[])[] {
   return found;
 }
 
-/** What `zpool` compares: its logs, caches and spares are left out. */
+/** Counts the mismatches that `zpool` would reject. Logs, caches and spares are not compared. */
 function concerns(vdevs: readonly LineVdev[]): number {
   const compared = vdevs.filter(({ purpose }) => purpose === 'data' || purpose === 'special');
   return replicationRefusals(
@@ -37,7 +37,10 @@ function concerns(vdevs: readonly LineVdev[]): number {
   ).length;
 }
 
-/** `zpool create` for the data vdevs in front, and a `zpool add` for whatever differs; `-f` where zpool has concerns. */
+/**
+ * Returns `zpool create` for the first data vdevs and `zpool add` for each further group, with `-f` where zpool needs
+ * it.
+ */
 export function poolLines(pool: string, vdevs: readonly LineVdev[]): readonly string[] {
   const isData = ({ purpose }: LineVdev) => purpose === 'data';
   const ordered = [...vdevs.filter(isData), ...vdevs.filter((vdev) => !isData(vdev))];

@@ -1,6 +1,8 @@
-/** When the line being typed has to be said aloud: letters that are typed or deleted a screen reader says by itself. */
+/**
+ * Decides when to announce the line being edited. Screen readers already announce single typed or deleted characters.
+ */
 
-/** Is one of the lines the other with a letter less, or are they the same? */
+/** Whether the lines are equal or differ by one inserted character. */
 function isLetterApart(one: string, other: string): boolean {
   const [short, long] = one.length < other.length ? [one, other] : [other, one];
   if (long.length - short.length > 1) return false;
@@ -9,7 +11,7 @@ function isLetterApart(one: string, other: string): boolean {
   return short.slice(at) === long.slice(at + 1);
 }
 
-/** What to say of a line that has changed: a recalled, completed or emptied one as it is; undefined for the rest. */
+/** Returns the new line if it was recalled, completed or cleared; otherwise undefined. */
 export function saidLine(before: string, now: string): string | undefined {
   return isLetterApart(before, now) ? undefined : now;
 }

@@ -1,13 +1,13 @@
-/** What a session's output looks like as plain text: control characters and the few escape sequences carried out. */
+/** Renders a session's output as plain text, interpreting control characters and a few escape sequences. */
 import type { OutputChunk } from '../../../shell/types.ts';
 
-/** Finished lines, and the line the cursor stands on (a prompt, a question, or empty). */
+/** The finished lines and the cursor's line (a prompt, a question, or empty). */
 export interface Screen {
   readonly lines: readonly string[];
   readonly last: string;
-  /** Where the cursor stands on the last line. */
+  /** The cursor's column in the last line. */
   readonly column: number;
-  /** A program draws on a screen of its own; what it shows there is no part of the text. */
+  /** A program is using the alternate screen, whose output is ignored. */
   readonly isCovered: boolean;
 }
 
@@ -64,7 +64,7 @@ function carryOut(at: Cursor, token: string, parameter: string | undefined, fina
   else if (!/^\p{Cc}/u.test(token)) put(at, token);
 }
 
-/** The screen after more text. */
+/** Returns the screen after writing more text. */
 export function write(screen: Screen, text: string): Screen {
   const { last, column, isCovered } = screen;
   const at: Cursor = { lines: [...screen.lines], line: last, column, isCovered };

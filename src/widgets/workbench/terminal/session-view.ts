@@ -1,4 +1,4 @@
-/** What a tab shows of its session, from the World; sensible values before there is one. */
+/** Derives a terminal tab's view of its session from the World, with defaults until that has loaded. */
 import { type EditorView, editorView } from '../../../shell/programs/nano/editor-view.ts';
 import type { OutputChunk, SessionState, ShellWorld } from '../../../shell/types.ts';
 import { firstChunk } from './line-style.ts';
@@ -10,11 +10,11 @@ export interface SessionView {
   readonly mode: SessionState['mode'];
   /** Finished lines. */
   readonly lines: readonly string[];
-  /** The line the cursor stands on: prompt or question. */
+  /** The cursor's line: a prompt or a question. */
   readonly prompt: string;
   /** Exit code of the last command; undefined before the first one. */
   readonly lastExit: number | undefined;
-  /** The editor that has the keyboard. */
+  /** The full-screen editor that is open, if any. */
   readonly editor: EditorView | undefined;
 }
 
@@ -32,7 +32,10 @@ export class SessionReader {
     this.#host = host;
   }
 
-  /** The view now; the same object while nothing has changed. A new `generation` means that earlier output may have. */
+  /**
+   * Returns the current view, as the same object while it is unchanged. A new `generation` invalidates earlier
+   * output.
+   */
   view(world: Readonly<ShellWorld> | undefined, generation: number): SessionView {
     const session = world?.shell.sessions[this.#host];
     if (!world || !session) return firstView(this.#host);
@@ -76,7 +79,7 @@ function isSame(one: SessionView, other: SessionView): boolean {
   );
 }
 
-/** Before the simulator is there: the prompt that will come. */
+/** The placeholder view until the simulator has loaded. */
 function firstView(host: string): SessionView {
   return {
     host,

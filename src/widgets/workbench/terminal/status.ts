@@ -1,4 +1,4 @@
-/** The one sentence under a terminal: what it waits for, or how the last command ended. */
+/** The status line under a terminal: what it is waiting for, or how the last command ended. */
 import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { Hint } from './desk.ts';
@@ -7,7 +7,7 @@ import type { TerminalText } from './texts.ts';
 
 const CANDIDATES_MAX = 30;
 
-/** What the sentence depends on. */
+/** The inputs to the status line. */
 export interface Situation {
   readonly view: SessionView;
   readonly status: ClusterScene['status']['value'];
@@ -24,7 +24,7 @@ function hintText(text: Texts<TerminalText>, hint: Hint): string {
   return text('candidates', { list: hint.words.length > CANDIDATES_MAX ? `${list} …` : list });
 }
 
-/** What to tell; '' when there is nothing to tell. */
+/** Returns the text of the status line. */
 export function statusOf(text: Texts<TerminalText>, situation: Situation): string {
   const { view, status, isPaused, hint } = situation;
   if (status === 'asleep' || status === 'loading') return text('loading');

@@ -1,8 +1,8 @@
-/** The machines that have a tab: those of the run, which another scenario changes. */
+/** The hosts that get a terminal tab: those of the current run. */
 import { useMemo } from 'preact/hooks';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 
-/** `first`: what to show until the simulator is there. */
+/** Returns `first` until the simulator has loaded. */
 export function useHosts(scene: ClusterScene, first: readonly string[]): readonly string[] {
   const run = scene.runs.value;
   return useMemo(() => (scene.world ? Object.keys(scene.world.hardware.hosts) : first), [scene, run]);

@@ -1,4 +1,7 @@
-/** Plain field or full terminal: the reader's choice, remembered; without one, the full terminal where a mouse is. */
+/**
+ * Chooses the plain field or the full terminal. The reader's choice is saved; the default is the full terminal on
+ * wide screens with a mouse.
+ */
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -19,7 +22,7 @@ const STORAGE_KEY = 'quorate-terminal';
 
 export const FULL_TERMINAL_MEDIA = '(pointer: fine) and (min-width: 48rem)';
 
-/** The screen to show, starting with the plain one, which needs nothing. */
+/** Returns the screen to show. It starts with the plain one, which needs no download. */
 export function useScreenChoice(scene: ClusterScene): ScreenChoice {
   const hasCommand = useComputed(
     () =>

@@ -1,4 +1,7 @@
-/** The full terminal: loaded late, draws a session's output and the line being typed, hands keys over. */
+/**
+ * The full terminal, built on xterm.js and loaded lazily. It draws a session's output and current line, and forwards
+ * keys.
+ */
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
@@ -17,7 +20,7 @@ export interface XtermOptions {
 }
 
 export interface XtermScreen {
-  /** Shows the session of a machine; its input is called by the label. */
+  /** Shows a host's session. `label` is the accessible name of the input. */
   show(session: string, label: string, output: OutputOptions): void;
   /** Starts the screen this many lines above the prompt, or returns to the prompt. */
   scrollBack(lines: number | undefined): void;
@@ -28,11 +31,11 @@ export interface XtermScreen {
 const SCROLLBACK_LINES = 5000;
 /** xterm.js pauses between writes, but not within one. */
 const WRITE_CHARACTERS = 10_000;
-/** The text that can be read aloud: this many lines up to the cursor, and this often at the most. */
+/** The number of lines mirrored for screen readers, and the minimum interval between updates. */
 const READ_LINES = 200;
 const READ_PAUSE_MS = 200;
 
-/** May the browser do with this key what it always does: copy, paste, move the focus? */
+/** Whether the browser should handle this key itself: copy, paste or move the focus. */
 function isForBrowser(event: KeyboardEvent, terminal: Terminal, desk: Desk): boolean {
   const isCommand = event.ctrlKey || event.metaKey;
   const name = event.key.toLowerCase();
@@ -62,8 +65,8 @@ function rowAbove({ buffer: { active } }: Terminal, lines: number): number {
 }
 
 /**
- * Keeps what the terminal shows as text, too. xterm has a mode for that, which lays out the whole page for each
- * line: with a busy cluster, keys and clicks would wait for it.
+ * Mirrors the terminal's content as text for screen readers. xterm's own mode for that lays out the whole page for
+ * each line, which would delay input on a busy cluster.
  */
 function keepText(terminal: Terminal, element: HTMLElement): () => void {
   const twin = document.createElement('p');

@@ -1,4 +1,7 @@
-/** A story drawn to scale: the state of each node, and how long guests were down. The lists beside it say the same in words. */
+/**
+ * Charts a fault's consequences to scale: each node's state and the guests' downtime. The lists beside it give the
+ * same as text.
+ */
 
 import type { Texts } from '../../../i18n/texts.ts';
 import { Chart } from '../../ui/chart/Chart.tsx';

@@ -1,4 +1,4 @@
-/** What the clients of each guest saw of a fault. */
+/** Lists the downtime and data loss that a fault caused for each guest. */
 import type { Lang, Texts } from '../../../i18n/texts.ts';
 import type { ShownOutage, StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';

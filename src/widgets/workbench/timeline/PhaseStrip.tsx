@@ -19,7 +19,7 @@ interface Props {
   readonly isShown: boolean;
 }
 
-/** The width of the list in the font size of its items. */
+/** Measures the list's width in ems of its items' font size. */
 function useWidthEm() {
   const list = useRef<HTMLOListElement>(null);
   const [widthEm, setWidthEm] = useState(60);

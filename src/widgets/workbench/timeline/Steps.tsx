@@ -1,13 +1,13 @@
-/** What a fault has led to, step by step; each moment is a way back to it. */
+/** Lists a fault's consequences in order. Each timestamp can rewind the scene to that point. */
 import { clockText } from '../scene/clock-text.ts';
 import type { ShownStep } from './shown-step.ts';
 import './steps.css';
 
 interface Props {
   readonly steps: readonly Pick<ShownStep, 'key' | 'atMs' | 'text' | 'detail'>[];
-  /** Moments are counted from this virtual millisecond. */
+  /** The virtual time that timestamps are relative to. */
   readonly startMs: number;
-  /** Shows the scene as it was at a virtual millisecond; without it the moments are only named. */
+  /** Rewinds the scene to a virtual time. Without it, timestamps are plain text. */
   readonly rewind?: { readonly label: (time: string) => string; readonly to: (atMs: number) => void };
 }
 

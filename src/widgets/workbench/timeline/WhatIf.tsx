@@ -1,4 +1,4 @@
-/** What would have been otherwise: another run under the present one, drawn to the same scale. */
+/** The what-if comparison: an alternative run, drawn below the current one at the same scale. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { Change } from '../../../course/run/what-if.ts';
 import type { Lang, Texts } from '../../../i18n/texts.ts';

@@ -1,4 +1,4 @@
-/** The time axis and the lanes of a story's chart. */
+/** The time axis and lanes of a story's chart. A story is a fault and its consequences. */
 
 import type { Texts } from '../../../i18n/texts.ts';
 import type { Span } from '../../ui/chart/Lanes.tsx';
@@ -6,24 +6,24 @@ import { HOST_TONES } from '../terminal/host-state.ts';
 import type { ShownOutage, StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 
-/** The stretch of virtual time that a picture shows, in milliseconds. */
+/** The range of virtual time that a chart shows. */
 export interface Stretch {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** A part of the width lies before the fault, so that one sees what was there. */
+/** The margin before the fault, as a share of the story's length, so that the earlier state is visible. */
 const BEFORE = 0.06;
 const SHORTEST_MS = 10_000;
 
-/** From shortly before the fault until the last thing that came of it, or as long as a guest is away. */
+/** The range from shortly before the fault until its last consequence, or until now while a guest is down. */
 export function stretchOf({ startMs, nowMs, steps, outages }: StoryView): Stretch {
   const ends = [...steps.map(({ atMs }) => atMs), ...outages.map(({ untilAtMs = nowMs }) => untilAtMs)];
   const lengthMs = Math.max(SHORTEST_MS, Math.max(...ends) - startMs);
   return { fromMs: startMs - lengthMs * BEFORE, toMs: startMs + lengthMs * (1 + BEFORE) };
 }
 
-/** Two stories under each other, each from its own fault on: the longer one decides. */
+/** Extends a range to the longest of several, so that stacked charts share a scale and their faults line up. */
 export function sameLength(stretch: Stretch, ...others: readonly Stretch[]): Stretch {
   const lengthMs = Math.max(...[stretch, ...others].map(({ fromMs, toMs }) => toMs - fromMs));
   const faultMs = stretch.fromMs + ((stretch.toMs - stretch.fromMs) * BEFORE) / (1 + 2 * BEFORE);

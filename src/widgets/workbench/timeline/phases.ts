@@ -118,7 +118,10 @@ const startsPhase = (kind: string): kind is PhaseKind => Object.hasOwn(PHASE_STA
 
 const opening = (kind: Phase['kind'], atMs: number): Phase => ({ kind, state: 'unknown', atMs, about: [] });
 
-/** `events` are in order of time. A long run keeps only its latest phases, since the last fault; the first entry stands for everything before. */
+/**
+ * Builds the phases from chronological events. A long run keeps only its latest phases, since the last fault; the
+ * first entry represents everything earlier.
+ */
 export function phasesOf(events: readonly PhaseStart[], startMs: number): readonly Phase[] {
   const phases: Phase[] = [];
   for (const { kind, atMs, about, isConsequence, isMinor } of events) {
@@ -126,7 +129,7 @@ export function phasesOf(events: readonly PhaseStart[], startMs: number): readon
     const last = phases.at(-1);
     const isImmediate = last !== undefined && atMs - last.atMs < MERGE_MS;
     if (last?.kind === kind && isImmediate) {
-      // Commands are named one at a time: the latest stands for them all.
+      // For configuration commands, name only the latest.
       const names = kind === 'configured' ? about : [...new Set([...last.about, ...about])];
       phases[phases.length - 1] = { ...last, about: names };
     } else if (!(isImmediate && isConsequence)) phases.push({ kind, state: PHASE_STATES[kind], atMs, about });

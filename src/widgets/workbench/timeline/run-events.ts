@@ -1,4 +1,4 @@
-/** Puts the operations of a run into words, and merges them with the steps of its stories. */
+/** Describes a run's operations as text and merges them with its faults and their consequences. */
 import { succeededLine, typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { type Operation, operationsOf } from '../../../simulator/story/operations.ts';

@@ -1,4 +1,4 @@
-/** A step of what a fault has led to, in the reader's words. */
+/** One event in a fault's chain of consequences, described in the reader's language. */
 import type { Step } from '../../../simulator/story/step.ts';
 import { type Reader, stepText, waitText } from '../../../simulator/story/telling.ts';
 import type { PhaseStart } from './phases.ts';
@@ -6,7 +6,7 @@ import type { PhaseStart } from './phases.ts';
 export interface ShownStep extends PhaseStart {
   readonly key: number;
   readonly text: string;
-  /** What it waited for, or the error that it ended with. */
+  /** The reason for a wait, or an error message. */
   readonly detail?: string;
 }
 

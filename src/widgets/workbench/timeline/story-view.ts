@@ -1,4 +1,7 @@
-/** The events of a run and its last fault in the reader's words, ready to be drawn. Comes to the page late, with the simulator. */
+/**
+ * The timeline's localised view model: a run's events and the story of its last fault. Loaded lazily with the
+ * simulator.
+ */
 
 import type { Lang } from '../../../i18n/texts.ts';
 import { typedLine } from '../../../shell/typed-line.ts';
@@ -25,7 +28,7 @@ export interface ShownOutage {
   readonly span: string;
   /** Records that its client could not write. */
   readonly records: number;
-  /** How much of what was acknowledged before is missing since; absent when nothing is. */
+  /** The time span of acknowledged writes that were lost; absent if none were. */
   readonly lost?: string;
 }
 
@@ -35,15 +38,15 @@ export interface ShownNode {
 }
 
 export interface StoryView {
-  /** Virtual moment at which the workbench's clock shows zero. */
+  /** The virtual time at which the workbench's clock shows zero. */
   readonly originMs: number;
-  /** Of the whole run, not only of its last fault. */
+  /** The phases of the whole run, not only of its last fault. */
   readonly phases: readonly Phase[];
   /** Faults and operations, from the last fault on. */
   readonly events: readonly ShownStep[];
   /** The latest event that is more than routine. */
   readonly headline: string;
-  /** Virtual moment of the fault. */
+  /** The virtual time of the fault. */
   readonly startMs: number;
   readonly nowMs: number;
   /** The last fault and what followed from it. Empty while nothing has failed. */
@@ -78,7 +81,10 @@ function lastIncident(world: Readonly<ShellWorld>, stories: readonly Story[]): S
   return { ...first, steps: [...first.steps, ...later].sort((a, b) => a.seq - b.seq) };
 }
 
-/** The stories of the run, preceded by what became of a fault in the setup, such as its repair. The setup stays hidden. */
+/**
+ * The run's stories, preceded by any later consequences of a fault in the setup, such as its repair. The setup stays
+ * hidden.
+ */
 function runStories(world: Readonly<ShellWorld>, own: readonly Story[]): readonly Story[] {
   const { events, firstRunSeq = 0 } = world;
   const setup = events.slice(0, Math.max(0, firstRunSeq - (events[0]?.seq ?? 0)));
@@ -103,7 +109,7 @@ const HEALTHY_STEPS: ReadonlySet<StepKind> = new Set([
   'votes-expected',
 ] satisfies StepKind[]);
 
-/** Before any fault, a guest is not reachable "again". */
+/** Rewords "reachable again" for a guest that comes up before any fault. */
 function healthyStep(step: Step, reader: Reader): ShownStep {
   const shown = shownStep(step, reader);
   if (shown.kind !== 'guest-answers') return shown;

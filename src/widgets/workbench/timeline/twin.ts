@@ -1,4 +1,6 @@
-/** A second run beside the scene's, which follows its clock. Comes to the page late, with the simulator. */
+/**
+ * A twin is a second run for what-if comparisons, which follows the scene's clock. Loaded lazily with the simulator.
+ */
 
 import type { Task } from '../../../course/base/task.ts';
 import { replayRun } from '../../../course/run/replay.ts';
@@ -12,7 +14,7 @@ import { download } from '../../ui/frame/download.ts';
 import { buildCluster } from '../scene/cluster-scene.ts';
 import { TaskRunner } from '../scene/task-runner.ts';
 
-/** `undefined`: the run as it was, kept to be compared. */
+/** The change applied to the twin; undefined for an unchanged copy kept for comparison. */
 export type Difference = Change | undefined;
 
 export class Twin {
@@ -28,13 +30,13 @@ export class Twin {
     this.#simulation = simulation;
   }
 
-  /** The run, to go on with it. */
+  /** The twin's run, which the scene can continue from. */
   get run(): SavedRun {
     const { entries, endMs } = this.#simulation.journal;
     return { ...this.#run, startMs: this.#simulation.startMs, entries: [...entries], endMs };
   }
 
-  /** Its World when the scene's clock shows this virtual millisecond. */
+  /** The twin's World at this virtual time of the scene. */
   worldAt(sceneMs: number): Readonly<ShellWorld> {
     const atMs = sceneMs + this.#shiftMs;
     const { nowMs } = this.#simulation;
@@ -58,7 +60,7 @@ export async function createTwin(run: SavedRun, faultMs: number, difference: Dif
   return new Promise((resolve, reject) => new TaskRunner().run(task, resolve).catch(reject));
 }
 
-/** What may have been different: only what would matter to this run. */
+/** The what-if changes that are relevant to this run. */
 export function changesFor(world: ShellWorld, run: SavedRun, faultMs: number): readonly Change[] {
   const witness = Object.keys(world.hardware.hosts).find((host) => qnetdView(world, host)?.clusters.length);
   const lost = Object.keys(world.pmxcfs.hosts).find((host) => hasPowerCut(run, faultMs, host));

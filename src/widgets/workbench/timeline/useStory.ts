@@ -1,11 +1,11 @@
-/** The story of a scene's last fault. */
+/** Provides the story of a scene's last fault: the fault and its consequences. */
 import { useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useTelling } from '../scene/useTelling.ts';
 import type { StoryView } from './story-view.ts';
 
-/** While the scene shows a moment of its past, the story stays that of the whole run. */
+/** After a rewind, the story still covers the whole run. */
 export function useStory(scene: ClusterScene, lang: Lang, isShown: boolean): StoryView | undefined {
   const whole = useRef<{ readonly lang: Lang; readonly story: StoryView | undefined }>();
   return useTelling(

@@ -1,4 +1,4 @@
-/** The other run beside a scene's: chosen, shown at the same time, and gone on with. */
+/** Manages the what-if run (the twin) shown beside a scene: creating it, keeping it in step and switching to it. */
 
 import { useState } from 'preact/hooks';
 import type { Change } from '../../../course/run/what-if.ts';
@@ -11,17 +11,17 @@ import type { Twin } from './twin.ts';
 
 export interface TwinView {
   readonly twin: Twin;
-  /** Undefined when nothing has happened there. */
+  /** Undefined if nothing has happened in the twin. */
   readonly story: StoryView | undefined;
 }
 
 export interface Comparison {
-  /** What may have been different. */
+  /** The what-if changes on offer. */
   readonly changes: readonly Change[];
   readonly other: TwinView | undefined;
-  /** Sets a run beside the present one: changed, or as it is now. */
+  /** Creates a twin with this change, or an unchanged copy of the current run. */
   readonly compare: (change?: Change) => void;
-  /** Changes the two: the scene goes on with the other run, and the present one stands beside it. */
+  /** Swaps the runs: the scene continues with the twin's, and the current one becomes the twin. */
   readonly swap: () => void;
   readonly close: () => void;
 }

@@ -17,7 +17,7 @@ interface Props {
   /** The scene of the terminal it belongs to. */
   readonly scene: string;
   readonly scenario: string;
-  /** Machines of the scenario, as the terminal has them. */
+  /** The scenario's hosts, the same as for the terminal. */
   readonly hosts: readonly string[];
   readonly title: string;
   /** The view of the tree that it opens with. */
@@ -38,7 +38,7 @@ function ClusterView({ lang, scene: name, scenario, hosts, title, view, children
     if (view) state.value = nodes.reduce((browser, node) => withTab(browser, node, { view }), state.peek());
   }, [scene, nodes.join()]);
   useEffect(() => {
-    // A run that the address brings is the terminal's to begin.
+    // If the URL holds a run, the terminal opens it.
     if (firstPart(name).kind === 'absent') void scene.wake();
   }, [scene, name]);
   const heading = `${name}-cluster-view-title`;

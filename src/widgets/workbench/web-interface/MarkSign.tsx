@@ -1,4 +1,4 @@
-/** A state as a shape with its colour. */
+/** The coloured icon for a status. */
 import { Check, CircleQuestionMark, Lock, Play, Square, TriangleAlert, Wrench, X } from 'lucide-preact';
 import { useControls } from './controls.ts';
 import { Icon } from './Icon.tsx';
@@ -19,7 +19,7 @@ const ICONS: Readonly<Record<Mark, typeof Check>> = {
 
 interface Props {
   readonly mark: Mark;
-  /** Screen readers get the state's name, for a sign without words beside it. */
+  /** Adds the status name for screen readers, for an icon without visible text. */
   readonly isNamed?: boolean;
 }
 

@@ -31,7 +31,7 @@ interface Props {
   readonly host: string;
   /** The Shell page of the selected node. Without it, the Shell is not simulated. */
   readonly shell?: ComponentChildren;
-  /** For a parent that keeps the tab in front itself. */
+  /** For a parent that manages the active tab itself. */
   readonly onTab?: (host: string) => void;
   /** The command bar leaves out a request from before this index of `world.output`. */
   readonly outputFrom?: number | undefined;
@@ -63,7 +63,7 @@ export default function WebInterface({ lang, scene, host, shell, onTab, outputFr
       takeOver();
       if (onTab && gesture.kind === 'tab') return onTab(gesture.host);
       const before = state.peek();
-      // The gesture is meant for what the person sees, which leaves out what has vanished.
+      // Apply the gesture to the tab as displayed, without resources that no longer exist.
       const seen = before.tabs[host] === shown.current.stored ? shown.current.tab : {};
       batch(() => {
         state.value = { ...withTab(before, host, seen), front: host };

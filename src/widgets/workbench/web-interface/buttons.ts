@@ -3,7 +3,7 @@ import type { Gesture } from '../../../course/web-interface/browser.ts';
 import type { Label } from '../../../course/web-interface/labels.ts';
 import type { Tool } from './panel.ts';
 
-/** A tool as it is drawn. */
+/** The view model of a toolbar or menu button. */
 export interface Button {
   readonly label: string;
   /** Undefined if it is not simulated. */

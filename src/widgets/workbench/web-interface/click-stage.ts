@@ -4,7 +4,7 @@ import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { clusterViewTexts } from './texts.ts';
 
-/** A page's scene and browser, for `makeGesture` and `runClicks`. */
+/** Adapts a scene and its browser state for `makeGesture` and `runClicks`. */
 export function clickStageOf(scene: ClusterScene, lang: Lang): ClickStage {
   const { state } = browserOf(scene);
   return {

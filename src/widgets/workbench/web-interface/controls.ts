@@ -3,11 +3,11 @@ import { useContext } from 'preact/hooks';
 import type { Gesture, TreeView } from '../../../course/web-interface/browser.ts';
 import type { LabelText } from '../../../course/web-interface/labels.ts';
 
-/** What every control of the interface needs. */
+/** The context shared by all controls of the web interface. */
 export interface Controls {
   readonly text: LabelText;
   readonly onGesture: (gesture: Gesture) => void;
-  /** Changes the tree's view for the marker, which is no gesture of a person. */
+  /** Switches the tree's view for the marker, without counting as a user gesture. */
   readonly onView: (view: TreeView) => void;
   /** The open drop-down button. */
   readonly menu: string | undefined;

@@ -5,7 +5,7 @@ import type { Row } from './panel.ts';
 
 export const HighlightContext = createContext<readonly RegExp[] | undefined>(undefined);
 
-/** What a pattern is matched against: the row's cells, separated by spaces. */
+/** The text that patterns are matched against: the row's cells, separated by spaces. */
 export function rowText({ cells }: Row): string {
   return cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' ');
 }

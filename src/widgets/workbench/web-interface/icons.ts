@@ -154,7 +154,7 @@ const BUTTON_ICONS: readonly (readonly [Label, LucideIcon])[] = [
   ['bulkMigrate', Send],
 ];
 
-/** By its words, because a button that is not simulated has nothing else. */
+/** Looks the icon up by label text, because a button that is not simulated has no id. */
 export function buttonIcon(label: string, text: LabelText): LucideIcon | undefined {
   return label === 'root@pam' ? User : BUTTON_ICONS.find(([key]) => text(key) === label)?.[1];
 }

@@ -1,4 +1,4 @@
-/** How something is, in one sign: each has a colour and a word beside it. */
+/** The status of a resource, shown as a coloured icon with a label. */
 export type Mark =
   | 'online'
   | 'offline'

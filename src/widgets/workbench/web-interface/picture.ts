@@ -1,4 +1,4 @@
-/** What one node's web interface shows, as plain data. */
+/** Builds the view model of one node's web interface, as plain data. */
 import { type Context, contextOf, isAtLeast, type Viewer } from '../../../course/web-interface/action.ts';
 import type { NodeTab, TreeView } from '../../../course/web-interface/browser.ts';
 import {
@@ -20,7 +20,7 @@ import { findTask } from './task-log.ts';
 import { isGuest, labelOf, type TreeItem } from './tree/item.ts';
 import { treeOf, viewsOf } from './tree/views.ts';
 
-/** What does not depend on the selection. */
+/** The part of the view model that does not depend on the selection. */
 export interface Picture extends Viewer {
   readonly resources: readonly ResourceRow[];
   readonly version: string;
@@ -53,7 +53,10 @@ export function pictureOf(viewer: Viewer, wanted: TreeView | undefined): Picture
   return { ...viewer, resources, version, views, view, items: treeOf(resources, view, root, text) };
 }
 
-/** The tab without what no longer exists. The selection falls back to a storage's node, or else to the datacenter. */
+/**
+ * Removes references to resources and tasks that no longer exist. The selection falls back to a storage's node, or
+ * else to the datacenter.
+ */
 export function existingPart({ world, resources, items }: Picture, tab: NodeTab): NodeTab {
   const exists = (resource: string) =>
     resources.some(({ id }) => id === resource) || items.some(({ id }) => id === resource);
@@ -87,7 +90,7 @@ function isInMenu(context: Context, { id, since, until }: MenuEntry): boolean {
   return (!since || isAtLeast(context, since)) && !(until && isAtLeast(context, until));
 }
 
-/** What a node that cannot be reached shows in place of its data. */
+/** The error shown instead of the data of an unreachable node. */
 function failureOf({ world, host, node, selected }: Context): Part[] | undefined {
   const title = selected && proxyFailure(world, host, node);
   return title === undefined ? undefined : [{ kind: 'message', title, mark: 'error' }];
@@ -109,7 +112,7 @@ function titleButtons(context: Context, resource: string, hasShell: boolean): Bu
   return all.toSpliced(place, 0, shellButton(context, hasShell));
 }
 
-/** A folder's page sees only the resources in that folder. */
+/** Builds the panel of the selected resource. A folder's page lists only the resources in that folder. */
 export function panelOf(picture: Picture, { resource, pages }: NodeTab, hasShell: boolean): Panel {
   const kind = kindOf(resource);
   const folder = kind === 'folder' ? picture.items.find(({ id }) => id === resource) : undefined;
@@ -150,7 +153,7 @@ export function contextMenuOf(picture: Picture, resource: string, hasShell: bool
   return [...buttons, kind === 'node' ? [shellButton(context, hasShell)] : []].filter(({ length }) => length);
 }
 
-/** The window of an action that only shows something. */
+/** The content of an action's read-only window. */
 export function windowOf(action: string, context: Context): WindowContent | undefined {
   const content = AREAS.map(({ windows }) => windows?.[action]).find(Boolean)?.(context);
   return content && { ...content, parts: failureOf(context) ?? content.parts };

@@ -1,7 +1,7 @@
 /** Bubbles up from a control that must be seen. A narrow interface then shows the pane that holds it. */
 export const REVEAL_EVENT = 'pve-reveal';
 
-/** How far to scroll so that `start` to `end` lies within `from` to `to`, the start first. */
+/** The scroll distance that brings `start` to `end` within `from` to `to`. If it does not fit, the start wins. */
 function distance(start: number, end: number, from: number, to: number): number {
   return start < from ? start - from : Math.min(start - from, Math.max(0, end - to));
 }

@@ -1,4 +1,4 @@
-/** How Proxmox VE words a task: `VM 100 - Start`. */
+/** Builds a task's description as Proxmox VE does: `VM 100 - Start`. */
 import { isAtLeast, type Viewer } from '../../../course/web-interface/action.ts';
 import type { Label } from '../../../course/web-interface/labels.ts';
 import type { TaskRow } from '../../../shell/api/tasks.ts';

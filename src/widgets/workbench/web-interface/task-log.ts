@@ -11,7 +11,7 @@ import { taskDescription } from './task-description.ts';
 import { momentText } from './viewer.ts';
 
 const SEVERITIES = ['panic', 'alert', 'critical', 'error', 'warning', 'notice', 'info', 'debug'];
-/** As many as the real interface asks for. */
+/** The number of rows that the real interface requests. */
 const CLUSTER_LOG_ROWS = 50;
 
 function statusOf({ text }: Viewer, { status }: TaskRow): Value {

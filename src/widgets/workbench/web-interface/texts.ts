@@ -1,4 +1,4 @@
-/** The texts of the cluster view: its own words, and the labels of Proxmox VE to the letter. */
+/** The web interface's texts: Quorate's own, and Proxmox VE's labels verbatim. */
 import de from '../../../../content/i18n/cluster-view.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/cluster-view.en.json' with { type: 'json' };
 import labelsDe from '../../../../content/i18n/proxmox-ve.de.json' with { type: 'json' };

@@ -1,11 +1,14 @@
-/** The machines that have a web interface: those of the run, which another scenario changes. */
+/** The hosts of the current run that have a web interface. */
 import { useMemo } from 'preact/hooks';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 
-/** The plain Debian host of the named clusters, whose roles are known only once the simulator has loaded. */
+/**
+ * The QDevice host of the named clusters. It is excluded by name, because roles are unknown until the simulator has
+ * loaded.
+ */
 const WITNESS = 'zeuge';
 
-/** `first`: the machines to choose from until then. */
+/** Until the simulator has loaded, the nodes are taken from `first`. */
 export function useNodes(scene: ClusterScene, first: readonly string[]): readonly string[] {
   const run = scene.runs.value;
   return useMemo(() => {

@@ -8,8 +8,8 @@ const STEP = 8;
 const FIRST_ROWS = 24;
 
 /**
- * Of a long list of equally high rows (`[data-row]`) in a scrolling element, gives the range to render.
- * The element scrolls to the row `wanted` whenever `cause` changes.
+ * Virtualises a long list of equally tall rows (`[data-row]`): returns the range to render. The element scrolls to
+ * the row `wanted` whenever `cause` changes.
  */
 export function useRowWindow<E extends HTMLElement>(count: number, wanted: number, cause: unknown) {
   const ref = useRef<E>(null);

@@ -9,7 +9,10 @@ const WAIT_MS = { request: 30, event: 250, time: 1000 } as const;
 /** Where a repaint is slow, the next one waits this many times as long, up to a limit, to leave time for clicks. */
 const REST = { factor: 20, mostMs: 2000 } as const;
 
-/** Renders again shortly after the World has changed, and at once when its past has. Returns a counter for memos. */
+/**
+ * Rerenders shortly after the World changes, and at once after a rewind or undo. Returns a counter to use as a memo
+ * dependency.
+ */
 export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
   const [count, setCount] = useState(0);
   useEffect(() => {
@@ -43,7 +46,7 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
         renderWithin(version === scene.version.peek() ? WAIT_MS.time : WAIT_MS.event)();
         version = scene.version.peek();
       }),
-      // What a click has done shows right after the click's own paint.
+      // Show a click's result right after the click's own paint.
       requests.subscribe(() => {
         restMs = 0;
         renderWithin(WAIT_MS.request)();

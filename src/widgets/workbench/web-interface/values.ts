@@ -1,4 +1,4 @@
-/** Values as the web interface writes them. */
+/** Formats values as the Proxmox VE web interface does. */
 
 import { fractionText } from '../../../shell/pve-cli/renderers.ts';
 import { clockDuration } from '../../../simulator/migration/texts.ts';
@@ -6,7 +6,7 @@ import { bytesText } from '../../../simulator/os/amounts.ts';
 import type { Cell, Value } from './panel.ts';
 import type { ClusterViewTexts } from './texts.ts';
 
-/** What the web interface writes where there is nothing to tell. */
+/** The placeholder for a missing value. */
 export const NOTHING = '-';
 
 interface Load {
@@ -53,7 +53,7 @@ export function uptimeText({ uptime }: Load, text: ClusterViewTexts): string {
   return `${text(days === 1 ? 'day' : 'days', { count: days })} ${clock}`;
 }
 
-/** Yes or no, with its sign. */
+/** A "Yes" or "No" cell with its icon. */
 export function yesCell(isSo: boolean, text: ClusterViewTexts): Value {
   return { text: text(isSo ? 'yes' : 'no'), mark: isSo ? 'available' : 'offline' };
 }

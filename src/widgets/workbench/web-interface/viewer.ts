@@ -3,7 +3,7 @@ import { breakDown, logStamp, timezoneOf } from '../../../simulator/os/wall-cloc
 
 export type { Viewer };
 
-/** `Nov 22 10:31:00` on the clock of the host that is looked at, of seconds since 1970. */
+/** Formats seconds since 1970 in the viewed host's time zone: `Nov 22 10:31:00`. */
 export function momentText({ world, host }: Viewer, seconds: number): string {
   return logStamp(breakDown(seconds * 1000, timezoneOf(world, host)));
 }

@@ -9,8 +9,8 @@ import type { ClusterScene } from '../scene/page-scenes.ts';
 const watched = new WeakSet<ClusterScene>();
 
 /**
- * Gives the browser the answers to its requests, and stops waiting for those that an undo, a rewind or a new run has
- * taken away. It lasts as long as the scene, because both also happen while the terminal is in front.
+ * Delivers request results to the browser state, and stops waiting for requests removed by an undo, a rewind or a new
+ * run. It runs for the scene's lifetime, because these also happen while the terminal is in front.
  */
 export function watchRequests(scene: ClusterScene, text: LabelText): void {
   if (watched.has(scene)) return;

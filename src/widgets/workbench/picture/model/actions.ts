@@ -96,7 +96,10 @@ function allActions(context: Context, rack: Rack, part: Part): readonly FaultAct
   ];
 }
 
-/** What can be done to a part now. A host's first action switches its power, or restores its UPS if that has failed. */
+/**
+ * The faults and repairs currently available for a part. A host's first action switches its power, or restores its
+ * failed UPS.
+ */
 export function faultActions(world: World, key: string, lang: Lang): readonly FaultAction[] {
   const rack = rackOf(world);
   const part = findPart(rack, key);

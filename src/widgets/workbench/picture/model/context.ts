@@ -1,4 +1,4 @@
-/** What every part of the picture model works from. */
+/** The context and helpers shared by the picture model. */
 
 import { keyOf, type Part } from '../../../../course/models/faults/parts.ts';
 import type { Lang } from '../../../../i18n/texts.ts';

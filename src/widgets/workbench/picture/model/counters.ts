@@ -26,7 +26,7 @@ export function mainOutage(outages: readonly Outage[]): Outage | undefined {
     .sort((a, b) => Number(a.vmid) - Number(b.vmid))[0];
 }
 
-/** How much of what the guest has written is in no replica. It stops growing when the guest stops writing. */
+/** The time span of the guest's writes that no replica has. It stops growing when the guest stops writing. */
 function unreplicatedMs(
   world: World,
   { name: vmid, host = '' }: DrawnGuest,

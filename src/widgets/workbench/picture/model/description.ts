@@ -14,7 +14,7 @@ import { clusterView } from './cluster.ts';
 import { type Truth, truthsOf } from './truths.ts';
 
 export interface ClusterDescription {
-  /** What is true now, and what will become of guests that are down. */
+  /** Sentences about the current state, and the forecast for guests that are down. */
   readonly truths: readonly Truth[];
   /** VMIDs of the guests that are down. */
   readonly away: readonly string[];

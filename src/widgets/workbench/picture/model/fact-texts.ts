@@ -8,7 +8,7 @@ type FactText = keyof typeof de;
 
 export const factTexts = (lang: Lang): Texts<FactText> => textsFor(lang, { de, en });
 
-/** What a part is called, its host named. */
+/** A part's display name, including its host. */
 export function partName(text: Texts<FactText>, { kind, label, host = '' }: Part): string {
   return text(`part.${kind}`, { label, host });
 }

@@ -1,4 +1,4 @@
-/** The one sentence that says what matters most right now. */
+/** Chooses the status sentence below the cluster picture: the most important current fact. */
 
 import type { Fact } from '../../../../course/models/faults/facts.ts';
 import { guestLabel, type Outage } from '../../../../simulator/story/outages.ts';
@@ -101,7 +101,7 @@ function healthy(context: Context, facts: readonly Fact[]): Sentence {
   return { key: text, text };
 }
 
-/** `parts`: a broken one is named when nothing has followed from it yet. */
+/** Picks the sentence by priority. A broken one of `parts` is named if it has had no consequences yet. */
 export function sentence(context: GuestContext, facts: readonly Fact[], parts: readonly Item[]): Sentence {
   const open = context.outages.filter(({ obstacle }) => obstacle !== undefined);
   const isStopped = ({ obstacle }: Outage) =>

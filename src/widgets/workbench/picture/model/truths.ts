@@ -1,4 +1,4 @@
-/** Facts as sentences. Comes to the page with the simulator. */
+/** Formats facts about the cluster as sentences. Loaded together with the simulator. */
 
 import type { Fact } from '../../../../course/models/faults/facts.ts';
 import { LOCALES } from '../../../../i18n/language.ts';
@@ -54,7 +54,7 @@ const TONES = {
 /** Created on first use: a page's first `Intl` object loads the locale data, which would delay the first command. */
 const listFormat = remembering((locale: string) => new Intl.ListFormat(locale));
 
-/** A span that runs down, in whole seconds. */
+/** Formats a remaining time, rounded up to whole seconds. */
 function countdown(ms: number, lang: Lang): string {
   return spanText(Math.ceil(ms / 1000) * 1000, lang);
 }
@@ -85,7 +85,7 @@ function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {
   };
 }
 
-/** Everything of a fact that does not change by itself. */
+/** A key for a fact that ignores values which change with time. */
 function keyOfFact(fact: Fact): string {
   if ('copy' in fact) return `${fact.code} ${fact.copy.guest} ${fact.copy.to}`;
   if ('guest' in fact) return `${fact.code} ${fact.guest}`;
@@ -93,7 +93,7 @@ function keyOfFact(fact: Fact): string {
   return 'inMs' in fact ? `${fact.code} ${fact.host}` : JSON.stringify(fact);
 }
 
-/** Sentences that can be said of several hosts at once. */
+/** Facts whose sentence can name several hosts. */
 const SHARED = [
   'off',
   'starting',
@@ -105,7 +105,7 @@ const SHARED = [
   'linkDown',
 ] as const;
 
-/** Facts that say the same of several hosts, as one. */
+/** Groups facts that differ only in their host. */
 function together(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
   const groups = new Map<string, [Fact, ...Fact[]]>();
   for (const fact of facts) {
@@ -118,7 +118,10 @@ function together(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])
   return [...groups.values()];
 }
 
-/** The facts in the reader's words, in their order. The caller words obstacles, so the timeline's texts load only where needed. */
+/**
+ * Formats the facts in the reader's language, in order. The caller formats obstacles, so the timeline's texts load
+ * only where needed.
+ */
 export function truthsOf(
   world: World,
   facts: readonly Fact[],

@@ -1,4 +1,7 @@
-/** A window over the web interface. The guide and the browser's tabs stay usable, so it is not modal to the page. */
+/**
+ * A dialog window on top of the web interface. The guide and the browser's tabs stay usable, so it is not modal to
+ * the page.
+ */
 import { X } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';

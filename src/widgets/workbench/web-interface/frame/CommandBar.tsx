@@ -1,4 +1,4 @@
-/** The command that does the same as the latest action, and its result. */
+/** Shows the command equivalent to the latest action, and its result. */
 import { requestText } from '../../../../shell/requests.ts';
 import type { RequestState } from '../../../../shell/types.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';

@@ -1,4 +1,4 @@
-/** Tabs whose choice is no part of the browser's state. */
+/** Tabs whose selection is local rather than part of the simulated browser's state. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { moveFocus } from '../list-keys.ts';

@@ -1,3 +1,4 @@
+/** The web interface's header: version, search field and global buttons. */
 import type { Context } from '../../../../course/web-interface/action.ts';
 import { notSimulated } from '../controls.ts';
 import { headerButtons } from '../picture.ts';

@@ -1,4 +1,4 @@
-/** The open windows of a tab, from the bottom: an action's dialog, the task viewer, an error. */
+/** Renders a tab's open windows in stacking order: an action's dialog, the task viewer, an error. */
 import { contextOf, fillForm } from '../../../../course/web-interface/action.ts';
 import { findAction } from '../../../../course/web-interface/actions/index.ts';
 import type { NodeTab, OpenDialog } from '../../../../course/web-interface/browser.ts';

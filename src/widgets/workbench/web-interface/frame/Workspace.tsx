@@ -46,9 +46,10 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
       setPane((before) => PANES.find((one) => one === holder?.dataset.part) ?? before);
     });
   }, []);
-  // This restyles every element, so it follows the window's paint. `useFocusFallback` then returns the focus.
+  // `inert` restyles every element, so set it after the window has painted. `useFocusFallback` then restores the
+  // focus.
   useEffect(() => void root.current?.toggleAttribute('inert', isInert), [isInert]);
-  // Each part is kept while a dialog is filled in or another part changes.
+  // Memoise each part, so that it is not rerendered while a dialog is filled in or another part changes.
   const top = useMemo(
     () => <TopBar version={picture.version} context={contextOf(picture, { resource }, picture.resources)} />,
     [picture, resource],

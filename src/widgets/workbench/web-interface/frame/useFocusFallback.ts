@@ -1,7 +1,7 @@
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 
-/** Where the focus goes, best first. */
+/** The elements that can take the focus, in order of preference. */
 const FALLBACKS = [
   '[role="dialog"] button',
   '.pve-menu [aria-selected="true"]',
@@ -13,7 +13,7 @@ const FALLBACKS = [
 /** When the focused control vanishes, as a removed guest's buttons do, moves the focus to the nearest useful place. */
 export function useFocusFallback(root: RefObject<HTMLElement>, takesFocus: boolean): void {
   const last = useRef<EventTarget | null>(null);
-  /** A window that another one has replaced no longer knows the button that opened it. */
+  /** Tracked here, because a window that replaces another does not know the original opening button. */
   const opener = useRef<HTMLElement>();
   useEffect(() => {
     const remember = ({ type, target }: Event) => {

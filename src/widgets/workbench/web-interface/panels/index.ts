@@ -1,3 +1,4 @@
+/** All feature areas of the web interface, each with its pages and buttons. */
 import type { Area } from '../panel.ts';
 import { CEPH_AREA } from './ceph/index.ts';
 import { CLUSTER_AREA } from './cluster/index.ts';

@@ -4,7 +4,7 @@ import type { Context } from '../../../../course/web-interface/action.ts';
 import { download } from '../../../ui/frame/download.ts';
 import type { Part, WindowContent } from '../panel.ts';
 
-/** Rises when a download has arrived. */
+/** Incremented when a download finishes. */
 export const pageDownloads = signal(0);
 
 function onDemand<T>(load: () => Promise<(context: Context) => T>, meanwhile: (title: string) => T) {

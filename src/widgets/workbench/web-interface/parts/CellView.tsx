@@ -1,4 +1,4 @@
-/** A value in a table, with its bar or its sign. */
+/** A table cell's value, with its usage bar or status icon. */
 import { MarkSign } from '../MarkSign.tsx';
 import type { Cell } from '../panel.ts';
 import { ShareBar } from './ShareBar.tsx';

@@ -13,14 +13,14 @@ import { CellView } from './CellView.tsx';
 interface Props {
   readonly table: Table;
   readonly selected: string | undefined;
-  /** For a selection of its own. Without it, selecting a row is a gesture. */
+  /** Handles the selection locally. Without it, selecting a row is a gesture. */
   readonly onSelect?: ((row: string) => void) | undefined;
 }
 
 const rowControl = ({ id }: Row) => controlOf({ kind: 'row', row: id });
 const taskControl = ({ upid }: Row) => upid && controlOf({ kind: 'task', upid });
 
-/** Stands for the rows that are not rendered. */
+/** A spacer for the rows that are not rendered. */
 function Gap({ rows }: { readonly rows: number }) {
   return rows > 0 ? <tbody class="pve-gap" style={{ '--rows': rows }} /> : null;
 }

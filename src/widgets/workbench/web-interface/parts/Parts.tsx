@@ -1,4 +1,4 @@
-/** The parts of a page or a window. */
+/** Renders the tables, tiles, logs and messages of a page or window. */
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Context } from '../../../../course/web-interface/action.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
@@ -64,7 +64,7 @@ function TablePart({ table, context, isInWindow }: Props & { readonly table: Tab
   );
 }
 
-/** Stays at its end unless the reader has scrolled up. */
+/** A log that scrolls to its end unless the reader has scrolled up. */
 function LogPart({ log: { title, lines } }: { readonly log: Log }) {
   const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
   const isFollowing = useRef(true);

@@ -1,4 +1,4 @@
-/** A part of a whole, as a bar behind its words or as a gauge. */
+/** Shows a fraction from 0 to 1, as a bar behind its text or as a gauge. */
 import type { ComponentChildren } from 'preact';
 
 function levelOf(share: number, warningFrom: number): 'critical' | 'warning' | undefined {

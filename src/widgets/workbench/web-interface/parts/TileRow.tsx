@@ -1,4 +1,4 @@
-/** Parts of a summary beside each other: a big sign, how many are in which state, or a part of a whole. */
+/** A row of summary tiles, each with a large status icon, counts by state, or a gauge. */
 import { MarkSign } from '../MarkSign.tsx';
 import type { Tile, Tiles } from '../panel.ts';
 import { Gauge } from './ShareBar.tsx';

@@ -10,9 +10,9 @@ import { ToolButton } from './ToolButton.tsx';
 interface Props {
   readonly label: string;
   readonly groups: readonly (readonly Button[])[];
-  /** It gets the focus back. */
+  /** The element that gets the focus back when the menu closes. */
   readonly opener: RefObject<HTMLElement>;
-  /** Where it opens, if not at the opener. */
+  /** The position to open at, if not at the opener. */
   readonly anchor?: Anchor | undefined;
   readonly onClose: () => void;
 }

@@ -19,7 +19,7 @@ export function ToolButton({ button: { label, gesture, isEnabled }, hasIcon, onP
     <button
       type="button"
       tabIndex={-1}
-      // A button that opens a page leaves the marker to the menu's entry.
+      // Only action buttons get a `data-control`. For a page, the marker points at the menu entry instead.
       data-control={gesture?.kind === 'button' ? controlOf(gesture) : undefined}
       {...rest}
       {...(gesture ? { 'aria-disabled': !isEnabled } : notSimulated(text))}

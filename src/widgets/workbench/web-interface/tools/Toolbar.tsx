@@ -22,7 +22,7 @@ interface Props {
 
 interface DropDownProps extends Omit<Props, 'label'> {
   readonly menu: Label;
-  /** It follows a button of the same name, and is only that button's arrow. */
+  /** Draw only an arrow, as part of a split button with the preceding button of the same name. */
   readonly isArrow: boolean;
 }
 

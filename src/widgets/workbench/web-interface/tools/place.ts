@@ -1,7 +1,10 @@
 /** A rectangle in the viewport. */
 export type Anchor = Pick<DOMRect, 'left' | 'top' | 'bottom'>;
 
-/** Puts a fixed element below its anchor, or else above it, within the interface. That may be scaled, on a slide. */
+/**
+ * Positions a popup below its anchor, or else above it, within the interface. Allows for the interface being scaled
+ * on a slide.
+ */
 export function placeAt(popup: HTMLElement, anchor: Anchor): void {
   const root = popup.closest<HTMLElement>('.pve');
   if (!root) return;

@@ -1,4 +1,7 @@
-/** The resource tree. It has the focus itself and names its selected entry, so that entries can come and go. */
+/**
+ * The resource tree. It keeps the focus itself and uses `aria-activedescendant`, so that entries can be added and
+ * removed.
+ */
 import { ChevronDown } from 'lucide-preact';
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
@@ -25,7 +28,7 @@ interface Props {
 /** Letters typed within this time belong to one name. */
 const TYPING_MS = 700;
 
-/** What was typed so far: letters soon after each other belong together. */
+/** Collects letters typed in quick succession into a type-ahead prefix. */
 function useTyping(): (event: KeyboardEvent) => string | undefined {
   const typed = useRef({ text: '', atMs: 0 });
   return ({ key, timeStamp, ctrlKey, altKey, metaKey }) => {

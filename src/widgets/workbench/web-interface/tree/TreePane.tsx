@@ -14,7 +14,7 @@ interface Props {
   readonly picture: Picture;
   readonly selected: string;
   readonly hasShell: boolean;
-  /** The user wants to see the selected entry's panel. */
+  /** Called when the user opens the selected entry's panel. */
   readonly onOpen: () => void;
 }
 

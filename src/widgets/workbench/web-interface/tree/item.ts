@@ -1,20 +1,20 @@
-/** An entry of the resource tree, whichever view it stands in. */
+/** The entries of the resource tree, shared by all its views. */
 import type { LabelText } from '../../../../course/web-interface/labels.ts';
 import type { GuestResourceRow, ResourceRow, StorageResourceRow } from '../../../../shell/api/resources.ts';
 import type { Mark } from '../marks.ts';
 
-/** What an entry is: each has its icon. */
+/** The kind of an entry, which determines its icon. */
 export type ItemKind = 'datacenter' | 'node' | 'qemu' | 'lxc' | 'template' | 'storage' | 'pool' | 'tag';
 
 export interface TreeItem {
-  /** Of the API (`node/PMX1`, `qemu/100`), the root's, or a folder's (`type/qemu`). */
+  /** The API's id (`node/PMX1`, `qemu/100`), the root's, or a folder's (`type/qemu`). */
   readonly id: string;
   readonly parent?: string;
   /** 1 for the root. */
   readonly level: number;
   readonly kind: ItemKind;
   readonly label: string;
-  /** How it is; folders and the root have none. */
+  /** The status; absent for folders and the root. */
   readonly mark?: Mark;
   /** Used part of a storage, 0 to 1. */
   readonly used?: number;
@@ -23,13 +23,13 @@ export interface TreeItem {
   readonly hasChildren: boolean;
 }
 
-/** `100 (web1)`; a guest whose node is silent has only its number. */
+/** A label such as `100 (web1)`. A guest on an unreachable node shows only its VMID. */
 export function labelOf(row: GuestResourceRow | StorageResourceRow): string {
   if (row.type === 'storage') return `${row.storage} (${row.node})`;
   return row.name === undefined ? String(row.vmid) : `${row.vmid} (${row.name})`;
 }
 
-/** What a resource of any type is called. */
+/** The display name of any resource. */
 export function nameOf(row: ResourceRow): string {
   if (row.type === 'node') return row.node;
   return row.type === 'pool' ? row.pool : labelOf(row);
@@ -45,7 +45,7 @@ function guestMark({ status, lock, hastate }: GuestResourceRow): Mark {
   return lock === undefined ? status : 'locked';
 }
 
-/** How a resource is: one sign for it, as in Proxmox VE. */
+/** The single status icon that Proxmox VE shows for a resource. */
 export function markOf(row: ResourceRow): Mark | undefined {
   switch (row.type) {
     case 'pool':
@@ -65,7 +65,7 @@ function kindOf(row: ResourceRow): ItemKind {
   return row.type === 'qemu' ? 'qemu' : 'lxc';
 }
 
-/** A resource as an entry without children; `id` only where it differs from the resource's. */
+/** Creates a leaf entry for a resource. Pass `id` only if it differs from the resource's. */
 export function itemOf(row: ResourceRow, parent: string, level: number, id: string = row.id): TreeItem {
   const mark = markOf(row);
   const used = row.type === 'storage' && row.maxdisk ? (row.disk ?? 0) / row.maxdisk : undefined;
@@ -82,7 +82,7 @@ export function itemOf(row: ResourceRow, parent: string, level: number, id: stri
   };
 }
 
-/** `Status: running, HA State: started`. */
+/** The tooltip text: `Status: running, HA State: started`. */
 export function tipOf(row: ResourceRow, text: LabelText): string | undefined {
   if (row.type === 'pool') return undefined;
   const used = row.type === 'storage' && row.maxdisk ? (100 * (row.disk ?? 0)) / row.maxdisk : undefined;

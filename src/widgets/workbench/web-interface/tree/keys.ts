@@ -1,7 +1,7 @@
-/** How the keys walk through the resource tree (ARIA's pattern of a tree). */
+/** Keyboard navigation in the resource tree, following the ARIA tree pattern. */
 import type { TreeItem } from './item.ts';
 
-/** The entries below which nothing is folded away. */
+/** The entries that are not inside a collapsed parent. */
 export function visibleItems(items: readonly TreeItem[], folded: ReadonlySet<string>): TreeItem[] {
   const hidden = new Set<string>();
   return items.filter(({ id, parent }) => {
@@ -28,8 +28,8 @@ function goTo(id: string | undefined): TreeMove | undefined {
 }
 
 /**
- * Where typing leads: the next entry, round the end, whose label begins so. The same letter again goes on to the one
- * after; more letters may stay where they are.
+ * Type-ahead: finds the next entry whose label starts with the typed text, wrapping around. Repeating one letter
+ * cycles through its matches; a longer prefix may match the current entry.
  */
 export function typedTo(typed: string, visible: readonly TreeItem[], selected: string): string | undefined {
   const wanted = typed.toLowerCase();
@@ -40,7 +40,7 @@ export function typedTo(typed: string, visible: readonly TreeItem[], selected: s
   return round.find(({ label }) => label.toLowerCase().startsWith(start))?.id;
 }
 
-/** What a key does; undefined when it means nothing in a tree. */
+/** Returns the move for a key, or undefined if the key has no effect. */
 export function moveInTree(
   key: string,
   visible: readonly TreeItem[],

@@ -1,4 +1,4 @@
-/** The views of the resource tree: what stands in each, and below what. */
+/** Builds the resource tree for each view: server, folder, storage, pool and tag. */
 import type { TreeView } from '../../../../course/web-interface/browser.ts';
 import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
@@ -6,7 +6,7 @@ import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
 import type { ClusterViewTexts } from '../texts.ts';
 import { type ItemKind, isGuest, itemOf, type TreeItem } from './item.ts';
 
-/** The views of a release, in the order of the selector. Storage View went with 7.4, Tag View came with 8.3. */
+/** The views of a release, in the order of the selector. Storage View was removed in 7.4; Tag View was added in 8.3. */
 export function viewsOf(isAtLeast: (release: string) => boolean): TreeView[] {
   return [
     'server',
@@ -17,7 +17,7 @@ export function viewsOf(isAtLeast: (release: string) => boolean): TreeView[] {
   ];
 }
 
-/** Something with entries below it. */
+/** A tree entry and its children. */
 interface Folder {
   readonly head: TreeItem;
   readonly members: readonly ResourceRow[];
@@ -25,7 +25,7 @@ interface Folder {
 
 const ORDER = ['lxc', 'openvz', 'qemu', 'node', 'storage', 'pool'];
 
-/** By type; templates follow the guests of theirs; then by number or id. */
+/** Sorts by type, then guests before templates, then by VMID or id. */
 function compare(a: ResourceRow, b: ResourceRow): number {
   const byType = ORDER.indexOf(a.type) - ORDER.indexOf(b.type);
   if (byType !== 0) return byType;
@@ -47,7 +47,7 @@ function belowNodes(rows: readonly ResourceRow[], isShown: (row: ResourceRow) =>
   });
 }
 
-/** One folder for each type there is, by the type's id. */
+/** One folder for each resource type that occurs, sorted by the type's id. */
 function byType(rows: readonly ResourceRow[], text: ClusterViewTexts): Folder[] {
   const types = [
     ['lxc', text('lxcContainer')],
@@ -97,7 +97,7 @@ function foldersOf(rows: readonly ResourceRow[], view: TreeView, text: ClusterVi
   }
 }
 
-/** Guests that no folder of the view has: they stand below the root themselves. */
+/** Guests without a pool or tag, which appear directly below the root. */
 function looseGuests(rows: readonly ResourceRow[], view: TreeView): ResourceRow[] {
   if (view !== 'pool' && view !== 'tag') return [];
   return rows
@@ -105,7 +105,7 @@ function looseGuests(rows: readonly ResourceRow[], view: TreeView): ResourceRow[
     .filter(({ pool, tags }) => (view === 'pool' ? pool === undefined : readList(tags).length === 0));
 }
 
-/** All entries in the order in which they are shown. A guest with several tags stands below each of them. */
+/** All entries in display order. A guest with several tags appears below each of them. */
 export function treeOf(
   rows: readonly ResourceRow[],
   view: TreeView,

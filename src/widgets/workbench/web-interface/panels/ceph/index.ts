@@ -1,3 +1,4 @@
+/** Registers the Ceph pages of the datacenter and the nodes. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { configureCeph } from '../../../../../course/web-interface/actions/ceph/setup.ts';
 import {

@@ -1,4 +1,4 @@
-/** VMs and containers. */
+/** Registers the pages, buttons and context menus of VMs and containers. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { createCt } from '../../../../../course/web-interface/actions/guests/create-ct.ts';
 import { createVm } from '../../../../../course/web-interface/actions/guests/create-vm.ts';

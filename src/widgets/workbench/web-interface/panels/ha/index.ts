@@ -1,3 +1,4 @@
+/** Registers the HA and replication pages. */
 import { showJobLog } from '../../../../../course/web-interface/actions/replication.ts';
 import type { Area } from '../../panel.ts';
 import { groupParts, ruleParts } from './placement.ts';

@@ -1,4 +1,4 @@
-/** Where HA resources may run: the affinity rules of Proxmox VE 9, and the groups of 7 and 8. */
+/** The pages for HA placement: the affinity rules of Proxmox VE 9, and the groups of 7 and 8. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import {
   createGroup,

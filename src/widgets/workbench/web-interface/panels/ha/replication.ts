@@ -1,4 +1,4 @@
-/** Replication of the datacenter, a node or a guest: the jobs, and on a node how each is going. */
+/** The Replication page of the datacenter, a node or a guest: the jobs and, except for the datacenter, their status. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import {
   addJob,

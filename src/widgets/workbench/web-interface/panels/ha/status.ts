@@ -1,4 +1,4 @@
-/** Datacenter > HA: what the manager knows, and its resources. */
+/** Datacenter > HA: the manager's status and the resources. */
 
 import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
 import { guestsOf, sidOf } from '../../../../../course/web-interface/actions/ha/fields.ts';

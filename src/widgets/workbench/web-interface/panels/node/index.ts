@@ -1,3 +1,4 @@
+/** Registers a node's pages, buttons and context menu. */
 import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
 import { createCt } from '../../../../../course/web-interface/actions/guests/create-ct.ts';
 import { createVm } from '../../../../../course/web-interface/actions/guests/create-vm.ts';

@@ -1,3 +1,4 @@
+/** Registers the Search pages, the datacenter's Summary and the pages of resource pools. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { poolsOf } from '../../../../../shell/api/pools.ts';
 import type { ResourceRow } from '../../../../../shell/api/resources.ts';

@@ -1,4 +1,4 @@
-/** Datacenter > Search: everything there is; below a folder, what stands in it. */
+/** The Search page: a table of all resources, or of those in the selected folder. */
 import type { ResourceRow } from '../../../../../shell/api/resources.ts';
 import { readList } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Table } from '../../panel.ts';
@@ -25,7 +25,7 @@ export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], tit
     ],
     rows: rows.map((row) => {
       const mark = markOf(row);
-      // A guest's disk has a size; how full it is nobody knows from outside.
+      // A guest's disk size is known, but its usage cannot be seen from outside.
       const { cpu, mem, maxmem, disk, maxdisk, uptime = 0 }: Load = row.type === 'pool' ? {} : row;
       return {
         id: row.id,

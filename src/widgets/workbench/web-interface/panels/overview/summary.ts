@@ -67,7 +67,7 @@ function guests({ text }: Viewer, rows: readonly GuestResourceRow[]): Tiles {
   };
 }
 
-/** Used and total of storages: one that all nodes share counts once. */
+/** The used and total space of all storages. A shared storage counts once. */
 function storageSpace(rows: readonly ResourceRow[]): { readonly used: number; readonly total: number } {
   const seen = new Set<string>();
   const space = { used: 0, total: 0 };
@@ -82,7 +82,7 @@ function storageSpace(rows: readonly ResourceRow[]): { readonly used: number; re
   return space;
 }
 
-/** Nodes that are silent do not count. */
+/** Sums CPU, memory and storage usage. Unreachable nodes do not count. */
 function resources({ text }: Viewer, rows: readonly ResourceRow[], nodes: readonly NodeResourceRow[]): Tiles {
   const sum = (value: (node: NodeResourceRow) => number | undefined) =>
     nodes.reduce((total, node) => total + (value(node) ?? 0), 0);

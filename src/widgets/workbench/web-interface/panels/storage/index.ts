@@ -1,3 +1,4 @@
+/** Registers the pages and windows for storages, disks and ZFS pools. */
 import type { Area } from '../../panel.ts';
 import { windowOnDemand } from '../on-demand.ts';
 import { disksPage, smartWindow } from './disks.ts';

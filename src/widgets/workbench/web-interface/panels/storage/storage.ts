@@ -1,4 +1,4 @@
-/** Datacenter > Storage, and a storage as one node has it. */
+/** Datacenter > Storage, and the pages of one storage on a node. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import {
   contentName,

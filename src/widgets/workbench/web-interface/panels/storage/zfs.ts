@@ -1,4 +1,4 @@
-/** Node > Disks > ZFS, and a pool's Detail window. */
+/** Node > Disks > ZFS: the list of pools. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { createPool } from '../../../../../course/web-interface/actions/storage/create-pool.ts';
 import { destroyPool, showPool } from '../../../../../course/web-interface/actions/storage/pools.ts';
