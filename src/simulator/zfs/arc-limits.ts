@@ -1,4 +1,4 @@
-/** Between which sizes the read cache (ARC) moves: `arc_init()` and `arc_tuning_update()` of OpenZFS. */
+/** Minimum and maximum size of the read cache (ARC), as in `arc_init()` and `arc_tuning_update()` of OpenZFS. */
 import { usableMemoryBytes } from '../hardware/memory.ts';
 import { type ZfsContext, zfsOf } from './pool-state.ts';
 import type { ArcLimits, OpenZfsVersion, ZfsHost, ZfsWorld } from './types.ts';
@@ -6,22 +6,22 @@ import type { ArcLimits, OpenZfsVersion, ZfsHost, ZfsWorld } from './types.ts';
 const GIB = 2 ** 30;
 /** Smaller sizes are ignored. */
 const LEAST = { min: 32 * 2 ** 20, max: 64 * 2 ** 20 } as const;
-/** Until then it was half of the memory. */
+/** Versions whose default maximum is nearly all memory. Earlier ones use half. */
 const NEARLY_ALL_SINCE: readonly OpenZfsVersion[] = ['2.3', '2.4'];
 
-/** Memory that the cache leaves free for whoever needs it next (`arc_set_sys_free()`), in bytes. */
+/** Bytes of memory that the ARC leaves free for the system (`arc_set_sys_free()`). */
 export function reservedBytes(memoryBytes: number): number {
   const lowMark = Math.floor(Math.sqrt(Math.floor(memoryBytes / 1024) * 16)) * 1024;
   return 7.5 * Math.min(Math.max(lowMark, 128 * 1024), 256 * 2 ** 20) + Math.floor(memoryBytes / 32);
 }
 
-/** Memory of this host as its kernel hands it out. */
+/** The host's usable memory, in bytes. */
 export function hostMemory(world: ZfsWorld, host: string): number {
   const machine = world.hardware.hosts[host];
   return machine ? usableMemoryBytes(machine) : 0;
 }
 
-/** Without any setting. */
+/** The limits when no module parameter is set. */
 function standardLimits(version: OpenZfsVersion, memoryBytes: number): ArcLimits {
   const minBytes = Math.max(Math.floor(memoryBytes / 32), LEAST.min);
   const isGreedy = NEARLY_ALL_SINCE.includes(version);
@@ -35,7 +35,7 @@ export function arcLimits(world: ZfsWorld, host: string): ArcLimits {
   return zfs?.arcLimits ?? standardLimits(zfs?.version ?? '2.4', hostMemory(world, host));
 }
 
-/** Takes over what is set and makes sense; all else stays as it was, also where a setting is taken back. */
+/** Applies `zfs_arc_min` and `zfs_arc_max`. An invalid or cleared parameter leaves the current limit in place. */
 export function retuneArc(ctx: ZfsContext, host: string): void {
   const { world } = ctx;
   const zfs = zfsOf(world, host);
@@ -52,7 +52,7 @@ export function retuneArc(ctx: ZfsContext, host: string): void {
   if (max > 0 && max !== maxBytes) ignored('zfs_arc_max', maxBytes);
 }
 
-/** The module is loaded: a maximum that is set by then lowers the minimum where that is in its way. */
+/** Sets the limits when the module loads. At that point a configured maximum also lowers a conflicting minimum. */
 export function tuneFreshArc(ctx: ZfsContext, host: string, zfs: ZfsHost): void {
   const { zfs_arc_max: max = 0 } = zfs.parameters;
   const memoryBytes = hostMemory(ctx.world, host);

@@ -1,4 +1,4 @@
-/** What is read leaves one mark for its file or volume: from these the size of the read cache (`arc.ts`) is worked out. */
+/** Tracks reads per file or volume. `arc.ts` derives the size of the read cache (ARC) from these records. */
 import { byteLength } from '../os/files/content.ts';
 import { arcLimits } from './arc-limits.ts';
 import { type StoredObject, writtenTxg } from './blocks/types.ts';
@@ -8,14 +8,14 @@ import type { ArcAccesses, ObjectReads, Pool, PoolReads, ZfsWorld } from './type
 
 const NO_ACCESSES: ArcAccesses = { recent: 0, frequent: 0, misses: 0 };
 
-/** Of a pool that was made here: all that is in it was written since. */
+/** Default for a pool that was created rather than imported: all its data counts as recently written. */
 const ALL_WRITTEN_HERE: PoolReads = { sinceTxg: 0, objects: {} };
 
 export function readsOf(pool: Pool): PoolReads {
   return pool.reads ?? ALL_WRITTEN_HERE;
 }
 
-/** What is known of the reads of a file or volume. */
+/** Returns the read record of a file or volume. */
 export function markOf(pool: Pool, { guid }: Pick<Dataset, 'guid'>, { id }: StoredObject) {
   return readsOf(pool).objects[`${guid}/${id}`];
 }
@@ -24,13 +24,13 @@ export function accessesOf(world: ZfsWorld, host: string): ArcAccesses {
   return zfsOf(world, host)?.arcAccesses ?? NO_ACCESSES;
 }
 
-/** Was its beginning written, or read that far, since the import? */
+/** Whether the object's first block was written since the import, or the object was read up to `to`. */
 function isInMemory(pool: Pool, mark: ObjectReads | undefined, { runs: [first] }: StoredObject, to: number) {
   const isNew = first === undefined || writtenTxg(first) > readsOf(pool).sinceTxg;
   return isNew || to <= (mark?.upToBytes ?? 0);
 }
 
-/** Bytes [from, to) of a file or volume were read: the next time they come from memory, if the cache can hold so much. */
+/** Records a read of bytes [from, to) of a file or volume. The next read is a cache hit if the ARC is large enough. */
 export function noteRead(
   world: ZfsWorld,
   host: string,
@@ -48,13 +48,13 @@ export function noteRead(
   const before = accessesOf(world, host);
   zfs.arcAccesses = { ...before, [found]: before[found] + Math.ceil((to - from) / object.blockBytes) };
   const seenBytes = mark?.upToBytes ?? 0;
-  // What lies apart, in the middle of a volume, is too little to count.
+  // Only the contiguous prefix is tracked: isolated reads in the middle of a volume are negligible.
   const upToBytes = from <= seenBytes ? Math.max(seenBytes, to) : seenBytes;
   pool.reads ??= { sinceTxg: 0, objects: {} };
   pool.reads.objects[`${dataset.guid}/${object.id}`] = { upToBytes, isFrequent: isHit };
 }
 
-/** The pool was imported: nothing of it is in memory. */
+/** Marks all of the pool's data as uncached, after an import. */
 export function forgetReads(pool: Pool): void {
   pool.reads = { sinceTxg: pool.txg, objects: {} };
 }

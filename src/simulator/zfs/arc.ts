@@ -1,6 +1,6 @@
 /**
- * The read cache in memory (ARC). Nothing is kept block by block: it holds what was written or read since the import, as
- * far as there is room, and how much that is is worked out when somebody looks.
+ * Models the in-memory read cache (ARC). Blocks are not tracked individually: the size is computed on demand from the
+ * data written or read since the import, capped by the available memory.
  */
 import { arcLimits, hostMemory, reservedBytes } from './arc-limits.ts';
 import { accessesOf, markOf, readsOf } from './arc-reads.ts';
@@ -9,38 +9,38 @@ import type { Dataset } from './dataset-types.ts';
 import { importedPools, zfsOf } from './pool-state.ts';
 import type { ArcAccesses, ArcLimits, Pool, ZfsWorld } from './types.ts';
 
-/** Of its disk, what a guest has read by the time it is up: a model. */
+/** Assumed share of its disk that a guest reads while booting. */
 const BOOT_SHARE = 1 / 4;
-/** What the cache notes about each block (`arc_buf_hdr_t`). */
+/** Size of the ARC's header for each block (`arc_buf_hdr_t`). */
 const HEADER_BYTES = 240;
 
-/** In bytes as they lie in memory, compressed like on the disks. */
+/** Bytes in the ARC by category, compressed as on disk. */
 interface Held {
   /** Read or written once. */
   recent: number;
-  /** Read again while it was there. */
+  /** Read again while cached. */
   frequent: number;
   metadata: number;
   /** Written, and in no transaction group yet. */
   dirty: number;
-  /** What is noted about the blocks. */
+  /** Per-block headers. */
   headers: number;
 }
 
 /** The read cache of a host; sizes in bytes. */
 export interface ArcView extends ArcLimits {
   readonly sizeBytes: number;
-  /** What it may grow to just now (`arc_c`). */
+  /** The current target size (`arc_c`). */
   readonly targetBytes: number;
   readonly held: Readonly<Held>;
-  /** What it holds, uncompressed. */
+  /** Uncompressed size of the contents. */
   readonly logicalBytes: number;
   readonly blocks: number;
   readonly accesses: ArcAccesses;
   readonly memoryBytes: number;
-  /** Left by it and all others; what the cache of other file systems holds counts as left. */
+  /** Unused host memory. The page cache of other file systems counts as free. */
   readonly freeBytes: number;
-  /** What it keeps free for others. */
+  /** Memory that the ARC leaves free for the system. */
   readonly reservedBytes: number;
 }
 
@@ -59,7 +59,9 @@ function touchedBytes(pool: Pool, dataset: Dataset, object: StoredObject): numbe
   return sizeOf(touched);
 }
 
-/** What the pools of this host would keep in memory if there were room for all of it, and its files without compression. */
+/**
+ * Bytes that the host's pools would cache with unlimited memory. `logical` is the uncompressed size of the file data.
+ */
 function wantedBytes(world: ZfsWorld, host: string): Held & { readonly logical: number } {
   let logical = 0;
   const held: Held = { recent: 0, frequent: 0, metadata: 0, dirty: 0, headers: 0 };
@@ -81,7 +83,7 @@ function wantedBytes(world: ZfsWorld, host: string): Held & { readonly logical: 
   return { ...held, logical };
 }
 
-/** The read cache when all others hold so many bytes of the memory: it takes what it can use, and gives way to them. */
+/** Computes the ARC's state, given that the rest of the host uses `othersBytes`. The ARC shrinks to fit. */
 export function arcView(world: ZfsWorld, host: string, othersBytes: number): ArcView {
   const memoryBytes = hostMemory(world, host);
   const reserved = reservedBytes(memoryBytes);

@@ -1,4 +1,4 @@
-/** Looking up properties of data sets: native ones, user properties, and those with a name in their name. */
+/** Looks up dataset properties: native, user-defined and parameterised ones such as `userquota@name`. */
 import type { DatasetProperty } from './dataset-property-kinds.ts';
 import { datasetProperties } from './dataset-property-table.ts';
 
@@ -9,12 +9,12 @@ for (const property of datasetProperties) {
   if (!byName.has(alias)) byName.set(alias, property);
 }
 
-/** A native property, by its name or the heading of its column in small letters. */
+/** Finds a native property by its name or its lower-case column heading. */
 export function findDatasetProperty(name: string): DatasetProperty | undefined {
   return byName.get(name);
 }
 
-/** `module:name`: anybody's own property. */
+/** Whether the name has the form of a user property, `module:name`. */
 export function isUserProperty(name: string): boolean {
   return /^[a-z0-9\-_.+ :]+$/.test(name) && name.includes(':');
 }

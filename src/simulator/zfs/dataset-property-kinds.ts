@@ -1,4 +1,4 @@
-/** What a property of a data set is: its type, where it applies, and how it may be changed. */
+/** Types and constructors for dataset property definitions. */
 
 export type DatasetObjectType = 'filesystem' | 'volume' | 'snapshot' | 'bookmark';
 
@@ -10,22 +10,22 @@ export type PropertyAttribute = 'readonly' | 'inherit' | 'default' | 'onetime' |
 
 export interface DatasetProperty {
   readonly name: string;
-  /** Heading of its column; in small letters another name for it. */
+  /** The column heading. In lower case it is an alias for the property. */
   readonly header: string;
   readonly type: 'number' | 'text' | 'index';
   readonly attribute: PropertyAttribute;
   readonly appliesTo: readonly DatasetObjectType[];
-  /** What usage and error texts say may be given. */
+  /** The allowed values as shown in usage and error messages. */
   readonly values: string;
-  /** As it is stored: numbers as exact decimals; absent where it is always computed. */
+  /** The default in stored form, with numbers as exact decimals; absent for computed properties. */
   readonly default?: string;
-  /** Words an index may be; the first of several with the same meaning is the one that is shown. */
+  /** Allowed values of an index property. Of several equivalent ones, the first is displayed. */
   readonly words?: readonly string[];
-  /** Words that mean the same as another. */
+  /** Maps aliases to their canonical value. */
   readonly synonyms?: Readonly<Record<string, string>>;
-  /** Its column grows with what it shows, although it is a number. */
+  /** The column widens to fit its content, although the property is numeric. */
   readonly isFlexible?: boolean;
-  /** Not in `all` and in no list of properties. */
+  /** Omitted from `all` and from property lists. */
   readonly isHidden?: boolean;
 }
 
@@ -39,9 +39,10 @@ export const WITH_BOOKMARKS: readonly DatasetObjectType[] = [...ALL_OBJECTS, 'bo
 
 export const ON_OFF = { values: 'on | off', words: ['off', 'on'] } as const;
 
+/** The allowed values of an index (enumerated) property. */
 export interface Words {
   readonly values: string;
-  /** Those of `values` when absent. */
+  /** Accepted values; parsed from `values` when absent. */
   readonly words?: readonly string[];
   readonly synonyms?: Readonly<Record<string, string>>;
 }

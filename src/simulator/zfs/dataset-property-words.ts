@@ -1,4 +1,4 @@
-/** The long lists of words: checksums, compression, deduplication, ciphers. */
+/** Allowed values of the checksum, compression, dedup and encryption properties. */
 import type { Words } from './dataset-property-kinds.ts';
 
 function numbered(stem: string, numbers: readonly number[]): readonly string[] {

@@ -1,4 +1,4 @@
-/** What is posted when blocks turn out wrong (`zfs_ereport_start_checksum()`). */
+/** Posts kernel events for checksum and data errors (`zfs_ereport_start_checksum()`). */
 
 import { leafRange, spreadOf } from './blocks/readable.ts';
 import type { BlockRun, Dva, ObjectTree } from './blocks/types.ts';
@@ -9,7 +9,7 @@ import type { ZfsContext } from './pool-state.ts';
 import type { Pool } from './types.ts';
 import { leavesOf, liveTopLevels } from './vdev/tree.ts';
 
-/** A block of a run, counted within the run, and which of its copies is meant. */
+/** One copy (`dva`) of a block; `block` is its index within the run. */
 export interface BadBlock {
   readonly run: BlockRun;
   readonly dva: Dva;
@@ -31,7 +31,7 @@ function* bookmarksOf(tree: ObjectTree, objectSet: number): Generator<readonly [
   }
 }
 
-/** What each run belongs to; its first block. What a head and its snapshots share is the head's. */
+/** Maps each run to the bookmark of its first block. Runs shared with snapshots are attributed to the head. */
 export function blockNames(pool: Pool): ReadonlyMap<BlockRun, Bookmark> {
   const found = new Map<BlockRun, Bookmark>();
   for (const dataset of Object.values((pool.onDisk ?? pool.content).datasets)) {
@@ -46,7 +46,7 @@ export function blockNames(pool: Pool): ReadonlyMap<BlockRun, Bookmark> {
   return found;
 }
 
-/** A read of the block that delivered something wrong. */
+/** Describes the read request that returned the corrupt block. */
 export function requestFor(
   pool: Pool,
   names: ReadonlyMap<BlockRun, Bookmark>,
@@ -65,7 +65,10 @@ export function requestFor(
   };
 }
 
-/** Posts the blocks that leaves, by guid, delivered wrongly. Errors are counted on the leaves by others, afterwards. */
+/**
+ * Posts an event for each corrupt block in `bad`, keyed by leaf GUID. The leaves' error counters are updated later,
+ * elsewhere.
+ */
 export function postChecksumErrors(
   ctx: ZfsContext,
   host: string,
@@ -86,7 +89,7 @@ export function postChecksumErrors(
   ctx.emit('zfs.checksum-errors', { pool: pool.name, leaves }, host);
 }
 
-/** Posts that a block is lost: no copy and no redundancy brings it back. */
+/** Posts an event for a block that no copy or parity can restore. */
 export function postDataError(
   ctx: ZfsContext,
   host: string,

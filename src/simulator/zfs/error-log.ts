@@ -1,4 +1,4 @@
-/** The list of blocks that were lost for good, as `zpool status -v` names them. */
+/** The log of permanent errors that `zpool status -v` lists. */
 import type { ObjectTree } from './blocks/types.ts';
 import type { DamagedBlock, ErrorLog, Pool } from './types.ts';
 
@@ -18,10 +18,10 @@ function including(list: readonly DamagedBlock[], found: readonly DamagedBlock[]
   return fresh.length === 0 ? list : [...list, ...fresh];
 }
 
-/** In the place of a data set's guid: the block belongs to the pool's own objects. */
+/** Used instead of a dataset GUID for blocks of the pool's own metadata. */
 const POOL_ITSELF = '';
 
-/** Reads of the pool's own objects that failed, and that nobody else has. */
+/** Logs `reads` unrecoverable reads of pool metadata. */
 export function logLostMetadata(pool: Pool, reads: number): void {
   const { txg: birthTxg } = pool;
   logErrors(
@@ -35,19 +35,19 @@ export function logLostMetadata(pool: Pool, reads: number): void {
   );
 }
 
-/** What was logged while the pool could not be written was in memory only. */
+/** Drops the metadata errors. They were logged while the pool was unwritable, so they existed only in memory. */
 export function forgetLostMetadata(pool: Pool): void {
   const isWritten = ({ datasetGuid }: DamagedBlock) => datasetGuid !== POOL_ITSELF;
   pool.errorLog = { ...pool.errorLog, last: pool.errorLog.last.filter(isWritten) };
 }
 
-/** Adds what an ordinary read found. */
+/** Adds errors found by an ordinary read. */
 export function logErrors(pool: Pool, found: readonly DamagedBlock[]): void {
   const last = including(pool.errorLog.last, found);
   if (last !== pool.errorLog.last) pool.errorLog = { ...pool.errorLog, last };
 }
 
-/** At the end of a scrub the list is what it found. */
+/** Replaces the log with the errors that a finished scrub found. */
 export function replaceErrors(pool: Pool, found: readonly DamagedBlock[]): void {
   pool.errorLog = { last: including([], found), scrub: [] };
 }
@@ -64,17 +64,20 @@ function pathIn(tree: ObjectTree, error: DamagedBlock): string | undefined {
   return entry?.[0];
 }
 
-/** The line of an object that is no file's: `<metadata>:<0x1>`. */
+/** The dataset name shown for pool metadata, as in `<metadata>:<0x1>`. */
 export const METADATA = '<metadata>';
 
-/** One line of the list: a file, by its path below the mount point or in a snapshot; '' = no file, but the volume itself. */
+/** One line of the error list. `path` is relative to the dataset or snapshot, and empty for a volume. */
 export interface ErrorName {
   readonly dataset: string;
   readonly snapshot?: string;
   readonly path: string;
 }
 
-/** Which heads and snapshots hold a lost block: snapshots first, oldest first. Nothing for a block that nobody refers to any more. */
+/**
+ * Lists the files that hold lost blocks: in snapshots, oldest first, then in the head. Unreferenced blocks are
+ * omitted.
+ */
 export function namesOfErrors(pool: Pool): readonly ErrorName[] {
   const names: ErrorName[] = [];
   const add = (name: ErrorName) => {

@@ -1,27 +1,30 @@
-/** What pools tell: the event daemon's log, the timeline and the explanations are made of these. */
+/** ZFS events and timers. The event daemon's log, the timeline and the explanations are built from the events. */
 import type { EventClass, LoggedEvent } from './kernel-event-types.ts';
 import type { VdevState } from './vdev/types.ts';
 
 declare module '../kernel/types.ts' {
   interface EventMap {
-    /** The kernel module posted an event; the host keeps what is in it (`kernelEvents`). Without `log`, it is not logged. */
+    /**
+     * The kernel module posted an event; its payload is in the host's `kernelEvents`. It is logged only if `log` is
+     * set.
+     */
     'zfs.kernel-event': { id: number; class: EventClass; pool: string; log?: LoggedEvent };
-    /** A transaction group is on disk. Only told when something waited for it. */
+    /** A transaction group is on disk. Emitted only if something waited for it. */
     'zfs.synced': { pool: string; txg: number };
     'zfs.scan-started': { pool: string; function: 'scrub' | 'resilver' };
     'zfs.scan-finished': { pool: string; function: 'scrub' | 'resilver'; repairedBytes: number };
     'zfs.scan-canceled': { pool: string; function: 'scrub' | 'resilver' };
     /** A top-level vdev was completed by a sequential resilver. */
     'zfs.rebuild-finished': { pool: string; topLevel: number };
-    /** A limit of the read cache makes no sense; it stays as it was, in bytes. */
+    /** An invalid ARC limit was ignored; `usedBytes` remains in effect. */
     'zfs.limit-ignored': { parameter: string; usedBytes: number };
     'zfs.pool-created': { pool: string };
-    /** A device came to a mirror or a raidz vdev, or is to replace another one, or a spare stands in. */
+    /** A device was attached to a mirror or raidz vdev, as a replacement or as a spare. */
     'zfs.device-attached': { pool: string; device: string; as: 'mirror' | 'replacing' | 'spare' | 'raidz' };
     'zfs.device-detached': { pool: string; device: string };
-    /** `device`: the one whose loss was too much. */
+    /** `device` is the one whose loss exceeded the redundancy. */
     'zfs.pool-suspended': { pool: string; device: string };
-    /** `zpool clear`: what waited goes on. */
+    /** Blocked I/O continues after `zpool clear`. */
     'zfs.pool-resumed': { pool: string };
     'zfs.pool-imported': { pool: string };
     'zfs.pool-exported': { pool: string };
@@ -32,12 +35,11 @@ declare module '../kernel/types.ts' {
     'zfs.removal-canceled': { pool: string; topLevel: number };
     /** A raidz vdev has its new width everywhere. */
     'zfs.expansion-finished': { pool: string; topLevel: number };
-    /** A device is trimmed or initialized from one end to the other. */
+    /** A device has been fully trimmed or initialised. */
     'zfs.pass-finished': { pool: string; device: string; what: 'trim' | 'initialize' };
-    /** Checksums did not fit. `leaves`: guids of those that delivered something wrong. */
-    /** Devices refused requests. `leaves`: their guids. */
+    /** Devices failed I/O requests. `leaves` holds their GUIDs, as in `zfs.checksum-errors`. */
     'zfs.io-errors': { pool: string; leaves: readonly string[]; type: 'read' | 'write' };
-    /** A transaction group cannot be written: this device, which it needs, refuses. */
+    /** A transaction group cannot be written because a required device rejects writes. */
     'zfs.write-refused': { pool: string; leaf: string };
     'zfs.checksum-errors': { pool: string; leaves: readonly string[] };
   }
@@ -45,7 +47,7 @@ declare module '../kernel/types.ts' {
   interface TimerMap {
     /** Writes the open transaction group (`zfs_txg_timeout`). `pool`: guid. */
     'zfs.sync': { host: string; pool: string };
-    /** Running guests have synced something since: disks that refuse it are noticed. */
+    /** Running guests have synced heartbeats since the last check, which reveals disks that reject writes. */
     'zfs.notes-due': { host: string };
     'zfs.scan-done': { host: string; pool: string };
     'zfs.rebuild-done': { host: string; pool: string; topLevel: number };
@@ -55,12 +57,12 @@ declare module '../kernel/types.ts' {
     'zfs.disk-there': { host: string; disk: string };
     /** Partitions of a disk that have become larger are noticed. */
     'zfs.disk-grown': { host: string; disk: string };
-    /** A spare begins to stand in for a leaf. Both by guid. */
+    /** Activates a hot spare for a leaf. `pool` and `leaf` are GUIDs. */
     'zfs.spare-in': { host: string; pool: string; leaf: string };
-    /** What the event daemon does about a device with too many errors; both by guid. */
+    /** The event daemon acts on a device with too many errors. `pool` and `leaf` are GUIDs. */
     'zfs.diagnosed': { host: string; pool: string; leaf: string; error: 'checksum' | 'io' };
     'zfs.expansion-done': { host: string; pool: string };
-    /** A leaf is trimmed or initialized from one end to the other. */
+    /** Completes the trim or initialisation of a leaf. */
     'zfs.pass-done': { host: string; pool: string; leaf: string; what: 'trim' | 'initialize' };
   }
 }

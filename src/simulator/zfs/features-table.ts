@@ -1,9 +1,9 @@
-/** Facts of zpool-features(7), in the order of `spa_feature_table`. */
+/** The feature flags of zpool-features(7), in the order of `spa_feature_table`. */
 import type { OpenZfsVersion } from './types.ts';
 
 export interface Feature {
   readonly name: string;
-  /** First version of the course's that knows it. */
+  /** The earliest simulated version that supports the feature. */
   readonly since: OpenZfsVersion;
   /** In use in every pool that has it enabled. */
   readonly isActiveFromStart?: boolean;

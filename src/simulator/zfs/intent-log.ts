@@ -1,13 +1,13 @@
 /**
- * The intent log (ZIL): what was written synchronously is on the disks at once, and is made up for at the next import. Here
- * that happens with the power failure: nobody can look at a pool in between.
+ * The intent log (ZIL) persists synchronous writes immediately, and ZFS replays it at the next import. The simulator
+ * replays it at the power failure, because the pool cannot be observed in between.
  */
 import { propertyValue } from './dataset/effective.ts';
 import type { ZfsContext } from './pool-state.ts';
 import { loseOpenGroup, syncPool } from './txg.ts';
 import type { Pool, PoolContent } from './types.ts';
 
-/** Data sets with `sync=always` as they were, where that is not on disk yet. */
+/** Returns the datasets with `sync=always` that have uncommitted changes, with those changes applied. */
 function logged(pool: Pool, open: PoolContent): PoolContent['datasets'] {
   const found = Object.entries(open.datasets).flatMap(([name, { guid, head }]) => {
     const onDisk = pool.content.datasets[name];
@@ -17,7 +17,7 @@ function logged(pool: Pool, open: PoolContent): PoolContent['datasets'] {
   return Object.fromEntries(found);
 }
 
-/** Power is gone: of what was not written as a transaction group only what the intent log holds is there later. */
+/** Discards the open transaction group, except for the writes in the intent log. */
 export function loseMemory(ctx: ZfsContext, pool: Pool): void {
   const open = pool.content;
   loseOpenGroup(ctx, pool);

@@ -1,4 +1,4 @@
-/** What the kernel module tells the event daemon and `zpool events` (`zfs_zevent`). Plain data, no logic. */
+/** Types of the events that the kernel module posts to the event daemon and `zpool events` (`zfs_zevent`). */
 import type { ErrorCounts, VdevState } from './vdev/types.ts';
 
 /** Events of a pool or a vdev (sys/sysevent/eventdefs.h). */
@@ -47,7 +47,7 @@ export interface EventRequest {
   readonly error: 'checksum' | 'io';
   readonly type: 'read' | 'write';
   readonly isScrub: boolean;
-  /** On its device, from the start; absent where no device is to blame. */
+  /** Position on the device; absent if the error is not attributed to one device. */
   readonly place?: { readonly offsetBytes: number; readonly sizeBytes: number };
   /** The block: object set, object, level of the indirect block, number. */
   readonly block: {
@@ -58,13 +58,16 @@ export interface EventRequest {
   };
 }
 
-/** What the system log shows of an event. It outlasts the kernel's list, which a boot or `zpool events -c` clears. */
+/**
+ * The part of an event shown in the system log. It outlasts the kernel's list, which a boot or `zpool events -c`
+ * clears.
+ */
 export interface LoggedEvent {
   readonly poolState: KernelEvent['pool']['state'];
   readonly device?: {
     readonly path: string;
     readonly state: VdevState;
-    /** The disk that it lies on, and where. */
+    /** The underlying disk and the device's offset on it. */
     readonly disk?: { readonly name: string; readonly startBytes: number };
   };
   readonly request?: EventRequest;
@@ -75,7 +78,7 @@ export interface LoggedEvent {
 export type LoadContext = 'none' | 'create' | 'import';
 
 export interface KernelEvent {
-  /** Counted from the loading of the module on. */
+  /** Sequence number since the module was loaded. */
   readonly id: number;
   readonly atMs: number;
   readonly class: EventClass;
@@ -84,7 +87,7 @@ export interface KernelEvent {
     readonly guid: string;
     readonly state: 'active' | 'exported' | 'destroyed';
     readonly failmode: string;
-    /** It is being created or imported (`spa_load_state_t`). */
+    /** Whether the pool is being created or imported (`spa_load_state_t`). */
     readonly context: LoadContext;
     readonly spares: readonly { readonly path: string; readonly guid: string }[];
   };

@@ -1,4 +1,4 @@
-/** Posting events as the kernel module does (`zfs_fm.c`); the list is as long as `zfs_zevent_len_max` says. */
+/** Posts ZFS events as the kernel module does (`zfs_fm.c`), with its deduplication and rate limits. */
 import { blockDevice } from '../os/disks/block-devices.ts';
 import { unitState } from '../os/units.ts';
 import type {
@@ -17,12 +17,12 @@ import { vdevHealth } from './vdev/state.ts';
 import { poolLeaves } from './vdev/tree.ts';
 import type { LeafVdev, Vdev, VdevState } from './vdev/types.ts';
 
-/** `zfs_zevent_len_max`: the oldest event goes when there are more. */
+/** `zfs_zevent_len_max`: older events are dropped. */
 export const KEPT = 512;
-/** Checksum errors of one device that are told within a second (`zfs_checksum_events_per_second`). */
+/** Rate limit per device (`zfs_checksum_events_per_second`). */
 export const CHECKSUMS_TOLD = 20;
 const SECOND_MS = 1000;
-/** `zfs_zevent_retain_expire_secs`: the same error is not told twice within this time. */
+/** `zfs_zevent_retain_expire_secs`: the same error is not posted twice within this time. */
 const RETAIN_MS = 900_000;
 
 /** The log takes this many error reports of one device in five seconds, like the kernel's default rate limit. */
@@ -33,7 +33,7 @@ export function kernelEvents(world: ZfsWorld, host: string): readonly KernelEven
   return world.zfs[host]?.kernelEvents ?? [];
 }
 
-/** `zpool events -c`: forgets them all. Gives how many there were. */
+/** `zpool events -c`: clears the events and returns their number. */
 export function clearKernelEvents(world: ZfsWorld, host: string): number {
   const zfs = world.zfs[host];
   const count = zfs?.kernelEvents.length ?? 0;
@@ -41,7 +41,7 @@ export function clearKernelEvents(world: ZfsWorld, host: string): number {
   return count;
 }
 
-/** The module is loaded anew: at a boot. */
+/** Clears the events and restarts their numbering, as a reboot does. */
 export function resetKernelEvents(world: ZfsWorld, host: string): void {
   const zfs = world.zfs[host];
   if (!zfs) return;
@@ -140,7 +140,7 @@ function isSameError({ vdev, request }: KernelEvent, leaf: LeafVdev, other: Even
   );
 }
 
-/** Was this error told lately (`zfs_ereport_is_duplicate()`)? */
+/** Whether this error was posted recently (`zfs_ereport_is_duplicate()`). */
 function isDuplicate(
   events: readonly KernelEvent[],
   nowMs: number,
@@ -150,7 +150,7 @@ function isDuplicate(
   return events.some((event) => event.atMs > nowMs - RETAIN_MS && isSameError(event, leaf, request));
 }
 
-/** Were so many told of this device that no more are (`zfs_is_ratelimiting_event()`)? */
+/** Whether the device has reached the rate limit for checksum events (`zfs_is_ratelimiting_event()`). */
 function isLimited(events: readonly KernelEvent[], nowMs: number, leaf: LeafVdev): boolean {
   const recent = events.filter(
     (event) =>
@@ -161,7 +161,7 @@ function isLimited(events: readonly KernelEvent[], nowMs: number, leaf: LeafVdev
   return recent.length >= CHECKSUMS_TOLD;
 }
 
-/** Posts that a request to a leaf failed: not twice, and wrong checksums not too often. */
+/** Posts a failed request to a leaf, unless it is a duplicate or a rate-limited checksum error. */
 export function postError(
   ctx: ZfsContext,
   host: string,
@@ -177,12 +177,12 @@ export function postError(
   return 'posted';
 }
 
-/** The states of the leaves, by guid: to be compared with later. */
+/** Captures the leaf states by GUID, for `postStateChanges`. */
 export function leafStates(pool: Pool): ReadonlyMap<string, VdevState> {
   return new Map(poolLeaves(pool).map(({ guid, state }) => [guid, state]));
 }
 
-/** Posts what leaves are in another state than before (`zfs_post_state_change()`). */
+/** Posts an event for each leaf whose state has changed (`zfs_post_state_change()`). */
 export function postStateChanges(
   ctx: ZfsContext,
   host: string,

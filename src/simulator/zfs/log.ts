@@ -1,4 +1,4 @@
-/** What the kernel module of OpenZFS and its event daemon (zed) write to the system log. */
+/** System log lines of the OpenZFS kernel module and its event daemon (zed). */
 import type { SimEvent } from '../kernel/types.ts';
 import { ioErrorLine } from '../os/disks/disk-log.ts';
 import { isDuringBoot } from '../os/kernel-log.ts';

@@ -1,4 +1,4 @@
-/** Which names pools, data sets, snapshots and bookmarks may have (zfs_namecheck.c). */
+/** Validates names of pools, datasets, snapshots and bookmarks (zfs_namecheck.c). */
 
 /** Why a name is refused. */
 export type NameProblem =
@@ -18,20 +18,20 @@ export type NameProblem =
   | { readonly rule: 'name.bookmark-missing' }
   | { readonly rule: 'name.percent' };
 
-/** Longest name in bytes, with the zero that ends it. */
+/** Maximum name length in bytes, including the terminating NUL. */
 const MAX_LENGTH = 256;
 /** A pool's own name leaves room for `/$ORIGIN@$ORIGIN`. */
 const MAX_POOL_LENGTH = MAX_LENGTH - 2 - 2 * '$ORIGIN'.length;
 
 const VALID_CHARACTER = /^[A-Za-z0-9\-_.: ]$/;
-/** Beginnings of what names a kind of vdev. */
+/** Prefixes reserved for vdev types. */
 const RESERVED_PREFIXES = ['mirror', 'raidz', 'draid', 'spare'];
 
 function byteLength(name: string): number {
   return new TextEncoder().encode(name).length;
 }
 
-/** May a pool be called that? `isOpening`: an existing one is looked for; reserved words are no matter then. */
+/** Validates a pool name. With `isOpening`, for an existing pool, fewer names are reserved. */
 export function poolNameProblem(name: string, isOpening = false): NameProblem | undefined {
   if (byteLength(name) >= MAX_POOL_LENGTH) return { rule: 'name.too-long' };
   const wrong = [...name].find((character) => !VALID_CHARACTER.test(character));
@@ -50,7 +50,7 @@ function componentProblem(component: string, next: string): NameProblem | undefi
   return component === '..' ? { rule: 'name.parent-reference' } : undefined;
 }
 
-/** What every name of something in a pool has to obey. */
+/** Checks the rules common to dataset, snapshot and bookmark names. */
 function entityProblem(name: string): NameProblem | undefined {
   if (byteLength(name) >= MAX_LENGTH) return { rule: 'name.too-long' };
   if (name.startsWith('/')) return { rule: 'name.leading-slash' };
@@ -75,8 +75,8 @@ function entityProblem(name: string): NameProblem | undefined {
 export type NamedType = 'filesystem' | 'volume' | 'snapshot' | 'bookmark';
 
 /**
- * May something of one of these types be called that?
- * @param isNew it is to be made: `%`, which receives use for themselves, is not allowed then.
+ * Validates a name for an object of one of these types.
+ * @param isNew the object is being created, which forbids `%` (reserved for receives).
  */
 export function datasetNameProblem(
   name: string,

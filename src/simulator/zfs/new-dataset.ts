@@ -1,4 +1,4 @@
-/** Data sets as they come into being. */
+/** Creates the initial state of a new file system. */
 import { emptyFileTree } from './dataset/tree-change.ts';
 import type { Dataset } from './dataset-types.ts';
 import { newGuid, type ZfsContext } from './pool-state.ts';

@@ -1,6 +1,6 @@
 /**
- * What a pool may become next: which single administrative steps OpenZFS takes on a pool of this shape, and which it
- * refuses for what reason. Shapes are pools without data and without faults; sizes and space are not part of the answer.
+ * Lists the operations that OpenZFS allows on a pool layout, and why it refuses the others. Data, faults and sizes
+ * are not considered.
  */
 import { isAtLeast } from './features.ts';
 import type { OpenZfsVersion } from './types.ts';
@@ -17,21 +17,21 @@ export type MoveKind = 'attach' | 'detach' | 'add' | 'replace' | 'remove';
 
 /** Why a step is refused. Named like the refusals of the operations themselves. */
 export type MoveRefusal =
-  /** Neither mirror nor single disk, and no raidz that may grow. */
+  /** The vdev is not a mirror, a single disk or an expandable raidz. */
   | { readonly rule: 'attach.not-attachable' }
   /** raidz grows only from this version on. */
   | { readonly rule: 'attach.expansion-unknown'; readonly since: OpenZfsVersion }
   | { readonly rule: 'detach.not-mirrored' }
   | { readonly rule: 'add.version'; readonly since: OpenZfsVersion }
   | { readonly rule: 'remove.version'; readonly since: OpenZfsVersion }
-  /** Its data has nowhere to go. */
+  /** No other vdev could take the data. */
   | { readonly rule: 'remove.last' }
   | { readonly rule: 'remove.raidz-present' }
   | { readonly rule: 'remove.ashift-differs' };
 
 export interface Move {
   readonly kind: MoveKind;
-  /** Place of the vdev in the pool; the one whose like is added. */
+  /** Index of the vdev in the pool. For `add`, the vdev whose layout is copied. */
   readonly vdev: number;
   /** Absent: the step is possible. */
   readonly refusal?: MoveRefusal;
@@ -39,7 +39,7 @@ export interface Move {
   readonly isReversible: boolean;
 }
 
-/** First versions of the course's that can do it. */
+/** The earliest simulated version that supports each feature. */
 const SINCE = { removal: '0.8', draid: '2.1', expansion: '2.3' } as const satisfies Record<
   string,
   OpenZfsVersion

@@ -1,10 +1,10 @@
-/** Numbers of object sets. */
+/** Derives object set IDs (`objsetid`). */
 import type { Dataset } from './dataset-types.ts';
 import type { Pool } from './types.ts';
 
 /**
- * Number of the object set of a data set, or of a snapshot of it: the pool's own objects come before, and each takes a few.
- * `createTxg`: of the data set or the snapshot.
+ * The object set ID of a dataset or snapshot created in `createTxg`. The pool's own objects have the lowest IDs, and
+ * each dataset takes a few.
  */
 export function objectSetId(
   pool: Pick<Pool, 'name' | 'content'>,

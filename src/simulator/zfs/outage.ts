@@ -1,11 +1,11 @@
-/** Which transaction groups a vdev could not deliver completely (its dirty time logs, `vdev_dtl_reassess()`). */
+/** Dirty time logs (DTLs): the transaction groups for which a vdev lacks data (`vdev_dtl_reassess()`). */
 import { contains, type Ranges } from './space/ranges.ts';
 import { isUsable, tolerance } from './vdev/state.ts';
 import type { TopLevel, Vdev } from './vdev/types.ts';
 
 const NEVER: Ranges = [{ from: 0, to: Number.MAX_SAFE_INTEGER }];
 
-/** Numbers that lie in more than `most` of the sets. */
+/** Values contained in more than `most` of the sets. */
 function inMoreThan(sets: readonly Ranges[], most: number): Ranges {
   const edges = [...new Set(sets.flatMap((set) => set.flatMap(({ from, to }) => [from, to])))].sort(
     (a, b) => a - b,
@@ -32,7 +32,7 @@ export function isRequired(top: TopLevel, guid: string): boolean {
   return top.vdev.guid === guid || outage(top.vdev, guid).length > 0;
 }
 
-/** Is there a leaf that can be written and lacks something (`vdev_resilver_needed()`)? */
+/** Whether a writable leaf is missing data (`vdev_resilver_needed()`). */
 export function needsResilver(vdev: Vdev): boolean {
   if (vdev.type === 'leaf') return vdev.missingTxgs.length > 0 && isUsable(vdev);
   return vdev.children.some(needsResilver);

@@ -7,7 +7,7 @@ import type { ZfsWorld } from './types.ts';
 
 const DIRECTORY = '/etc/modprobe.d/';
 
-/** Name → value after loading the module (zfs(4)). Listed are those that the simulation heeds. */
+/** Defaults of the simulated parameters (zfs(4)). */
 const DEFAULTS: Readonly<Record<string, number>> = {
   raidz_expand_max_reflow_bytes: 0,
   spa_slop_shift: SLOP_SHIFT,
@@ -31,7 +31,7 @@ export function parameterValue(world: ZfsWorld, host: string, name: string): num
   return zfs && Object.hasOwn(DEFAULTS, name) ? (zfs.parameters[name] ?? DEFAULTS[name]) : undefined;
 }
 
-/** Takes effect at once on what is running. False when there is no such parameter or the value is out of range. */
+/** Sets a parameter with immediate effect. Returns false for an unknown name or an out-of-range value. */
 export function setParameter(ctx: ZfsContext, host: string, name: string, value: number): boolean {
   const zfs = zfsOf(ctx.world, host);
   if (!zfs || !isValid(name, value)) return false;
@@ -44,7 +44,7 @@ export function setParameter(ctx: ZfsContext, host: string, name: string, value:
   return true;
 }
 
-/** What the next boot sets: `options zfs NAME=VALUE …`, the last one counts. */
+/** Reads the `options zfs NAME=VALUE …` lines for the next boot. The last value wins. */
 export function configuredParameters(world: ZfsWorld, host: string): Record<string, number> {
   const files = Object.entries(world.os[host]?.files ?? {})
     .filter(([path]) => path.startsWith(DIRECTORY) && path.endsWith('.conf'))
@@ -58,7 +58,7 @@ export function configuredParameters(world: ZfsWorld, host: string): Record<stri
   return Object.fromEntries(settings);
 }
 
-/** The module is loaded anew, at a boot: with what is configured, and with an empty cache. */
+/** Loads the module at boot, with the configured parameters and an empty ARC. */
 export function loadModule(ctx: ZfsContext, host: string): void {
   const zfs = zfsOf(ctx.world, host);
   if (!zfs) return;

@@ -2,21 +2,21 @@
 
 export interface PoolProperty {
   readonly name: string;
-  /** Heading of its column; in small letters another name for it. */
+  /** The column heading. In lower case it is an alias for the property. */
   readonly header: string;
   readonly type: 'number' | 'text' | 'index';
-  /** How a number is written. */
+  /** Display format of a number. */
   readonly unit?: 'bytes' | 'percent' | 'ratio' | 'plain';
   readonly isReadOnly: boolean;
-  /** What usage and error texts say may be given. */
+  /** The allowed values as shown in usage and error messages. */
   readonly values: string;
   readonly default?: string;
   readonly words?: readonly string[];
-  /** May be given to `zpool create` and `zpool import` alone. */
+  /** Can be set only by `zpool create` and `zpool import`. */
   readonly isOneTime?: boolean;
   /** Its column grows with its values, although they are numbers (`pd_always_flex`). */
   readonly isFlexible?: boolean;
-  /** In no list of properties. */
+  /** Omitted from property lists. */
   readonly isHidden?: boolean;
 }
 
@@ -84,7 +84,7 @@ export const poolProperties: readonly PoolProperty[] = [
   computed('last_scrubbed_txg', 'LAST_SCRUBBED_TXG', 'plain', '<txg>'),
 ];
 
-/** By its name, or the heading of its column in small letters. */
+/** Finds a property by its name or its lower-case column heading. */
 export function findPoolProperty(name: string): PoolProperty | undefined {
   return poolProperties.find((property) => property.name === name || property.header.toLowerCase() === name);
 }

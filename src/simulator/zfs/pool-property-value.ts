@@ -1,4 +1,4 @@
-/** From what is typed for a property of a pool to what is stored, or why not (`zpool_valid_proplist()`). */
+/** Validates pool property values and converts them to their stored form (`zpool_valid_proplist()`). */
 import { isUserProperty } from './dataset-properties.ts';
 import { isKnownCompatibility } from './features.ts';
 import { FEATURES } from './features-table.ts';
@@ -35,7 +35,7 @@ export interface PoolValueContext {
 }
 
 export const ASHIFT_LIMITS = { least: 9, most: 16 } as const;
-/** Pools with numbered versions, and the one that stands for feature flags (`SPA_VERSION_IS_SUPPORTED()`). */
+/** Legacy pool versions. `FEATURE_VERSION` marks a pool with feature flags (`SPA_VERSION_IS_SUPPORTED()`). */
 const NUMBERED_VERSIONS = { first: 1, last: 28 } as const;
 const FEATURE_VERSION = 5000;
 const MOST_COMMENT = 32;
@@ -56,7 +56,7 @@ function featureValue(name: string, text: string, { occasion }: PoolValueContext
   return { ok: true, name, value: text };
 }
 
-/** A number or a word of its kind. */
+/** Parses a value according to the property's type. */
 function parsed({ name, type, words, values }: PoolProperty, text: string): StoredPoolValue {
   if (type === 'index') {
     return words?.includes(text) === true
@@ -76,7 +76,7 @@ type Check = (value: string, context: PoolValueContext) => PoolValueProblem | un
 
 const isPrintable = (text: string) => /^[ -~]*$/.test(text);
 
-/** What single properties ask for besides. */
+/** Additional checks for individual properties. */
 const CHECKS: Readonly<Record<string, Check>> = {
   version: (value, { occasion }) => {
     const number = Number(value);
@@ -114,7 +114,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     occasion === 'import' ? undefined : { rule: 'pool-property.import-only', name: 'readonly' },
 };
 
-/** What is stored for `typed=text`. */
+/** Parses the assignment `typed=text`, where `typed` is the property name or alias as entered. */
 export function storedPoolValue(typed: string, text: string, context: PoolValueContext): StoredPoolValue {
   const property = findPoolProperty(typed);
   if (!property) {

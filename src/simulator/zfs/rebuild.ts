@@ -1,6 +1,6 @@
 /**
- * Sequential resilver (`vdev_rebuild.c`): one top-level vdev is completed in the order of addresses, without looking at
- * checksums. A scrub of the whole pool follows.
+ * Sequential resilver (`vdev_rebuild.c`): rebuilds one top-level vdev in address order without verifying checksums. A
+ * scrub of the whole pool follows.
  */
 import { postEvent } from './kernel-events.ts';
 import type { ZfsContext } from './pool-state.ts';
@@ -24,7 +24,7 @@ function setRebuild(pool: Pool, rebuild: Rebuild): void {
   pool.rebuilds = [...others, rebuild].sort((a, b) => a.topLevel - b.topLevel);
 }
 
-/** The rebuild as it goes on from here, with the timer of its end. */
+/** Returns the rebuild with the new progress and reschedules its completion timer. */
 function running(ctx: ZfsContext, host: string, pool: Pool, rebuild: Rebuild, progress: Progress): Rebuild {
   const { timer: old, ...rest } = rebuild;
   ctx.cancel(old);
@@ -39,7 +39,7 @@ function speedNow(ctx: ZfsContext, host: string, pool: Pool, top: TopLevel): num
   return topLevelSpeed(pool, top, (leaf) => leafSpeed(ctx.world, host, leaf));
 }
 
-/** Begins to complete the members of this vdev that lack something. */
+/** Starts rebuilding the members of this vdev that are missing data. */
 export function beginRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): void {
   const top = topOf(pool, topLevel);
   if (!top) return;
@@ -64,7 +64,7 @@ function lacksData(top: TopLevel): boolean {
   return leavesOf(top.vdev).some(({ state, missingTxgs }) => state === 'online' && missingTxgs.length > 0);
 }
 
-/** Goes on at the speed that devices allow now; without anybody who lacks something it is canceled. */
+/** Updates running rebuilds to the current device speed, and cancels those where no online leaf is missing data. */
 export function adjustRebuilds(ctx: ZfsContext, host: string, pool: Pool): void {
   for (const rebuild of pool.rebuilds ?? []) {
     const top = topOf(pool, rebuild.topLevel);
@@ -79,14 +79,14 @@ export function adjustRebuilds(ctx: ZfsContext, host: string, pool: Pool): void 
   }
 }
 
-/** Stands still: the pool is not in use here. */
+/** Pauses the rebuilds when the host stops using the pool. */
 export function pauseRebuilds(ctx: ZfsContext, pool: Pool): void {
   for (const rebuild of pool.rebuilds ?? []) {
     if (rebuild.state === 'running') setRebuild(pool, halted(ctx, rebuild));
   }
 }
 
-/** The timer of a rebuild that is through. With the last one a scrub begins, to look at the checksums. */
+/** Handles a rebuild's completion timer, then starts a scrub to verify checksums unless a scan is running. */
 export function endRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): void {
   const rebuild = pool.rebuilds?.find((one) => one.topLevel === topLevel);
   const top = topOf(pool, topLevel);

@@ -1,4 +1,4 @@
-/** Requests that devices answer with an error (the fault `disk-errors`): counted, told, and made good where possible. */
+/** Counts and reports I/O requests that fail because of the `disk-errors` fault. */
 import { findDisk } from '../hardware/disks.ts';
 import type { Disk } from '../hardware/types.ts';
 import { blockDevice } from '../os/disks/block-devices.ts';
@@ -20,20 +20,20 @@ function percentOf(disk: Disk | undefined, type: RequestType): number {
   return (type === 'read' ? disk?.readErrorPercent : disk?.writeErrorPercent) ?? 0;
 }
 
-/** Percent of the requests of this kind that the device of the leaf refuses. */
+/** Percentage of requests of this type that fail on the leaf's device. */
 function refusedPercent(world: ZfsWorld, host: string, { path }: LeafVdev, type: RequestType): number {
   const device = blockDevice(world, host, path)?.disk;
   const disk = device === undefined ? undefined : findDisk(world, host, device);
   return percentOf(disk, type);
 }
 
-/** Does any device of the pool refuse requests of this kind? */
+/** Whether any device of the pool fails requests of this type. */
 export function refusesAny(world: ZfsWorld, host: string, pool: Pool, type: RequestType): boolean {
   const isFailing = world.hardware.hosts[host]?.disks.some((disk) => percentOf(disk, type) > 0);
   return isFailing === true && poolLeaves(pool).some((leaf) => refusedPercent(world, host, leaf, type) > 0);
 }
 
-/** The pool as reads find it: devices that refuse every read are as good as not there. */
+/** Returns a view of the pool in which devices that fail every read are unavailable. */
 export function asRead(world: ZfsWorld, host: string, pool: Pool): Pool {
   if (!refusesAny(world, host, pool, 'read')) return pool;
   const seen = (leaf: LeafVdev): LeafVdev =>
@@ -44,13 +44,13 @@ export function asRead(world: ZfsWorld, host: string, pool: Pool): Pool {
   return { ...pool, topLevels };
 }
 
-/** Can so many members not be written that blocks get lost? */
+/** Whether more members are unwritable than the vdev's redundancy allows. */
 function losesWrites(vdev: Vdev, refuses: (leaf: LeafVdev) => boolean): boolean {
   if (vdev.type === 'leaf') return !isUsable(vdev) || refuses(vdev);
   return vdev.children.filter((child) => losesWrites(child, refuses)).length > tolerance(vdev);
 }
 
-/** The device because of which a transaction group cannot be written; undefined when it can. */
+/** Returns the device that prevents a transaction group from being written, if any. */
 export function unwritable(world: ZfsWorld, host: string, pool: Pool): LeafVdev | undefined {
   if (!refusesAny(world, host, pool, 'write')) return undefined;
   const refuses = (leaf: LeafVdev) => refusedPercent(world, host, leaf, 'write') > 0;
@@ -73,7 +73,7 @@ function piecesOn(top: TopLevel, leaf: LeafVdev, runs: readonly BlockRun[]): rea
   );
 }
 
-/** How many of so many requests fail. */
+/** Number of requests that fail. The fractional part is rounded at random. */
 function refusedOf(ctx: ZfsContext, requests: number, percent: number): number {
   const exact = (requests * percent) / 100;
   const rest = Math.round((exact % 1) * 100);
@@ -96,7 +96,10 @@ export interface RequestKind {
   readonly isScrub: boolean;
 }
 
-/** A read asks one member of a mirror, and all of them in turn; everything else goes to each. */
+/**
+ * Share of the requests that each leaf receives. Mirror members split ordinary reads; other requests go to every
+ * leaf.
+ */
 function shareOf(top: TopLevel, { type, isScrub }: RequestKind): number {
   const isSpread = type === 'read' && !isScrub && spreadOf(top.vdev) === 1;
   return isSpread ? 1 / Math.max(1, leavesOf(top.vdev).filter(isReadable).length) : 1;
@@ -130,13 +133,13 @@ function refusedOn(
 }
 
 export interface Refused {
-  /** Guids of the leaves that refused something. */
+  /** GUIDs of the leaves with failed requests. */
   readonly leaves: ReadonlySet<string>;
-  /** How much that was, on all of them. */
+  /** Total size of the failed requests. */
   readonly bytes: number;
 }
 
-/** Sends requests for these blocks to every leaf they lie on; what is refused is told and counted there. */
+/** Issues requests for these blocks to their leaves, posts the failures and updates the error counters. */
 export function countRefused(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** The end of a resilver: what leaves lacked is there, except what nobody could deliver. */
+/** Completes a resilver: restores missing data on the leaves and logs unrecoverable blocks. */
 import { allReachableRuns, runOwners } from './blocks/owners.ts';
 import { isReadable, lostBlocks, spreadOf } from './blocks/readable.ts';
 import { type BlockRun, writtenTxg } from './blocks/types.ts';
@@ -27,13 +27,13 @@ export function missingBytes(pool: Pool, topLevel?: number): number {
   return Math.ceil(bytes);
 }
 
-/** Transaction groups up to the one the scan began with are complete now on every leaf that answered. */
+/** Marks transaction groups up to `upToTxg` as present on a readable leaf whose resilver is not deferred. */
 function completed(leaf: LeafVdev, upToTxg: number): LeafVdev {
   if (!isReadable(leaf) || leaf.isDeferred || leaf.missingTxgs.length === 0) return leaf;
   return { ...leaf, missingTxgs: subtractRanges(leaf.missingTxgs, [{ from: 0, to: upToTxg + 1 }]) };
 }
 
-/** The same for these leaves only. */
+/** Marks transaction groups up to `upToTxg` as present on the given leaves. */
 export function completeLeaves(pool: Pool, upToTxg: number, guids: ReadonlySet<string>): void {
   changeLeaves(pool, (leaf) => (guids.has(leaf.guid) ? completed(leaf, upToTxg) : leaf));
 }

@@ -1,4 +1,4 @@
-/** The rules of OpenZFS on every host. */
+/** The ZFS subsystem: timer, event and input handlers for all hosts. */
 
 import type { RoomFactory } from '../kernel/types.ts';
 import { blockDevice } from '../os/disks/block-devices.ts';
@@ -52,7 +52,7 @@ export function emptyZfsHost(version: OpenZfsVersion, hostId: string): ZfsHost {
   };
 }
 
-/** The rule for a timer of a pool: nothing happens when it is not imported any more. */
+/** Wraps a pool's timer handler so that it does nothing if the pool is no longer imported. */
 function ofPool(end: (ctx: ZfsContext, host: string, pool: Pool) => void) {
   return (ctx: ZfsContext, { host, pool }: { readonly host: string; readonly pool: string }) => {
     const found = poolByGuid(ctx.world, host, pool);

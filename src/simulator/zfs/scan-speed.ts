@@ -1,4 +1,4 @@
-/** How fast a scan goes: all vdevs are read side by side, and the slowest decides. */
+/** Scan speed: all vdevs are read in parallel, so the slowest determines the duration. */
 
 import { spreadOf } from './blocks/readable.ts';
 import { lengthOf } from './space/ranges.ts';
@@ -7,10 +7,10 @@ import type { Pool } from './types.ts';
 import { leavesOf, liveTopLevels } from './vdev/tree.ts';
 import type { LeafVdev, TopLevel } from './vdev/types.ts';
 
-/** Bytes a second that a leaf is read or written with. */
+/** Returns a leaf's throughput in bytes per second. */
 export type LeafSpeed = (leaf: LeafVdev) => number;
 
-/** What a disk does at least in one go, whatever there is to read: a scan is never through at once. */
+/** Minimum duration of a scan, however little there is to read. */
 const LEAST_MS = 200;
 
 /** Raw bytes in use on vdevs that hold data or metadata. */
@@ -18,7 +18,7 @@ export function allocatedTotal(pool: Pool): number {
   return [...usedSpace(pool).values()].reduce((sum, ranges) => sum + lengthOf(ranges), 0);
 }
 
-/** Milliseconds for reading so many raw bytes of a vdev: its slowest member decides. */
+/** Milliseconds to read `bytes` of raw space from a vdev, limited by its slowest member. */
 function readingMs({ vdev }: TopLevel, bytes: number, speedOf: LeafSpeed): number {
   const slowest = Math.min(...leavesOf(vdev).map(speedOf));
   return (bytes * 1000) / (slowest * spreadOf(vdev));
@@ -28,7 +28,7 @@ function speedFor(bytes: number, durations: readonly number[]): number {
   return Math.max(1, Math.floor((bytes * 1000) / Math.max(LEAST_MS, ...durations)));
 }
 
-/** Bytes a second for reading everything that is allocated. */
+/** Speed of a scan of the whole pool, in bytes per second. */
 export function scanSpeed(pool: Pool, speedOf: LeafSpeed): number {
   const used = usedSpace(pool);
   const durations = liveTopLevels(pool).map((top) =>
@@ -37,7 +37,7 @@ export function scanSpeed(pool: Pool, speedOf: LeafSpeed): number {
   return speedFor(allocatedTotal(pool), durations);
 }
 
-/** The same for one top-level vdev alone. */
+/** Speed of a scan of one top-level vdev, in bytes per second. */
 export function topLevelSpeed(pool: Pool, top: TopLevel, speedOf: LeafSpeed): number {
   const bytes = lengthOf(usedSpace(pool).get(top.id) ?? []);
   return speedFor(bytes, [readingMs(top, bytes, speedOf)]);

@@ -1,4 +1,4 @@
-/** Scrub and resilver (`dsl_scan.c`): one at a time, and a resilver goes before a scrub. */
+/** Scrub and resilver (`dsl_scan.c`). Only one runs at a time, and a resilver takes priority. */
 import { allReachableRuns, runOwners } from './blocks/owners.ts';
 import { isReadable } from './blocks/readable.ts';
 import { applyFindings, verifyRuns } from './blocks/verify.ts';
@@ -33,12 +33,12 @@ export function isScanning({ scan }: Pick<Pool, 'scan'>, what?: Scan['function']
   return scan?.state === 'running' && (what === undefined || scan.function === what);
 }
 
-/** Is a vdev being completed in the order of addresses? No other scan begins meanwhile. */
+/** Whether a sequential resilver is running. It blocks other scans. */
 export function isRebuilding({ rebuilds }: Pick<Pool, 'rebuilds'>): boolean {
   return rebuilds?.some(({ state }) => state === 'running') === true;
 }
 
-/** Speed now: none while the parameter that freezes scans is set. */
+/** Current speed in bytes per second; 0 while `zfs_scan_suspend_progress` is set. */
 function speedNow(ctx: ZfsContext, host: string, pool: Pool): number {
   if (ctx.world.zfs[host]?.parameters.zfs_scan_suspend_progress === 1) return 0;
   return scanSpeed(pool, (leaf) => leafSpeed(ctx.world, host, leaf));
@@ -51,7 +51,7 @@ function scheduleEnd(ctx: ZfsContext, host: string, pool: Pool, scan: Scan): voi
   if (ms !== undefined) pool.scanTimer = ctx.schedule(ms, 'zfs.scan-done', { host, pool: pool.guid });
 }
 
-/** Begins a scan, in the place of the one before. */
+/** Starts a scan, replacing the previous one. */
 export function beginScan(ctx: ZfsContext, host: string, pool: Pool, what: Scan['function']): void {
   const scan: Scan = {
     function: what,
@@ -73,7 +73,7 @@ export function beginScan(ctx: ZfsContext, host: string, pool: Pool, what: Scan[
   scheduleEnd(ctx, host, pool, scan);
 }
 
-/** `zpool scrub`: begins, or goes on with a paused one. */
+/** `zpool scrub`: starts a scrub or resumes a paused one. */
 export function startScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResult {
   if (isScanning(pool, 'resilver') || isRebuilding(pool)) return refuse('scrub.resilver-running');
   if (isScanning(pool, 'scrub')) return refuse('scrub.already-running');
@@ -90,7 +90,7 @@ function resumeScan(ctx: ZfsContext, host: string, pool: Pool, paused: Scan): vo
   scheduleEnd(ctx, host, pool, pool.scan);
 }
 
-/** `zpool scrub -p`. A resilver is no scrub to it (`dsl_scrub_pause_resume_check()`). */
+/** `zpool scrub -p`. A resilver cannot be paused (`dsl_scrub_pause_resume_check()`). */
 export function pauseScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResult {
   const { scan } = pool;
   if (scan?.state === 'paused') return refuse('scrub.paused');
@@ -122,18 +122,18 @@ export function stopScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResult
   return DONE;
 }
 
-/** Does some leaf that answers lack data? */
+/** Whether a readable leaf is missing data. */
 export function isResilverNeeded(pool: Pool): boolean {
   return poolLeaves(pool).some((leaf) => isReadable(leaf) && leaf.missingTxgs.length > 0);
 }
 
-/** Some leaf is new or came back, and lacks data: a resilver begins, whatever else was running. */
+/** Starts a resilver if a new or returning leaf is missing data. It replaces any running scan. */
 export function resilverIfNeeded(ctx: ZfsContext, host: string, pool: Pool): void {
   if (isResilverNeeded(pool) && !pool.isSuspended && !isRebuilding(pool))
     beginScan(ctx, host, pool, 'resilver');
 }
 
-/** The parameters of the module changed, or devices did: the scan goes on at another speed. */
+/** Recomputes the scan's speed after module parameters or devices have changed. */
 export function adjustScan(ctx: ZfsContext, host: string, pool: Pool): void {
   const { scan } = pool;
   if (!scan || !isScanning(pool)) return;
@@ -154,7 +154,7 @@ function finishScrub(ctx: ZfsContext, host: string, pool: Pool, scan: Scan): voi
   pool.scan = { ...scan, repairedBytes: findings.repairedBytes + refused, errors: lost.count };
 }
 
-/** The timer of a scan that came to its end. */
+/** Handles a scan's completion timer. */
 export function endScan(ctx: ZfsContext, host: string, pool: Pool): void {
   const { scan } = pool;
   delete pool.scanTimer;

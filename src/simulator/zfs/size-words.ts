@@ -1,4 +1,4 @@
-/** Sizes as people give them to ZFS: `10G`, `1.5t`, `512KiB` (zfs_nicestrtonum()). */
+/** Parses ZFS size arguments such as `10G`, `1.5t` and `512KiB` (`zfs_nicestrtonum()`). */
 
 export type SizeProblem =
   | { readonly rule: 'size.not-a-number'; readonly text: string }
@@ -25,7 +25,7 @@ function refuse(problem: SizeProblem): SizeWord {
   return { ok: false, problem };
 }
 
-/** Reads a size; what stands behind the number counts in powers of 1024. */
+/** Parses a size in bytes. Suffixes are powers of 1024. */
 export function readSize(text: string): SizeWord {
   const [, whole = '', fraction, suffix = ''] = /^(\d*)(\.\d*)?(.*)$/s.exec(text) ?? [];
   if (!/^[0-9.]/.test(text)) return refuse({ rule: 'size.not-a-number', text });

@@ -1,6 +1,6 @@
 /**
- * What a running guest writes all the time. It costs nothing while nobody looks: before a pool is read, sent or left, what
- * has come since is written at once (`catchUp`), as if it had been written bit by bit.
+ * The continuous writes of running guests on ZFS. They are applied lazily: `catchUpWorkloads` writes the backlog at
+ * once before a pool is read, sent or released.
  */
 import { byteLength, randomContent, sliceContent } from '../os/files/content.ts';
 import {
@@ -34,7 +34,7 @@ function objectFor(tree: ObjectTree, path: string, nowMs: number): StoredObject 
   return tree.objects[path] ?? newObject(tree.nextObjectId, 'file', 0o644, nowMs);
 }
 
-/** The notes as the guest reads them. */
+/** The heartbeat lines stored on the guest's disk. */
 function notesOf({ objects }: ObjectTree, isVolume: boolean): readonly string[] {
   const content = isVolume
     ? sliceContent(objects['']?.content ?? '', 0, NOTES_BYTES)
@@ -42,7 +42,7 @@ function notesOf({ objects }: ObjectTree, isVolume: boolean): readonly string[] 
   return notesIn(content);
 }
 
-/** The tree with everything that was written since. */
+/** Returns the dataset's tree with the outstanding heartbeats and data written. */
 function grownTree(
   ctx: ZfsContext,
   pool: Pool,
@@ -72,8 +72,8 @@ function poolOf(world: ZfsWorld, host: string, dataset: string): Pool | undefine
 }
 
 /**
- * Writes what this guest wrote since, when that is so many seconds ago; nothing where there is no room or the pool takes
- * nothing. With 0 seconds only notes that are missing are written.
+ * Writes a guest's backlog if it covers at least `leastSeconds`, unless the pool is full, suspended or read-only. A
+ * backlog of 0 seconds writes only missing heartbeats.
  */
 function catchUpOne(
   ctx: ZfsContext,
@@ -101,7 +101,7 @@ function catchUpOne(
   return { ...writer, writtenUntilAtMs: ctx.nowMs, writtenBytes: writer.writtenBytes + bytes };
 }
 
-/** Writes what the running guests of this host wrote since it was last looked at. */
+/** Writes the backlog of all running guests on this host. */
 export function catchUp(ctx: ZfsContext, host: string): void {
   const zfs = zfsOf(ctx.world, host);
   if (!zfs?.writers) return;
@@ -112,11 +112,11 @@ export function catchUp(ctx: ZfsContext, host: string): void {
     if (pool && next.writtenUntilAtMs - writer.writtenUntilAtMs >= TXG_TIMEOUT_MS) late.add(pool);
     zfs.writers[name] = next;
   }
-  // Bit by bit, all but the last seconds of it would have reached the disks by now.
+  // With continuous writes, all but the last few seconds would be on disk by now.
   for (const pool of late) syncPool(ctx, pool);
 }
 
-/** Guests sync their notes: what they wrote since reaches the disks, or their pool finds out that it does not. */
+/** Writes the guests' backlog and syncs their pools, which reveals failing disks. */
 export function syncNotes(ctx: ZfsContext, host: string): void {
   catchUp(ctx, host);
   const writers = Object.keys(zfsOf(ctx.world, host)?.writers ?? {});
@@ -125,12 +125,12 @@ export function syncNotes(ctx: ZfsContext, host: string): void {
   }
 }
 
-/** Disks of this host answer otherwise from now on: the guests' next notes will show it. */
+/** Schedules the next heartbeat sync after the state of a disk has changed. */
 export function expectNotes(ctx: ZfsContext, host: string): void {
   if (zfsOf(ctx.world, host)?.writers) ctx.schedule(NOTE_EVERY_MS, 'zfs.notes-due', { host });
 }
 
-/** An operating system on a volume that nothing was written to yet, as much of it as there is room for. */
+/** Writes an operating system to an unused volume, truncated to fit. */
 function install(ctx: ZfsContext, host: string, name: string, { seed, systemBytes }: NewWriter): void {
   const pool = poolOf(ctx.world, host, name);
   const volume = pool?.content.datasets[name]?.head.objects[''];
@@ -142,7 +142,7 @@ function install(ctx: ZfsContext, host: string, name: string, { seed, systemByte
   writeVolume(ctx, host, device, at, randomContent(seed, 0, bytes));
 }
 
-/** A guest begins to write to this data set; a VM whose disk is empty is installed first. */
+/** Starts a guest's workload on this dataset. An empty VM disk gets an operating system first. */
 export function startWriting(ctx: ZfsContext, host: string, dataset: string, writer: NewWriter): void {
   const zfs = zfsOf(ctx.world, host);
   const pool = poolOf(ctx.world, host, dataset);
@@ -152,7 +152,7 @@ export function startWriting(ctx: ZfsContext, host: string, dataset: string, wri
   if (refusesAny(ctx.world, host, pool, 'write')) expectNotes(ctx, host);
 }
 
-/** It writes no more; everything up to now is on the disks, since it synced its notes. */
+/** Stops a guest's workload and commits everything written so far, because the guest syncs its heartbeats. */
 export function stopWriting(ctx: ZfsContext, host: string, dataset: string, leastSeconds = 1): void {
   const zfs = zfsOf(ctx.world, host);
   const writer = zfs?.writers?.[dataset];
@@ -166,8 +166,8 @@ export function stopWriting(ctx: ZfsContext, host: string, dataset: string, leas
 }
 
 /**
- * The power is gone: of what was not yet written as a transaction group only the guests' notes are there at the next import,
- * since they were synced (the intent log).
+ * Handles a power loss. Of the uncommitted writes, only the guests' heartbeats survive, because they were synced to
+ * the intent log.
  */
 export function loseWriters(ctx: ZfsContext, host: string): void {
   const zfs = zfsOf(ctx.world, host);
@@ -175,11 +175,11 @@ export function loseWriters(ctx: ZfsContext, host: string): void {
     const pool = poolOf(ctx.world, host, name);
     if (pool?.onDisk) loseMemory(ctx, pool);
   }
-  // Notes that were looked at a moment ago may just have gone with the group.
+  // Rewrite any recent heartbeats that were just discarded with the open transaction group.
   for (const name of Object.keys(zfs?.writers ?? {})) stopWriting(ctx, host, name, 0);
 }
 
-/** Up to when the guest's data is there, in virtual milliseconds; undefined where no guest ever wrote. */
+/** Virtual time of the dataset's last heartbeat, in milliseconds; undefined if no guest has written to it. */
 export function lastNoteMs(world: ZfsWorld, host: string, dataset: string): number | undefined {
   const found = poolOf(world, host, dataset)?.content.datasets[dataset];
   const last = found && notesOf(found.head, found.type === 'volume').at(-1);

@@ -1,4 +1,4 @@
-/** Writes the changed objects of a data set into a transaction group. */
+/** Writes a dataset's changed objects into a transaction group. */
 
 import { changedDirectories } from './blocks/directory-tables.ts';
 import { datasetTables, type MetadataBlock, storedBytes } from './blocks/metadata-blocks.ts';
@@ -17,10 +17,10 @@ import { normaliseRanges, type Ranges, subtractRanges } from './space/ranges.ts'
 import type { Range } from './vdev/types.ts';
 import { writeDeduplicated } from './write-deduplicated.ts';
 
-/** Metadata is kept once more than data, at most three times. */
+/** Metadata has one copy more than data, and at most three. */
 export const METADATA_COPIES = 2;
 
-/** The part of a run that is made of these blocks. */
+/** Returns blocks [from, to) of a run. */
 export function cutRun(run: BlockRun, from: number, to: number): BlockRun {
   const skipped = from - run.first;
   return {
@@ -45,7 +45,7 @@ export function withoutBlocks(
   });
 }
 
-/** Metadata blocks of these compressed sizes. */
+/** Allocates metadata blocks of these compressed sizes. */
 export function writeMetadata(
   allocator: Allocator,
   sizes: readonly number[],
@@ -70,7 +70,7 @@ function embedded(planned: PlannedBlocks, txg: number): BlockRun {
   return { ...run, physicalBytes: 0, birthTxg: txg, dvas: [], chargedBytes: 0 };
 }
 
-/** Undefined where there is no space for them. */
+/** Allocates the planned blocks; undefined if there is not enough space. */
 function writeBlocks(
   allocator: Allocator,
   object: StoredObject,
@@ -88,7 +88,7 @@ function idsOf(runs: readonly Pick<BlockRun, 'first' | 'count'>[]): Ranges {
   return normaliseRanges(runs.map(({ first, count }) => ({ from: first, to: first + count })));
 }
 
-/** The indirect blocks above what changed are written anew, the others stay. */
+/** Rewrites the indirect blocks above changed data and keeps the others. */
 function writeIndirect(
   allocator: Allocator,
   object: StoredObject,
@@ -131,7 +131,7 @@ function writeObject(allocator: Allocator, object: StoredObject, settings: Write
     const { first, count } = blocks;
     const own = writeBlocks(allocator, object, blocks, settings);
     if (own) done.push(blocks);
-    // What found no space is not lost: it waits in memory for the next transaction group.
+    // Blocks that do not fit stay dirty until the next transaction group.
     else left.push({ from: first * object.blockBytes, to: (first + count) * object.blockBytes });
     written.push(...(own ?? []));
   }
@@ -146,7 +146,10 @@ function isOpen({ dirty, isCloned }: StoredObject): boolean {
   return dirty.length > 0 || isCloned === true;
 }
 
-/** What of the tables of a data set is written: all of a new one, the object set alone when a snapshot became the head. */
+/**
+ * The metadata to write: `all` for a new dataset, `object-set` when a snapshot becomes the head, otherwise
+ * `changing`.
+ */
 export type TableChange = 'all' | 'changing' | 'object-set';
 
 function writeTables(
@@ -177,7 +180,7 @@ function writeObjects(
   );
 }
 
-/** Directories whose entries changed. */
+/** Writes the directories whose entries changed. */
 function writeDirectories(
   allocator: Allocator,
   tree: ObjectTree,
@@ -197,7 +200,7 @@ function writeDirectories(
   return isOther ? objects : tree.objects;
 }
 
-/** The tree as it lies on disk after this transaction group. `before`: as it was on disk. */
+/** Writes a dataset's head and returns the new on-disk tree. `before` is the previous one. */
 export function writeTree(
   allocator: Allocator,
   dataset: Dataset,

@@ -1,16 +1,16 @@
-/** Writes blocks of which some may be there already (`zio_ddt_write()`). */
+/** Writes blocks with deduplication (`zio_ddt_write()`). */
 
 import { blockKey, type Deduplication } from './blocks/dedup-table.ts';
 import type { PlannedBlocks } from './blocks/object-blocks.ts';
 import type { BlockRun, StoredObject } from './blocks/types.ts';
 import type { Allocator } from './space/allocator.ts';
 
-/** Another reference to a block that is there. */
+/** Creates another reference to an existing block. */
 function reference(block: BlockRun, id: number, txg: number): BlockRun {
   return { ...block, first: id, birthTxg: txg, writtenTxg: block.writtenTxg ?? block.birthTxg };
 }
 
-/** Both as one run, when the second goes on where the first ends. */
+/** Merges two runs if they are alike and contiguous. */
 function joined(a: BlockRun, b: BlockRun): BlockRun | undefined {
   const isAlike =
     a.first + a.count === b.first &&
@@ -34,7 +34,7 @@ function append(runs: BlockRun[], run: BlockRun): void {
   else runs.push(run);
 }
 
-/** The runs of these blocks: new ones have their place from the allocator. Undefined where there is no space. */
+/** Allocates new blocks, references existing ones and returns the runs; undefined if there is not enough space. */
 export function writeDeduplicated(
   allocator: Allocator,
   object: Pick<StoredObject, 'content' | 'blockBytes'>,

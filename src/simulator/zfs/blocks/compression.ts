@@ -1,11 +1,11 @@
 import { roundUp } from '../space/rounding.ts';
 
-/** A block is stored compressed only when that saves at least one part in so many (`zio_compress_data()`). */
+/** A block is stored compressed only if that saves at least 1/N of its size (`zio_compress_data()`). */
 const LEAST_SAVING = 8;
 
 /**
- * Size on disk of a block whose content compresses by `ratio`: whole sectors, and the block as it is where that saves too
- * little (`zio_write_compress()`).
+ * On-disk size of a block that compresses by `ratio`, in bytes rounded up to whole sectors. The block stays
+ * uncompressed if the saving is too small (`zio_write_compress()`).
  */
 export function compressedBytes(blockBytes: number, ratio: number, sectorBytes: number): number {
   const compressed = Math.ceil(blockBytes / ratio);

@@ -1,4 +1,4 @@
-/** What lies on a leaf and is not what was written there, and how it goes away. */
+/** Tracks and repairs corrupted byte ranges on leaf vdevs. */
 
 import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
@@ -7,10 +7,10 @@ import type { LeafVdev, Range } from '../vdev/types.ts';
 import { isReadable, leafRange, spreadOf } from './readable.ts';
 import type { BlockRun, Dva } from './types.ts';
 
-/** Two labels and the boot area lie in front of the space for blocks. */
+/** Offset of the allocatable space, after two labels and the boot area. */
 const BLOCKS_FROM = 4 * 1024 * 1024 + 512 * 1024;
 
-/** Bytes counted from the start of a device, as bytes of its space for blocks. */
+/** Converts device offsets to offsets within the allocatable space. */
 export function blockSpaceRange({ from, to }: Range): Range {
   return { from: Math.max(0, from - BLOCKS_FROM), to: Math.max(0, to - BLOCKS_FROM) };
 }
@@ -24,7 +24,7 @@ export function mendLeaf(leaf: LeafVdev, ranges: Ranges): LeafVdev {
   return { ...leaf, damaged: subtractRanges(leaf.damaged, normaliseRanges(ranges)) };
 }
 
-/** Where blocks [from, to) of a run lie on each leaf of the vdev that holds this copy. */
+/** Maps blocks [from, to) of a run to a byte range on each leaf of the vdev that holds this copy. */
 function placesOnLeaves(pool: Pool, dva: Dva, blocks: Range): ReadonlyMap<string, Range> {
   const top = liveTopLevels(pool).find(({ id }) => id === dva.vdev);
   if (!top) return new Map();
@@ -32,7 +32,7 @@ function placesOnLeaves(pool: Pool, dva: Dva, blocks: Range): ReadonlyMap<string
   return new Map(leavesOf(top.vdev).map(({ guid }) => [guid, range]));
 }
 
-/** What is written anew is right, whatever lay there before: on every leaf that can be written to. */
+/** Clears the damage under newly written runs, on every writable leaf. */
 export function overwriteDamage(pool: Pool, runs: Iterable<BlockRun>): void {
   const written = new Map<string, Range[]>();
   for (const { dvas, count } of runs) {

@@ -3,21 +3,21 @@ import { sliceContent } from '../../os/files/content.ts';
 import type { Pool } from '../types.ts';
 import type { BlockRun, StoredObject } from './types.ts';
 
-/** Writing data of a set with `dedup` other than off. */
+/** Context for writing to a dataset with `dedup` enabled. */
 export interface Deduplication {
   readonly table: DedupTable;
-  /** Whose blocks may be shared: everybody's, or those under the same key. */
+  /** The scope of sharing: empty for all unencrypted datasets, otherwise the encrypted dataset's GUID. */
   readonly family: string;
 }
 
-/** The part of a run that is one block. */
+/** Extracts one block from a run. */
 function blockOf(run: BlockRun, id: number): BlockRun {
   const skipped = id - run.first;
   const dvas = run.dvas.map((dva) => ({ ...dva, offset: dva.offset + skipped * dva.allocatedBytes }));
   return { ...run, first: id, count: 1, dvas };
 }
 
-/** Stands for the checksum and the sizes that a block is looked up by: equal content is the equal string. */
+/** The lookup key, in place of the real checksum and sizes: equal content gives equal keys. */
 export function blockKey(
   { content, blockBytes }: Pick<StoredObject, 'content' | 'blockBytes'>,
   id: number,
@@ -30,7 +30,7 @@ type Keys = ReadonlyMap<string, BlockRun>;
 
 const known = new WeakMap<StoredObject, Keys>();
 
-/** The blocks of an object that are in the table. One that is being written holds other content than they do. */
+/** An object's deduplicated blocks by key. Empty for a dirty object, whose content no longer matches its blocks. */
 function keysOf(object: StoredObject): Keys {
   const found = known.get(object);
   if (found) return found;
@@ -59,13 +59,13 @@ export class DedupTable {
     return this.#families !== undefined;
   }
 
-  /** A block of this content with at least so many copies. */
+  /** Finds a block with this key and at least `copies` copies. */
   find(family: string, key: string, copies: number): BlockRun | undefined {
     const block = this.#family(family).get(key);
     return block && block.dvas.length >= copies ? block : undefined;
   }
 
-  /** Block `id` of this run has the content of `key`. */
+  /** Registers block `id` of the run under `key`. */
   add(family: string, key: string, run: BlockRun, id: number): void {
     this.#family(family).set(key, blockOf(run, id));
   }

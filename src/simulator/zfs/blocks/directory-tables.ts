@@ -1,16 +1,16 @@
-/** The tables of names that directories are (microzap): which have to be written, and how large they are. */
+/** Finds the directory tables (microzap) that have changed and calculates their size. */
 
 import { parentOf } from '../dataset/tree-change.ts';
 import { roundUp } from '../space/rounding.ts';
 import type { MetadataBlock } from './metadata-blocks.ts';
 import type { ObjectTree } from './types.ts';
 
-/** Bytes of an entry, and of what stands before the first one. */
+/** Bytes of an entry, and also of the header. */
 const ENTRY = 64;
 const SECTOR = 512;
-/** What LZ4 leaves of an empty table, and of an entry besides its name: fitted to recorded file systems. */
+/** LZ4-compressed size of an empty table, and of an entry without its name; fitted to recorded file systems. */
 const [COMPRESSED_HEAD, COMPRESSED_ENTRY] = [32, 13] as const;
-/** A smaller table lies in its pointer, unless it is encrypted. */
+/** A table up to this size is embedded in its block pointer, unless it is encrypted. */
 const EMBEDDED_BYTES = 112;
 
 type Names = ReadonlyMap<string, readonly string[]>;

@@ -4,32 +4,32 @@ import { normaliseRanges, type Ranges } from '../space/ranges.ts';
 import { KIB } from '../space/rounding.ts';
 import type { MetadataBlock } from './metadata-blocks.ts';
 
-/** An indirect block: pointers in it, and the size of one before compression. */
+/** Pointers per indirect block, bytes per pointer, and the block's uncompressed size. */
 const [POINTERS, POINTER, INDIRECT] = [1024, 128, 128 * KIB] as const;
-/** LZ4 leaves of a pointer mostly its random checksum (32 bytes), and of 255 zeros one byte. Measured on recorded pools. */
+/** LZ4 compresses 255 zeros to one byte. Measured on recorded pools. */
 const ZEROS_PER_BYTE = 255;
 /**
- * Pointers that hold their data themselves look alike when the data does, and the checksum of zeros is zero. Measured on
- * recorded files.
+ * Bytes per pointer after LZ4, mostly the incompressible checksum (32 bytes). Embedded pointers resemble each other
+ * when their data does, and the checksum of zeros is zero. Measured on recorded files.
  */
 const COMPRESSED_POINTER = { data: 40.5, embedded: 20, zeros: 10 } as const;
 
-/** Pointers that fit into an object's dnode: attributes of files lie where a volume has two more. */
+/** Block pointers in a dnode. A file uses the space of two of them for its attributes. */
 export const DIRECT = { file: 1, volume: 3 } as const;
 
-/** Equal indirect blocks of one level in a row. */
+/** Consecutive indirect blocks of the same level and size. */
 export interface IndirectBlocks extends MetadataBlock {
-  /** 1: above the data. */
+  /** Level 1 points to the data. */
   readonly level: number;
   readonly first: number;
   readonly count: number;
 }
 
-/** Data blocks [from, to) that exist, or indirect blocks below others. */
+/** A range [from, to) of existing data or indirect blocks that the next level points to. */
 export interface Present {
   readonly from: number;
   readonly to: number;
-  /** What the pointers to them are like; absent: `data`. */
+  /** The kind of pointer to these blocks; `data` by default. */
   readonly pointer?: keyof typeof COMPRESSED_POINTER;
 }
 
@@ -38,7 +38,10 @@ interface Filling {
   readonly bytes: number;
 }
 
-/** What stands in the blocks above, by index; blocks that are full and alike are one entry with a count. */
+/**
+ * Pointer count and compressed bytes of each parent block, by index. Consecutive full blocks share one entry with a
+ * count.
+ */
 function fillings(present: readonly Present[]): Map<number, Filling & { count: number }> {
   const found = new Map<number, Filling & { count: number }>();
   const add = (index: number, pointers: number, bytesEach: number) => {

@@ -1,14 +1,14 @@
-/** Blocks that a data set needs besides its data: their sizes before and after compression. */
+/** Sizes of a dataset's metadata blocks, before and after compression. */
 import { filledUp, type Grain } from '../space/grain.ts';
 import { KIB } from '../space/rounding.ts';
 
 export interface MetadataBlock {
   readonly logicalBytes: number;
-  /** What the compressor leaves; a whole number of sectors of 512 bytes is enough to know. */
+  /** Size after compression. A precision of 512 bytes is sufficient. */
   readonly compressedBytes: number;
 }
 
-/** Size on disk before copies: metadata is always compressed, but a block does not grow by it. */
+/** On-disk size of one copy. Metadata is always compressed, and never stored larger than its logical size. */
 export function storedBytes({ logicalBytes, compressedBytes }: MetadataBlock, grain: Grain): number {
   return Math.min(logicalBytes, filledUp(compressedBytes, grain));
 }
@@ -17,11 +17,11 @@ function block(logicalBytes: number, compressedBytes: number): MetadataBlock {
   return { logicalBytes, compressedBytes };
 }
 
-/** Levels of indirect blocks above the dnodes of a data set, each with a single pointer. */
+/** Levels of indirect blocks above a dataset's dnodes, each with a single pointer. */
 const DNODE_TREE = Array.from({ length: 5 }, () => block(128 * KIB, 1024));
 
 export interface DatasetTables {
-  /** Object set first, then what is written anew with each change: the tree of dnodes and the dnodes. */
+  /** Blocks rewritten with each change: the object set first, then the dnode tree and the dnodes. */
   readonly changing: readonly MetadataBlock[];
   /** Written once: tables of names and attributes. */
   readonly lasting: readonly MetadataBlock[];
@@ -30,8 +30,8 @@ export interface DatasetTables {
 const NAME_TABLES = [block(16 * KIB, 3584), block(16 * KIB, 512), block(1024, 512), block(1536, 512)];
 
 /**
- * What a data set consists of when it is new. These sizes are the only ones that explain `refer`, `logicalreferenced`
- * and the estimates of `zfs send` of all recorded pools, from 512-byte to 8 KiB sectors.
+ * The blocks of a new dataset. Only these sizes explain `refer`, `logicalreferenced` and the `zfs send` estimates of
+ * all recorded pools, from 512-byte to 8 KiB sectors.
  */
 const PLAIN: Readonly<Record<'filesystem' | 'volume', DatasetTables>> = {
   filesystem: {
@@ -41,7 +41,9 @@ const PLAIN: Readonly<Record<'filesystem' | 'volume', DatasetTables>> = {
   volume: { changing: [block(4 * KIB, 512), ...DNODE_TREE, block(16 * KIB, 512)], lasting: [] },
 };
 
-/** Encrypted dnodes do not get smaller, and small tables do not fit into their pointers: worked out from recorded `refer`. */
+/**
+ * With encryption, dnodes do not compress and small tables cannot be embedded. Derived from recorded `refer` values.
+ */
 const [FULL_DNODES, SMALL_TABLE] = [block(16 * KIB, 16 * KIB), block(512, 512)];
 const ENCRYPTED: typeof PLAIN = {
   filesystem: {

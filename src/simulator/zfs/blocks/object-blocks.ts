@@ -1,4 +1,4 @@
-/** How the content of an object becomes blocks, and what stands above them. */
+/** Plans the data blocks and indirect blocks for an object's content. */
 import { byteLength, piecesOf } from '../../os/files/content.ts';
 import { EMBEDDED_BYTES, storedBlocks } from '../dataset/content-blocks.ts';
 import type { Grain } from '../space/grain.ts';
@@ -12,20 +12,20 @@ export interface PlannedBlocks {
   readonly first: number;
   readonly count: number;
   readonly logicalBytes: number;
-  /** After compression; 0 for a hole, which takes no space and ends what was there. */
+  /** Size after compression; 0 for a hole, which takes no space and frees the previous block. */
   readonly physicalBytes: number;
   /** Kept in the block pointer, without space of its own. */
   readonly isEmbedded: boolean;
 }
 
-/** What is in force when blocks are written: properties, and the pieces that space is given in. */
+/** The dataset properties that affect writes, and the pool's allocation unit. */
 export interface WriteSettings {
   readonly compression: string;
   readonly copies: number;
   readonly grain: Grain;
-  /** Nothing lies in pointers then, and dnodes do not get smaller. */
+  /** Encryption rules out embedded data and compressed dnodes. */
   readonly isEncrypted: boolean;
-  /** Absent: blocks are not looked up. */
+  /** Absent when dedup is off. */
   readonly deduplication?: Deduplication;
 }
 
@@ -96,7 +96,7 @@ export function indirectAbove({
   );
 }
 
-/** Ids that the indirect blocks of a level have among an object's metadata begin at this many times the level. */
+/** Number of metadata ids reserved for each level of indirect blocks. */
 const LEVEL = 2 ** 40;
 
 /** The id of an indirect block among the metadata of its object. */
@@ -107,7 +107,7 @@ export function metadataId(level: number, index: number): number {
 /** More levels than any object has. */
 const LEVELS_MAX = 7;
 
-/** Ids, among an object's metadata, of everything that may stand above these data blocks. */
+/** Metadata ids of all possible ancestors of these data blocks. */
 export function idsAbove(blocks: Ranges): Ranges {
   const ids: Ranges[] = [];
   let below = blocks;

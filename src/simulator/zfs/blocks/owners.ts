@@ -1,17 +1,17 @@
-/** Which files and volumes a block belongs to. */
+/** Lists a pool's blocks and maps lost ones to their files and volumes. */
 
 import { lengthOf, normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
 import { runsOf, treesOf } from '../space/used-space.ts';
 import type { DamagedBlock, Pool } from '../types.ts';
 import type { BlockRun, ObjectTree } from './types.ts';
 
-/** Where the first copy of a run lies. */
+/** The byte range of a run's first copy. */
 function placeOf({ dvas, count }: BlockRun): Ranges {
   const [dva] = dvas;
   return dva ? [{ from: dva.offset, to: dva.offset + count * dva.allocatedBytes }] : [];
 }
 
-/** Those clones that lie where nothing else does: a scan reads each place once, for whoever had it first. */
+/** Returns the clones whose blocks no other run covers. A scan reads each block once, for its first owner. */
 function clonesAlone(clones: Iterable<BlockRun>, others: Iterable<BlockRun>): BlockRun[] {
   const places = Map.groupBy(others, ({ dvas }) => dvas[0]?.vdev);
   const taken = new Map([...places].map(([vdev, runs]) => [vdev, normaliseRanges(runs.flatMap(placeOf))]));
@@ -64,7 +64,7 @@ function blocksOf(lost: LostBlocks, datasetGuid: string, objectId: number): Dama
   );
 }
 
-/** Lost blocks as the error log keeps them, and how many blocks they are. */
+/** Converts lost blocks to error log entries and counts them. */
 export function runOwners(
   pool: Pool,
   lost: readonly LostBlocks[],
@@ -79,7 +79,7 @@ export function runOwners(
         const key = `${guid} ${object.id} ${run.first} ${run.birthTxg}`;
         if (!entry || seen.has(key)) continue;
         seen.add(key);
-        // One by one: a run may have more blocks than a call takes arguments.
+        // No spread: a run may have more blocks than the limit on call arguments.
         for (const block of blocksOf(entry, guid, object.id)) blocks.push(block);
       }
     }

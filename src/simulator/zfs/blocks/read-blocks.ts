@@ -1,4 +1,7 @@
-/** An ordinary read: it looks at one copy, and only when that is wrong at the others; what was wrong is rewritten. */
+/**
+ * Ordinary reads with self-healing: read one copy, fall back to the others on a checksum error, and repair the bad
+ * copy.
+ */
 
 import { type BadBlock, postChecksumErrors, postDataError } from '../error-events.ts';
 import { logErrors } from '../error-log.ts';
@@ -19,7 +22,7 @@ interface Hit {
   errors: number;
 }
 
-/** The part of a run of `count` blocks that falls to the member of this number, when each of `among` has so many turns. */
+/** Splits `count` blocks into `among` equal slices and returns `turns` of them from slice `number`, wrapping around. */
 function turnOf(count: number, number: number, turns: number, among: number): Ranges {
   const at = (turn: number) => Math.ceil((count * turn) / among);
   const end = at(number + turns);
@@ -29,14 +32,16 @@ function turnOf(count: number, number: number, turns: number, among: number): Ra
   ]);
 }
 
-/** The blocks of a run that a read asks this leaf for: a mirror's members take turns, parity is not read when all is well. */
+/**
+ * The blocks of a run that are read from leaf `number`. Mirror members share the reads; parity is not read normally.
+ */
 function askedFor({ vdev }: TopLevel, number: number, { count }: BlockRun): Ranges {
   const among = leavesOf(vdev).length;
   if (!('parity' in vdev)) return turnOf(count, number, 1, among);
   return subtractRanges([{ from: 0, to: count }], turnOf(count, number, vdev.parity, among));
 }
 
-/** Which leaves of the vdev the read meets wrong data on. */
+/** The leaves on which the read finds repairable corruption, with the affected blocks. */
 function metOn(top: TopLevel, run: BlockRun, dva: Dva, lost: Ranges): (readonly [LeafVdev, Ranges])[] {
   const spread = spreadOf(top.vdev);
   return leavesOf(top.vdev).flatMap((leaf, number): [LeafVdev, Ranges][] => {
@@ -61,19 +66,19 @@ function note(
   hits.set(leaf.guid, hit);
 }
 
-/** A block that is lost is tried twice; every leaf that answered is held responsible. */
+/** A lost block is tried twice, and each try counts as an error on every readable leaf. */
 const TRIES = 2;
 
 export interface ReadResult {
   /** First block, counted in its object, that could not be read. */
   readonly failedBlock?: number;
-  /** Guids of leaves that delivered something wrong. */
+  /** GUIDs of the leaves that returned corrupt data. */
   readonly wrongLeaves: readonly string[];
 }
 
 /**
- * Reads these runs in order, up to the first block that is lost. Reading ahead finds and mends errors too but does not
- * count them (speculative reads): one is counted for each leaf and stretch.
+ * Reads the runs in order, up to the first lost block. Prefetching repairs errors without counting them (speculative
+ * reads), so at most one repaired error is counted per leaf and run.
  */
 export function readRuns(ctx: ZfsContext, host: string, pool: Pool, runs: readonly BlockRun[]): ReadResult {
   const { hits, failed } = meet(asRead(ctx.world, host, pool), runs);
@@ -94,7 +99,7 @@ interface Met {
   readonly failed?: BadBlock;
 }
 
-/** What a read of these runs meets on its way, by guid of the leaf. */
+/** Finds the errors that reading these runs encounters, by leaf GUID. */
 function meet(pool: Pool, runs: readonly BlockRun[]): Met {
   const hits = new Map<string, Hit>();
   const tops = new Map(liveTopLevels(pool).map((top) => [top.id, top]));
@@ -105,7 +110,7 @@ function meet(pool: Pool, runs: readonly BlockRun[]): Met {
     if (!dva || !top) continue;
     for (const [index, [leaf, bad]] of metOn(top, run, dva, lost).entries()) {
       const places = bad.map((blocks) => leafRange(spreadOf(top.vdev), dva, blocks));
-      // Once one member of a mirror was wrong, the others are met while reading ahead.
+      // After the first corrupt mirror member, the others are found by prefetching and not counted.
       const errors = index === 0 || 'parity' in top.vdev ? 1 : 0;
       note(hits, leaf, { run, dva, block: bad[0]?.from ?? 0 }, places, errors);
     }
@@ -128,7 +133,7 @@ function applyHits(pool: Pool, hits: ReadonlyMap<string, Hit>): void {
   });
 }
 
-/** A mirror asks its members in turn, by stretches of so many bytes (`vdev_mirror_shift`). */
+/** A mirror alternates between its members in chunks of this size (`vdev_mirror_shift`). */
 const MIRROR_STRETCH = 2 ** 21;
 
 function* metadataRuns(pool: Pool): Generator<BlockRun> {
@@ -136,14 +141,14 @@ function* metadataRuns(pool: Pool): Generator<BlockRun> {
   for (const { head } of Object.values(pool.content.datasets)) yield* head.metadata;
 }
 
-/** Who is asked for a block that nobody reads ahead. */
+/** The leaves that serve a single read without prefetching. */
 function askedAlone(top: TopLevel, { offset }: Dva): readonly LeafVdev[] {
   const leaves = leavesOf(top.vdev).filter(isReadable);
   const turn = Math.floor(offset / MIRROR_STRETCH) % Math.max(1, leaves.length);
   return spreadOf(top.vdev) > 1 ? leaves : leaves.slice(turn, turn + 1);
 }
 
-/** What an import reads of the pool: its tables, and what data sets keep of themselves. Each wrong block counts. */
+/** Reads the pool and dataset metadata as an import does. Every corrupt block counts as an error. */
 export function readForImport(ctx: ZfsContext, host: string, pool: Pool): void {
   if (!poolLeaves(pool).some(({ damaged }) => damaged.length > 0)) return;
   const hits = new Map<string, Hit>();

@@ -1,4 +1,4 @@
-/** Which blocks of a run the disks can still deliver, and which leaf fails to. Block numbers here count within the run. */
+/** Determines which blocks of a run are damaged or lost. Block numbers are relative to the run. */
 
 import { contains, intersectRanges, normaliseRanges, type Ranges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
@@ -6,14 +6,14 @@ import { liveTopLevels } from '../vdev/tree.ts';
 import type { LeafVdev, Range, TopLevel, Vdev } from '../vdev/types.ts';
 import { type BlockRun, type Dva, writtenTxg } from './types.ts';
 
-/** Does the leaf answer at all? */
+/** Whether the leaf accepts I/O. */
 export function isReadable({ state }: LeafVdev): boolean {
   return state === 'online' || state === 'degraded';
 }
 
 /**
- * How many leaves share an address range of the vdev: with n of them, bytes from x on of the vdev lie from x / n on in
- * each. Where exactly the columns of one small block lie does not matter for whether it survives.
+ * Number of leaves that the vdev stripes over: with n leaves, vdev offset x maps to x / n on each. The exact column
+ * positions of a small block do not affect whether it survives.
  */
 export function spreadOf(vdev: Vdev): number {
   if (vdev.type === 'raidz') return vdev.children.length;
@@ -21,7 +21,7 @@ export function spreadOf(vdev: Vdev): number {
   return 1;
 }
 
-/** The part of a leaf that blocks [from, to) of the run have on it: no byte belongs to two blocks. */
+/** The byte range that blocks [from, to) of a run occupy on a leaf. Ranges of different blocks never overlap. */
 export function leafRange(spread: number, { offset, allocatedBytes }: Dva, blocks: Range): Range {
   return {
     from: Math.floor((offset + blocks.from * allocatedBytes) / spread),
@@ -29,7 +29,7 @@ export function leafRange(spread: number, { offset, allocatedBytes }: Dva, block
   };
 }
 
-/** Blocks whose part on the leaf holds something else than what was written. */
+/** Blocks that overlap a damaged range of the leaf. */
 export function damagedBlocks(
   leaf: Pick<LeafVdev, 'damaged'>,
   spread: number,
@@ -69,7 +69,7 @@ function inMoreThan(sets: readonly Ranges[], most: number): Ranges {
   return normaliseRanges(found);
 }
 
-/** Blocks that this vdev cannot deliver, whatever it has of redundancy. */
+/** Blocks that this vdev cannot read despite its redundancy. */
 function undeliverable(vdev: Vdev, spread: number, run: BlockRun, dva: Dva): Ranges {
   if (vdev.type === 'leaf') return missingOn(vdev, spread, run, dva);
   const below = vdev.children.map((child) => undeliverable(child, spread, run, dva));

@@ -1,4 +1,4 @@
-/** Where the sectors of one block lie on the disks of a vdev, drawn as if the block began on the first disk. */
+/** Maps a block's sectors to the disks of a vdev, as if the block began on the first disk. */
 import { draidAllocation } from '../vdev/draid.ts';
 import type { Geometry } from '../vdev/layout.ts';
 import { type RaidzSector, raidzSectors } from '../vdev/raidz.ts';

@@ -1,4 +1,4 @@
-/** Reading blocks with their checksums: what is bad on which leaf, what redundancy mends, what is lost. */
+/** Verifies checksums to find corrupt, repairable and lost blocks. */
 
 import type { BadBlock } from '../error-events.ts';
 import { CHECKSUMS_TOLD } from '../kernel-events.ts';
@@ -10,20 +10,20 @@ import { mendLeaf } from './damage.ts';
 import { damagedBlocks, isReadable, leafRange, lostBlocks, spreadOf } from './readable.ts';
 import { type BlockRun, type Dva, writtenTxg } from './types.ts';
 
-/** What verifying found out about one leaf. */
+/** The repairable ranges and checksum errors on one leaf. */
 interface LeafFinding {
   readonly mended: Range[];
   checksumErrors: number;
-  /** The first of the wrong blocks: more are not told of one device. */
+  /** The first corrupt blocks, up to the event rate limit per device. */
   readonly blocks: BadBlock[];
 }
 
 export interface Findings {
   /** By guid of the leaf. */
   readonly leaves: ReadonlyMap<string, LeafFinding>;
-  /** Bytes that were written anew on leaves. */
+  /** Bytes rewritten on the leaves. */
   readonly repairedBytes: number;
-  /** Blocks of the runs that nothing brings back, with the run they belong to. */
+  /** Unrecoverable blocks, by run. */
   readonly lost: readonly { readonly run: BlockRun; readonly blocks: Ranges }[];
 }
 
@@ -33,7 +33,7 @@ function findingOf(leaves: Map<string, LeafFinding>, guid: string): LeafFinding 
   return found;
 }
 
-/** As many of the blocks as are told at all. */
+/** Records corrupt blocks, up to the event rate limit. */
 function noteBlocks({ blocks }: LeafFinding, run: BlockRun, dva: Dva, bad: Ranges): void {
   for (const { from, to } of bad)
     for (let block = from; block < to && blocks.length < CHECKSUMS_TOLD; block++)
@@ -50,9 +50,9 @@ function isBlamedWithAll(top: TopLevel): boolean {
 }
 
 /**
- * Reads every copy and column of these runs, as a scrub does. Nothing is changed: `applyFindings` does. A block of a raidz
- * vdev that cannot be put together is held against all of its leaves: nobody knows which of them are wrong. `readable`: the
- * pool as reads find it, without devices that refuse them all.
+ * Reads every copy and column of these runs, as a scrub does, without changing the pool (see `applyFindings`). An
+ * unrecoverable raidz block counts against all leaves, because the corrupt ones cannot be identified.
+ * @param readable a view of the pool without the devices that fail every read.
  */
 export function verifyRuns(pool: Pool, runs: Iterable<BlockRun>, readable = pool): Findings {
   const leaves = new Map<string, LeafFinding>();
@@ -89,7 +89,7 @@ function withFinding(leaf: LeafVdev, finding: LeafFinding | undefined): LeafVdev
   return { ...mendLeaf(leaf, finding.mended), errors: { ...leaf.errors, checksum } };
 }
 
-/** Rewrites what could be mended and counts the errors on the leaves. */
+/** Repairs the recoverable damage and updates the leaves' error counters. */
 export function applyFindings(pool: Pool, { leaves }: Findings): void {
   if (leaves.size === 0) return;
   pool.topLevels = pool.topLevels.map((place) => {

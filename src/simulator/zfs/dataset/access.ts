@@ -1,4 +1,4 @@
-/** Times of access: reading a file or a directory is a change of it, unless that was noted before (`atime`, `relatime`). */
+/** Updates access times when a file or directory is read (`atime`, `relatime`). */
 import type { StoredObject } from '../blocks/types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { propertyValue } from './effective.ts';
@@ -7,12 +7,12 @@ import { withObject } from './tree-change.ts';
 
 const DAY_MS = 86_400_000;
 
-/** With `relatime` an access is noted when it is the first since the last change, or since a day. */
+/** With `relatime`, only the first access after a change or after a day updates the time. */
 function isDue({ accessedAtMs }: StoredObject, nowMs: number, isRelative: boolean): boolean {
   return !isRelative || accessedAtMs === undefined || nowMs - accessedAtMs >= DAY_MS;
 }
 
-/** Notes that somebody read this object. */
+/** Updates the object's access time if the dataset's properties require it. */
 export function noteAccess(ctx: ZfsContext, host: string, place: Place, object: StoredObject): void {
   const { pool, dataset, isReadOnly } = place.mount;
   if (isReadOnly || pool.isSuspended || propertyValue(pool, dataset, 'atime') === 'off') return;

@@ -1,4 +1,4 @@
-/** Files that share blocks (`zfs_clone_range()`): a copy refers to what is there, and only what is changed later is written. */
+/** Block cloning (`zfs_clone_range()`): a copy references the original's blocks, and only later changes are written. */
 import { byteLength } from '../../os/files/content.ts';
 import type { FileResult } from '../../os/types.ts';
 import { type BlockRun, type StoredObject, writtenTxg } from '../blocks/types.ts';
@@ -8,7 +8,7 @@ import { syncPool } from '../txg.ts';
 import { change, done, fail, isFull, type Place, placeOf, writablePlace } from './place.ts';
 import { changed, withObject } from './tree-change.ts';
 
-/** Blocks inside pointers have no place that could be shared; those of the dedup table are counted there. */
+/** Marks a run as shared. Embedded blocks cannot be shared, and deduplicated ones are counted in the dedup table. */
 function sharedRun(run: BlockRun): BlockRun {
   if (run.dvas.length === 0) return run;
   return run.shared === 'dedup' ? { ...run, writtenTxg: writtenTxg(run) } : { ...run, shared: 'clone' };
@@ -21,7 +21,7 @@ function canShare(source: Place, target: Place): boolean {
   return source.mount.pool === pool && isEnabled(pool.features, 'block_cloning') && isSameKey;
 }
 
-/** What is not on disk yet has no block: it is written first (`zfs_bclone_wait_dirty`). */
+/** Returns the file after syncing its dirty data, which has no blocks to clone yet (`zfs_bclone_wait_dirty`). */
 function fileOnDisk(ctx: ZfsContext, host: string, path: string): StoredObject | undefined {
   const place = placeOf(ctx, host, path);
   const file = place?.tree.objects[place.below];
@@ -30,7 +30,7 @@ function fileOnDisk(ctx: ZfsContext, host: string, path: string): StoredObject |
   return fileOnDisk(ctx, host, path);
 }
 
-/** Lets the file `to`, which is there, share the blocks of `from`. Undefined when these two cannot. */
+/** Makes the existing file `to` share the blocks of `from`. Returns undefined if they cannot share blocks. */
 export function cloneFile(
   ctx: ZfsContext,
   host: string,

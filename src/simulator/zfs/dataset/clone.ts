@@ -1,4 +1,4 @@
-/** `zfs clone`, `promote`, `rename`. */
+/** `zfs clone` and `zfs rename`. */
 import type { Dataset } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
@@ -12,7 +12,7 @@ import { isAtOrBelow } from './names.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
 import { changeSnapshot } from './snapshot.ts';
 
-/** A new data set that begins as the snapshot is, and shares its blocks. */
+/** Creates a dataset from a snapshot, sharing its blocks. */
 export function cloneSnapshot(
   ctx: ZfsContext,
   host: string,
@@ -54,7 +54,7 @@ function movedName(name: string, from: string, to: string): string {
   return isAtOrBelow(name, from) ? to + name.slice(from.length) : name;
 }
 
-/** Renames a data set with everything below it; mount points follow. */
+/** Renames a dataset and its descendants, and remounts them unless `keepsMounts` is set. */
 export function renameDataset(
   ctx: ZfsContext,
   host: string,
@@ -84,7 +84,7 @@ export function renameDataset(
   return DONE;
 }
 
-/** Renames a snapshot within its data set. */
+/** Renames a snapshot within its dataset. */
 export function renameSnapshot(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** How much of a block is left after compression: by what its content is made of. */
+/** Estimates the compressed size of blocks from their content. */
 import { type Piece, piecesOf, sliceContent } from '../../os/files/content.ts';
 import { filledUp, type Grain } from '../space/grain.ts';
 import type { Range } from '../vdev/types.ts';
@@ -8,13 +8,13 @@ export interface StoredBlocks extends Range {
   readonly storedBytes: number;
 }
 
-/** Compressed content up to this size lies in the block pointer itself (`BPE_PAYLOAD_SIZE`). */
+/** Compressed content up to this size is embedded in the block pointer (`BPE_PAYLOAD_SIZE`). */
 export const EMBEDDED_BYTES = 112;
 /** A block is stored compressed only when an eighth is saved. */
 const LEAST_SAVING = 8;
-/** What a compressor leaves of repeated text: one byte for so many, and a beginning. Measured on recorded files. */
+/** Compression ratio for repeated text, by algorithm, before the fixed overhead. Measured on recorded files. */
 const REPEATED: Readonly<Record<string, number>> = { lz4: 250, zstd: 4000, gzip: 160, lzjb: 30 };
-/** Written text of a person: about half is left. */
+/** Ordinary text compresses to this share of its size. */
 const TEXT_SHARE = 0.6;
 const BEGINNING = 60;
 
@@ -23,7 +23,7 @@ function family(compression: string): string {
   return base === 'on' ? 'lz4' : base;
 }
 
-/** Bytes left of a piece. zle shortens runs of zeros alone. */
+/** Compressed size of a piece of content. zle compresses only runs of zeros. */
 function leftOf(piece: Piece, compression: string): number {
   if (piece.kind === 'zero') return Math.ceil(piece.bytes / 64);
   if (compression === 'zle') return piece.bytes;
@@ -33,7 +33,7 @@ function leftOf(piece: Piece, compression: string): number {
   return piece.bytes;
 }
 
-/** What decides how content is stored. */
+/** The settings that determine a block's stored size. */
 export interface Storing {
   readonly compression: string;
   readonly grain: Grain;
@@ -57,12 +57,12 @@ function storedSize(
   return rounded > blockBytes - Math.floor(blockBytes / LEAST_SAVING) ? blockBytes : rounded;
 }
 
-/** Blocks that lie wholly within one piece are all alike: the first one stands for them. */
+/** The blocks entirely within one piece. They compress equally, so only the first needs measuring. */
 function wholeBlocks(at: number, piece: Piece, blockBytes: number): Range {
   return { from: Math.ceil(at / blockBytes), to: Math.floor((at + piece.bytes) / blockBytes) };
 }
 
-/** The blocks [from, to) of a content, grouped where they are alike. */
+/** Stored sizes of blocks [from, to), with equal blocks grouped. */
 export function storedBlocks(
   content: string,
   { from, to }: Range,

@@ -20,15 +20,15 @@ import { emptyFileTree, newObject } from './tree-change.ts';
 
 export interface NewDataset {
   readonly name: string;
-  /** As they are stored: numbers as exact decimals. */
+  /** In stored form, with numbers as exact decimals. */
   readonly properties: Readonly<Record<string, string>>;
-  /** A volume of so many bytes instead of a file system. */
+  /** Creates a volume of this size instead of a file system. */
   readonly volumeBytes?: number;
   /** A volume that reserves nothing. */
   readonly isSparse?: boolean;
-  /** How it is encrypted; absent = as its parent is. */
+  /** Inherited from the parent when absent. */
   readonly encryption?: Encryption | 'off';
-  /** `-u`: it is not mounted. */
+  /** `-u`: do not mount the new file system. */
   readonly isLeftUnmounted?: boolean;
 }
 
@@ -41,7 +41,7 @@ function volumeTree(volumeBytes: number, blockBytes: number, nowMs: number): Obj
   return { objects: { '': { ...volume, content, blockBytes } }, nextObjectId: 2, metadata: [] };
 }
 
-/** What a thick volume of this size reserves in this pool. */
+/** The refreservation of a thick volume of this size in this pool, in bytes. */
 export function reservationFor(pool: Pool, volumeBytes: number, blockBytes: number, copies: number): number {
   const shapes = liveTopLevels(pool, 'normal').map(createdGeometry);
   return thickReservation({ volumeBytes, blockBytes, copies }, shapes);
@@ -57,7 +57,7 @@ function volumeProperties(pool: Pool, given: NewDataset, volumeBytes: number): R
   return { ...properties, refreservation: String(reserved) };
 }
 
-/** A data set with nothing in it yet. */
+/** Builds a dataset with this head and no snapshots. */
 export function freshDataset(
   ctx: ZfsContext,
   pool: Pool,
@@ -88,7 +88,7 @@ function needsMoreThanThereIs(
   return bytesLeft(pool, parent) <= 0 || reserved > datasetSpace(pool, parent).available;
 }
 
-/** Creates it and, unless told otherwise, mounts it. Names are checked before (names.ts). */
+/** Creates a dataset and mounts it by default. The caller validates the name (`../names.ts`). */
 export function createDataset(ctx: ZfsContext, host: string, pool: Pool, given: NewDataset): DatasetResult {
   const refusal = newNameRefusal(pool, given.name);
   if (refusal) return refusal;

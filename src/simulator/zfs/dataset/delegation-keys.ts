@@ -3,7 +3,7 @@ import type { Dataset, Delegations } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
 import { lineage } from './names.ts';
 
-/** Whom a permission is given to: a set of permissions, whoever creates something, or people. */
+/** The holder of a permission: a named set, the creator of a dataset, a user, a group or everyone. */
 export type WhoKind = 'set' | 'create' | 'user' | 'group' | 'everyone';
 
 export interface Who {
@@ -12,7 +12,7 @@ export interface Who {
   readonly name: string;
 }
 
-/** Here, below, or neither (sets and create-time permissions). */
+/** Whether a permission applies to the dataset or its descendants; `none` for sets and create-time permissions. */
 export type Locality = 'local' | 'descendent' | 'none';
 
 export const LETTERS = { set: 's', create: 'c', user: 'u', group: 'g', everyone: 'e' } as const;
@@ -27,12 +27,12 @@ export function granted(old: Delegations, key: string, permissions: readonly str
   return { ...old, [key]: [...new Set([...(old[key] ?? []), ...permissions])].sort() };
 }
 
-/** Who creates things here: everything runs as root. */
+/** The creator is always root in the simulation. */
 const CREATOR = keyOf({ kind: 'user', name: '0' }, 'local');
 
 const CREATE_TIME = keyOf({ kind: 'create', name: '' }, 'none');
 
-/** What the creator of a data set is given by the data sets above it (`dsl_deleg_set_create_perms()`). */
+/** The create-time permissions that a new dataset's ancestors grant to its creator (`dsl_deleg_set_create_perms()`). */
 export function createTimeDelegations(pool: Pool, name: string): Pick<Dataset, 'delegations'> {
   const above = lineage(name).slice(1);
   const permissions = above.flatMap(

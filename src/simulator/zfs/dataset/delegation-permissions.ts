@@ -1,4 +1,4 @@
-/** Which permissions there are (`zfs_deleg_perm_tab`, `zfs_prop_delegatable()`). */
+/** The permissions that `zfs allow` accepts (`zfs_deleg_perm_tab`, `zfs_prop_delegatable()`). */
 import { findDatasetProperty } from '../dataset-properties.ts';
 
 /** Named after subcommands, in the order in which they are listed. */
@@ -25,7 +25,7 @@ export const SUBCOMMAND_PERMISSIONS = [
   'change-key',
 ] as const;
 
-/** For properties that have a name in their name, or anybody's own. */
+/** Permissions for per-owner properties such as `userquota@name`, and for user properties. */
 export const OTHER_PERMISSIONS = [
   'groupquota',
   'groupused',

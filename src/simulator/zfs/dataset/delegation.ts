@@ -1,4 +1,4 @@
-/** `zfs allow`: who may do what on a data set and below it (`dsl_deleg.c`). */
+/** `zfs allow` and `zfs unallow`: delegated permissions on a dataset and its descendants (`dsl_deleg.c`). */
 
 import type { Dataset, Delegations } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -13,7 +13,7 @@ const KINDS: readonly WhoKind[] = ['set', 'create', 'user', 'group', 'everyone']
 
 export interface Delegation {
   readonly who: readonly Who[];
-  /** Undefined: all, when they are taken away. */
+  /** When revoking, undefined means all permissions. */
   readonly permissions: readonly string[] | undefined;
   readonly isLocal: boolean;
   readonly isDescendent: boolean;
@@ -58,7 +58,7 @@ function change(
   return undefined;
 }
 
-/** Gives permissions; what was given before stays. */
+/** Grants permissions in addition to the existing ones. */
 export function allow(
   ctx: ZfsContext,
   host: string,
@@ -70,7 +70,7 @@ export function allow(
   return change(ctx, host, pool, name, delegation, (old, key) => granted(old, key, permissions));
 }
 
-/** Takes permissions away, all of them where none are named; what was never given is no matter. */
+/** Revokes the named permissions, or all if none are named. Ignores those that were never granted. */
 export function unallow(
   ctx: ZfsContext,
   host: string,
@@ -82,7 +82,7 @@ export function unallow(
   return change(ctx, host, pool, name, delegation, (old, key) => withdrawn(old, key, permissions));
 }
 
-/** What somebody has on one data set. */
+/** One permission of one grantee on a dataset. */
 export interface Granted {
   readonly who: Who;
   readonly permission: string;
@@ -102,7 +102,7 @@ function compareWho(a: Who, b: Who): number {
   return KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || compareText(a.name, b.name);
 }
 
-/** Everything given on this data set: by whom, then by permission. */
+/** All permissions granted on this dataset, sorted by grantee and then by name. */
 export function grantedOn({ delegations = {} }: Dataset): readonly Granted[] {
   const found = new Map<string, Granted>();
   for (const [key, permissions] of Object.entries(delegations)) {

@@ -1,4 +1,4 @@
-/** `zfs destroy`: data sets, snapshots, bookmarks, and what has to go with them. */
+/** `zfs destroy` for datasets, snapshots, bookmarks and their dependants. */
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
 import type { Pool } from '../types.ts';
@@ -10,12 +10,12 @@ import { changeDataset, changeSnapshot } from './snapshot.ts';
 /** `-r` takes children and snapshots, `-R` clones as well, wherever they are. */
 export type DestroyReach = 'alone' | 'children' | 'clones';
 
-/** Snapshots of a data set, oldest first, by full name. */
+/** Full names of a dataset's snapshots, oldest first. */
 function snapshotsOf(pool: Pool, name: string): readonly string[] {
   return datasetNamed(pool, name).snapshots.map((snapshot) => `${name}@${snapshot.name}`);
 }
 
-/** Everything below a data set with its snapshots, in the order in which it goes: what depends first, itself last. */
+/** A dataset's descendants and snapshots in destruction order, dependants first. */
 function belowInOrder(pool: Pool, name: string): readonly string[] {
   const children = subtree(pool, name).filter(
     (other) => other !== name && !other.includes('/', name.length + 1),
@@ -23,7 +23,7 @@ function belowInOrder(pool: Pool, name: string): readonly string[] {
   return [...children.flatMap((child) => [...belowInOrder(pool, child), child]), ...snapshotsOf(pool, name)];
 }
 
-/** Data sets that were cloned from any of these snapshots and are not among what goes anyway. */
+/** Clones of the listed snapshots that are not in the list themselves. */
 function clonesOutside(pool: Pool, going: readonly string[]): readonly string[] {
   return going
     .filter((name) => name.includes('@'))
@@ -31,7 +31,7 @@ function clonesOutside(pool: Pool, going: readonly string[]): readonly string[] 
     .filter((clone) => !going.includes(clone));
 }
 
-/** What `zfs destroy` of this data set or snapshot takes with it, itself last; with `clones` also what hangs on it. */
+/** Lists everything that destroying this dataset or snapshot removes, with `name` itself last. */
 export function doomedBy(pool: Pool, name: string, reach: DestroyReach): readonly string[] {
   const own = name.includes('@') || reach === 'alone' ? [name] : [...belowInOrder(pool, name), name];
   if (reach !== 'clones') return own;
@@ -43,7 +43,7 @@ function heldAmong(pool: Pool, names: readonly string[]): string | undefined {
   return names.find((name) => Object.keys(snapshotOf(pool, name)?.holds ?? {}).length > 0);
 }
 
-/** Why a data set cannot be destroyed like this; undefined when it can. */
+/** Returns the reason why the dataset cannot be destroyed, if there is one. */
 export function destroyRefusal(
   pool: Pool,
   name: string,
@@ -60,7 +60,7 @@ export function destroyRefusal(
   return held === undefined ? undefined : refuse({ rule: 'snapshot.held', name: held });
 }
 
-/** Takes names out of the pool's content, in one transaction group. */
+/** Removes the named datasets and snapshots in one transaction group. */
 function removeAll(ctx: ZfsContext, host: string, pool: Pool, doomed: readonly string[]): void {
   changeContentNow(ctx, host, pool, (datasets) => {
     const left = { ...datasets };
@@ -75,7 +75,7 @@ function removeAll(ctx: ZfsContext, host: string, pool: Pool, doomed: readonly s
   });
 }
 
-/** Snapshots that were destroyed with `-d` go when nothing holds them any more. */
+/** Removes snapshots marked with `destroy -d` once they have no holds or clones. */
 export function dropDeferred(ctx: ZfsContext, host: string, pool: Pool): void {
   const free = Object.keys(pool.content.datasets).flatMap((name) =>
     datasetNamed(pool, name)
@@ -86,7 +86,7 @@ export function dropDeferred(ctx: ZfsContext, host: string, pool: Pool): void {
   if (free.length > 0) removeAll(ctx, host, pool, free);
 }
 
-/** Destroys a data set and what has to go with it. */
+/** Unmounts and destroys a dataset and its dependants. */
 export function destroyDataset(
   ctx: ZfsContext,
   host: string,
@@ -108,12 +108,12 @@ export function destroyDataset(
   return DONE;
 }
 
-/** The root data set of a pool stays; everything below it goes. */
+/** Excludes the pool's root dataset, which is never destroyed. */
 function belowRoot(doomed: readonly string[], pool: Pool): readonly string[] {
   return doomed.filter((name) => name !== pool.name);
 }
 
-/** Destroys snapshots, or marks them to go later (`-d`). All of them exist. */
+/** Destroys existing snapshots, or marks them for deferred destruction (`-d`). */
 export function destroySnapshots(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** `zfs diff`: which snapshots are compared, and whether they can be. */
+/** `zfs diff`: validates the two sides and lists the changes between them. */
 
 import type { ZfsContext } from '../pool-state.ts';
 import { poolNameOf } from '../pool-state.ts';
@@ -10,11 +10,11 @@ import { mountsOf } from './mounts.ts';
 import type { DatasetRefusal } from './refusal.ts';
 
 export interface Compared {
-  /** File system whose mount point stands in front of the paths. */
+  /** The file system whose mount point prefixes the paths. */
   readonly dataset: string;
   /** Snapshot by its full name. */
   readonly from: string;
-  /** Snapshot by its full name; absent: the file system as it is. */
+  /** Full snapshot name; the live file system when absent. */
   readonly to?: string;
 }
 
@@ -32,7 +32,7 @@ function refuse(refusal: DiffRefusal): DiffResult {
   return { ok: false, refusal };
 }
 
-/** Does this snapshot stand in the history of the data set, before that transaction group? (`dsl_dataset_is_before()`) */
+/** Whether the snapshot is in the dataset's history before `beforeTxg` (`dsl_dataset_is_before()`). */
 function isBefore(pool: Pool, snapshot: string, dataset: string, beforeTxg: number): boolean {
   const earlier = snapshotOf(pool, snapshot);
   if (!earlier || earlier.createTxg >= beforeTxg) return false;
@@ -43,7 +43,7 @@ function isBefore(pool: Pool, snapshot: string, dataset: string, beforeTxg: numb
   return isBefore(pool, snapshot, origin.split('@', 1)[0] ?? '', originTxg);
 }
 
-/** What changed; the head is compared as a snapshot of it that lasts as long as the comparison. */
+/** Lists the changes. The live file system is treated as a temporary snapshot, which needs a writable pool. */
 export function diffDataset(
   ctx: ZfsContext,
   host: string,

@@ -1,12 +1,12 @@
 import type { Dataset, Encryption } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
 
-/** A new data set below this one is encrypted with the same key; undefined below one that is not encrypted. */
+/** The encryption that a new child of `parent` inherits; undefined if the parent is unencrypted. */
 export function inheritedEncryption(pool: Pool, parent: string): Encryption | undefined {
   return pool.content.datasets[parent]?.encryption;
 }
 
-/** Is its key needed and not there? */
+/** Whether the dataset is encrypted and its key is not loaded. */
 export function isLocked({ encryption }: Pick<Dataset, 'encryption'>): boolean {
   return encryption !== undefined && !encryption.isLoaded;
 }

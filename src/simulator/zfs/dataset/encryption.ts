@@ -1,4 +1,4 @@
-/** Keys that data sets are encrypted with (dsl_crypt.c, libzfs_crypto.c). */
+/** Key management for encrypted datasets (dsl_crypt.c, libzfs_crypto.c). */
 
 import { byteLength } from '../../os/files/content.ts';
 import { contentSha256 } from '../../os/hashes/sha256.ts';
@@ -28,7 +28,7 @@ function lengthProblem(
   return length > most ? { rule: 'key.too-long', format } : undefined;
 }
 
-/** What is wrong with key material, without the line feed at its end; undefined when it can be a key. */
+/** Validates key material, given without its trailing newline. Returns undefined if it is valid. */
 export function keyProblem(format: KeyFormat, material: string): KeyProblem | undefined {
   const length = byteLength(material);
   if (format === 'raw') return lengthProblem(format, length, KEY_BYTES, KEY_BYTES);
@@ -37,12 +37,12 @@ export function keyProblem(format: KeyFormat, material: string): KeyProblem | un
   return wrong ?? (/^[0-9a-fA-F]+$/.test(material) ? undefined : { rule: 'key.no-hex' });
 }
 
-/** What is remembered of a key: enough to know it again. */
+/** The digest that is stored in place of a key, to verify it later. */
 export function keyDigest(format: KeyFormat, material: string): string {
   return contentSha256(`${format}:${format === 'hex' ? material.toLowerCase() : material}`);
 }
 
-/** Why a new data set cannot be encrypted as it is asked for. */
+/** Reasons for rejecting a new dataset's encryption properties. */
 export type EncryptionRefusal =
   | { readonly rule: 'encryption.needs-format' }
   | { readonly rule: 'encryption.is-off' }
@@ -55,7 +55,10 @@ export interface KeyWanted {
 
 export type NewEncryption =
   | { readonly ok: false; readonly refusal: EncryptionRefusal }
-  /** `wanted`: it becomes an encryption root with a key of its own; `suite`: it is encrypted with the parent's key. */
+  /**
+   * With `wanted`, the dataset becomes an encryption root with its own key. With only `suite`, it uses the parent's
+   * key.
+   */
   | { readonly ok: true; readonly suite?: string; readonly wanted?: KeyWanted };
 
 const KEY_PROPERTIES = ['keyformat', 'keylocation', 'pbkdf2iters'];
@@ -69,7 +72,7 @@ function formatOf(word: string | undefined): KeyFormat | undefined {
   return word === 'passphrase' || word === 'hex' || word === 'raw' ? word : undefined;
 }
 
-/** How a data set with these properties is to be encrypted below this parent (`zfs_crypto_create()`). */
+/** Determines a new dataset's encryption from its properties and its parent (`zfs_crypto_create()`). */
 export function newEncryption(
   parent: Encryption | undefined,
   properties: Readonly<Record<string, string>>,
@@ -92,7 +95,7 @@ export function newEncryption(
   return { ok: true, suite, wanted: { format, location } };
 }
 
-/** Properties as they are kept: what the encryption itself remembers is none. */
+/** Removes `encryption` and `keyformat`, which are stored in `Encryption` rather than as properties. */
 export function withoutEncryption(properties: Readonly<Record<string, string>>): Record<string, string> {
   const { encryption: _, keyformat: __, ...kept } = properties;
   return kept;
@@ -131,14 +134,14 @@ function rootRefusal(name: string, { encryption }: Pick<Dataset, 'encryption'>):
   return encryption.root === name ? undefined : { rule: 'key.no-root', root: encryption.root };
 }
 
-/** Why no key can be loaded for a data set at all; `isTest`: it is only looked whether the key fits. */
+/** Returns the reason why no key can be loaded for the dataset. `isTest` is a dry run that only verifies the key. */
 export function loadRefusal(name: string, dataset: Dataset, isTest: boolean): KeyRefusal | undefined {
   const refusal = rootRefusal(name, dataset);
   if (refusal) return refusal;
   return dataset.encryption?.isLoaded === true && !isTest ? { rule: 'key.loaded' } : undefined;
 }
 
-/** `zfs load-key`: takes this key, if it is the right one. */
+/** `zfs load-key`: verifies the key and loads it, unless `isTest` is set. */
 export function loadKey(pool: Pool, name: string, digest: string, isTest: boolean): KeyRefusal | undefined {
   if (pool.content.datasets[name]?.encryption?.keyDigest !== digest) return { rule: 'key.wrong' };
   if (!isTest) setLoaded(pool, name, true);
@@ -156,7 +159,7 @@ export function unloadKey(pool: Pool, name: string, dataset: Dataset): KeyRefusa
   return undefined;
 }
 
-/** `zfs change-key`: another key for the data set and for what has its key from it. */
+/** `zfs change-key`: sets a new key for the dataset and those that inherit it. */
 export function changeKey(
   ctx: ZfsContext,
   host: string,
@@ -168,7 +171,7 @@ export function changeKey(
   moveRoot(ctx, host, pool, name, old, { ...key, root: name });
 }
 
-/** `zfs change-key -i`: the key of the parent. */
+/** `zfs change-key -i`: inherits the parent's key. */
 export function inheritKey(
   ctx: ZfsContext,
   host: string,

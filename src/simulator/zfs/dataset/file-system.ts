@@ -1,4 +1,4 @@
-/** Mounted data sets as file systems. */
+/** Implements the `FileSystem` interface for mounted datasets. */
 import { byteLength, sliceContent } from '../../os/files/content.ts';
 import type { FileResult, FileStat, FileSystem } from '../../os/types.ts';
 import { noteRead } from '../arc-reads.ts';
@@ -42,7 +42,7 @@ function statusOf(object: StoredObject, place: Place, path: string): FileStat {
   };
 }
 
-/** The object that a change is about, made anew when it is not there. */
+/** Returns the object at this location, or a new empty file. */
 function fileFor(ctx: ZfsContext, place: Place): StoredObject {
   return place.tree.objects[place.below] ?? newObject(place.tree.nextObjectId, 'file', 0o644, ctx.nowMs);
 }
@@ -51,7 +51,7 @@ function recordBytes({ mount }: Place): number {
   return sizeProperty(mount.pool, mount.dataset, 'recordsize');
 }
 
-/** Writes over a stretch of a file, or makes the file: `dd conv=notrunc seek=`. All of it, or nothing. */
+/** Overwrites part of a file, creating it if needed, like `dd conv=notrunc seek=`. Writes all or nothing. */
 function overwriteFile(
   ctx: ZfsContext,
   host: string,
@@ -71,7 +71,7 @@ function overwriteFile(
   return done(undefined);
 }
 
-/** Writes until nothing more fits; gives how many bytes did, and what stood in the way of the others. */
+/** Writes as much as fits. Returns the number of bytes written and the error that stopped the rest. */
 function writeWhatFits(ctx: ZfsContext, host: string, path: string, at: number, text: string): Written {
   const place = placeOf(ctx, host, path);
   const record = place ? recordBytes(place) : 1;
@@ -92,7 +92,7 @@ function resizeFile(ctx: ZfsContext, host: string, path: string, sizeBytes: numb
   return done(undefined);
 }
 
-/** Changes an object that is there. */
+/** Updates an existing object. */
 function changeObject(
   ctx: ZfsContext,
   host: string,
@@ -126,7 +126,7 @@ function make(
   return done(undefined);
 }
 
-/** `.zfs` of every mounted data set, and the snapshots in it: there without being listed. */
+/** The hidden control directories of every mounted dataset. `.zfs` is accessible but not listed. */
 const CONTROL = ['.zfs', '.zfs/snapshot', '.zfs/shares'];
 
 function controlDirectory({ mount, below }: Place, nowMs: number): StoredObject | undefined {
@@ -139,7 +139,7 @@ function controlNames({ below, dataset }: Place): readonly string[] {
   return below === '.zfs/snapshot' ? dataset.snapshots.map(({ name }) => name).sort() : [];
 }
 
-/** What is below the mount points of data sets. Everything runs as root: permissions never refuse. */
+/** File operations below ZFS mount points. Everything runs as root, so permissions are not checked. */
 export const zfsFileSystem: FileSystem<ZfsContext> = {
   stat(ctx, host, path) {
     catchUp(ctx, host);

@@ -3,13 +3,13 @@ import type { Errno } from '../../os/types.ts';
 
 export interface Written {
   readonly bytes: number;
-  /** What stood in the way of the rest. */
+  /** The error that stopped the write. */
   readonly errno?: Errno;
 }
 
 /**
- * Writes the bytes [0, length) in parts that are as large as they may be, blocks at the least. `write` does a part as a
- * whole or says why not.
+ * Writes bytes [0, length) in the largest parts that fit, down to one block. `write` writes a whole part or returns
+ * an error.
  */
 export function writeFittingParts(
   length: number,

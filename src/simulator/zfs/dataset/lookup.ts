@@ -1,10 +1,10 @@
-/** Finding data sets, what is below them, and what depends on their snapshots. */
+/** Looks up datasets, snapshots and clones, and checks common preconditions. */
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
 import { isAtOrBelow } from './names.ts';
 import { type DatasetRefusal, refuse } from './refusal.ts';
 
-/** Names of the data set and everything below it: parents before children, sorted. */
+/** Sorted names of the dataset and its descendants, parents first. */
 export function subtree(pool: Pool, name: string): readonly string[] {
   return Object.keys(pool.content.datasets)
     .filter((other) => isAtOrBelow(other, name))
@@ -16,7 +16,7 @@ export function snapshotOf(pool: Pool, name: string): Snapshot | undefined {
   return pool.content.datasets[dataset]?.snapshots.find((candidate) => candidate.name === snapshot);
 }
 
-/** Data sets that were cloned from this snapshot, in the order of their creation. */
+/** The clones of this snapshot, oldest first. */
 export function clonesOf(pool: Pool, snapshotName: string): readonly string[] {
   return Object.entries(pool.content.datasets)
     .filter(([, { origin }]) => origin === snapshotName)
@@ -24,20 +24,20 @@ export function clonesOf(pool: Pool, snapshotName: string): readonly string[] {
     .map(([name]) => name);
 }
 
-/** Why nothing can be changed in this pool at all; undefined when it can. */
+/** Returns the reason why the pool cannot be modified, if there is one. */
 export function poolRefusal(pool: Pool): DatasetRefusal | undefined {
   if (pool.isReadOnly) return { rule: 'pool.read-only' };
   return pool.isSuspended ? { rule: 'pool.suspended' } : undefined;
 }
 
-/** The data set; the caller has looked for it before. */
+/** Returns a dataset that is known to exist; throws a RangeError otherwise. */
 export function datasetNamed(pool: Pool, name: string): Dataset {
   const dataset = pool.content.datasets[name];
   if (!dataset) throw new RangeError(`There is no data set '${name}'.`);
   return dataset;
 }
 
-/** May a new data set have this name? */
+/** Returns the reason why no dataset can be created under this name, if there is one. */
 export function newNameRefusal(pool: Pool, name: string): ReturnType<typeof refuse> | undefined {
   const refusal = poolRefusal(pool);
   if (refusal) return refuse(refusal);

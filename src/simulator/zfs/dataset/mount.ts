@@ -11,7 +11,7 @@ import { isSystemRoot, mountAt } from './mounts.ts';
 import { isAtOrBelow } from './names.ts';
 import { type DatasetRefusal, type DatasetResult, DONE, refuse } from './refusal.ts';
 
-/** Changes what is known of a data set without writing anything: mounted or not is no property of the disk. */
+/** Sets the mount state without a transaction group, because it is not stored on disk. */
 function setMounted(pool: Pool, name: string, isMounted: boolean): void {
   const replaced = (datasets: Readonly<Record<string, Dataset>>) => {
     const dataset = datasets[name];
@@ -21,7 +21,7 @@ function setMounted(pool: Pool, name: string, isMounted: boolean): void {
   if (pool.onDisk) pool.onDisk = { ...pool.onDisk, datasets: replaced(pool.onDisk.datasets) };
 }
 
-/** Makes the directories on the way to a mount point that are not there. */
+/** Creates the mount point and any missing parent directories. */
 function makeMountpoint(ctx: ZfsContext, host: string, path: string): void {
   if (path === '/') return;
   const files = mountAt(ctx.world, host, path) ? zfsFileSystem : localFileSystem;
@@ -57,12 +57,12 @@ function mountThose(ctx: ZfsContext, host: string, pool: Pool, names: readonly s
   }
 }
 
-/** Mounts everything below a data set that mounts by itself (`canmount=on`), parents first. */
+/** Mounts the dataset and its descendants that have `canmount=on`, parents first. */
 export function mountBelow(ctx: ZfsContext, host: string, pool: Pool, name: string): void {
   mountThose(ctx, host, pool, subtree(pool, name));
 }
 
-/** Mounts what a pool brings along (`zpool_enable_datasets()`): nobody looks below a file system whose key is missing. */
+/** Mounts a pool's file systems (`zpool_enable_datasets()`), skipping subtrees whose key is not loaded. */
 export function mountPool(ctx: ZfsContext, host: string, pool: Pool): void {
   const locked = subtree(pool, pool.name).filter(
     (name) => datasetNamed(pool, name).encryption?.isLoaded === false,
@@ -71,7 +71,7 @@ export function mountPool(ctx: ZfsContext, host: string, pool: Pool): void {
   mountThose(ctx, host, pool, open);
 }
 
-/** A mount point that ZFS made by itself goes with the mount when it is empty. */
+/** Removes an empty mount point that ZFS created automatically. */
 function removeMountpoint(ctx: ZfsContext, host: string, pool: Pool, name: string): void {
   const path = mountpointOf(pool, name);
   if (effectiveValue(pool, name, 'mountpoint').source.kind === 'local' || path === '/') return;
@@ -79,12 +79,12 @@ function removeMountpoint(ctx: ZfsContext, host: string, pool: Pool, name: strin
   files.remove(ctx, host, path);
 }
 
-/** Is somebody in it? Given by whoever knows: working directories of shells. */
+/** Reports whether a mount point is in use, for example as a shell's working directory. */
 export type BusyCheck = (mountpoint: string) => boolean;
 
 /**
- * `zfs unmount NAME`: what is mounted below goes first. Nothing is changed when one of them is in use. `cleansUp`: mount
- * points that ZFS made go as well.
+ * `zfs unmount NAME`: unmounts descendants first, and changes nothing if any is busy. `cleansUp` also removes the
+ * mount points that ZFS created.
  */
 export function unmountDataset(
   ctx: ZfsContext,

@@ -1,4 +1,4 @@
-/** Which data sets are mounted where on a host. */
+/** A host's table of mounted datasets. */
 import { importedPools } from '../pool-state.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
 import { mountpointOf, propertyValue } from './effective.ts';
@@ -39,7 +39,7 @@ export function isSystemRoot(world: ZfsWorld, host: string, mountpoint: string):
 
 const SNAPSHOTS = '/.zfs/snapshot/';
 
-/** The mounted data set or snapshot that a path lies in, and the path below it. */
+/** Finds the mounted dataset or snapshot that contains a path. `below` is the path relative to it. */
 export function mountAt(
   world: ZfsWorld,
   host: string,

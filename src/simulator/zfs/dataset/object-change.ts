@@ -1,4 +1,4 @@
-/** Changing what an object contains; its blocks follow with the next transaction group. */
+/** Edits the content of a file or volume. Blocks are allocated in the next transaction group. */
 import { appendContent, byteLength, overwriteContent, resizeContent } from '../../os/files/content.ts';
 import type { StoredObject } from '../blocks/types.ts';
 import { normaliseRanges } from '../space/ranges.ts';
@@ -9,7 +9,7 @@ import { changed } from './tree-change.ts';
 
 const SECTOR = 512;
 
-/** A small file is one block as long as it is; a larger one has blocks of the record size it began with. */
+/** A small file is a single block sized to fit. A larger one keeps the record size it started with. */
 function blockBytesFor(object: StoredObject, sizeBytes: number, recordBytes: number): number {
   if (object.kind === 'volume' || object.blockBytes >= recordBytes) return object.blockBytes;
   return sizeBytes > recordBytes
@@ -61,7 +61,7 @@ export function overwrite(
   return withDirty(object, overwriteContent(object.content, at, part), range, recordBytes, nowMs);
 }
 
-/** Another length: what lies behind the end is given up, what is new is a hole. */
+/** Truncates the object, or extends it with a hole. */
 export function resize(object: StoredObject, sizeBytes: number, nowMs: number): StoredObject {
   const end = Math.ceil(sizeBytes / object.blockBytes);
   return changed(object, {
@@ -74,7 +74,7 @@ export function resize(object: StoredObject, sizeBytes: number, nowMs: number): 
   });
 }
 
-/** Everything new: what was there is given up. */
+/** Replaces the whole content and releases the old blocks. */
 export function replaceContent(
   object: StoredObject,
   content: string,

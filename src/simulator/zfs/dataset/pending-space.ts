@@ -1,4 +1,4 @@
-/** What was written since the last transaction group will take, as data sets count it. */
+/** Estimates the space that uncommitted writes will be charged for. */
 
 import { storedBytes } from '../blocks/metadata-blocks.ts';
 import { indirectAbove, plannedBlocks, type WriteSettings } from '../blocks/object-blocks.ts';
@@ -11,7 +11,7 @@ import { createdGeometry, geometryAt, liveTopLevels } from '../vdev/tree.ts';
 import { METADATA_COPIES, withoutBlocks } from '../write-dataset.ts';
 import { isAtOrBelow } from './names.ts';
 
-/** Bytes that one copy of a block of this size is charged with. */
+/** Returns the bytes charged for one copy of a block of this size. */
 type Charge = (blockBytes: number) => number;
 
 function chargeIn(pool: Pool): Charge {
@@ -22,7 +22,7 @@ function chargeIn(pool: Pool): Charge {
 
 const NO_PLACE = { vdev: 0, offset: 0, allocatedBytes: 0 };
 
-/** The runs of the object as they will be; where they lie does not matter. */
+/** The object's runs after the next sync, with placeholder addresses. */
 function comingRuns(object: StoredObject, settings: WriteSettings): readonly BlockRun[] {
   const planned = plannedBlocks(object, settings);
   const ids = normaliseRanges(planned.map(({ first, count }) => ({ from: first, to: first + count })));
@@ -52,7 +52,7 @@ function objectBytes(object: StoredObject, settings: WriteSettings, charge: Char
 
 const known = new WeakMap<StoredObject, number>();
 
-/** Bytes that were written since the last transaction group, at or below a data set. */
+/** Bytes to be charged for uncommitted writes to a dataset and its descendants. */
 export function pendingBytes(pool: Pool, name: string): number {
   const charge = chargeIn(pool);
   let bytes = 0;
@@ -68,7 +68,7 @@ export function pendingBytes(pool: Pool, name: string): number {
   return bytes;
 }
 
-/** What so many bytes of a data set are charged with when nothing of them can be compressed. */
+/** Bytes charged to a dataset for writing `bytes` of incompressible data. */
 export function chargedBytes(pool: Pool, name: string, bytes: number, blockBytes: number): number {
   const { copies } = writeSettings(pool, name);
   return Math.ceil(bytes / blockBytes) * chargeIn(pool)(blockBytes) * copies;

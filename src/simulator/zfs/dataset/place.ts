@@ -1,4 +1,4 @@
-/** Where a path leads below the mount points of data sets, and how that is changed. */
+/** Resolves paths to locations in mounted datasets, with helpers for writing there. */
 import { byteLength } from '../../os/files/content.ts';
 import type { Errno, FileResult } from '../../os/types.ts';
 import type { ObjectTree, StoredObject } from '../blocks/types.ts';
@@ -29,7 +29,7 @@ export function done<T>(value: T): { readonly ok: true; readonly value: T } {
   return { ok: true, value };
 }
 
-/** What a path means below the mount points of data sets; undefined when nothing is mounted there. */
+/** Resolves an absolute path; undefined if it is not in a mounted dataset. */
 export function placeOf(ctx: ZfsContext, host: string, path: string): Place | undefined {
   const found = mountAt(ctx.world, host, path);
   const dataset = found?.mount.pool.content.datasets[found.mount.dataset];
@@ -40,7 +40,7 @@ export function placeOf(ctx: ZfsContext, host: string, path: string): Place | un
   return { mount, dataset, tree: snapshot?.tree ?? dataset.head, below };
 }
 
-/** The place of a name that may not be there yet, in a directory that is. */
+/** Resolves a path for writing. The parent directory must exist; the file need not. */
 export function writablePlace(ctx: ZfsContext, host: string, path: string): FileResult<Place> {
   const place = placeOf(ctx, host, path);
   if (!place) return fail('ENOENT');
@@ -51,7 +51,7 @@ export function writablePlace(ctx: ZfsContext, host: string, path: string): File
   return parent.kind === 'directory' ? done(place) : fail('ENOTDIR');
 }
 
-/** Changes the tree of the data set that is mounted there. `writtenBytes`: as `changeContent` takes them. */
+/** Updates the file tree of the dataset at this location. `writtenBytes` is passed to `changeContent`. */
 export function change(
   ctx: ZfsContext,
   host: string,
@@ -66,7 +66,7 @@ export function change(
   changeContent(ctx, host, mount.pool, changed, writtenBytes);
 }
 
-/** Size of the blocks that are written to a file: a file of several keeps theirs. */
+/** Block size for writes to a file. A file with several blocks keeps its current block size. */
 function fileBlockBytes(pool: Pool, dataset: string, file: StoredObject | undefined): number {
   const hasSeveral = file !== undefined && byteLength(file.content) > file.blockBytes;
   return hasSeveral ? file.blockBytes : sizeProperty(pool, dataset, 'recordsize');
@@ -75,7 +75,10 @@ function fileBlockBytes(pool: Pool, dataset: string, file: StoredObject | undefi
 /** Everything runs as root. */
 const NEW_FILE = { owner: 'root', group: 'root' } as const;
 
-/** Why so many bytes cannot be written there. ZFS writes record by record: only the last one may go beyond a limit. */
+/**
+ * Returns EDQUOT or ENOSPC if the write does not fit. ZFS admits writes record by record, so only the last may exceed
+ * a limit.
+ */
 export function isFull({ mount, tree, below }: Place, lengthBytes = 0): Errno | undefined {
   const { pool, dataset } = mount;
   const file = tree.objects[below];

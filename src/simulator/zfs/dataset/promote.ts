@@ -6,7 +6,10 @@ import type { Pool } from '../types.ts';
 import { datasetNamed, poolRefusal } from './lookup.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
 
-/** The clone becomes the original: snapshots up to its origin are its own now, and the former original hangs on it. */
+/**
+ * Swaps a clone with its origin dataset: the clone takes over the snapshots up to its origin, and the former owner
+ * becomes a clone.
+ */
 export function promoteClone(ctx: ZfsContext, host: string, pool: Pool, name: string): DatasetResult {
   const refusal = poolRefusal(pool);
   if (refusal) return refuse(refusal);

@@ -1,4 +1,7 @@
-/** From what is typed for a property to what is stored, or why not (`zfs_valid_proplist()`, `zprop_parse_value()`). */
+/**
+ * Validates dataset property values and converts them to their stored form (`zfs_valid_proplist()`,
+ * `zprop_parse_value()`).
+ */
 
 import {
   findDatasetProperty,
@@ -31,7 +34,10 @@ export interface ValueContext {
   readonly type: 'filesystem' | 'volume';
   /** Some properties may be given at creation only. */
   readonly isCreating: boolean;
-  /** Who is meant by the name or number in a quota's name; undefined when there is nobody. Absent: as it is typed. */
+  /**
+   * Resolves the owner in a quota's name; returns undefined for an unknown owner. Without it, the owner is used as
+   * entered.
+   */
   readonly ownerName?: (owned: OwnerProperty) => string | undefined;
 }
 
@@ -82,7 +88,7 @@ function isOneTime({ attribute }: DatasetProperty): boolean {
   return attribute === 'onetime' || attribute === 'onetime-default';
 }
 
-/** A quota of a user, group or project, stored under the owner's name where he has one. */
+/** Parses a user, group or project quota, which is stored under the owner's name if there is one. */
 function ownerValue(
   typed: string,
   text: string,
@@ -99,7 +105,7 @@ function ownerValue(
   return { ok: true, name, value: String(size.value) };
 }
 
-/** What is stored for `typed=text`. */
+/** Parses the assignment `typed=text`, where `typed` is the property name or alias as entered. */
 export function storedValue(typed: string, text: string, context: ValueContext): StoredValue {
   const owned = ownerProperty(typed);
   if (owned) return ownerValue(typed, text, owned, context);

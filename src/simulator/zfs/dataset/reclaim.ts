@@ -1,9 +1,9 @@
-/** What destroying several snapshots of one data set gives back. */
+/** Calculates the space freed by destroying snapshots. */
 
 import { spaceNotIn } from '../space/tree-space.ts';
 import type { Pool } from '../types.ts';
 
-/** Bytes of neighbouring snapshots count together: what only they hold between their neighbours. */
+/** Bytes referenced only by the named snapshots, including blocks that they share with each other. */
 export function reclaimedBytes(pool: Pool, names: readonly string[]): number {
   const byDataset = new Map<string, string[]>();
   for (const name of names) {

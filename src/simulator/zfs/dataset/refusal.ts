@@ -1,4 +1,4 @@
-/** Why an operation on data sets is refused. */
+/** Results of dataset operations, and the reasons for refusing them. */
 
 export type DatasetRefusal =
   | { readonly rule: 'pool.read-only' }
@@ -11,7 +11,7 @@ export type DatasetRefusal =
   | { readonly rule: 'dataset.below-itself' }
   | { readonly rule: 'dataset.key-not-loaded' }
   | { readonly rule: 'dataset.is-pool' }
-  /** What would have to go as well, in the order in which it would. */
+  /** `names` lists the dependants in destruction order. */
   | { readonly rule: 'destroy.children'; readonly names: readonly string[] }
   | { readonly rule: 'destroy.clones'; readonly names: readonly string[] }
   | { readonly rule: 'snapshot.held'; readonly name: string }

@@ -1,4 +1,4 @@
-/** `zfs rewrite`: blocks are written anew as they are, by the layout and the properties of today (`zfs_rewrite()`). */
+/** `zfs rewrite`: rewrites blocks unchanged, using the current layout and properties (`zfs_rewrite()`). */
 import { byteLength } from '../../os/files/content.ts';
 import type { FileResult } from '../../os/types.ts';
 import { readRuns } from '../blocks/read-blocks.ts';
@@ -7,7 +7,7 @@ import { normaliseRanges } from '../space/ranges.ts';
 import { change, done, fail, isFull, placeOf, writablePlace } from './place.ts';
 import { withObject } from './tree-change.ts';
 
-/** Bytes [offset, offset + length) of a file; the file says how far that goes. Its times stay as they are. */
+/** Rewrites bytes [offset, offset + length), clamped to the file's size. Timestamps do not change. */
 export function rewriteFile(
   ctx: ZfsContext,
   host: string,
@@ -23,7 +23,7 @@ export function rewriteFile(
   if (readRuns(ctx, host, place.mount.pool, file.runs).failedBlock !== undefined) return fail('EIO');
   const to = Math.min(byteLength(file.content), offset + length);
   if (to <= offset) return done(undefined);
-  // The old blocks go when the new ones are there, or stay with a snapshot.
+  // The old blocks are freed only after the new ones are written, and a snapshot may keep them.
   const full = isFull(place, to - offset);
   if (full) return fail(full);
   const dirty = normaliseRanges([...file.dirty, { from: offset, to }]);

@@ -1,4 +1,4 @@
-/** May more be written to a data set? */
+/** Checks a dataset's remaining space and quotas, counting uncommitted writes. */
 import { datasetSpace } from '../space/dataset-space.ts';
 import type { Pool } from '../types.ts';
 import { sizeProperty } from './effective.ts';
@@ -11,7 +11,7 @@ export function bytesLeft(pool: Pool, name: string): number {
   return datasetSpace(pool, name).available - pendingBytes(pool, root);
 }
 
-/** Is a quota reached with so many bytes more, of the data set or of one above it? */
+/** Whether `comingBytes` more would reach a quota of the dataset or an ancestor. */
 export function isQuotaReached(pool: Pool, name: string, comingBytes: number): boolean {
   const { referenced } = datasetSpace(pool, name);
   const refquota = sizeProperty(pool, name, 'refquota');

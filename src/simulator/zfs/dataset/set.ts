@@ -1,4 +1,4 @@
-/** `zfs set` and `inherit`: what a new value changes besides itself. */
+/** `zfs set` and `zfs inherit`, with their effects on reservations, volume sizes and mounts. */
 import { resizeContent } from '../../os/files/content.ts';
 import type { Dataset } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -27,13 +27,13 @@ function refuse(refusal: SetRefusal): SetResult {
 
 const DONE: SetResult = { ok: true };
 
-/** The size of a volume: whole blocks, and not nothing. */
+/** A volume's size must be a non-zero multiple of its block size. */
 export function volumeSizeRefusal(bytes: number, blockBytes: number): SetRefusal | undefined {
   if (bytes === 0) return { rule: 'set.zero', name: 'volsize' };
   return bytes % blockBytes === 0 ? undefined : { rule: 'set.not-multiple', name: 'volsize', blockBytes };
 }
 
-/** How much more than now may be reserved here. */
+/** Additional bytes that the dataset can reserve. */
 function reservable(pool: Pool, name: string): number {
   const parent = parentName(name);
   return datasetSpace(pool, parent ?? name).available;
@@ -85,7 +85,7 @@ function withProperty(dataset: Dataset, property: string, value: string | undefi
 /** Properties whose change moves mounts. */
 const MOVES_MOUNTS = ['mountpoint', 'canmount'];
 
-/** Data sets below that follow a new mount point: unmounted before, mounted again after the change. */
+/** Unmounts the dataset and its descendants, applies `change` and mounts them again. */
 function remounted(ctx: ZfsContext, host: string, pool: Pool, name: string, change: () => void): void {
   const mounted = subtree(pool, name).filter((each) => datasetNamed(pool, each).isMounted);
   unmountDataset(ctx, host, pool, name);
@@ -95,7 +95,7 @@ function remounted(ctx: ZfsContext, host: string, pool: Pool, name: string, chan
   for (const each of candidates) mountDataset(ctx, host, pool, each);
 }
 
-/** Sets a stored value (property-value.ts); undefined takes the own value away. */
+/** Sets a property to a value in stored form (`property-value.ts`). Undefined removes the local value. */
 export function setProperty(
   ctx: ZfsContext,
   host: string,

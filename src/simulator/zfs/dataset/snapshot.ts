@@ -11,7 +11,7 @@ import { clonesOf, datasetNamed, poolRefusal, snapshotOf } from './lookup.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
 import { bytesLeft } from './room-left.ts';
 
-/** Changes one data set; it is on disk when this returns. */
+/** Updates one dataset and commits the change to disk. */
 export function changeDataset(
   ctx: ZfsContext,
   host: string,
@@ -39,7 +39,7 @@ export function changeSnapshot(
   }));
 }
 
-/** With a refreservation a snapshot takes what the head has for itself now: that has to be there once more. */
+/** With a refreservation, the head's unique bytes pass to the snapshot and must be reserved again. */
 function hasRoom(pool: Pool, dataset: string): boolean {
   const reserved = sizeProperty(pool, dataset, 'refreservation');
   if (reserved === 0) return bytesLeft(pool, pool.name) > 0;
@@ -48,9 +48,7 @@ function hasRoom(pool: Pool, dataset: string): boolean {
   return unique <= available - usedByRefreservation;
 }
 
-/**
- * Takes all of these snapshots in one transaction group, or none. `names`: full names, of data sets that exist.
- */
+/** Takes all snapshots in one transaction group, or none. `names` are full names, and their datasets must exist. */
 export function takeSnapshots(
   ctx: ZfsContext,
   host: string,
@@ -96,7 +94,7 @@ function newerThan({ snapshots, bookmarks }: Dataset, at: Snapshot): readonly st
   ];
 }
 
-/** `zfs rollback [-rR]`: the head is what the snapshot is; newer ones are only given up when asked to. */
+/** `zfs rollback [-rR]`: resets the head to the snapshot. Newer snapshots and bookmarks require `destroysNewer`. */
 export function rollBack(
   ctx: ZfsContext,
   host: string,
@@ -153,7 +151,7 @@ export function releaseSnapshot(
   return DONE;
 }
 
-/** `zfs bookmark`: of a snapshot of this data set. */
+/** `zfs bookmark`: creates a bookmark of a snapshot. */
 export function addBookmark(
   ctx: ZfsContext,
   host: string,

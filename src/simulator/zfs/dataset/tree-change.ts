@@ -1,7 +1,7 @@
-/** Files and directories of a data set: trees are replaced, never changed. */
+/** Immutable updates to a dataset's tree of files and directories. */
 import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 
-/** The first file's number; those from 32 on are the file system's own, the last of them its root directory's. */
+/** Object ids: files start at 2, and 32 to 34 are reserved for the file system, with 34 as the root directory. */
 const [FIRST_FILE, FIRST_OWN, ROOT] = [2, 32, 34] as const;
 const SECTOR = 512;
 
@@ -27,7 +27,7 @@ export function newObject(id: number, kind: StoredObject['kind'], mode: number, 
   };
 }
 
-/** An object with something changed: what was read of it before does not count any more. */
+/** Applies a change and clears the access time, so that `relatime` records the next read. */
 export function changed(
   { accessedAtMs: _, ...object }: StoredObject,
   change: Partial<StoredObject>,
@@ -39,12 +39,12 @@ function idAfter(id: number): number {
   return id + 1 < FIRST_OWN || id >= ROOT ? id + 1 : ROOT + 1;
 }
 
-/** The directory that a path lies in. */
+/** The parent directory of a path. */
 export function parentOf(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
 
-/** A directory is changed with its entries. `objects` must be a fresh copy. */
+/** Updates a directory's modification time in place. `objects` must be a fresh copy. */
 function touchedDirectory(
   objects: Record<string, StoredObject>,
   path: string,
@@ -85,7 +85,7 @@ export function namesIn({ objects }: ObjectTree, directory: string): readonly st
   return names;
 }
 
-/** Everything at or below a path goes to another. */
+/** Returns the tree with `from` and everything below it moved to `to`. */
 export function renamed(tree: ObjectTree, from: string, to: string, nowMs: number): ObjectTree {
   const { [to]: _, ...others } = tree.objects;
   const moved = Object.entries(others).map(([path, object]): [string, StoredObject] => {

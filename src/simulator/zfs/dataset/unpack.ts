@@ -1,4 +1,4 @@
-/** Many files at once, as an archive that is unpacked into a file system. */
+/** Writes many files to a file system at once, as when unpacking an archive. */
 import { byteLength } from '../../os/files/content.ts';
 import type { FileNode } from '../../os/types.ts';
 import type { ObjectTree } from '../blocks/types.ts';
@@ -18,7 +18,7 @@ function unpackedBytes(files: FilesToUnpack): number {
   return Object.values(files).reduce((sum, { content }) => sum + byteLength(content), 0);
 }
 
-/** Puts the files into a file system; it is on disk when this returns. False when there is no room for them. */
+/** Writes the files and commits them to disk. Returns false if there is not enough space. */
 export function unpackInto(
   ctx: ZfsContext,
   host: string,

@@ -87,7 +87,7 @@ function writePart(ctx: ZfsContext, host: string, pool: Pool, name: string, at: 
   );
 }
 
-/** Writes from byte `at` on, as much as the pool has room for. It must not reach beyond the end. */
+/** Writes at offset `at` until the pool is full. The write must not extend past the end of the volume. */
 export function writeVolume(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** The single steps from one pool to the next, by the rules of the operations themselves. */
+/** Generates the planner's possible next steps, using the rules of the `zpool` operations. */
 import { addRefusal, attachRefusal, removeRefusal, type VdevShape } from '../next-moves.ts';
 import type { OpenZfsVersion } from '../types.ts';
 import { type ReplicationRefusal, replicationRefusals } from '../vdev/replication-level.ts';
@@ -9,7 +9,7 @@ import { vdevName, vdevWords } from './words.ts';
 export interface PlannedMove {
   readonly state: PlanState;
   readonly step: PlanStep;
-  /** Commands it takes; what has to be forced counts as more. */
+  /** Search cost: 1 per command, more if it needs `-f`. */
   readonly cost: number;
 }
 
@@ -83,7 +83,7 @@ function* replaceMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanV
   }
 }
 
-/** What may be added on the way to a wanted vdev: itself, and of a mirror a part that partners are attached to later. */
+/** Vdevs that can be added to reach a wanted one: itself or, for a mirror, a subset that is completed by attaching. */
 function beginnings({ layout, sizes }: WantedVdev): readonly WantedVdev[] {
   if (layout.type !== 'mirror') return [{ layout, sizes }];
   return sizes.map((_, left): WantedVdev => {
@@ -128,7 +128,7 @@ function* addMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> {
   }
 }
 
-/** Bytes of data that vdevs hold at most, roughly: enough to say that data does not fit. */
+/** A rough upper bound on the vdevs' capacity in bytes, used to rule out removals. */
 function roomOf(vdevs: readonly PlanVdev[]): number {
   return vdevs.reduce(
     (sum, vdev) => sum + smallestOf(vdev) * (vdev.layout.type === 'raidz' ? vdev.disks.length : 1),
@@ -151,7 +151,7 @@ function* removeMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> 
   }
 }
 
-/** Every step that OpenZFS takes from here and that could lead to what is wanted; of equal vdevs the first is tried. */
+/** Every allowed step that could lead to the wanted layout. Of identical vdevs, only the first is tried. */
 export function* movesFrom(task: PlanTask, state: PlanState): Generator<PlannedMove> {
   const keys = state.vdevs.map(vdevKey);
   for (const [at, vdev] of state.vdevs.entries()) {
@@ -164,7 +164,7 @@ export function* movesFrom(task: PlanTask, state: PlanState): Generator<PlannedM
   yield* removeMoves(task, state);
 }
 
-/** Reasons why the vdev cannot be taken out of the pool in this version. */
+/** Returns the reason why this version cannot remove a vdev from the pool, if there is one. */
 export function removalObstacle(
   vdevs: readonly PlanVdev[],
   version: OpenZfsVersion,

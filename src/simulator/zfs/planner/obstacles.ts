@@ -1,4 +1,4 @@
-/** Why there is no way, and the way that is always there. */
+/** Explains why no plan exists, and builds the fallback of copying to a new pool. */
 import { OPENZFS_VERSIONS } from '../features.ts';
 import { removalObstacle } from './moves.ts';
 import { searchInSteps } from './search.ts';
@@ -56,7 +56,7 @@ function smallerDisks({ start, wanted }: PlanTask): Obstacle | undefined {
   return isSmaller ? { rule: 'plan.smaller-disks' } : undefined;
 }
 
-/** Everything that stands in the way although there are disks enough, the most important first. */
+/** Lists the obstacles other than missing disks, most important first. */
 export function* obstaclesOf(task: PlanTask): Generator<number, readonly Obstacle[], void> {
   const later = yield* laterVersion(task);
   if (later) return [later];

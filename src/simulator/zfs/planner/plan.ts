@@ -1,10 +1,10 @@
-/** *Von A nach B*: the commands that turn one pool into another, or why there are none. */
+/** The pool planner: finds the commands that convert one pool layout to another, or explains why there are none. */
 import { runSync } from '../../kernel/run-sync.ts';
 import { missingDisks, obstaclesOf, rebuildOf } from './obstacles.ts';
 import { searchInSteps } from './search.ts';
 import type { PlanAnswer, PlanStep, PlanTask } from './task.ts';
 
-/** Several additions in a row are one command: the vdevs of all of them behind each other. */
+/** Merges consecutive `zpool add` steps without `-f` into one command. */
 function mergeAdditions(steps: readonly PlanStep[], pool: string): readonly PlanStep[] {
   const merged: PlanStep[] = [];
   for (const step of steps) {
@@ -19,7 +19,7 @@ function mergeAdditions(steps: readonly PlanStep[], pool: string): readonly Plan
   return merged;
 }
 
-/** When larger disks have taken the place of all members, the vdev has to be told to use them. */
+/** Inserts `zpool online -e` after each replacement that lets a vdev grow. */
 function withGrowth(steps: readonly PlanStep[], pool: string): readonly PlanStep[] {
   return steps.flatMap((step) => {
     if (step.kind !== 'replace' || step.isReversible) return [step];
@@ -34,10 +34,10 @@ function withGrowth(steps: readonly PlanStep[], pool: string): readonly PlanStep
   });
 }
 
-/** The answer to a task; equal tasks have equal answers. */
+/** Computes a plan synchronously. The result is deterministic. */
 export const planPool = (task: PlanTask): PlanAnswer => runSync(planInSteps(task));
 
-/** `planPool` with pauses. Large pools take seconds. */
+/** Like `planPool`, but yields its progress, because large pools take seconds. */
 export function* planInSteps(task: PlanTask): Generator<number, PlanAnswer, void> {
   const missing = missingDisks(task);
   if (missing.length > 0) return { ok: false, obstacles: missing, rebuild: rebuildOf(task) };

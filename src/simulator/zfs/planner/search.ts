@@ -3,7 +3,7 @@ import { movesFrom } from './moves.ts';
 import { type PlanState, poolKey, stateKey, wantedKey } from './state.ts';
 import type { PlanStep, PlanTask } from './task.ts';
 
-/** More pools than these are not looked at. */
+/** The search gives up after this many states. */
 const STATES_MAX = 20_000;
 /** With many disk sizes, each pool has hundreds of moves. */
 const MOVES_MAX = 1_000_000;
@@ -24,11 +24,11 @@ function startState({ start, free }: PlanTask): PlanState {
   return { vdevs: start, free, nextId: Math.max(-1, ...start.map(({ id }) => id)) + 1 };
 }
 
-/** Yields its progress after each pool. Costs are small whole numbers: a list of ways for each of them is the queue. */
+/** Yields its progress after each state. Costs are small integers, so the queue has one bucket per cost. */
 export function* searchInSteps(task: PlanTask): Generator<number, SearchResult, void> {
   const goal = wantedKey(task.wanted);
   const settled = new Set<string>();
-  /** What the cheapest way costs that is known so far. */
+  /** Lowest known cost of each state. */
   const best = new Map<string, number>();
   const start = startState(task);
   const queue: Way[][] = [[{ state: start, key: stateKey(start), cost: 0, steps: [] }]];

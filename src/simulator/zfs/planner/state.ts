@@ -1,4 +1,4 @@
-/** A pool on the way, and when two of them are the same. */
+/** The planner's search states and the keys that identify equivalent ones. */
 import type { Layout } from '../vdev/layout.ts';
 import type { PlanDisk, PlanVdev, WantedVdev } from './task.ts';
 import { layoutWord } from './words.ts';
@@ -8,7 +8,7 @@ export interface PlanState {
   readonly free: readonly PlanDisk[];
   /** Ids are never used twice. */
   readonly nextId: number;
-  /** A vdev was removed on the way; no vdev with parity can be added after that (`spa_vdev_add()`). */
+  /** A vdev has been removed, so no vdev with parity can be added (`spa_vdev_add()`). */
   readonly hasRemoved?: boolean;
 }
 
@@ -16,7 +16,7 @@ function shapeKey(layout: Layout, sizes: readonly number[]): string {
   return `${layoutWord(layout)} ${[...sizes].sort((a, b) => a - b).join(',')}`;
 }
 
-/** Vdevs are never changed, and most of them stay from one pool to the next. */
+/** Cached because vdevs are immutable and mostly shared between states. */
 const vdevKeys = new WeakMap<PlanVdev, string>();
 
 export function vdevKey(vdev: PlanVdev): string {
@@ -28,12 +28,12 @@ export function vdevKey(vdev: PlanVdev): string {
   return key;
 }
 
-/** Disks of one size are as good as each other, and so are vdevs of one shape. */
+/** A key for the layout, treating disks of equal size and vdevs of equal shape as interchangeable. */
 export function poolKey({ vdevs }: Pick<PlanState, 'vdevs'>): string {
   return vdevs.map(vdevKey).sort().join('|');
 }
 
-/** States with one key can become the same pools. */
+/** States with equal keys can reach the same layouts. */
 export function stateKey(state: PlanState): string {
   return (state.hasRemoved ? 'removed|' : '') + poolKey(state);
 }

@@ -1,4 +1,4 @@
-/** From one pool to another: what is there, what is wanted, and how an answer looks. */
+/** Input and result types of the pool planner. */
 
 import type { MoveRefusal } from '../next-moves.ts';
 import type { OpenZfsVersion } from '../types.ts';
@@ -6,7 +6,7 @@ import type { Layout } from '../vdev/layout.ts';
 import type { ReplicationRefusal } from '../vdev/replication-level.ts';
 
 export interface PlanDisk {
-  /** As it is typed: `sda`, a by-id name. */
+  /** The name used in commands: `sda` or a by-id name. */
   readonly name: string;
   readonly sizeBytes: number;
 }
@@ -20,7 +20,7 @@ export interface PlanVdev {
   readonly disks: readonly PlanDisk[];
 }
 
-/** A vdev that the pool shall have; which disks of these sizes, does not matter. */
+/** A vdev of the target layout. Any disks of these sizes will do. */
 export interface WantedVdev {
   readonly layout: Layout;
   readonly sizes: readonly number[];
@@ -33,7 +33,7 @@ export interface PlanTask {
   /** Disks that are not in the pool. */
   readonly free: readonly PlanDisk[];
   readonly wanted: readonly WantedVdev[];
-  /** Raw bytes of data in the pool: removing a vdev needs room for its part. */
+  /** Raw bytes of data in the pool. They must still fit after a vdev is removed. */
   readonly usedBytes: number;
 }
 
@@ -44,15 +44,15 @@ export interface PlanStep {
   readonly command: string;
   /** Can a later command undo it? */
   readonly isReversible: boolean;
-  /** What `-f` in the command overrides. */
+  /** The checks that the command overrides with `-f`. */
   readonly forced: readonly ReplicationRefusal[];
 }
 
-/** Why no list of commands leads there. */
+/** A reason why the target layout cannot be reached. */
 export type Obstacle =
   /** It works from this version of OpenZFS on. */
   | { readonly rule: 'plan.needs-version'; readonly version: OpenZfsVersion }
-  /** A raidz or draid vdev stays for ever, and none of the wanted ones can be made of it. */
+  /** A raidz or dRAID vdev cannot be removed, nor converted to any of the wanted ones. */
   | {
       readonly rule: 'plan.parity-stays';
       readonly vdev: string;
@@ -60,19 +60,19 @@ export type Obstacle =
     }
   /** A vdev that is not wanted cannot be removed. */
   | { readonly rule: 'plan.vdev-stays'; readonly vdev: string; readonly refusal: MoveRefusal }
-  /** No disk of this size is free for what is wanted. */
+  /** There are too few disks of this size. */
   | { readonly rule: 'plan.disks-missing'; readonly sizeBytes: number; readonly missing: number }
   /** Members can be replaced by larger disks only. */
   | { readonly rule: 'plan.smaller-disks' }
-  /** None of these: all sequences were tried. */
+  /** The search found no plan, and no specific reason applies. */
   | { readonly rule: 'plan.exhausted' }
-  /** More possibilities than are tried. */
+  /** The search reached its limit. */
   | { readonly rule: 'plan.too-large' };
 
-/** The way that always works: a new pool beside the old one, and send and receive. */
+/** The fallback: create a second pool and copy the data with send and receive. */
 export interface Rebuild {
   readonly commands: readonly string[];
-  /** Disks that have to be there besides those of the old pool; 0 = there are enough free ones. */
+  /** Additional disks needed; 0 if enough are free. */
   readonly missingDisks: number;
 }
 

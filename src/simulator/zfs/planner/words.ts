@@ -1,4 +1,4 @@
-/** Vdevs as `zpool` names and describes them. */
+/** Formats vdev names and specifications for `zpool` commands. */
 import type { Layout } from '../vdev/layout.ts';
 import type { PlanVdev } from './task.ts';
 
@@ -16,12 +16,12 @@ export function layoutWord(layout: Layout): string {
   }
 }
 
-/** `mirror sdc sdd` */
+/** A vdev's command-line specification, such as `mirror sdc sdd`. */
 export function vdevWords(layout: Layout, names: readonly string[]): string {
   return [layoutWord(layout), ...names].filter((word) => word !== '').join(' ');
 }
 
-/** Its name in `zpool status`: a single disk goes by its own. */
+/** The vdev's name in `zpool status`; the disk's name for a single disk. */
 export function vdevName({ layout, id, disks }: PlanVdev): string {
   return layout.type === 'disk' ? (disks[0]?.name ?? '') : `${layoutWord(layout)}-${id}`;
 }

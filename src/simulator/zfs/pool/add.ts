@@ -14,9 +14,9 @@ import { prepareSpecs } from './prepare-specs.ts';
 import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 
 export interface AddOptions {
-  /** 0 = as the pool's property says, or the devices report. */
+  /** 0 uses the pool's `ashift` property, or else the devices' sector size. */
   readonly ashift: number;
-  /** Other sector sizes than those of the pool are not refused. */
+  /** Allows sector sizes that differ from the pool's. */
   readonly mayMixAshift: boolean;
 }
 
@@ -29,7 +29,7 @@ function dataAshifts(pool: Pick<Pool, 'topLevels'>): readonly number[] {
   return [...new Set(liveTopLevels(pool, 'normal').map(({ ashift }) => ashift))];
 }
 
-/** Why these vdevs cannot come into the pool; undefined when they can. */
+/** Returns the reason why these vdevs cannot be added, if there is one. */
 function whyNotAdd(
   pool: Pool,
   added: readonly Pick<TopLevel, 'vdev' | 'ashift'>[],
@@ -48,7 +48,7 @@ function whyNotAdd(
   return other && { rule: 'add.ashift-mismatch', poolAshift, ashift: other.ashift };
 }
 
-/** Adds vdevs, spares and cache devices; whole disks are partitioned, also when they are refused in the end. */
+/** Adds vdevs, spares and cache devices. Whole disks are partitioned even if the operation is then refused. */
 export function addVdevs(
   ctx: ZfsContext,
   host: string,

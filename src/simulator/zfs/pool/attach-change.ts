@@ -1,4 +1,4 @@
-/** What attaching and replacing make of the tree of vdevs. */
+/** Applies an attach or replace operation to the vdev tree. */
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import type { Pool } from '../types.ts';
 import { addChild, changeTopLevel, editVdev } from '../vdev/edit.ts';
@@ -9,7 +9,7 @@ import { newLeaf } from './new-vdev.ts';
 
 type Pairing = Extract<AttachPlan, { readonly kind: 'pair' }>;
 
-/** A device that is replaced by what stands in its own place is not found any more. */
+/** Appends `/old` to the path of a device that is replaced in place. */
 function asOld(leaf: LeafVdev, path: string): LeafVdev {
   return leaf.path === path ? { ...leaf, path: `${path}/old` } : leaf;
 }
@@ -25,7 +25,7 @@ function withPair(top: TopLevel, { target, group }: Pairing, pair: GroupVdev, ad
   return editVdev(renamed, old.guid, () => pair);
 }
 
-/** Puts the new device beside the old one. It lacks everything that was written before. */
+/** Groups the new device with the old one, and marks all earlier data as missing on it. */
 export function pairDevices(ctx: ZfsContext, pool: Pool, plan: Pairing, device: MemberDevice): LeafVdev {
   const { target, group, spare } = plan;
   const added: LeafVdev = {
@@ -39,7 +39,7 @@ export function pairDevices(ctx: ZfsContext, pool: Pool, plan: Pairing, device: 
   return added;
 }
 
-/** Puts a device at the end of a raidz vdev: it counts for nothing until the vdev has grown. */
+/** Appends a device to a raidz vdev. It adds no capacity until the expansion finishes. */
 export function widen(ctx: ZfsContext, pool: Pool, top: TopLevel, device: MemberDevice): LeafVdev {
   const added = newLeaf(ctx, device);
   changeTopLevel(pool, top.id, (found) =>

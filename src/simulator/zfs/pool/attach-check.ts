@@ -1,4 +1,4 @@
-/** What may be attached where, and what may replace what: `spa_vdev_attach()`, check by check in its order. */
+/** Validates attach and replace operations in the same order as `spa_vdev_attach()`. */
 
 import { isEnabled } from '../features.ts';
 import { isRebuilding, isScanning } from '../scan.ts';
@@ -13,26 +13,26 @@ import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { isSpareInUse, spareAt } from './spares.ts';
 
 export interface AttachOptions {
-  /** Sectors to assume, as a power of two; 0 = as the pool's property says, or the device reports. */
+  /** Sector size as a power of two. 0 uses the pool's `ashift` property, or else the device's sector size. */
   readonly ashift: number;
-  /** The old device goes when the new one has its data. */
+  /** Detaches the old device once the new one has its data. */
   readonly isReplacing: boolean;
   /** `-s`: copy in the order of addresses. */
   readonly isSequential: boolean;
 }
 
-/** What is going to happen: a raidz vdev grows wider, or a group is put in place of the old device. */
+/** The planned change: expand a raidz vdev, or group the new device with an existing one. */
 export type AttachPlan =
   | { readonly kind: 'expand'; readonly target: PlacedVdev }
   | {
       readonly kind: 'pair';
       readonly target: PlacedVdev & { readonly vdev: LeafVdev };
       readonly group: 'mirror' | 'replacing' | 'spare';
-      /** The spare that is put to work. */
+      /** The hot spare to activate. */
       readonly spare?: LeafVdev;
     };
 
-/** What hinders any change of the vdev tree while it lasts. */
+/** A checkpoint blocks changes to existing vdevs. */
 export function hinderedByCheckpoint(pool: Pick<Pool, 'checkpoint'>): PoolRefusal | undefined {
   return pool.checkpoint ? { rule: 'checkpoint.exists' } : undefined;
 }
@@ -123,7 +123,7 @@ function planOf(target: PlacedVdev, spare: LeafVdev | undefined, options: Attach
     : { kind: 'pair', target: { ...target, vdev }, group: 'replacing' };
 }
 
-/** May this device be attached to the vdev of this name, or replace it? What then happens. */
+/** Validates attaching a device to the named vdev, or replacing it, and returns the plan. */
 export function checkAttach(
   pool: Pool,
   name: string,

@@ -44,7 +44,7 @@ function carryOut(
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
 }
 
-/** A spare of the pool as the member it becomes. */
+/** Describes one of the pool's spares as a member device. */
 function spareMember(ctx: ZfsContext, host: string, spare: LeafVdev, isInUse: boolean): MemberDevice {
   const { path, isWholeDisk } = spare;
   const device = deviceOf(ctx.world, host, spare);
@@ -52,7 +52,7 @@ function spareMember(ctx: ZfsContext, host: string, spare: LeafVdev, isInUse: bo
   return { path, isWholeDisk, sizeBytes, logicalSectorBytes, physicalSectorBytes, isInUse };
 }
 
-/** The device as it would become a member. */
+/** Prepares the device, or looks it up among the spares; undefined if it does not exist. */
 function memberFor(
   ctx: ZfsContext,
   host: string,
@@ -68,7 +68,7 @@ function memberFor(
   return device && { ...device, isInUse: isUsed };
 }
 
-/** Attaches a device to the vdev of this name, or lets it take the place of one. */
+/** Attaches a device to the named vdev, or replaces that vdev with it. */
 export function attachDevice(
   ctx: ZfsContext,
   host: string,

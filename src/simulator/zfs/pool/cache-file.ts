@@ -15,12 +15,15 @@ function node(kind: FileNode['kind'], content: string, mode: number, modifiedAtM
   return { kind, content, mode, owner: 'root', group: 'root', modifiedAtMs };
 }
 
-/** Pools with another cache file, or none, are not in it. */
+/** Only pools with the default `cachefile` are listed. */
 function isCached({ properties }: Pool): boolean {
   return (properties.cachefile ?? '') === '';
 }
 
-/** Writes the pools that are imported now; without any the file goes. Of each its name and guid stand for all it holds. */
+/**
+ * Lists the imported pools in the cache file, or deletes it if there are none. Only name and GUID are stored, not the
+ * full configuration.
+ */
 export function writeCacheFile(ctx: ZfsContext, host: string): void {
   const { files, zfsRoot, upSinceMs } = ctx.world.os[host] ?? {};
   // The initramfs imports the root pool before the cache file is mounted, so the other pools stay listed.

@@ -25,7 +25,7 @@ export function takeCheckpoint(ctx: ZfsContext, pool: Pool): PoolResult {
   return DONE;
 }
 
-/** What only the checkpoint held is free from now on. */
+/** Discards the checkpoint and frees the blocks that only it referenced. */
 export function discardCheckpoint(ctx: ZfsContext, pool: Pool): PoolResult {
   if (!isEnabled(pool.features, FEATURE)) return refuse({ rule: 'checkpoint.feature-off' });
   if (!pool.checkpoint) return refuse({ rule: 'checkpoint.none' });
@@ -35,7 +35,7 @@ export function discardCheckpoint(ctx: ZfsContext, pool: Pool): PoolResult {
   return DONE;
 }
 
-/** `zpool import --rewind-to-checkpoint`: everything since is gone, vdevs that came to the pool as well. */
+/** `zpool import --rewind-to-checkpoint`: discards all later changes, including added vdevs. */
 export function rewindToCheckpoint(pool: Pool): void {
   const { checkpoint } = pool;
   if (!checkpoint) return;

@@ -25,7 +25,7 @@ function isAnyOther(pool: Pool, before: ReturnType<typeof leafStates>): boolean 
   return poolLeaves(pool).some(({ guid, state }) => before.get(guid) !== state);
 }
 
-/** Devices that were out of use because of errors are told of one by one. */
+/** Posts the state changes, and `vdev_clear` for each device that was faulted or degraded. */
 function postCleared(ctx: ZfsContext, host: string, pool: Pool, before: ReturnType<typeof leafStates>): void {
   postStateChanges(ctx, host, pool, before);
   for (const vdev of poolLeaves(pool)) {
@@ -36,7 +36,7 @@ function postCleared(ctx: ZfsContext, host: string, pool: Pool, before: ReturnTy
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
 }
 
-/** `zpool clear`, for one device or all: counts are zero, faulted devices are tried again, waiting I/O goes on. */
+/** `zpool clear` for one device or all: resets error counters, retries faulted devices and resumes suspended I/O. */
 export function clearErrors(ctx: ZfsContext, host: string, pool: Pool, name?: string): PoolResult {
   const found = name === undefined ? undefined : findVdev(pool, name);
   if (name !== undefined && !found) return refuse({ rule: 'vdev.unknown', vdev: name });
@@ -62,14 +62,14 @@ export function clearErrors(ctx: ZfsContext, host: string, pool: Pool, name?: st
     ctx.emit('zfs.pool-resumed', { pool: pool.name }, host);
   }
   const isChanged = wasSuspended || isAnyOther(pool, before);
-  // Counts alone are kept in memory: nothing is written for them.
+  // Error counters are held in memory, so resetting them alone needs no write.
   if (isChanged || pool.onDisk) afterChange(ctx, host, pool);
   if (isChanged) requestResilver(ctx, host, pool);
   settle(ctx, host, pool);
   return DONE;
 }
 
-/** `zpool reopen`: looks at every device anew. */
+/** `zpool reopen`: reopens every device. */
 export function reopenPool(ctx: ZfsContext, host: string, pool: Pool): void {
   const before = leafStates(pool);
   openPool(ctx.world, host, pool);

@@ -1,4 +1,4 @@
-/** `zpool create`, from where the devices are found and everything typed is checked (`spa_create()`). */
+/** `zpool create`, after the devices are resolved and the arguments validated (`spa_create()`). */
 
 import type { Encryption } from '../dataset-types.ts';
 import { NO_ERRORS } from '../error-log.ts';
@@ -21,16 +21,16 @@ export interface NewPool {
   /** As zpoolprops(7) spells them. */
   readonly properties: Readonly<Record<string, string>>;
   readonly features: FeatureStates;
-  /** Of the pool's root data set. */
+  /** Properties of the pool's root dataset. */
   readonly rootProperties: Readonly<Record<string, string>>;
-  /** How the root data set is encrypted; absent = not at all. */
+  /** Encryption of the root dataset; unencrypted when absent. */
   readonly rootEncryption?: Encryption;
 }
 
 /** The first transaction groups set up the pool itself. */
 const FIRST_TXG = 3;
 
-/** Features that this layout needs and the pool does not have; `spa_vdev_alloc()` does not know the vdev then. */
+/** The first feature that this layout needs and the pool lacks. `spa_vdev_alloc()` then rejects the vdev. */
 export function missingFeature(features: FeatureStates, specs: readonly VdevSpec[]): string | undefined {
   const needed = topLevelSpecs(specs).flatMap(({ purpose, layout }) => [
     ...(layout.type === 'draid' ? ['draid'] : []),
@@ -39,7 +39,7 @@ export function missingFeature(features: FeatureStates, specs: readonly VdevSpec
   return needed.find((name) => !isEnabled(features, name));
 }
 
-/** Features that a layout puts to use. */
+/** Returns the feature states with those that the layout uses activated. */
 export function featuresInUse(features: FeatureStates, specs: readonly VdevSpec[]): FeatureStates {
   const tops = topLevelSpecs(specs);
   const isDraid = tops.some(({ layout }) => layout.type === 'draid');
@@ -78,13 +78,13 @@ function whyNot(ctx: ZfsContext, host: string, request: NewPool): PoolRefusal | 
   return feature === undefined ? undefined : { rule: 'feature.off', feature };
 }
 
-/** A quota must leave room for what an empty file system takes (`dsl_dir_set_quota_check()`). */
+/** A quota must cover at least the empty file system (`dsl_dir_set_quota_check()`). */
 function exceedsQuota(pool: Pool): boolean {
   const quota = Number(pool.content.datasets[pool.name]?.properties.quota ?? 0);
   return quota > 0 && datasetSpace(pool, pool.name).used > quota;
 }
 
-/** Makes a pool of these devices; whole disks are partitioned, also when the pool is refused in the end. */
+/** Creates a pool. Whole disks are partitioned even if the operation is then refused. */
 export function createPool(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** Taking a device out of the group it is in (`spa_vdev_detach()`). */
+/** `zpool detach`: removes a device from its group (`spa_vdev_detach()`). */
 import { postEvent } from '../kernel-events.ts';
 import { isRequired } from '../outage.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -15,7 +15,7 @@ import { eraseLabel, writeLabels } from './labels.ts';
 import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { isSpareInUse } from './spares.ts';
 
-/** A device that has others beside it in a mirror, or a successor or a stand-in. */
+/** A leaf in a `mirror`, `replacing` or `spare` group. */
 export interface GroupedLeaf extends PlacedVdev {
   readonly vdev: LeafVdev;
   readonly parent: GroupVdev;
@@ -27,7 +27,7 @@ export function groupedLeaf(placed: PlacedVdev): GroupedLeaf | undefined {
   return { ...placed, vdev, parent };
 }
 
-/** May the device of this name leave its mirror, or its place beside a successor? */
+/** Checks that the named device can be detached. */
 function checkDetach(pool: Pool, name: string): PoolResult<{ readonly target: GroupedLeaf }> {
   const found = findVdev(pool, name);
   if (!found) return refuse({ rule: 'vdev.unknown', vdev: name });
@@ -44,13 +44,13 @@ function checkDetach(pool: Pool, name: string): PoolResult<{ readonly target: Gr
 
 const OLD = '/old';
 
-/** When the successor goes, the device whose place it had taken gets its path back. */
+/** Removes `/old` from the original device's path when its in-place replacement is detached. */
 function withPathBack(vdev: Vdev, { vdev: gone, parent }: GroupedLeaf): Vdev {
   if (parent.type !== 'replacing') return vdev;
   return mapLeaves(vdev, (leaf) => (leaf.path === gone.path + OLD ? { ...leaf, path: gone.path } : leaf));
 }
 
-/** Whoever is left alone at the top takes over guid and size of the group: the pool does not grow by itself. */
+/** A sole remaining member inherits the top-level group's GUID and size, so the pool does not grow automatically. */
 function withoutMember(top: TopLevel, gone: GroupedLeaf): TopLevel {
   const left = withoutVdev(top.vdev, gone.vdev.guid);
   if (!left) return top;
@@ -68,8 +68,8 @@ function becomesMember(pool: Pool, { vdev, parent }: GroupedLeaf): LeafVdev | un
 }
 
 /**
- * Takes a device out of its group; the caller has checked that it may go. When the original goes and a spare of the pool
- * stays, the spare becomes an ordinary member. With autoexpand=on the vdev then uses its devices to their end.
+ * Removes a device from its group without validation. Detaching the original makes its hot spare a permanent member.
+ * With `autoexpand=on`, the vdev then grows to fill its devices.
  */
 export function removeFromGroup(pool: Pool, gone: GroupedLeaf): void {
   const promoted = becomesMember(pool, gone);
@@ -81,7 +81,7 @@ export function removeFromGroup(pool: Pool, gone: GroupedLeaf): void {
   });
 }
 
-/** `zpool detach`: its label goes, so that the device can be used elsewhere. */
+/** Detaches a device and erases its label, so that it can be used elsewhere. */
 export function detachDevice(ctx: ZfsContext, host: string, pool: Pool, name: string): PoolResult {
   const checked = checkDetach(pool, name);
   if (!checked.ok) return checked;

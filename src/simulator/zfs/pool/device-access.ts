@@ -1,4 +1,4 @@
-/** The devices that members are opened on. */
+/** Looks up and prepares the block devices behind leaf vdevs. */
 import { type BlockDevice, blockDevice } from '../../os/disks/block-devices.ts';
 import { partitionWholeDisk } from '../../os/disks/partition-tables.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -9,7 +9,7 @@ import type { LeafVdev } from '../vdev/types.ts';
 import { eraseLabelOn, labelOn } from './label-places.ts';
 import type { MemberDevice } from './member-device.ts';
 
-/** What is opened of a device that was named: partition 1 of a whole disk. */
+/** The path that ZFS opens: partition 1 for a whole disk, otherwise the given path. */
 export function openedPath({ path, isWholeDisk }: DeviceSpec): string {
   return isWholeDisk ? partitionPath(path) : path;
 }
@@ -19,7 +19,7 @@ export function deviceOf(world: ZfsWorld, host: string, leaf: LeafVdev): BlockDe
   return leaf.isDistributed ? undefined : blockDevice(world, host, leaf.path);
 }
 
-/** What is written at the ends of a device about the pool it belongs, or belonged, to. */
+/** Reads the device's ZFS label, which names its current or former pool. */
 export function labelAt(world: ZfsWorld, host: string, path: string): Label | undefined {
   const device = blockDevice(world, host, path);
   return device && labelOn(world.zfs[host], device);
@@ -34,8 +34,8 @@ function memberDevice(world: ZfsWorld, host: string, spec: DeviceSpec): MemberDe
 }
 
 /**
- * Makes a device ready to become a member (`make_disks()`): a whole disk is partitioned, and what a label said before is
- * gone. `isShared`: a spare that a pool has already stays as it is. Undefined when there is no such device.
+ * Prepares a device for a pool (`make_disks()`): partitions a whole disk and erases its old label. `isShared` leaves
+ * an existing spare untouched. Returns undefined if the device does not exist.
  */
 export function prepareDevice(
   ctx: ZfsContext,

@@ -1,4 +1,4 @@
-/** `zpool offline`, `online`, `clear`, `reopen`, and what the event daemon does with the same means. */
+/** Device state changes by `zpool offline`, `zpool online` and the event daemon. */
 import { leafStates, postEvent, postStateChanges } from '../kernel-events.ts';
 import { isRequired } from '../outage.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -23,7 +23,7 @@ interface Target {
   readonly top: TopLevel;
 }
 
-/** Changes one leaf, and opens its top-level vdev anew. */
+/** Updates one leaf and reopens its top-level vdev. */
 function changeLeaf(
   ctx: ZfsContext,
   host: string,
@@ -53,7 +53,7 @@ function leafTarget(pool: Pool, name: string): PoolResult<Target> {
   return { ok: true, leaf: found.vdev, top: found.top };
 }
 
-/** May this device be taken offline? A log always may: nothing lasts there. */
+/** Checks that the device can go offline. A log always can, because it holds no permanent data. */
 function checkOffline(pool: Pool, name: string): PoolResult<Target> {
   const target = leafTarget(pool, name);
   if (!target.ok) return target;
@@ -83,7 +83,7 @@ export function takeOffline(
   return DONE;
 }
 
-/** One that holds the only copy of something cannot go: it goes on degraded (`vdev_fault()`). */
+/** A device with the only copy of some data is degraded instead of faulted (`vdev_fault()`). */
 function faultedOrDegraded({ leaf, top }: Target): 'faulted' | 'degraded' {
   return top.allocationClass !== 'log' && isRequired(top, leaf.guid) ? 'degraded' : 'faulted';
 }
@@ -116,8 +116,8 @@ export function forceFault(ctx: ZfsContext, host: string, pool: Pool, name: stri
 }
 
 /**
- * The event daemon found too many errors on the device with this guid. Nothing happens to one that is out of use already
- * (`vdev_fault()`, `vdev_degrade()`).
+ * Faults or degrades a device on which the event daemon found too many errors (`vdev_fault()`, `vdev_degrade()`).
+ * Does nothing if it is already out of use.
  */
 export function retireDevice(
   ctx: ZfsContext,
@@ -134,7 +134,7 @@ export function retireDevice(
   setLeafState(ctx, host, pool, target, state, 'too-many-errors');
 }
 
-/** Puts what grew to use, where every member of the vdev is there (`spa_vdev_config_update()`). */
+/** Expands a top-level vdev if all its members are usable (`spa_vdev_config_update()`). */
 function expandTop(pool: Pool, id: number): void {
   changeTopLevel(pool, id, (top) => (leavesOf(top.vdev).every(isUsable) ? expanded(top) : top));
 }
@@ -144,7 +144,7 @@ function onlineAuxiliary(ctx: ZfsContext, host: string, pool: Pool, guid: string
   return [...pool.spares, ...pool.caches].find(({ leaf }) => leaf.guid === guid)?.leaf;
 }
 
-/** The state a device is in after `zpool online`: `online`, or why it is still of no use. */
+/** The device's state after `zpool online`, which may still be unusable. */
 export type OnlineResult = PoolResult<{ readonly state: LeafVdev['state'] }>;
 
 function bringLeafOnline(
@@ -178,12 +178,12 @@ function currentLeaf(pool: Pool, guid: string): LeafVdev | undefined {
     .find((leaf) => leaf.guid === guid);
 }
 
-/** A device that is back, and has a spare standing in for it, wants its place back once it is complete. */
+/** Marks a returning device so that its hot spare is released after the resilver. */
 function relieve(pool: Pool, guid: string): void {
   changeLeaves(pool, (leaf) => (leaf.guid === guid ? { ...leaf, isRelieving: true } : leaf));
 }
 
-/** `zpool online`; `-e`: and use all of it. Devices with autoexpand=on are used to their end anyway. */
+/** `zpool online`. With `-e` or `autoexpand=on`, the vdev also grows to fill its devices. */
 export function bringOnline(
   ctx: ZfsContext,
   host: string,

@@ -15,12 +15,12 @@ interface Limit {
   readonly withinMs: number;
 }
 
-/** So many errors within this time are too many, where no property of the vdev says otherwise. */
+/** The error threshold when no vdev property overrides it. */
 const TOO_MANY: Limit = { count: 10, withinMs: 600_000 };
-/** Refused requests may come from a disk that is being pulled: so long the daemon waits whether it is gone. */
+/** Delay before acting on I/O errors, in case the disk is being removed. */
 const REMOVE_TIMEOUT_MS = 15_000;
 
-/** The vdev properties `checksum_n`, `checksum_t`, `io_n` and `io_t`. */
+/** Reads the threshold from the vdev properties `checksum_n`, `checksum_t`, `io_n` and `io_t`. */
 function tooMany(ctx: ZfsContext, host: string, event: KernelEvent, error: DiagnosedError): Limit {
   const pool = poolByGuid(ctx.world, host, event.pool.guid);
   if (!pool || !event.vdev) return TOO_MANY;
@@ -75,14 +75,17 @@ function record(ctx: ZfsContext, host: string, cases: Cases, event: KernelEvent)
   cases[guid] = { ...own, fired: [...own.fired, error], timer };
 }
 
-/** Errors so far were those of a disk on its way out. */
+/** Resets a case whose errors were caused by removing the disk. */
 function forgiven(ctx: ZfsContext, known: DiagnosisCase): DiagnosisCase {
   ctx.cancel(known.timer);
   const { timer: _, ...rest } = known;
   return { ...rest, times: {}, fired: [] };
 }
 
-/** Not those of an import, and not wrong checksums that a scrub found: it mends them. */
+/**
+ * Whether the event counts towards the threshold. Errors during import and checksum errors that a scrub repairs do
+ * not.
+ */
 function counts({ class: eventClass, vdev, request, pool }: KernelEvent): boolean {
   if (pool.context === 'import') return false;
   if (vdev?.type !== 'disk' && vdev?.type !== 'file') return false;
@@ -90,7 +93,7 @@ function counts({ class: eventClass, vdev, request, pool }: KernelEvent): boolea
   return eventClass === 'ereport.fs.zfs.checksum' && request?.isScrub === false;
 }
 
-/** What the daemon, if it runs, makes of an event. */
+/** Updates the diagnosis cases for a kernel event. Called only while the daemon runs. */
 export function hearOfEvent(ctx: ZfsContext, host: string, id: number): void {
   const cases = ctx.world.zfs[host]?.cases;
   const event = kernelEvents(ctx.world, host).find((each) => each.id === id);
@@ -104,7 +107,7 @@ export function hearOfEvent(ctx: ZfsContext, host: string, id: number): void {
     closeCase(ctx, cases, event.vdev.guid);
 }
 
-/** The moment in which a device with too many errors is taken out of use: faulted, or degraded for wrong checksums. */
+/** Faults a device with too many I/O errors, or degrades one with too many checksum errors. */
 export function actOnDiagnosis(
   ctx: ZfsContext,
   host: string,
@@ -121,7 +124,7 @@ export function actOnDiagnosis(
   retireDevice(ctx, host, pool, leaf, error === 'io' ? 'faulted' : 'degraded');
 }
 
-/** The daemon begins anew: at a boot. */
+/** Clears all cases, as a reboot does. */
 export function forgetCases(world: ZfsWorld, host: string): void {
   const zfs = world.zfs[host];
   if (zfs) zfs.cases = {};

@@ -1,4 +1,4 @@
-/** The event daemon (zed): it hears of disks that come and go and of errors, and does what an administrator would. */
+/** The ZFS event daemon (zed): reacts to removed, returning and grown disks, and activates hot spares. */
 
 import { blockDevice } from '../../os/disks/block-devices.ts';
 import { unitState } from '../../os/units.ts';
@@ -22,10 +22,10 @@ import { freeSpares } from './spares.ts';
 import { suspend } from './suspension.ts';
 import { adjustTasks } from './tasks.ts';
 
-/** How long udev and the daemon take: from a disk's going or coming to what they do about it, and to a spare. */
+/** Reaction times of udev and zed to a removed disk, to an added disk, and before activating a spare. */
 const DELAY = { removedMs: 600, addedMs: 900, spareMs: 800 } as const;
 
-/** Hosts that have no service manager in the model run it all the same. */
+/** Whether zed is running. It always is on hosts simulated without a service manager. */
 export function isRunning(world: ZfsWorld, host: string): boolean {
   const unit = unitState(world, host, 'zfs-zed');
   return unit === undefined || unit.active === 'active';
@@ -41,7 +41,7 @@ function membersOf(pool: Pool): readonly Member[] {
   return liveTopLevels(pool).flatMap((top) => leavesOf(top.vdev).map((leaf) => ({ pool, top, leaf })));
 }
 
-/** A disk was pulled: requests to it fail from now on; the kernel and the daemon notice in a moment. */
+/** Schedules the detection of a pulled disk. Requests to it fail immediately. */
 export function hearOfPulledDisk(ctx: ZfsContext, host: string, disk: string): void {
   if (importedPools(ctx.world, host).length === 0) return;
   ctx.schedule(DELAY.removedMs, 'zfs.disk-gone', { host, disk });
@@ -61,13 +61,13 @@ function grownMembers(world: ZfsWorld, host: string, disk: string): readonly Mem
   });
 }
 
-/** The kernel knows other partitions of a disk: the daemon looks whether members have grown. */
+/** Schedules an expansion if repartitioning has enlarged a pool member. */
 export function hearOfPartitions(ctx: ZfsContext, host: string, disk: string): void {
   if (grownMembers(ctx.world, host, disk).length === 0) return;
   ctx.schedule(DELAY.addedMs, 'zfs.disk-grown', { host, disk });
 }
 
-/** The moment in which members that have grown are put to use (`zfsdle_vdev_online()`). */
+/** Expands the members that have grown (`zfsdle_vdev_online()`). */
 export function noticeGrowth(ctx: ZfsContext, host: string, disk: string): void {
   if (!isRunning(ctx.world, host)) return;
   for (const { pool, leaf } of grownMembers(ctx.world, host, disk)) {
@@ -92,7 +92,7 @@ function setLeaf(pool: Pool, top: TopLevel, guid: string, change: (leaf: LeafVde
   }));
 }
 
-/** What a pool does without a device that has gone: it goes on, or waits when too many are gone. */
+/** Marks a missing device as removed, or suspends the pool if it depends on that device. */
 function loseMember(ctx: ZfsContext, host: string, { pool, top, leaf }: Member): void {
   if (top.allocationClass !== 'log' && isRequired(top, leaf.guid)) {
     suspend(ctx, host, pool, leaf);
@@ -113,7 +113,7 @@ function loseAuxiliary(world: ZfsWorld, host: string, pool: Pool, disk: string):
   pool.caches = pool.caches.map(without);
 }
 
-/** The moment in which a pulled disk is noticed. */
+/** Handles a pulled disk after the detection delay. */
 export function noticeDiskGone(ctx: ZfsContext, host: string, disk: string): void {
   for (const pool of importedPools(ctx.world, host)) {
     if (pool.isSuspended) continue;
@@ -127,7 +127,7 @@ export function noticeDiskGone(ctx: ZfsContext, host: string, disk: string): voi
   }
 }
 
-/** Any device that is out of use, but not by the administrator, gets a spare in a moment. */
+/** Schedules a hot spare for a device that failed rather than being taken offline. */
 export function hearOfState(ctx: ZfsContext, host: string, poolName: string, path: string): void {
   if (!isRunning(ctx.world, host)) return;
   const pool = importedPools(ctx.world, host).find(({ name }) => name === poolName);
@@ -138,7 +138,7 @@ export function hearOfState(ctx: ZfsContext, host: string, poolName: string, pat
 
 const NEEDS_SPARE: readonly LeafVdev['state'][] = ['removed', 'faulted', 'degraded', 'unavail'];
 
-/** Lets the first spare that fits stand in for the device (`replace_with_spare()`). */
+/** Replaces the device with the first suitable spare (`replace_with_spare()`). */
 export function putSpareToWork(ctx: ZfsContext, host: string, guid: string, leafGuid: string): void {
   const pool = poolByGuid(ctx.world, host, guid);
   const leaf = pool && membersOf(pool).find((member) => member.leaf.guid === leafGuid)?.leaf;
@@ -159,7 +159,7 @@ export function putSpareToWork(ctx: ZfsContext, host: string, guid: string, leaf
   }
 }
 
-/** The moment in which a disk that came back is noticed: what it holds goes on where it was. */
+/** Handles a plugged-in disk after the detection delay: brings its members online, or applies `autoreplace`. */
 export function noticeDiskThere(ctx: ZfsContext, host: string, disk: string): void {
   if (!isRunning(ctx.world, host)) return;
   for (const pool of importedPools(ctx.world, host)) {
@@ -169,14 +169,14 @@ export function noticeDiskThere(ctx: ZfsContext, host: string, disk: string): vo
       if (blockDevice(ctx.world, host, leaf.path)?.disk !== disk) continue;
       if (labelAt(ctx.world, host, leaf.path)?.vdevGuid === leaf.guid) {
         bringOnline(ctx, host, pool, leaf.guid, false);
-        // It hears of the disk and of each partition: with the second time the resilver begins.
+        // zed gets an event for the disk and for each partition. The resilver starts with the second one.
         syncPool(ctx, pool);
       } else if (pool.properties.autoreplace === 'on') replaceInPlace(ctx, host, pool, leaf);
     }
   }
 }
 
-/** `autoreplace=on`: whatever disk stands in the place of a lost one becomes its successor. */
+/** `autoreplace=on`: replaces a lost device with the disk now at its path. */
 function replaceInPlace(
   ctx: ZfsContext,
   host: string,

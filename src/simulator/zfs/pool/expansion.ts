@@ -1,4 +1,4 @@
-/** Widening a raidz vdev by a disk: every block is moved to its place on one disk more (`vdev_raidz_attach_sync()`, reflow). */
+/** RAID-Z expansion: reflows all blocks across one additional disk (`vdev_raidz_attach_sync()`). */
 
 import { spreadOf } from '../blocks/readable.ts';
 import { activated } from '../features.ts';
@@ -22,7 +22,7 @@ function topOf(pool: Pool, id: number): TopLevel | undefined {
   return liveTopLevels(pool).find((top) => top.id === id);
 }
 
-/** Everything is read and written once; it waits while a member is missing. */
+/** Reflow speed in bytes per second, with each byte read and written once; 0 while a member is missing. */
 function speedNow(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): number {
   const top = topOf(pool, topLevel);
   if (!top) return 0;
@@ -32,7 +32,7 @@ function speedNow(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): 
   return Math.max(1, Math.floor((slowest * spreadOf(top.vdev)) / 2));
 }
 
-/** With the parameter for tests set, a reflow that is longer does not come to its end. */
+/** Whether the test parameter `raidz_expand_max_reflow_bytes` keeps the reflow from finishing. */
 function isHeldBack(ctx: ZfsMoment, host: string, { totalBytes }: Progress): boolean {
   const most = ctx.world.zfs[host]?.parameters.raidz_expand_max_reflow_bytes ?? 0;
   return most > 0 && totalBytes > most;
@@ -82,7 +82,7 @@ export function reflowedBytes(ctx: ZfsMoment, host: string, pool: Pool): number 
   return isHeld ? Math.min(done, expansion.progress.totalBytes - sector) : done;
 }
 
-/** Goes on at the speed that devices and parameters allow now. */
+/** Recomputes the reflow's speed after devices or module parameters have changed. */
 export function adjustExpansion(ctx: ZfsContext, host: string, pool: Pool): void {
   const expansion = runningExpansion(pool);
   if (!expansion) return;
@@ -92,7 +92,7 @@ export function adjustExpansion(ctx: ZfsContext, host: string, pool: Pool): void
   scheduleEnd(ctx, host, pool, progress);
 }
 
-/** Stands still: the pool is not in use here. */
+/** Pauses the reflow when the host stops using the pool. */
 export function pauseExpansion(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.expansionTimer);
   delete pool.expansionTimer;
@@ -100,7 +100,7 @@ export function pauseExpansion(ctx: ZfsContext, pool: Pool): void {
   if (expansion) pool.expansion = { ...expansion, progress: atSpeed(expansion.progress, ctx.nowMs, 0) };
 }
 
-/** What is written from the next transaction group on uses the new width; the space of the new disk is there at once. */
+/** Applies the new width from the next transaction group on. The added space is available immediately. */
 function useNewWidth(pool: Pool, topLevel: number): void {
   changeTopLevel(pool, topLevel, (top) => {
     const disks = top.vdev.type === 'leaf' ? 1 : top.vdev.children.length;
@@ -108,7 +108,7 @@ function useNewWidth(pool: Pool, topLevel: number): void {
   });
 }
 
-/** The timer of a reflow that is through. A scrub follows by itself: the reflow moved blocks without verifying them. */
+/** Handles the reflow's completion timer and starts a scrub, because the reflow does not verify checksums. */
 export function endExpansion(ctx: ZfsContext, host: string, pool: Pool): void {
   delete pool.expansionTimer;
   const expansion = runningExpansion(pool);

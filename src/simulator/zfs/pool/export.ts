@@ -1,3 +1,4 @@
+/** `zpool export` and `zpool destroy`. */
 import { postEvent } from '../kernel-events.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { importedPools } from '../pool-state.ts';
@@ -31,7 +32,7 @@ function leave(ctx: ZfsContext, host: string, pool: Pool, state: 'exported' | 'd
   if (zfs) forgetLostPools(zfs);
 }
 
-/** May the pool leave the host? Its data sets are unmounted by then. */
+/** Checks that the pool can be exported. The caller has already unmounted its datasets. */
 function checkExport(ctx: ZfsContext, host: string, pool: Pool, isForced: boolean): PoolResult {
   if (pool.isSuspended) return refuse({ rule: 'pool.suspended' });
   return !isForced && sharesActiveSpare(ctx, host, pool)

@@ -1,4 +1,4 @@
-/** Which pools could be imported: what the labels of all devices tell (`zpool_search_import()`). */
+/** Finds importable pools by scanning device labels (`zpool_search_import()`). */
 import { type BlockDevice, blockDevice, isSameDevice, nodesOf } from '../../os/disks/block-devices.ts';
 import type { Label, Pool, ZfsWorld } from '../types.ts';
 import { isUsable, poolHealth, type VdevHealth } from '../vdev/state.ts';
@@ -16,17 +16,17 @@ interface FoundLabel {
 
 /** A pool as an import would find it now. */
 export interface Importable {
-  /** As it would be opened: names, paths and states of its vdevs. Nothing is changed by it. */
+  /** A copy of the pool with the vdev paths and states that it would have after the import. */
   readonly pool: Pool;
   readonly health: VdevHealth;
   readonly isDestroyed: boolean;
-  /** What a member tells of the host that used it last, if it was not exported. */
+  /** The label that names the last host to use the pool, if it was not exported. */
   readonly usedBy?: Label;
   /** Logs that cannot be opened. */
   readonly missingLogs: readonly TopLevel[];
 }
 
-/** Everything below /dev that can carry a label; `-d`: what lies in these directories, or is named itself. */
+/** Paths to scan: all disk nodes in /dev or, with `-d`, the given paths and their direct children. */
 function searchedPaths(world: ZfsWorld, host: string, places: readonly string[]): readonly string[] {
   const nodes = (world.hardware.hosts[host]?.disks ?? []).flatMap(nodesOf);
   if (places.length === 0) return nodes.map(({ device }) => device.path);
@@ -50,7 +50,7 @@ function foundLabels(world: ZfsWorld, host: string, places: readonly string[]): 
   });
 }
 
-/** The leaf under the path it was found by; the one in its label, if that leads there too. */
+/** Returns a function that updates a leaf's path to where it was found, unless the stored path still leads there. */
 function relocated(
   world: ZfsWorld,
   host: string,
@@ -111,7 +111,10 @@ function importable(
   };
 }
 
-/** Pools that are not in use here and of which at least one member was found, by name. `places`: of `-d`. */
+/**
+ * Lists pools that are not imported and have at least one visible member, by name. `searchPaths` are the `-d`
+ * arguments.
+ */
 export function findImportable(
   world: ZfsWorld,
   host: string,

@@ -19,11 +19,11 @@ import { renamedContent } from './renamed-content.ts';
 import { adjustTasks } from './tasks.ts';
 
 export interface ImportOptions {
-  /** Another name from now on. */
+  /** Renames the pool. */
   readonly newName?: string;
-  /** `-f`: also one that another host used last. */
+  /** `-f`: import even if another host used the pool last. */
   readonly isForced: boolean;
-  /** `-m`: without its logs. */
+  /** `-m`: import even if log devices are missing. */
   readonly mayMissLogs: boolean;
   readonly isReadOnly: boolean;
   /** altroot, cachefile and others that are given with `-o` and `-R`. */
@@ -32,7 +32,7 @@ export interface ImportOptions {
   readonly isRewinding: boolean;
 }
 
-/** Features in use that this version does not know: what it cannot read, and what it may only read. */
+/** Active features that this version lacks: `toRead` are needed for any import, `toWrite` only for a writable one. */
 function unknownFeatures(
   { features }: Pick<Pool, 'features'>,
   version: OpenZfsVersion,
@@ -60,7 +60,7 @@ function featureRefusal(
     : undefined;
 }
 
-/** May this pool be imported here, in the order of the checks? */
+/** Returns the first reason why the pool cannot be imported on this host. */
 function checkImport(
   ctx: ZfsContext,
   host: string,
@@ -111,7 +111,7 @@ function load(ctx: ZfsContext, host: string, stored: Pool, found: Pool, options:
   adjustTasks(ctx, host, stored);
 }
 
-/** Makes a pool that was found the host's own. Nothing is mounted by it. */
+/** Imports a pool returned by `findImportable`, without mounting its datasets. */
 export function importPool(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** Where labels lie on a disk or file: two at the front of a device and two at its end (`vdev_label_offset()`). */
+/** Reads, writes and erases the four copies of a ZFS label: two at each end of a device (`vdev_label_offset()`). */
 import type { BlockDevice } from '../../os/disks/block-devices.ts';
 import { KIB, roundDown } from '../space/rounding.ts';
 import type { Label, ZfsHost } from '../types.ts';
@@ -6,7 +6,7 @@ import type { Range } from '../vdev/types.ts';
 
 const LABEL_BYTES = 256 * KIB;
 
-/** A stretch of a disk or file that is, or was, used as a device. */
+/** The part of a disk or file that is, or was, used as a device. */
 type Extent = Pick<BlockDevice, 'startBytes' | 'sizeBytes'>;
 
 /** The four copies, from the start of the disk or file. */
@@ -23,13 +23,13 @@ export function labelRangesLeft(label: Label): readonly Range[] {
   return labelRanges(label).filter((_, copy) => !label.lostCopies?.includes(copy));
 }
 
-/** Is a copy of the label just where one of this device is looked for? */
+/** Whether a surviving copy of the label is at one of this device's label offsets. */
 function isReadAs(label: Label, device: Extent): boolean {
   const places = labelRanges(device);
   return labelRangesLeft(label).some(({ from }) => places.some((place) => place.from === from));
 }
 
-/** The label that is read from a device; the latest, where several lie on it. */
+/** Reads a device's label; the newest if there are several. */
 export function labelOn(zfs: ZfsHost | undefined, device: BlockDevice): Label | undefined {
   const fitting = (zfs?.labels[device.medium] ?? []).filter((label) => isReadAs(label, device));
   return fitting.reduce<Label | undefined>(
@@ -52,7 +52,7 @@ function setLabels(zfs: ZfsHost, medium: string, labels: readonly Label[]): void
   else delete zfs.labels[medium];
 }
 
-/** Bytes of a disk or file are overwritten: copies of labels there are gone. */
+/** Destroys the label copies in overwritten ranges of a disk or file. */
 export function loseLabels(zfs: ZfsHost, medium: string, ...ranges: readonly Range[]): void {
   const left = (zfs.labels[medium] ?? []).flatMap((label) => {
     const rest = ranges.reduce<Label | undefined>((kept, range) => kept && without(kept, range), label);
@@ -61,7 +61,7 @@ export function loseLabels(zfs: ZfsHost, medium: string, ...ranges: readonly Ran
   setLabels(zfs, medium, left);
 }
 
-/** Takes all four copies from a device. */
+/** Erases all four copies. */
 export function eraseLabelOn(zfs: ZfsHost, device: BlockDevice): void {
   loseLabels(zfs, device.medium, ...labelRanges(device));
 }

@@ -1,4 +1,4 @@
-/** `zpool labelclear`: takes the label of a pool from a device that nobody uses any more. */
+/** `zpool labelclear`: erases the label of an unused device. */
 import { blockDevice } from '../../os/disks/block-devices.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { ZfsWorld } from '../types.ts';
@@ -6,13 +6,13 @@ import { labelAt } from './device-access.ts';
 import { eraseLabelOn } from './label-places.ts';
 import { deviceUse, forgetLostPools } from './labels.ts';
 
-/** Whose label it is. `destroyed`: of no pool that could still be wanted. */
+/** The pool that a label belongs to. `destroyed` means that no pool needs the device. */
 export interface LabelUse {
   readonly pool: string;
   readonly state: 'active' | 'exported' | 'potentially-active' | 'spare' | 'cache' | 'destroyed';
 }
 
-/** The label of a device and how far it counts; undefined when there is none. */
+/** The pool and state of a device's label; undefined if it has none. */
 export function labelUse(world: ZfsWorld, host: string, path: string): LabelUse | undefined {
   const label = labelAt(world, host, path);
   if (!label) return undefined;

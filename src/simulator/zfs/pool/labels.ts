@@ -1,4 +1,4 @@
-/** Labels: what devices say about the pools they belong to, and who believes it. */
+/** Writes the labels of a pool's devices, and uses labels to determine whether a device is in use. */
 
 import { findDisk } from '../../hardware/disks.ts';
 import { type BlockDevice, blockDevice, isSameDevice } from '../../os/disks/block-devices.ts';
@@ -14,7 +14,7 @@ import { deviceOf, labelAt } from './device-access.ts';
 import { eraseLabelOn, labelOn, labelRanges, putLabel } from './label-places.ts';
 import { isSpareInUse } from './spares.ts';
 
-/** What a device is in use as, by its label (`zpool_in_use()`). */
+/** A device's role according to its label (`zpool_in_use()`). */
 export interface DeviceUse {
   readonly pool: string;
   /** `potentially-active`: the pool was not exported, but no pool of that name is imported. */
@@ -49,7 +49,7 @@ function activeUse(world: ZfsWorld, host: string, label: Label): DeviceUse | und
   return { pool: label.poolName, state: isSpare ? 'spare' : 'active' };
 }
 
-/** What the device of this path is in use as; undefined when its label, if it has one, hinders nobody. */
+/** Returns the device's role; undefined if it has no label or only a stale one. */
 export function deviceUse(world: ZfsWorld, host: string, path: string): DeviceUse | undefined {
   const device = blockDevice(world, host, path);
   const label = device && labelOn(world.zfs[host], device);
@@ -72,7 +72,7 @@ function lieOnOneDisk(one: BlockDevice, other: BlockDevice): boolean {
   return isPart && one.disk !== undefined && one.disk === other.disk;
 }
 
-/** Is the device, or a partition of it, opened by an imported pool, so that nobody else can have it for himself? */
+/** Whether an imported pool has the device, or one of its partitions, open exclusively. */
 export function isHeld(world: ZfsWorld, host: string, path: string): boolean {
   const device = blockDevice(world, host, path);
   if (!device || device.kind === 'file') return false;
@@ -88,8 +88,8 @@ export function isHeld(world: ZfsWorld, host: string, path: string): boolean {
 type AuxiliaryReason = 'spare' | 'cache';
 
 /**
- * Does the kernel refuse the device because the system, an OSD or an imported pool uses it (`vdev_inuse()`)? `as`: what it is to become. A
- * spare of another pool can become a spare here too, and a spare of this pool can be put to work.
+ * Whether the kernel rejects the device because the system, an OSD or an imported pool uses it (`vdev_inuse()`). `as`
+ * is its intended role: another pool's spare can be shared as a spare, and this pool's spare can replace a member.
  */
 export function isInUse(
   world: ZfsWorld,
@@ -159,14 +159,14 @@ export function writeLabels(ctx: ZfsContext, host: string, pool: Pool): void {
   forgetLostPools(zfs);
 }
 
-/** Takes the label from the device of a leaf, as far as it is there. */
+/** Erases a leaf's label if its device is present. */
 export function eraseLabel(ctx: ZfsContext, host: string, leaf: LeafVdev): void {
   const device = deviceOf(ctx.world, host, leaf);
   const zfs = ctx.world.zfs[host];
   if (device && zfs) eraseLabelOn(zfs, device);
 }
 
-/** A pool that is not in use and that no label tells of any more cannot come back. */
+/** Deletes pools that are not imported and have no label left, because they can never be imported again. */
 export function forgetLostPools(zfs: ZfsHost): void {
   const told = new Set(Object.values(zfs.labels).flatMap((labels) => labels.map(({ poolGuid }) => poolGuid)));
   for (const pool of Object.values(zfs.pools)) {

@@ -1,4 +1,4 @@
-/** What a pool forgets when it leaves its host. */
+/** Clears a pool's in-memory state when it is unloaded. */
 import { forgetLostMetadata } from '../error-log.ts';
 import { loseMemory } from '../intent-log.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -6,13 +6,13 @@ import type { Pool } from '../types.ts';
 import { unmountedContent } from './renamed-content.ts';
 import { pauseTasks } from './tasks.ts';
 
-/** Properties that hold until the pool leaves the host. */
+/** Clears the properties that last only while the pool is imported. */
 export function forgetTemporary(pool: Pool): void {
   const { altroot: _, cachefile: __, ...kept } = pool.properties;
   pool.properties = kept;
 }
 
-/** The host lost its power: what was in memory is gone, the pool was not exported. */
+/** Unloads a pool on power-off, without exporting it. */
 export function loseHost(ctx: ZfsContext, pool: Pool): void {
   if (!pool.isLoaded) return;
   pauseTasks(ctx, pool);

@@ -1,13 +1,13 @@
-/** A device that is, or is to become, a member of a pool. */
+/** Size and ashift rules for the devices of a pool. */
 import { exponentOf } from '../space/rounding.ts';
 import type { Pool } from '../types.ts';
 
-/** What a pool has to know of it. */
+/** A current or prospective member of a pool. */
 export interface MemberDevice {
-  /** What is opened: partition 1 of a whole disk, or the partition or file that was named. */
+  /** The path to open: partition 1 of a whole disk, or the given partition or file. */
   readonly path: string;
   readonly isWholeDisk: boolean;
-  /** Of what is opened. */
+  /** Size of the device at `path`. */
   readonly sizeBytes: number;
   readonly logicalSectorBytes: number;
   readonly physicalSectorBytes: number;
@@ -17,7 +17,7 @@ export interface MemberDevice {
 
 /** Smaller devices are refused (`SPA_MINDEVSIZE`). */
 export const LEAST_DEVICE_BYTES = 64 * 1024 * 1024;
-/** Sectors that a device reports are not believed beyond this (`zfs_vdev_max_auto_ashift`). */
+/** Upper limit for an automatically detected ashift (`zfs_vdev_max_auto_ashift`). */
 const MOST_REPORTED_ASHIFT = 14;
 const LEAST_ASHIFT = 9;
 
@@ -25,19 +25,19 @@ function logicalAshift({ logicalSectorBytes }: MemberDevice): number {
   return Math.max(LEAST_ASHIFT, exponentOf(logicalSectorBytes));
 }
 
-/** The ashift a vdev gets for this device: the one asked for (0 = none), else by its sectors. */
+/** Returns the requested ashift or, if that is 0, derives it from the device's sector size. */
 export function ashiftFor(device: MemberDevice, asked: number): number {
   if (asked !== 0) return asked;
   const physical = Math.min(MOST_REPORTED_ASHIFT, exponentOf(device.physicalSectorBytes));
   return Math.max(logicalAshift(device), physical);
 }
 
-/** Is the device unable to write units as small as that? */
+/** Whether the ashift is below the device's logical sector size. */
 export function isAshiftTooSmall(device: MemberDevice, ashift: number): boolean {
   return ashift < logicalAshift(device);
 }
 
-/** The property of the pool that vdevs to come get their ashift from; 0 = by their devices. */
+/** The pool's default ashift for new vdevs; 0 means auto-detect. */
 export function poolAshift({ properties }: Pick<Pool, 'properties'>): number {
   return Number(properties.ashift ?? 0);
 }

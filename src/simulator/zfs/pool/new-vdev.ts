@@ -1,4 +1,4 @@
-/** Vdevs as they come into being. */
+/** Constructors for new vdevs. */
 
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import type { Layout } from '../vdev/layout.ts';
@@ -6,12 +6,12 @@ import { metaslabShiftOf, openedBytes } from '../vdev/size.ts';
 import type { AllocationClass, GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
 import type { MemberDevice } from './member-device.ts';
 
-/** Guids are drawn by chance. */
+/** Source of random GUIDs. */
 type Chance = Pick<ZfsContext, 'randomInt'>;
 
 export const NO_ERROR_COUNTS = { read: 0, write: 0, checksum: 0, slow: 0 } as const;
 
-/** A member without data and without errors. `guid`: of a spare that is put to work; new ones get their own. */
+/** Creates an empty leaf. Pass `guid` to keep the identity of an existing spare. */
 export function newLeaf(ctx: Chance, device: MemberDevice, guid = newGuid(ctx)): LeafVdev {
   return {
     type: 'leaf',

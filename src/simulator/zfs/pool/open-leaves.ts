@@ -1,4 +1,4 @@
-/** Opening the devices of a pool: what state each leaf is in then (`vdev_open()`, `vdev_validate()`). */
+/** Opens a pool's devices and sets the state of each leaf (`vdev_open()`, `vdev_validate()`). */
 
 import type { Pool, ZfsWorld } from '../types.ts';
 import { leafBytes } from '../vdev/device.ts';
@@ -10,13 +10,13 @@ import { deviceOf } from './device-access.ts';
 import { labelOn } from './label-places.ts';
 
 export interface OpenOptions {
-  /** What cannot be opened now was never there: it goes by its guid (`vdev_not_present`). */
+  /** A device that cannot be opened at import is marked as not present and shown by GUID (`vdev_not_present`). */
   readonly isImport: boolean;
 }
 
 const REOPEN: OpenOptions = { isImport: false };
 
-/** In this state, for this reason or none. */
+/** Returns the leaf with a new state and cause. */
 export function inState(leaf: LeafVdev, state: LeafVdev['state'], cause?: VdevCause): LeafVdev {
   const { cause: _, ...rest } = leaf;
   return cause === undefined ? { ...rest, state } : { ...rest, state, cause };
@@ -28,7 +28,7 @@ function isKeptOut({ state, cause }: LeafVdev, { isImport }: OpenOptions): boole
   return state === 'faulted' && (!isImport || cause === 'forced');
 }
 
-/** Why the device cannot be used, and how large it is if it can. */
+/** Returns the device's size, or the reason why it is unusable. */
 function lookAt(
   world: ZfsWorld,
   host: string,
@@ -44,7 +44,7 @@ function lookAt(
   return { deviceBytes: device.sizeBytes };
 }
 
-/** Also a device that was taken out counts as missing from now on. */
+/** Marks the leaf as unavailable, even if its state was `removed`. */
 function failed(leaf: LeafVdev, problem: VdevCause, { isImport }: OpenOptions): LeafVdev {
   const missing = inState(leaf, 'unavail', problem);
   return isImport ? { ...missing, isNotPresent: true } : missing;
@@ -73,7 +73,7 @@ function openLeaf(
   return JSON.stringify(result) === JSON.stringify(leaf) ? leaf : result;
 }
 
-/** A top-level vdev with all its leaves opened anew; it does not use more of them than before. */
+/** Reopens all leaves of a top-level vdev without expanding it. */
 export function openTopLevel(
   world: ZfsWorld,
   host: string,
@@ -96,7 +96,7 @@ function openAuxiliary(world: ZfsWorld, host: string, auxiliary: AuxiliaryVdev):
   return { leaf: inState(leaf, 'unavail', problem) };
 }
 
-/** Opens every device of the pool anew (`zpool reopen`), or for the first time on this host (`zpool import`). */
+/** Opens every device of the pool, for `zpool reopen` or `zpool import`. */
 export function openPool(world: ZfsWorld, host: string, pool: Pool, options: OpenOptions = REOPEN): void {
   for (const { id } of liveTopLevels(pool)) {
     changeTopLevel(pool, id, (top) => openTopLevel(world, host, pool, top, options));

@@ -1,4 +1,4 @@
-/** Something wrote over disks behind the back of ZFS: labels go where they are hit, blocks are damaged. */
+/** Handles raw writes that bypass ZFS: they destroy labels and corrupt blocks. */
 import { blockSpaceRange, damageLeaf } from '../blocks/damage.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Label, Pool } from '../types.ts';
@@ -21,7 +21,7 @@ function damageBlocks(pool: Pool, vdevGuid: string, range: Range): void {
   });
 }
 
-/** What of a device with this label is hit, from its start. */
+/** Converts a range of the medium to offsets within the labelled device. */
 function hitWithin({ startBytes, sizeBytes }: Label, { from, to }: Range): Range {
   return { from: Math.max(0, from - startBytes), to: Math.min(sizeBytes, to - startBytes) };
 }

@@ -12,18 +12,18 @@ import type { BackgroundPass, LeafVdev, Progress, TopLevel } from '../vdev/types
 import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 
 export type Pass = 'trim' | 'initialize';
-/** `cancel`: the next one begins anew; `uninit`: as if there had never been one. */
+/** After `cancel`, the next pass starts from the beginning. `uninit` clears all record of the pass. */
 export type PassRequest = 'start' | 'cancel' | 'suspend' | 'uninit';
 
 const PASSES = ['trim', 'initialize'] as const;
-/** Nothing is transferred: a device only notes which of its blocks are free. */
+/** Bytes per second. TRIM is fast because it transfers no data. */
 const TRIM_SPEED = 100_000_000_000;
 
 function speedOf(ctx: ZfsContext, host: string, leaf: LeafVdev, what: Pass): number {
   return what === 'trim' ? TRIM_SPEED : leafSpeed(ctx.world, host, leaf);
 }
 
-/** Free space of a vdev as far as it lies on one of its leaves. */
+/** One leaf's share of the vdev's free space. */
 function freeBytes(pool: Pool, top: TopLevel): number {
   const { freeBytes: free } = topLevelSpace(pool, top);
   return 'parity' in top.vdev ? Math.floor(free / top.vdev.children.length) : free;
@@ -44,7 +44,7 @@ function setPass(pool: Pool, guid: string, what: Pass, pass: BackgroundPass | un
   });
 }
 
-/** The pass as it goes on from here, with the timer of its end. */
+/** Schedules the completion timer and returns it with the progress. */
 function running(
   ctx: ZfsContext,
   host: string,
@@ -77,7 +77,7 @@ function whyNot(leaf: LeafVdev | undefined, what: Pass, request: PassRequest): P
   return mayEnd ? undefined : { rule: 'pass.not-running' };
 }
 
-/** Begins or ends a pass over the leaf with this guid. A suspended one goes on where it was. */
+/** Starts or stops a pass on the leaf with this GUID. Starting a suspended pass resumes it. */
 export function changePass(
   ctx: ZfsContext,
   host: string,
@@ -106,7 +106,7 @@ export function changePass(
   return DONE;
 }
 
-/** The timer of a pass that is through. */
+/** Handles a pass's completion timer. */
 export function endPass(ctx: ZfsContext, host: string, poolGuid: string, guid: string, what: Pass): void {
   const pool = poolByGuid(ctx.world, host, poolGuid);
   const leaf = pool && leafOf(pool, guid)?.leaf;
@@ -126,14 +126,14 @@ function* activePasses(pool: Pool): Generator<readonly [LeafVdev, Pass, Backgrou
   }
 }
 
-/** Stands still: the pool is not in use here. */
+/** Pauses the passes when the host stops using the pool. */
 export function pausePasses(ctx: ZfsContext, pool: Pool): void {
   for (const [leaf, what, pass] of [...activePasses(pool)]) {
     setPass(pool, leaf.guid, what, halted(ctx, pass));
   }
 }
 
-/** Goes on after an import; stands still on devices that are not there. */
+/** Continues active passes, for example after an import. They stay paused on unusable devices. */
 export function adjustPasses(ctx: ZfsContext, host: string, pool: Pool): void {
   for (const [leaf, what, pass] of [...activePasses(pool)]) {
     const { state, sinceMs, progress } = halted(ctx, pass);

@@ -1,4 +1,4 @@
-/** From devices that were named to vdevs that can be put into a pool: what is opened, measured and refused on the way. */
+/** Opens and validates the devices of a vdev specification, and builds the new vdevs. */
 import type { ZfsContext } from '../pool-state.ts';
 import type { Pool } from '../types.ts';
 import {
@@ -56,7 +56,7 @@ function findDevices(
   return { ok: true, devices };
 }
 
-/** A vdev gets the sectors that were asked for, else the largest that one of its devices reports. */
+/** The requested ashift, or else the largest that any of the devices needs. */
 function ashiftOf(devices: readonly MemberDevice[], asked: number): number {
   return Math.max(...devices.map((device) => ashiftFor(device, asked)));
 }
@@ -75,7 +75,7 @@ function topLevelOf(
   return top ? { ok: true, top } : refuse({ rule: 'device.missing', path: '' });
 }
 
-/** A spare that another pool has already keeps its guid: it is one and the same. */
+/** A spare shared with another pool keeps its GUID. */
 function auxiliaryLeaf(ctx: ZfsContext, host: string, device: MemberDevice): LeafVdev {
   const label = labelAt(ctx.world, host, device.path);
   return label?.state === 'spare' ? newLeaf(ctx, device, label.vdevGuid) : newLeaf(ctx, device);

@@ -1,4 +1,4 @@
-/** Why an operation on a pool is refused: one object a reason, named after the rule. Texts are made elsewhere. */
+/** Results of pool operations, and the reasons for refusing them. Messages are formatted elsewhere. */
 
 export type PoolRefusal =
   // The pool as a whole
@@ -13,18 +13,18 @@ export type PoolRefusal =
   /** A spare that is in use here is shared with other pools. */
   | { readonly rule: 'pool.shared-spare-in-use' }
   | { readonly rule: 'pool.io-error' }
-  // A checkpoint stands in the way
+  // Checkpoints
   | { readonly rule: 'checkpoint.exists' }
   | { readonly rule: 'checkpoint.discarding' }
   | { readonly rule: 'checkpoint.none' }
   | { readonly rule: 'checkpoint.feature-off' }
-  // Which vdev is meant
+  // The named vdev
   | { readonly rule: 'vdev.unknown'; readonly vdev: string }
   | { readonly rule: 'vdev.is-spare'; readonly vdev: string }
   | { readonly rule: 'vdev.is-cache'; readonly vdev: string }
-  /** Only single devices can be switched on and off. */
+  /** Only leaf devices can be taken offline or brought online. */
   | { readonly rule: 'vdev.is-group'; readonly vdev: string }
-  /** Nobody else has what it holds. */
+  /** The vdev holds the only copy of some data. */
   | { readonly rule: 'vdev.is-required'; readonly vdev: string }
   // The device that is to become a member
   | { readonly rule: 'device.missing'; readonly path: string }
@@ -46,7 +46,7 @@ export type PoolRefusal =
   | { readonly rule: 'device.sectors-above-ashift'; readonly path: string }
   // add
   | { readonly rule: 'add.ashift-mismatch'; readonly poolAshift: number; readonly ashift: number }
-  /** Where a vdev is being removed, or was, no raidz or draid vdev can come. */
+  /** No raidz or dRAID vdev can be added during or after a vdev removal. */
   | { readonly rule: 'add.parity-after-removal' }
   | { readonly rule: 'feature.off'; readonly feature: string }
   // attach and replace

@@ -17,7 +17,7 @@ function whyNot(ctx: ZfsContext, host: string, pool: Pool, wanted?: string): Poo
   return isTaken ? { rule: 'pool.exists', pool: wanted } : undefined;
 }
 
-/** Gives the pool another guid: the one that is wanted, or a new one. From then on it is another object. */
+/** Sets the pool's GUID to `wanted` or a random one. Returns a new `Pool` object that replaces the old one. */
 export function changeGuid(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** What refers to the blocks of a removed vdev, made to refer to where they lie now. */
+/** Updates block pointers after a vdev removal. */
 import type { BlockRun, Dva, ObjectTree, StoredObject } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
 import type { PoolContent } from '../types.ts';
@@ -18,7 +18,7 @@ function mappingAt(mappings: readonly Mapping[], offset: number): Mapping | unde
   return undefined;
 }
 
-/** How many blocks from the start of the run lie in one mapping, for each copy. */
+/** Number of leading blocks of the run that fall within a single mapping, for every copy. */
 function blocksTogether(mappings: readonly Mapping[], vdev: number, { dvas, count }: BlockRun): number {
   return dvas.reduce((least, dva) => {
     if (dva.vdev !== vdev) return least;
@@ -32,7 +32,7 @@ function moved(mappings: readonly Mapping[], vdev: number, dva: Dva): Dva {
   return mapping ? { ...dva, vdev: mapping.vdev, offset: mapping.offset + dva.offset - mapping.from } : dva;
 }
 
-/** Makes references to the old vdev into references to where its blocks lie now; what was shared stays so. */
+/** Redirects references to the removed vdev to the blocks' new addresses. Shared objects stay shared. */
 export class Relocation {
   readonly #mappings: readonly Mapping[];
   readonly #vdev: number;

@@ -1,4 +1,4 @@
-/** How much memory the mapping of a removed vdev would take. */
+/** Estimates the memory needed for the indirect mapping of a removed vdev. */
 
 import { freeWithin, metaslabsInUse } from '../space/metaslab-search.ts';
 import { normaliseRanges, type Ranges, subtractRanges } from '../space/ranges.ts';
@@ -7,14 +7,17 @@ import { usedSpace } from '../space/used-space.ts';
 import type { Pool } from '../types.ts';
 import type { TopLevel } from '../vdev/types.ts';
 
-/** One entry of the mapping: a source, and a place to go to. */
+/** Size of one mapping entry, which holds a source offset and a destination address. */
 export const MAPPING_BYTES = 24;
-/** Most that is copied in one piece (`zfs_remove_max_segment`). */
+/** Largest segment copied at once (`zfs_remove_max_segment`). */
 export const LONGEST_SEGMENT = 16 * MIB;
-/** Gaps up to this are copied along (`vdev_removal_max_span`). */
+/** Largest free gap that a copied segment may span (`vdev_removal_max_span`). */
 export const LONGEST_GAP = 32 * KIB;
 
-/** How many pieces this is copied in: short gaps are copied along, and nothing is longer than a segment may be. */
+/**
+ * Counts the segments needed to copy the allocated ranges, merging across small gaps and splitting at the maximum
+ * size.
+ */
 export function copiedPieces(used: Ranges): number {
   let pieces = 0;
   let from = 0;
@@ -30,8 +33,8 @@ export function copiedPieces(used: Ranges): number {
 }
 
 /**
- * Bytes of the mapping as `zpool remove -n` estimates them: an entry for each long free stretch of metaslabs that were
- * written to, and for each full segment of what is allocated, short gaps included.
+ * The mapping's size as `zpool remove -n` estimates it: one entry per large free range in used metaslabs, plus one
+ * per full segment of allocated data, small gaps included.
  */
 export function estimatedMappingBytes(pool: Pool, top: TopLevel): number {
   const size = 2 ** top.metaslabShift;

@@ -1,4 +1,4 @@
-/** `zpool remove` of a vdev that holds data: it is emptied while the pool goes on, then it is gone (`vdev_removal.c`). */
+/** `zpool remove` for a data vdev: evacuates it in the background, then removes it (`vdev_removal.c`). */
 
 import { activated } from '../features.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -17,7 +17,7 @@ import { Relocation } from './relocation.ts';
 import { copiedPieces, MAPPING_BYTES } from './removal-size.ts';
 import { mapVdev } from './vdev-mapping.ts';
 
-/** The slower of reading here and writing elsewhere; none while the parameter that freezes removals is set. */
+/** Bytes per second of the pool's slowest device; 0 while `zfs_removal_suspend_progress` is set. */
 function speedNow(ctx: ZfsContext, host: string, pool: Pool): number {
   if (ctx.world.zfs[host]?.parameters.zfs_removal_suspend_progress === 1) return 0;
   const leaves = liveTopLevels(pool).flatMap(({ vdev }) => leavesOf(vdev));
@@ -31,14 +31,14 @@ function scheduleEnd(ctx: ZfsContext, host: string, pool: Pool, progress: Progre
   if (ms !== undefined) pool.removalTimer = ctx.schedule(ms, 'zfs.removal-done', { host, pool: pool.guid });
 }
 
-/** It is the turn of the vdev behind the one that goes: the first that is written now lies there (`metaslab_group_passivate`). */
+/** Directs the next allocation to the vdev after the one being removed (`metaslab_group_passivate`). */
 function turnToNext(pool: Pool, { id, allocationClass }: TopLevel): void {
   const others = liveTopLevels(pool, allocationClass).filter((top) => top.id !== id);
   const next = others.find((top) => top.id > id) ?? others[0];
   if (next) pool.allocation = { ...pool.allocation, credits: { [next.id]: ALIQUOT } };
 }
 
-/** Begins to empty a vdev that `checkRemove` allowed to go. Nothing new is written to it from now on. */
+/** Starts evacuating a vdev that passed `checkRemove`. It receives no new writes. */
 export function beginRemoval(ctx: ZfsContext, host: string, pool: Pool, top: TopLevel): void {
   if (pool.onDisk) syncPool(ctx, pool);
   pool.features = activated(pool.features, 'device_removal', 'obsolete_counts');
@@ -60,7 +60,7 @@ function runningRemoval(pool: Pool): Removal | undefined {
   return pool.removal?.state === 'running' ? pool.removal : undefined;
 }
 
-/** Goes on at the speed that devices and parameters allow now: after an import, or when one of them changed. */
+/** Recomputes the speed after an import, or after devices or module parameters have changed. */
 export function adjustRemoval(ctx: ZfsContext, host: string, pool: Pool): void {
   const removal = runningRemoval(pool);
   if (!removal) return;
@@ -69,7 +69,7 @@ export function adjustRemoval(ctx: ZfsContext, host: string, pool: Pool): void {
   scheduleEnd(ctx, host, pool, progress);
 }
 
-/** Stands still: the pool is not in use here. */
+/** Pauses the removal when the host stops using the pool. */
 export function pauseRemoval(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.removalTimer);
   delete pool.removalTimer;
@@ -97,7 +97,10 @@ function former({ id, allocationClass }: TopLevel, mappings: number): FormerTopL
   return { id, former: 'indirect', mappings, ...(allocationClass === 'normal' ? {} : { allocationClass }) };
 }
 
-/** Gives the entries of the mapping: at least those of what was there at the beginning, though it is free meanwhile. */
+/**
+ * Moves the blocks and returns the number of mapping entries, which is at least the initial count even if data was
+ * freed since. Undefined if the blocks do not fit.
+ */
 function moveBlocks(pool: Pool, top: TopLevel, copied: number): number | undefined {
   const found = mapVdev(pool, top);
   if (!found) return undefined;
@@ -108,7 +111,7 @@ function moveBlocks(pool: Pool, top: TopLevel, copied: number): number | undefin
   return mappings;
 }
 
-/** The timer of a removal that is through. When the pool filled up meanwhile, it stops as if it had been canceled. */
+/** Handles the removal's completion timer. Cancels the removal if the pool has filled up meanwhile. */
 export function endRemoval(ctx: ZfsContext, host: string, pool: Pool): void {
   delete pool.removalTimer;
   const removal = runningRemoval(pool);

@@ -1,4 +1,4 @@
-/** What may be removed from a pool: `spa_vdev_remove()` and `spa_vdev_remove_top_check()`, check by check in their order. */
+/** Validates `zpool remove` in the same order as `spa_vdev_remove()` and `spa_vdev_remove_top_check()`. */
 
 import { isEnabled } from '../features.ts';
 import { outage } from '../outage.ts';
@@ -17,14 +17,14 @@ import { isSpareInUse } from './spares.ts';
 
 export type RemovePlan =
   | { readonly kind: 'spare' | 'cache'; readonly leaf: LeafVdev }
-  /** A log holds nothing that lasts: it goes at once. */
+  /** A log holds no permanent data, so it is removed immediately. */
   | { readonly kind: 'log'; readonly top: TopLevel }
   /** Its blocks have to be copied to the other vdevs first. */
   | { readonly kind: 'evacuation'; readonly top: TopLevel };
 
 const DRAID_SPARE = /^draid\d+-\d+-\d+$/;
 
-/** Space of a vdev as data sets count it, in bytes. */
+/** A vdev's capacity without parity, in bytes. */
 function dataSpace(top: TopLevel): number {
   const shape = createdGeometry(top);
   return deflatedBytes(shape, metaslabSpace(shape, top.metaslabs, 2 ** top.metaslabShift).totalBytes);
@@ -50,7 +50,7 @@ function ashiftsOf(pool: Pool, ...classes: TopLevel['allocationClass'][]): Reado
   return new Set(liveTopLevels(pool, ...classes).map(({ ashift }) => ashift));
 }
 
-/** All vdevs of the pool have to be of a kind that blocks can be moved between. */
+/** Evacuation requires equal ashifts, and no raidz, dRAID or nested mirror in the pool. */
 export function kindRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
   const data = ashiftsOf(pool, 'normal');
   if (data.size > 1) return { rule: 'remove.ashift-differs' };
@@ -66,7 +66,7 @@ export function kindRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined 
   return undefined;
 }
 
-/** Why this top-level vdev cannot be emptied and taken away; undefined when it can. `name`: as it was called. */
+/** Returns the reason why this top-level vdev cannot be evacuated, if there is one. `name` is the user's argument. */
 function whyNotEvacuable(pool: Pool, top: TopLevel, name: string): PoolRefusal | undefined {
   if (!isEnabled(pool.features, 'device_removal')) return { rule: 'remove.not-removable', vdev: name };
   if (pool.evacuating === top.id) return { rule: 'remove.already-running', vdev: name };

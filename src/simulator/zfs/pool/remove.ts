@@ -17,7 +17,7 @@ function removeLog(ctx: ZfsContext, host: string, pool: Pool, top: TopLevel): vo
   );
 }
 
-/** Removes a spare, a cache device or a log at once; a vdev that holds data begins to be emptied. */
+/** Removes a spare, cache or log device immediately, or starts evacuating a data vdev. */
 export function removeDevice(ctx: ZfsContext, host: string, pool: Pool, name: string): PoolResult {
   const checked = checkRemove(pool, name);
   if (!checked.ok) return checked;

@@ -1,7 +1,7 @@
-/** What is in a pool under another name of the pool. */
+/** Derives a pool's content after a rename or an export. */
 import type { PoolContent } from '../types.ts';
 
-/** All names with the new pool's name in front; what refers to them as well. */
+/** Replaces the pool name in dataset names, clone origins and encryption roots. */
 export function renamedContent({ datasets, tables }: PoolContent, from: string, to: string): PoolContent {
   if (from === to) return { datasets, tables };
   const moved = (name: string) => to + name.slice(from.length);
@@ -17,7 +17,7 @@ export function renamedContent({ datasets, tables }: PoolContent, from: string, 
   return { datasets: Object.fromEntries(list), tables };
 }
 
-/** Data sets as they are where the pool is in use nowhere. */
+/** Returns the content with all datasets unmounted and their keys unloaded. */
 export function unmountedContent({ datasets, tables }: PoolContent): PoolContent {
   const list = Object.entries(datasets).map(([name, dataset]) => {
     const { encryption } = dataset;

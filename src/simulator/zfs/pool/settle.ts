@@ -1,4 +1,4 @@
-/** What ends by itself when data is complete: replaced devices go, and spares that are not needed any more. */
+/** Detaches replaced devices and releases hot spares once a resilver has completed. */
 import { postEvent } from '../kernel-events.ts';
 import { isRequired } from '../outage.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -13,7 +13,7 @@ function isComplete(vdev: Vdev | undefined): boolean {
   return vdev?.type === 'leaf' && vdev.missingTxgs.length === 0 && vdev.state !== 'unavail';
 }
 
-/** Who of a group has nothing more to do there, if what remains is complete (`spa_vdev_resilver_done_hunt()`). */
+/** The member that a `replacing` or `spare` group no longer needs (`spa_vdev_resilver_done_hunt()`). */
 function superseded({ type, children }: GroupVdev): Vdev | undefined {
   const [first, last] = [children[0], children.at(-1)];
   if (type === 'replacing') return isComplete(last) ? first : undefined;
@@ -35,7 +35,7 @@ function nextToGo(pool: Pool): GroupedLeaf | undefined {
   return undefined;
 }
 
-/** The stand-in of a device that was replaced goes with it: the successor needs none. */
+/** The hot spare of a replaced device, which is detached along with it. */
 function standInOf(pool: Pool, { parent }: GroupedLeaf): GroupedLeaf | undefined {
   const all = [...placedVdevs(pool)];
   const above = all.find(({ vdev }) => vdev.guid === parent.guid);
@@ -46,7 +46,7 @@ function standInOf(pool: Pool, { parent }: GroupedLeaf): GroupedLeaf | undefined
   return placed && groupedLeaf(placed);
 }
 
-/** Ends all replacements that are complete. Gives the devices that are free now. */
+/** Detaches all superseded devices from the tree and returns them. */
 function settleReplacements(pool: Pool): readonly LeafVdev[] {
   const freed: LeafVdev[] = [];
   for (let next = nextToGo(pool); next; next = nextToGo(pool)) {
@@ -61,7 +61,7 @@ function settleReplacements(pool: Pool): readonly LeafVdev[] {
   return freed;
 }
 
-/** The same with what belongs to it: labels of freed devices go, the others tell of the new tree. */
+/** Detaches superseded devices, erases their labels, updates the remaining labels and posts the events. */
 export function settle(ctx: ZfsContext, host: string, pool: Pool): void {
   const freed = settleReplacements(pool);
   if (freed.length === 0) return;

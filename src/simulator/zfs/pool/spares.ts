@@ -1,4 +1,4 @@
-/** Hot spares of a pool: which are free, and which stand in for a device. */
+/** Looks up a pool's free and active hot spares. */
 import type { Pool } from '../types.ts';
 import { poolLeaves } from '../vdev/tree.ts';
 import type { LeafVdev } from '../vdev/types.ts';

@@ -19,7 +19,7 @@ export interface SplitChoice {
   readonly vdev: Vdev;
 }
 
-/** The last member of each mirror, or the one that was asked for. Logs stay behind. */
+/** Chooses the requested member of each mirror, or else the last. Logs stay in the original pool. */
 export function chooseSplit(
   pool: Pick<Pool, 'topLevels'>,
   wanted: readonly string[],
@@ -71,7 +71,10 @@ function checkSplit(
   return { ok: true, leaving };
 }
 
-/** The places of the new pool: single disks, holes where logs were, the rest as it is; holes at the end are left out. */
+/**
+ * The new pool's top-level vdevs: single disks for mirrors, holes for logs, others unchanged. Trailing holes are
+ * dropped.
+ */
 function newPlaces(pool: Pool, leaving: readonly LeavingLeaf[]): readonly (TopLevel | FormerTopLevel)[] {
   const places = pool.topLevels.map((place): TopLevel | FormerTopLevel => {
     if (!isTopLevel(place)) return place;
@@ -84,7 +87,7 @@ function newPlaces(pool: Pool, leaving: readonly LeavingLeaf[]): readonly (TopLe
 
 export interface SplitOptions {
   readonly newName: string;
-  /** Disks that are to leave; of other mirrors the last one. */
+  /** Disks to split off. Other mirrors give up their last member. */
   readonly wanted: readonly string[];
   /** `-R` and `-o`: with an altroot the new pool is imported at once. */
   readonly properties: Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-/** A pool that lost more than it can do without while it was in use (failmode=wait): all I/O waits. */
+/** Suspends a pool whose redundancy is exhausted (`failmode=wait`), which blocks all I/O. */
 import { logLostMetadata } from '../error-log.ts';
 import { postEvent } from '../kernel-events.ts';
 import type { ZfsContext } from '../pool-state.ts';
@@ -10,7 +10,7 @@ import { pauseTasks } from './tasks.ts';
 /** Requests that fail before the pool gives up: reads of the labels, and what was about to be written. */
 const FAILED = { read: 3, write: 6 } as const;
 
-/** Suspends the pool because this device, which it needs, does not answer any more. */
+/** Suspends the pool because this required device has stopped responding. */
 export function suspend(ctx: ZfsContext, host: string, pool: Pool, { guid, path }: LeafVdev): void {
   const isWriting = pool.onDisk !== undefined;
   changeLeaves(pool, (leaf) => {

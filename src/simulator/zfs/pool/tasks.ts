@@ -1,4 +1,4 @@
-/** Everything of a pool that takes time: scans, removals, expansions. They go on where the pool is in use, and nowhere else. */
+/** Pauses and resumes a pool's background work, such as scans, removals and expansions. */
 import type { ZfsContext } from '../pool-state.ts';
 import { atSpeed } from '../progress.ts';
 import { adjustRebuilds, pauseRebuilds } from '../rebuild.ts';
@@ -8,7 +8,7 @@ import { adjustExpansion, pauseExpansion } from './expansion.ts';
 import { adjustPasses, pausePasses } from './passes.ts';
 import { adjustRemoval, pauseRemoval } from './removal.ts';
 
-/** Goes on at the speed that devices and parameters allow now. */
+/** Continues all background work at the speed that devices and module parameters now allow. */
 export function adjustTasks(ctx: ZfsContext, host: string, pool: Pool): void {
   adjustScan(ctx, host, pool);
   adjustRebuilds(ctx, host, pool);
@@ -17,7 +17,7 @@ export function adjustTasks(ctx: ZfsContext, host: string, pool: Pool): void {
   adjustPasses(ctx, host, pool);
 }
 
-/** Stops the clocks of a pool that is not in use here any more. */
+/** Pauses all background work and cancels its timers, when the pool is unloaded or suspended. */
 export function pauseTasks(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.scanTimer);
   delete pool.scanTimer;

@@ -1,4 +1,4 @@
-/** Where all blocks of a vdev go when it is removed. */
+/** Allocates new addresses for the blocks of a vdev that is being removed. */
 
 import { allReachableRuns } from '../blocks/owners.ts';
 import type { BlockRun } from '../blocks/types.ts';
@@ -7,14 +7,14 @@ import type { Pool } from '../types.ts';
 import type { AllocationClass, TopLevel } from '../vdev/types.ts';
 import { LONGEST_GAP, LONGEST_SEGMENT } from './removal-size.ts';
 
-/** Blocks of one size in a row on the vdev that goes. */
+/** Consecutive blocks of equal size on the removed vdev. */
 interface Extent {
   readonly offset: number;
   readonly blockBytes: number;
   readonly count: number;
 }
 
-/** A stretch of the old vdev, and where it lies now. Blocks are not split. */
+/** A range of the removed vdev and its new address. Blocks are never split. */
 export interface Mapping {
   readonly from: number;
   readonly to: number;
@@ -26,7 +26,7 @@ function end({ offset, blockBytes, count }: Extent): number {
   return offset + blockBytes * count;
 }
 
-/** What lies on the vdev, in the order of addresses, each place once. */
+/** The vdev's allocated extents in address order, without overlaps. */
 function extentsOn(runs: Iterable<BlockRun>, vdev: number): readonly Extent[] {
   const all: Extent[] = [];
   for (const { dvas, count } of runs) {
@@ -47,7 +47,7 @@ function extentsOn(runs: Iterable<BlockRun>, vdev: number): readonly Extent[] {
   return once;
 }
 
-/** Cuts at blocks so that no piece is longer than this. */
+/** Splits an extent at block boundaries into pieces of at most `maxBytes`. */
 function cutExtent(extent: Extent, most: number): readonly Extent[] {
   const { blockBytes, count, offset } = extent;
   const perPiece = Math.max(1, Math.floor(most / blockBytes));
@@ -58,7 +58,7 @@ function cutExtent(extent: Extent, most: number): readonly Extent[] {
   }));
 }
 
-/** Neighbours that are copied together. */
+/** Groups neighbouring extents into segments that are copied together. */
 function segmentsOf(extents: readonly Extent[], most: number): readonly (readonly Extent[])[] {
   const segments: Extent[][] = [];
   for (const piece of extents.flatMap((extent) => cutExtent(extent, most))) {
@@ -101,7 +101,7 @@ function place(
   return mappings;
 }
 
-/** Finds room for everything on the vdev; undefined when the others have none. */
+/** Allocates space on the other vdevs for all of this vdev's blocks; undefined if they do not fit. */
 export function mapVdev(
   pool: Pool,
   top: TopLevel,

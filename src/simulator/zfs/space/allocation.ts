@@ -1,9 +1,10 @@
+/** Calculates the raw and the reported space that a block takes on a vdev. */
 import { draidAllocation } from '../vdev/draid.ts';
 import type { BlockAllocation, Geometry } from '../vdev/layout.ts';
 import { raidzAllocation } from '../vdev/raidz.ts';
 import { KIB } from './rounding.ts';
 
-/** The block whose efficiency stands for the whole vdev. */
+/** The block size from which ZFS derives the space efficiency of a whole vdev. */
 const REFERENCE_BLOCK = 128 * KIB;
 /** The smallest unit that space is counted in. */
 const UNIT = 512;
@@ -34,8 +35,8 @@ export function referenceUnits(geometry: Geometry): number {
 }
 
 /**
- * The share of raw space that data sets are told of, in 512ths: that of a 128 KiB block at the width the vdev was created
- * with (`vdev_set_deflate_ratio()`).
+ * The share of raw space reported to datasets, in 512ths: the efficiency of a 128 KiB block at the vdev's original
+ * width (`vdev_set_deflate_ratio()`).
  */
 export function deflateRatio(geometry: Geometry): number {
   return Math.floor(REFERENCE_BLOCK / referenceUnits(geometry));

@@ -1,4 +1,4 @@
-/** Gives space to blocks while a transaction group is written. */
+/** Allocates space for blocks while a transaction group is written. */
 
 import type { BlockRun, Dva } from '../blocks/types.ts';
 import type { Pool } from '../types.ts';
@@ -10,9 +10,9 @@ import { normaliseRanges, type Ranges, subtractRanges } from './ranges.ts';
 import { MIB } from './rounding.ts';
 import { usedSpace } from './used-space.ts';
 
-/** So many bytes go to one vdev before the next has its turn (`metaslab_aliquot`), for each of its data disks. */
+/** Bytes per data disk written to one vdev before moving to the next (`metaslab_aliquot`). */
 export const ALIQUOT = 2 * MIB;
-/** A long write is cut into this many turns a vdev at most: more would only make the World larger. */
+/** Maximum number of pieces per vdev that a long write is split into. More would only enlarge the World. */
 const TURNS = 32;
 
 export interface BlockRequest {
@@ -40,7 +40,7 @@ const CLASSES: Record<BlockRequest['allocationClass'], readonly AllocationClass[
   dedup: ['dedup', 'special', 'normal'],
 };
 
-/** Copies of a block on one vdev lie at least this part of it apart. */
+/** Copies of a block on one vdev start 1/N of the vdev apart. */
 const COPY_DISTANCE = 8;
 
 function firstCursor(top: TopLevel, copy: number): number {
@@ -48,7 +48,7 @@ function firstCursor(top: TopLevel, copy: number): number {
   return (metaslab % top.metaslabs) * 2 ** top.metaslabShift;
 }
 
-/** Works on the free space of one pool; `write` what it gave and forget it. */
+/** Allocates from a pool's free space. Use one instance per transaction group, and store its results in the pool. */
 export class Allocator {
   readonly #pool: Pool;
   readonly #txg: number;
@@ -73,12 +73,12 @@ export class Allocator {
     return this.#txg;
   }
 
-  /** Where the next allocation goes on; kept in the pool. */
+  /** The cursors and credits from which the next allocation continues. The caller stores them in the pool. */
   get position(): Pool['allocation'] {
     return { cursors: this.#cursors, credits: this.#credits };
   }
 
-  /** Space for equal blocks, as few runs as it lies in. Undefined when there is not enough. */
+  /** Allocates equal-sized blocks and returns their runs; undefined if there is not enough space. */
   allocate(request: BlockRequest): readonly BlockRun[] | undefined {
     const runs: BlockRun[] = [];
     for (let done = 0; done < request.count; ) {
@@ -139,7 +139,7 @@ export class Allocator {
     return undefined;
   }
 
-  /** The vdev that got least of its share comes first; a share is what it has of the free space. */
+  /** Sorts vdevs by how far they are behind their share of writes, which is proportional to their free space. */
   #byTurn(tops: readonly TopLevel[]): readonly TopLevel[] {
     return [...tops].sort((a, b) => (this.#credits[b.id] ?? 0) - (this.#credits[a.id] ?? 0) || a.id - b.id);
   }
@@ -165,7 +165,7 @@ export class Allocator {
     return piece;
   }
 
-  /** A free stretch of the vdev, inside one metaslab: where the cursor stands, else in the metaslab with most room. */
+  /** Finds a free range within one metaslab, starting at the cursor and then trying the following metaslabs. */
   #search(top: TopLevel, bytes: number, copy: number): { from: number; to: number } | undefined {
     const size = 2 ** top.metaslabShift;
     const free = this.#free.get(top.id) ?? [];

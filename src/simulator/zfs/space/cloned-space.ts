@@ -5,15 +5,15 @@ import type { Range } from '../vdev/types.ts';
 import { intersectRanges, normaliseRanges, type Ranges, uniteRanges } from './ranges.ts';
 
 export interface ClonedSpace {
-  /** What the shared blocks take, each counted once; as data sets are charged for it. */
+  /** Charged size of the shared blocks, each counted once. */
   readonly usedBytes: number;
-  /** What they would take besides if nothing were shared. */
+  /** Additional space that they would take without sharing. */
   readonly savedBytes: number;
 }
 
 const NONE: ClonedSpace = { usedBytes: 0, savedBytes: 0 };
 
-/** Where the first copy of a run lies, whom it belongs to, and what a byte of it is charged with. */
+/** The range of a run's first copy, with its owner and the charge per allocated byte. */
 interface Holding extends Range {
   readonly vdev: number;
   readonly owner: string;
@@ -34,7 +34,7 @@ function holding(run: BlockRun, owner: string): Holding | undefined {
   };
 }
 
-/** Data of files in heads and snapshots. An object is one owner, in whichever of them it is seen. */
+/** The data ranges of all files. An object counts as one owner across the head and its snapshots. */
 function holdingsOf({ datasets }: PoolContent): Holding[] {
   return Object.values(datasets).flatMap(({ guid, head, snapshots }) =>
     [head, ...snapshots.map(({ tree }) => tree)].flatMap(({ objects }) =>
@@ -53,7 +53,7 @@ function partsByOwner(holdings: readonly Holding[], shared: Ranges): ReadonlyMap
   return parts;
 }
 
-/** Length of the shared ranges, and how often something lies on them beyond the first time. */
+/** Measures overlapping ranges: `once` counts each shared byte once, `more` counts its additional references. */
 function overlaps(parts: Iterable<Ranges>): { readonly once: number; readonly more: number } {
   const edges = [...parts]
     .flat()
@@ -105,7 +105,7 @@ function compute(content: PoolContent): ClonedSpace {
     }));
 }
 
-/** Of everything in the pool. */
+/** Returns the pool's totals, cached per content object. */
 export function clonedSpace(content: PoolContent): ClonedSpace {
   const found = known.get(content) ?? compute(content);
   known.set(content, found);

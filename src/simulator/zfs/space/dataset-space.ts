@@ -1,4 +1,4 @@
-/** used, available, referenced and their parts: what `zfs list` counts (`dsl_dir`, `dsl_dataset`). Bytes throughout. */
+/** Space accounting for datasets as in `zfs list` (`dsl_dir`, `dsl_dataset`). All sizes are in bytes. */
 
 import type { Dataset } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
@@ -16,14 +16,17 @@ export interface DatasetSpace {
   readonly available: number;
   readonly referenced: number;
   readonly logicalReferenced: number;
-  /** What data sets below count too. */
+  /** Includes descendants. */
   readonly logicalUsed: number;
-  /** Logical over physical, of everything below and of what it refers to; 1 when nothing is compressed. */
+  /**
+   * Logical over physical size, including descendants; 1 without compression. `referencedRatio` covers referenced
+   * data only.
+   */
   readonly compressRatio: number;
   readonly referencedRatio: number;
 }
 
-/** `name/…` one level below. */
+/** Names of the direct children. */
 function childrenOf(pool: Pool, name: string): readonly string[] {
   const prefix = `${name}/`;
   return Object.keys(pool.content.datasets).filter(
@@ -36,7 +39,7 @@ function parentOf(name: string): string | undefined {
   return at < 0 ? undefined : name.slice(0, at);
 }
 
-/** A size that is set on this data set alone (quota, reservation …); 0 = none. */
+/** Reads a size property that is not inherited (quota, reservation …); 0 means none. */
 function ownSize(dataset: Dataset, property: string): number {
   const value = dataset.properties[property] ?? dataset.received[property] ?? '0';
   return value === 'none' ? 0 : Number(value);
@@ -55,11 +58,11 @@ interface Parts {
   readonly refreservation: number;
   readonly children: number;
   readonly used: number;
-  /** Below and here. */
+  /** Total of this dataset and its descendants. */
   readonly all: TreeSpace;
 }
 
-/** What a child takes of its parent: what it uses, or what it reserved. */
+/** Space charged to the parent: the larger of the child's usage and its reservation. */
 function takenByChild(child: Dataset, parts: Parts): number {
   return Math.max(parts.used, ownSize(child, 'reservation'));
 }
@@ -88,13 +91,13 @@ function partsOf(pool: Pool, name: string, known: Map<string, Parts>): Parts {
   return parts;
 }
 
-/** What the head has for itself, newer than its last snapshot: a refreservation is for this. */
+/** Bytes in the head that are newer than its last snapshot. They count against a refreservation. */
 function uniqueBytes(dataset: Dataset, own: TreeSpace): number {
   const last = dataset.snapshots.at(-1);
   return last ? spaceBornAfter(dataset.head, last.createTxg).chargedBytes : own.chargedBytes;
 }
 
-/** What a receive that was cut off has brought so far: a hidden clone below the data set. */
+/** Bytes of an interrupted receive, which ZFS holds in a hidden clone below the dataset. */
 function arrivingBytes({ resume, snapshots }: Dataset): number {
   return resume?.tree ? spaceBornAfter(resume.tree, snapshots.at(-1)?.createTxg ?? 0).chargedBytes : 0;
 }
@@ -103,13 +106,13 @@ function tablesBytes(pool: Pool): number {
   return pool.content.tables.reduce((sum, { count, chargedBytes }) => sum + count * chargedBytes, 0);
 }
 
-/** Blocks that are shared are charged to each who has them: so much more than there is can be used. */
+/** Savings from dedup and cloning. Each owner is charged for a shared block, so they add to the usable space. */
 function savedBytes({ content, features }: Pool): number {
   const isCloning = features.block_cloning === 'active';
   return dedupSavedBytes(content) + (isCloning ? clonedSpace(content).savedBytes : 0);
 }
 
-/** Room below this data set, whatever is inside it (`dsl_dir_space_available()`). */
+/** Space available to this dataset and its descendants (`dsl_dir_space_available()`). */
 function roomIn(pool: Pool, name: string, known: Map<string, Parts>): number {
   const dataset = pool.content.datasets[name];
   if (!dataset) return 0;
@@ -140,7 +143,7 @@ function knownParts(pool: Pool): Map<string, Parts> {
   return parts;
 }
 
-/** Everything `zfs get space` knows of one data set. Throws a RangeError for a name that does not exist. */
+/** Returns a dataset's space figures. Throws a RangeError if it does not exist. */
 export function datasetSpace(pool: Pool, name: string): DatasetSpace {
   const parts = partsOf(pool, name, knownParts(pool));
   const dataset = pool.content.datasets[name];

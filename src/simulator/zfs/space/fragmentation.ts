@@ -1,7 +1,7 @@
-/** FRAG: how small the free stretches are (`zfs_frag_table` and `metaslab_fragmentation()`); 0 says nothing about files. */
+/** Computes FRAG, the fragmentation of free space, not of files (`zfs_frag_table` and `metaslab_fragmentation()`). */
 import { lengthOf, type Ranges } from './ranges.ts';
 
-/** For stretches from 512 bytes upwards, doubling: percent. Larger ones count as 0. */
+/** Fragmentation in percent by size of the free range, doubling from 512 bytes. Larger ranges count as 0. */
 const BY_POWER = [100, 99, 97, 93, 88, 83, 77, 71, 64, 57, 50, 43, 36, 29, 23, 17, 12, 7, 3, 1, 0] as const;
 const SMALLEST = 512;
 

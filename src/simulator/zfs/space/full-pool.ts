@@ -1,4 +1,4 @@
-/** A program that writes until nothing fits any more, as a log does that nobody rotates; and the end of that. */
+/** The full-pool fault: fills a pool with a runaway log file, or removes that file. */
 import * as z from 'zod/mini';
 import { RefusedFault } from '../../hardware/faults.ts';
 import { randomContent } from '../../os/files/content.ts';
@@ -11,21 +11,21 @@ import type { Pool, ZfsWorld } from '../types.ts';
 
 declare module '../../kernel/types.ts' {
   interface InputMap {
-    /** Fills a pool with one file, or removes that file. Refused with a sentence where the pool takes no files. */
+    /** Fills a pool with one file, or removes that file. Refused if the pool is missing or not mounted. */
     'zfs.fill': { host: string; pool: string; isFull: boolean };
   }
 }
 
 const name = z.string().check(z.minLength(1), z.maxLength(256));
-/** What the input `zfs.fill` carries. */
+/** Schema of the `zfs.fill` input. */
 export const fillSchema = z.object({ host: name, pool: name, isFull: z.boolean() });
 
-/** The file is found where one looks first: in the pool's root. */
+/** Created in the pool's root directory, where it is easy to find. */
 const FILE = 'runaway.log';
-/** Names the random data in it. */
+/** Seed for the file's random content. */
 const SEED = 4711;
 
-/** Is there no room for one more block? */
+/** Whether less than one record of space is left. */
 export function isFullPool(pool: Pool): boolean {
   return bytesLeft(pool, pool.name) < sizeProperty(pool, pool.name, 'recordsize');
 }
@@ -36,7 +36,10 @@ function runawayFile(world: ZfsWorld, host: string, pool: string): string {
   return `${root.mountpoint}/${FILE}`;
 }
 
-/** @throws RefusedFault when the pool is not there or takes no files; nothing is changed then. */
+/**
+ * Applies the `zfs.fill` input.
+ * @throws RefusedFault, without changing anything, if the pool is missing or not mounted.
+ */
 export function fillPool(
   ctx: ZfsContext,
   {

@@ -1,4 +1,4 @@
-/** The pieces that space is given in, as far as the size of a compressed block depends on them. */
+/** A pool's allocation granularity, to which compressed block sizes are rounded up. */
 
 import type { Pool } from '../types.ts';
 import type { Geometry } from '../vdev/layout.ts';
@@ -19,19 +19,19 @@ function greatestDivisor(a: number, b: number): number {
   return b === 0 ? a : greatestDivisor(b, a % b);
 }
 
-/** Of vdevs of these shapes together. */
+/** The common allocation unit of vdevs with these geometries. */
 export function grainOf(shapes: readonly Geometry[]): Grain {
   const least = shapes.map(leastAllocation);
   const [first = 512] = least;
   return { least: Math.min(first, ...least), step: least.reduce(greatestDivisor, first) };
 }
 
-/** Of a pool's data vdevs. */
+/** The allocation unit of a pool's data vdevs. */
 export function poolGrain(pool: Pick<Pool, 'topLevels'>): Grain {
   return grainOf(liveTopLevels(pool, 'normal').map(createdGeometry));
 }
 
-/** A size after compression filled up to what is allocated at least (`zio_roundup_alloc_size()`). */
+/** Rounds a compressed size up to the allocation unit (`zio_roundup_alloc_size()`). */
 export function filledUp(bytes: number, { least, step }: Grain): number {
   return bytes > least ? roundUp(bytes, step) : least;
 }

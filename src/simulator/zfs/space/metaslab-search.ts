@@ -1,12 +1,12 @@
-/** Where in a vdev the next block goes: the search within metaslabs (`metaslab_df_alloc()`). */
+/** Searches a metaslab for free space (`metaslab_df_alloc()`). */
 
 import type { Range, TopLevel } from '../vdev/types.ts';
 import type { Ranges } from './ranges.ts';
 
-/** A metaslab with less free than this (in percent), or no free stretch of this many bytes, is searched by size. */
+/** Best fit is used when a metaslab's free share or its longest free range falls below these limits. */
 const BEST_FIT = { freePercent: 4, longestBytes: 128 * 1024 } as const;
 
-/** The free stretches of one metaslab. */
+/** The free ranges of one metaslab. */
 export function freeWithin(free: Ranges, metaslab: Range): Ranges {
   const inside: Range[] = [];
   for (const { from, to } of free) {
@@ -17,14 +17,14 @@ export function freeWithin(free: Ranges, metaslab: Range): Ranges {
   return inside;
 }
 
-/** Does this metaslab search for the stretch that fits best instead of the next one? */
+/** Whether the metaslab uses best fit instead of next fit. */
 export function isBestFit(free: Ranges, metaslabBytes: number): boolean {
   const total = free.reduce((sum, { from, to }) => sum + to - from, 0);
   const longest = free.reduce((most, { from, to }) => Math.max(most, to - from), 0);
   return longest < BEST_FIT.longestBytes || total * 100 < metaslabBytes * BEST_FIT.freePercent;
 }
 
-/** The smallest stretch that holds so many bytes; the first of equals. */
+/** The smallest range of at least `bytes`; the first one in a tie. */
 export function bestFit(free: Ranges, bytes: number): Range | undefined {
   let best: Range | undefined;
   for (const stretch of free) {
@@ -34,7 +34,7 @@ export function bestFit(free: Ranges, bytes: number): Range | undefined {
   return best;
 }
 
-/** The first stretch behind the cursor that holds so many bytes, cut off at the cursor; else the first of all. */
+/** The first range of at least `bytes` from the cursor onwards. Wraps around if there is none. */
 export function nextFit(free: Ranges, bytes: number, cursor: number): Range | undefined {
   for (const { from, to } of free) {
     const start = Math.max(from, cursor);
@@ -43,7 +43,7 @@ export function nextFit(free: Ranges, bytes: number, cursor: number): Range | un
   return free.find(({ from, to }) => to - from >= bytes);
 }
 
-/** Numbers of the metaslabs of a vdev in which these ranges lie; they are in order. */
+/** Indices of the metaslabs that the sorted ranges overlap. */
 export function metaslabsInUse(
   { metaslabShift }: Pick<TopLevel, 'metaslabShift'>,
   used: Ranges,

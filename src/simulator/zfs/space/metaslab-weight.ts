@@ -1,17 +1,20 @@
-/** Which metaslab a vdev allocates from: weighting by free segments (`metaslab_segment_weight()`). */
+/** Weights metaslabs by their free segments, to choose one for allocation (`metaslab_segment_weight()`). */
 import type { Ranges } from './ranges.ts';
 import { exponentOf } from './rounding.ts';
 
-/** The largest power of two that a free stretch holds, and how many stretches of that class there are. */
+/** The size class (power of two) of the largest free segment, and the number of segments in that class. */
 export interface SegmentWeight {
   readonly power: number;
   readonly count: number;
 }
 
-/** Classes that a metaslab's best stretch may lose before another one takes over (`zfs_metaslab_switch_threshold`). */
+/**
+ * Size classes by which the largest segment shrinks before another metaslab is chosen
+ * (`zfs_metaslab_switch_threshold`).
+ */
 const SWITCH_THRESHOLD = 2;
 
-/** Weight of a metaslab by its free stretches; a full one has none. */
+/** Computes a metaslab's weight from its free segments. A full one has a count of 0. */
 export function segmentWeight(free: Ranges): SegmentWeight {
   const longest = free.reduce((most, { from, to }) => Math.max(most, to - from), 0);
   const power = exponentOf(longest + 1) - 1;
@@ -19,12 +22,12 @@ export function segmentWeight(free: Ranges): SegmentWeight {
   return { power, count };
 }
 
-/** Does the first weigh more? The larger class decides, then the number of stretches. */
+/** Compares weights by size class, then by segment count. */
 export function isHeavier(one: SegmentWeight, other: SegmentWeight): boolean {
   return one.power === other.power ? one.count > other.count : one.power > other.power;
 }
 
-/** Is the metaslab that was taken with the first weight used up so far that others come first? */
+/** Whether the weight has dropped enough since activation to switch to another metaslab. */
 export function isWornOut(taken: SegmentWeight, now: SegmentWeight): boolean {
   return now.power <= taken.power - SWITCH_THRESHOLD;
 }

@@ -1,18 +1,18 @@
-/** How the space of a top-level vdev is divided. */
+/** Divides a top-level vdev into metaslabs. */
 import { leafBytes } from '../vdev/device.ts';
 import { draidBytes } from '../vdev/draid.ts';
 import type { Geometry, TopLevelVdev } from '../vdev/layout.ts';
 import { GIB, MIB, powerOfTwoAbove, roundDown, roundUp } from './rounding.ts';
 
 const [LEAST, USUAL, MOST] = [16 * MIB, 512 * MIB, 16 * GIB] as const;
-/** Metaslabs of a vdev: below the first they get smaller, above the second larger, and never more than the third. */
+/** Metaslabs get smaller below the minimum count and larger above the target. The maximum is never exceeded. */
 const [FEW, AIM, LIMIT] = [16, 200, 131_072] as const;
 
 export interface Metaslabs {
   readonly count: number;
-  /** Size of one, a power of two. In a dRAID vdev a little of it cannot be used. */
+  /** Size of one metaslab, a power of two. dRAID loses a little of it to alignment. */
   readonly bytes: number;
-  /** What blocks can use of the first one, and of all. */
+  /** Usable bytes of the first metaslab; `totalBytes` covers all of them. */
   readonly firstBytes: number;
   readonly totalBytes: number;
 }
@@ -28,7 +28,7 @@ export function topLevelBytes({ layout, disks, sectorBytes, memberBytes }: TopLe
   return roundDown(leaf, sectorBytes);
 }
 
-/** Size of a metaslab in a vdev of so many bytes (`vdev_metaslab_set_size()`). About 200 of them are the aim, not the result. */
+/** Metaslab size for a vdev (`vdev_metaslab_set_size()`). The target of 200 metaslabs is only approximate. */
 export function metaslabBytes(vdevBytes: number): number {
   const count = Math.floor(vdevBytes / USUAL);
   const perVdev = (most: number) => powerOfTwoAbove(Math.floor(vdevBytes / most));
@@ -38,20 +38,20 @@ export function metaslabBytes(vdevBytes: number): number {
   return Math.floor(vdevBytes / bytes) > LIMIT ? perVdev(LIMIT) : bytes;
 }
 
-/** What is left of metaslab number `at` when its ends are moved inwards to the grid (`vdev_draid_metaslab_init()`). */
+/** Bytes of metaslab `at` after aligning both ends to `grid` (`vdev_draid_metaslab_init()`). */
 function trimmed(at: number, bytes: number, grid: number): number {
   const start = at * bytes;
   return roundDown(bytes - (roundUp(start, grid) - start), grid);
 }
 
-/** After so many metaslabs one begins on the grid again. */
+/** Number of metaslabs after which the alignment pattern repeats. */
 function period(bytes: number, grid: number): number {
   let count = 1;
   while ((count * bytes) % grid !== 0) count++;
   return count;
 }
 
-/** What blocks can use of so many metaslabs of this size. */
+/** Usable space of `count` metaslabs of `bytes` each. */
 export function metaslabSpace({ layout, sectorBytes }: Geometry, count: number, bytes: number): Metaslabs {
   const grid = layout.type === 'draid' ? (layout.data + layout.parity) * sectorBytes : sectorBytes;
   const round = period(bytes, grid);

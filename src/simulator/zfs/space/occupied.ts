@@ -1,4 +1,4 @@
-/** What incompressible data of one object really occupies, metadata included. */
+/** Calculates the space that an incompressible file or volume occupies, metadata included. */
 
 import { DIRECT, indirectBlocks } from '../blocks/indirect-blocks.ts';
 import { datasetTables, type MetadataBlock, storedBytes } from '../blocks/metadata-blocks.ts';
@@ -16,7 +16,7 @@ export interface Written {
 export interface Occupied {
   /** Parity and padding included. */
   readonly rawBytes: number;
-  /** As the data set counts it. */
+  /** As charged to the dataset. */
   readonly referencedBytes: number;
   /** Before parity and copies. */
   readonly logicalBytes: number;
@@ -36,7 +36,7 @@ function metadataOf({ kind, blocks }: Written): readonly MetadataBlock[] {
   ];
 }
 
-/** Space, in bytes, of a data set that holds one object of so many incompressible blocks; of a new one with 0 blocks. */
+/** Space in bytes of a dataset with one object of incompressible blocks. Pass 0 blocks for an empty dataset. */
 export function occupiedSpace(geometry: Geometry, written: Written): Occupied {
   const { blocks, blockBytes } = written;
   const grain = grainOf([geometry]);

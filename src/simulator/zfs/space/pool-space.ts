@@ -1,4 +1,4 @@
-/** What the vdevs of a new pool add up to. */
+/** Calculates a pool's raw, reserved (slop) and usable space from its vdevs. */
 
 import type { Geometry, TopLevelVdev } from '../vdev/layout.ts';
 import { deflatedBytes } from './allocation.ts';
@@ -7,7 +7,7 @@ import { GIB, MIB } from './rounding.ts';
 
 /** The default of `spa_slop_shift`: one part in 32 is held back. */
 export const SLOP_SHIFT = 5;
-/** The limits of what is held back; of a tiny pool at most half. */
+/** Bounds of the slop space. It takes at most half of a tiny pool. */
 const SLOP = { most: 128 * GIB, least: 128 * MIB, tinyPart: 2 } as const;
 /** A vdev with more metaslabs than this sets one aside for the intent log. */
 const LOG_FROM = 64;
@@ -15,9 +15,9 @@ const LOG_FROM = 64;
 export interface PoolSpace {
   /** Raw, parity included: SIZE of `zpool list`. */
   readonly sizeBytes: number;
-  /** The rest as data sets count it. Set aside for the embedded log: */
+  /** Reserved for the embedded log. This and the following sizes exclude parity, as in `zfs list`. */
   readonly embeddedLogBytes: number;
-  /** What all metaslabs hold but for that log. */
+  /** Capacity of the data metaslabs without the embedded log. */
   readonly blockBytes: number;
   readonly slopBytes: number;
   /** `used` + `available` of the pool's root. */
@@ -32,14 +32,17 @@ export function slopBytes(blockBytes: number, embeddedLogBytes = 0, shift = SLOP
 }
 
 export interface VdevSpace {
-  /** Its shape when it was created. */
+  /** The vdev's geometry at creation. */
   readonly created: Geometry;
   readonly metaslabs: Metaslabs;
-  /** `special` and `dedup` count for SIZE, and their embedded logs for the slop; data sets do not see their space. */
+  /**
+   * `special` and `dedup` vdevs count towards SIZE, and their embedded logs towards the slop, but add no usable
+   * space.
+   */
   readonly holds: 'data' | 'metadata';
 }
 
-/** What the vdevs of a pool add up to, in bytes; log vdevs are not among them. */
+/** Sums the space of a pool's vdevs, in bytes. Do not pass log vdevs. */
 export function spaceOfVdevs(vdevs: readonly VdevSpace[], slopShift = SLOP_SHIFT): PoolSpace {
   let [sizeBytes, embeddedLogBytes, blockBytes] = [0, 0, 0];
   for (const { created, metaslabs, holds } of vdevs) {

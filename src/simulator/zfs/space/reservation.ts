@@ -2,9 +2,9 @@ import type { Geometry } from '../vdev/layout.ts';
 import { allocatedBytes, referenceUnits } from './allocation.ts';
 import { KIB } from './rounding.ts';
 
-/** Pointers in an indirect block, size of one uncompressed, and what each volume has besides its tree. */
+/** Pointers per indirect block, its uncompressed size, and a volume's fixed number of other metadata blocks. */
 const [POINTERS, INDIRECT, OWN_BLOCKS] = [1024, 128 * KIB, 7] as const;
-/** 128 KiB per 512: what scales a volume to the block that space is counted by. */
+/** Converts reference units to bytes: the 128 KiB reference block divided by 512. */
 const SCALE = 256;
 const MOST_COPIES = 3;
 
@@ -17,7 +17,7 @@ export interface Volume {
   readonly copies: number;
 }
 
-/** Data of the volume in a vdev with parity, as data sets count it. */
+/** Bytes charged for the volume's data on a vdev with parity. */
 function scaledBytes(geometry: Geometry, blocks: number, blockBytes: number): number {
   return Math.floor((blocks * allocatedBytes(geometry, blockBytes)) / referenceUnits(geometry)) * SCALE;
 }

@@ -1,4 +1,4 @@
-/** What `zpool list` counts: raw space of a pool and of its top-level vdevs. */
+/** Raw space of a pool and its top-level vdevs, as shown by `zpool list`. */
 import { isEnabled } from '../features.ts';
 import type { Pool } from '../types.ts';
 import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
@@ -19,7 +19,7 @@ export interface RawSpace {
   readonly capacity: number;
   /** Percent, see fragmentation.ts; undefined in a pool whose space maps have no histograms (`ZFS_FRAG_INVALID`). */
   readonly fragmentation: number | undefined;
-  /** What it could grow by `zpool online -e`. */
+  /** Space that `zpool online -e` would add. */
   readonly expandableBytes: number;
 }
 
@@ -27,7 +27,7 @@ function metaslabsOfTop(top: TopLevel): Metaslabs {
   return metaslabSpace(createdGeometry(top), top.metaslabs, 2 ** top.metaslabShift);
 }
 
-/** What the vdevs of a live pool add up to: SIZE, slop and what data sets can use, in bytes. */
+/** SIZE, slop and usable space of an existing pool, in bytes. */
 export function livePoolSpace(pool: Pool): PoolSpace {
   return spaceOfVdevs(
     liveTopLevels(pool, 'normal', 'special', 'dedup').map((top) => ({
@@ -40,8 +40,8 @@ export function livePoolSpace(pool: Pool): PoolSpace {
 }
 
 /**
- * Bytes that whole metaslabs would add if the vdev used its devices to their end. Below 0 for one that could not be
- * opened: it is told of as a huge unsigned number.
+ * Bytes in whole metaslabs that expanding the vdev would add. Negative for a vdev that could not be opened, which is
+ * displayed as a huge unsigned number.
  */
 function expandableBytes({ metaslabShift, largestBytes, spaceBytes }: TopLevel): number {
   return roundDown(largestBytes - spaceBytes, 2 ** metaslabShift);
@@ -84,7 +84,7 @@ function rawSpace(
   };
 }
 
-/** One top-level vdev; a log holds nothing that lasts. */
+/** Raw space of one top-level vdev. A log vdev has no permanent allocations. */
 export function topLevelSpace(pool: Pool, top: TopLevel): RawSpace {
   const used = usedSpace(pool).get(top.id) ?? [];
   const { totalBytes } = metaslabsOfTop(top);
@@ -92,7 +92,7 @@ export function topLevelSpace(pool: Pool, top: TopLevel): RawSpace {
   return rawSpace(totalBytes, lengthOf(used), fragmentation, expandableBytes(top));
 }
 
-/** The pool: the sum of its data, special and dedup vdevs; FRAG of those for data (`metaslab_class_fragmentation()`). */
+/** Sums the pool's data, special and dedup vdevs. FRAG covers only data vdevs (`metaslab_class_fragmentation()`). */
 export function poolRawSpace(pool: Pool): RawSpace {
   const used = usedSpace(pool);
   let [size, allocated, expandable] = [0, 0, 0];

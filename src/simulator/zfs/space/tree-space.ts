@@ -1,15 +1,15 @@
-/** How much space a data set's head and snapshots take, together and alone. */
+/** Space used by a dataset's head and snapshots, shared and unique. */
 import type { BlockRun, ObjectTree, StoredObject } from '../blocks/types.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 import { lengthOf, subtractRanges } from './ranges.ts';
 import { runsOf } from './used-space.ts';
 
 export interface TreeSpace {
-  /** As data sets count it: scaled by the deflate ratio, all copies. */
+  /** As charged to the dataset: all copies, scaled by the deflate ratio. */
   readonly chargedBytes: number;
   /** Before compression and copies. */
   readonly logicalBytes: number;
-  /** Before copies, after compression; the ratio of both is compressratio. */
+  /** One copy after compression. `logicalBytes` divided by this is `compressratio`. */
   readonly physicalBytes: number;
 }
 
@@ -39,7 +39,7 @@ function sum(runs: Iterable<BlockRun>): TreeSpace {
 
 const referenced = new WeakMap<ObjectTree, TreeSpace>();
 
-/** Everything the tree refers to, whoever else does. */
+/** Space that the tree references, including shared blocks. */
 export function referencedSpace(tree: ObjectTree): TreeSpace {
   const found = referenced.get(tree) ?? sum(runsOf(tree));
   referenced.set(tree, found);
@@ -92,7 +92,7 @@ function* runsNotIn(tree: ObjectTree, other: ObjectTree): Generator<readonly [Bl
   }
 }
 
-/** What the tree refers to that was born after `afterTxg` and that `next` does not have. */
+/** Space of the tree's blocks that were born after `afterTxg` and are not in `next`. */
 export function spaceNotIn(tree: ObjectTree, next: ObjectTree, afterTxg: number): TreeSpace {
   let total = NOTHING;
   for (const [run, count] of runsNotIn(tree, next)) {
@@ -101,7 +101,7 @@ export function spaceNotIn(tree: ObjectTree, next: ObjectTree, afterTxg: number)
   return total;
 }
 
-/** What the tree refers to that was born after `afterTxg`. */
+/** Space of the tree's blocks that were born after `afterTxg`. */
 export function spaceBornAfter(tree: ObjectTree, afterTxg: number): TreeSpace {
   let total = NOTHING;
   for (const run of runsOf(tree)) {
@@ -110,7 +110,7 @@ export function spaceBornAfter(tree: ObjectTree, afterTxg: number): TreeSpace {
   return total;
 }
 
-/** What would be freed if this snapshot alone were destroyed: USED of `zfs list -t snapshot`. */
+/** Bytes freed by destroying only this snapshot: USED in `zfs list -t snapshot`. */
 export function snapshotUsed({ snapshots, head }: Dataset, snapshot: Snapshot): number {
   const at = snapshots.indexOf(snapshot);
   const previousTxg = snapshots[at - 1]?.createTxg ?? 0;
@@ -118,8 +118,8 @@ export function snapshotUsed({ snapshots, head }: Dataset, snapshot: Snapshot): 
 }
 
 /**
- * What only the snapshots hold, all together: usedbysnapshots. A block that went away between two snapshots is in the
- * older one and not in the next, whoever had it first.
+ * Space held only by snapshots (`usedbysnapshots`). Each block is counted once, for the last snapshot that references
+ * it.
  */
 export function spaceOfSnapshots({ snapshots, head }: Dataset, originTxg: number): TreeSpace {
   return snapshots.reduce(

@@ -1,4 +1,4 @@
-/** Which space of a pool is taken: the union of everything that a head, a snapshot or the checkpoint refers to. */
+/** A pool's allocated space: the union of all blocks that a head, a snapshot or the checkpoint references. */
 import type { BlockRun, ObjectTree } from '../blocks/types.ts';
 import type { Pool, PoolContent } from '../types.ts';
 import type { Range } from '../vdev/types.ts';
@@ -15,7 +15,7 @@ export function treesOf(content: PoolContent): ReadonlySet<ObjectTree> {
   return trees;
 }
 
-/** Every run a tree refers to: data, indirect blocks and the data set's own tables. */
+/** Every run a tree references: data, indirect blocks and the dataset's own tables. */
 export function* runsOf(tree: ObjectTree): Generator<BlockRun> {
   yield* tree.metadata;
   for (const object of Object.values(tree.objects)) {
@@ -45,7 +45,7 @@ function usedBy(content: PoolContent): UsedSpace {
   return new Map([...ranges].map(([vdev, list]) => [vdev, normaliseRanges(list)]));
 }
 
-/** A content is replaced, never changed: what was worked out for it holds as long as it is there. */
+/** `PoolContent` is immutable, so results can be cached by identity. */
 const known = new WeakMap<PoolContent, UsedSpace>();
 
 function contentSpace(content: PoolContent): UsedSpace {

@@ -1,4 +1,4 @@
-/** A tree that is put together from the records of a stream, on top of what was there before. */
+/** Builds a dataset's file tree by applying the records of a send stream to a base tree. */
 import { byteLength, overwriteContent, resizeContent, zeroContent } from '../../os/files/content.ts';
 import type { BlockRun, ObjectTree, StoredObject } from '../blocks/types.ts';
 import { newObject } from '../dataset/tree-change.ts';
@@ -12,7 +12,7 @@ interface Placed {
   readonly object: StoredObject;
 }
 
-/** Blocks of the object that are a hole in what arrives. */
+/** Existing blocks that the stream turns into holes. */
 function holesIn(runs: readonly BlockRun[], present: Ranges): Ranges {
   const had = normaliseRanges(runs.map(({ first, count }) => ({ from: first, to: first + count })));
   return subtractRanges(had, present);
@@ -32,7 +32,7 @@ function withHoles(object: StoredObject, holes: Ranges): StoredObject {
 export class ArrivingTree {
   readonly #base: ObjectTree;
   readonly #objects = new Map<number, Placed>();
-  /** The paths that the stream has given out, with the id of their object. */
+  /** Object ids by the paths that the stream has assigned. */
   readonly #owners = new Map<string, number>();
 
   constructor(base: ObjectTree) {
@@ -40,7 +40,7 @@ export class ArrivingTree {
     for (const [path, object] of Object.entries(base.objects)) this.#objects.set(object.id, { path, object });
   }
 
-  /** Attributes and length of an object; what it had and has no more is given up. */
+  /** Applies an object record: sets attributes and size, and frees blocks that are no longer present. */
   place(record: ObjectRecord, nowMs: number): void {
     const { id, path, type, mode, owner, group } = record;
     const { blockBytes, sizeBytes, target } = record;
@@ -57,7 +57,7 @@ export class ArrivingTree {
     this.#owners.set(path, id);
   }
 
-  /** Blocks of an object. */
+  /** Applies a write record. */
   write({ object: id, at, content }: WriteRecord): void {
     const found = this.#objects.get(id);
     if (!found) return;

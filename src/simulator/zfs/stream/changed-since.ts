@@ -1,4 +1,4 @@
-/** Was a data set written to since a snapshot of it? (`dsl_dataset_modified_since_snap()`) */
+/** Detects changes to a dataset since a snapshot (`dsl_dataset_modified_since_snap()`). */
 import type { ObjectTree } from '../blocks/types.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 
@@ -8,7 +8,7 @@ function areSame(a: ObjectTree, b: ObjectTree): boolean {
   return one.length === Object.keys(other).length && one.every(([path, object]) => other[path] === object);
 }
 
-/** True when anything of the head is not what the snapshot has, be it only the time of an access. */
+/** True if the head differs from the snapshot, even if only in an access time. */
 export function hasChangedSince({ head }: Pick<Dataset, 'head'>, { tree }: Pick<Snapshot, 'tree'>): boolean {
   return !areSame(head, tree);
 }

@@ -1,13 +1,13 @@
-/** Under which name a stream is received. */
+/** Derives the destination name of a received stream. */
 
 export interface Naming {
-  /** As typed: a data set, or a snapshot's full name. */
+  /** The command's argument: a dataset or a full snapshot name. */
   readonly target: string;
-  /** `d`: the sent name without its pool is put below; `e`: its last part. */
+  /** `-d` appends the sent name without its pool to the target; `-e` appends only its last component. */
   readonly below?: 'd' | 'e';
 }
 
-/** `pool/fs@snap` that a stream of `toName` becomes. `topmost`: the data set that the package begins with. */
+/** Returns the `pool/fs@snap` that the sent snapshot `toName` becomes. `topmost` is the package's root dataset. */
 export function destinationOf({ target, below }: Naming, toName: string, topmost: string): string {
   if (below === undefined) return target.includes('@') ? target : target + toName.slice(topmost.length);
   if (below === 'd') {

@@ -1,8 +1,8 @@
-/** Records as the content of a stream, and back. */
+/** Encodes and decodes the records of a send stream. */
 import { byteLength, joinContent, piecesOf, recordContent, sliceContent } from '../../os/files/content.ts';
 import { RECORD_BYTES, recordBytes, type StreamRecord, type WriteRecord } from './records.ts';
 
-/** A checksum of a text, so that what somebody made up or damaged is not taken for a record. */
+/** A checksum that detects forged or corrupted records. */
 function checksum(text: string): number {
   let [a, b] = [0x811c9dc5, 5381];
   for (let i = 0; i < text.length; i++) {
@@ -25,7 +25,7 @@ function encodeOne(record: StreamRecord): string {
   );
 }
 
-/** A stream, or a part of one. */
+/** Encodes a stream or part of one. */
 export function encodeRecords(records: readonly StreamRecord[]): string {
   return joinContent(...records.map(encodeOne));
 }
@@ -51,16 +51,16 @@ export interface ReadRecord {
   readonly bytes: number;
 }
 
-/** What a reader gets from a stream, up to the place where it stops making sense. */
+/** The records of a stream, up to the first invalid one. */
 export interface ReadStream {
   readonly records: readonly ReadRecord[];
   readonly end:
     | 'complete'
-    /** It ends in the middle of something. */
+    /** The stream ends within a record. */
     | 'truncated'
-    /** What follows is no record. */
+    /** The remaining data is not a valid record. */
     | 'damaged';
-  /** Bytes of what is no whole record. */
+  /** Bytes left undecoded. */
   readonly restBytes: number;
 }
 
@@ -76,7 +76,7 @@ function firstBlocks({ content, blockBytes }: WriteRecord, blocks: number): stri
   return sliceContent(content, 0, blocks * blockBytes);
 }
 
-/** Reads a stream up to its end or to the first place that is no record. */
+/** Decodes a stream up to its end or the first invalid record. */
 export function readStream(content: string): ReadStream {
   const records: ReadRecord[] = [];
   const pieces = piecesOf(content);

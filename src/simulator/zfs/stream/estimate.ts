@@ -1,16 +1,16 @@
-/** How large a stream will be, as `zfs send -nv` estimates it (`dmu_send_estimate_fast()`). */
+/** Estimates a stream's size as `zfs send -nv` does (`dmu_send_estimate_fast()`). */
 import type { ObjectTree } from '../blocks/types.ts';
 import { spaceBornAfter } from '../space/tree-space.ts';
 import { RECORD_BYTES } from './records.ts';
 
 /** A pointer in an indirect block, which is not sent. */
 const POINTER_BYTES = 128;
-/** Begin and end. */
+/** The begin and end records. */
 const FRAME_RECORDS = 2;
 
 export interface Estimated {
   readonly tree: ObjectTree;
-  /** Only what was born later. */
+  /** Only blocks born after this transaction group count. */
   readonly sinceTxg: number;
   /** recordsize or volblocksize: all blocks are taken to have it. */
   readonly blockBytes: number;
@@ -18,7 +18,7 @@ export interface Estimated {
   readonly isCompressed: boolean;
 }
 
-/** Bytes. Metadata counts as data here, and a pointer for each block is taken off again. */
+/** Metadata is counted as data, so one pointer per block is subtracted again. */
 export function estimatedBytes({ tree, sinceTxg, blockBytes, isCompressed }: Estimated): number {
   const { logicalBytes, physicalBytes } = spaceBornAfter(tree, sinceTxg);
   const blocks = Math.floor(logicalBytes / blockBytes);

@@ -2,7 +2,7 @@ import type { StoredObject } from '../blocks/types.ts';
 
 type Times = Pick<StoredObject, 'modifiedAtMs' | 'changedAtMs' | 'accessedAtMs'>;
 
-/** The times of an object, which travel with it. */
+/** Extracts the timestamps that a send stream carries for an object. */
 export function timesOf({ modifiedAtMs, changedAtMs, accessedAtMs }: Times): Times {
   return {
     modifiedAtMs,

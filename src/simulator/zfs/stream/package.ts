@@ -1,4 +1,4 @@
-/** Which streams `zfs send -R` and `-I` put together, and what stands at their head (libzfs_sendrecv.c). */
+/** Plans the stream package of `zfs send -R` and `-I`: its header and the streams it contains (libzfs_sendrecv.c). */
 import { datasetNamed, snapshotOf, subtree } from '../dataset/lookup.ts';
 import { isAtOrBelow } from '../dataset/names.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
@@ -8,14 +8,14 @@ import type { SendSource } from './send.ts';
 import type { SendRefusal } from './send-refusal.ts';
 
 export interface PackageRequest {
-  /** Topmost data set. */
+  /** The root dataset of the package. */
   readonly dataset: string;
-  /** Short names. */
+  /** Snapshot names without the dataset. */
   readonly toSnapshot: string;
   readonly fromSnapshot?: string;
   /** `-R` */
   readonly isReplicated: boolean;
-  /** `-I`, or `-R` without a source: all snapshots on the way. */
+  /** `-I`, or `-R` without a source: include all intermediate snapshots. */
   readonly hasAll: boolean;
   /** `-p`; `-R` has it as well. */
   readonly hasProperties: boolean;
@@ -34,11 +34,11 @@ export interface PlannedStream {
   /** `pool/fs@snap` */
   readonly name: string;
   readonly source?: SendSource;
-  /** Short name of the source, as it is told of. */
+  /** Short name of the source, for messages. */
   readonly sourceName?: string;
 }
 
-/** Something of the package that cannot be sent; the rest is. */
+/** A part of the package that is skipped while the rest is sent. */
 export type PackageWarning =
   | { readonly rule: 'package.absent'; readonly name: string }
   | { readonly rule: 'package.source-absent'; readonly name: string; readonly source: string }
@@ -54,13 +54,13 @@ function sourceOf({ guid, createTxg, tree }: Snapshot, isOrigin: boolean): SendS
   return { guid, createTxg, tree, isOrigin };
 }
 
-/** Data sets that are part of the package, parents first. */
+/** The package's datasets, parents first. */
 function members(pool: Pool, { dataset, isReplicated, excluded }: PackageRequest): readonly string[] {
   if (!isReplicated) return [dataset];
   return subtree(pool, dataset).filter((name) => !excluded.some((other) => isAtOrBelow(name, other)));
 }
 
-/** Values set here or received: what a stream hands on. */
+/** The local and received property values that a stream carries. */
 function sentProperties({ properties, received }: Dataset): Readonly<Record<string, string>> {
   const { volsize: _, volblocksize: __, ...others } = { ...received, ...properties };
   return others;
@@ -89,7 +89,7 @@ function sentDataset(pool: Pool, name: string, request: PackageRequest): SentDat
   };
 }
 
-/** Snapshots of others in the package that were cloned from: they go along even where only two are asked for. */
+/** Whether a dataset in the package is a clone of this snapshot. Such snapshots are sent even without `-I`. */
 function isOriginOf(pool: Pool, all: readonly string[], snapshot: string): boolean {
   return all.some((name) => datasetNamed(pool, name).origin === snapshot);
 }
@@ -151,7 +151,7 @@ function packageRefusal(
   return undefined;
 }
 
-/** What is sent, in order: parents before children, clones after what they were cloned from. */
+/** Plans the streams in order: parents before children, origins before clones. */
 export function planPackage(
   pool: Pool,
   request: PackageRequest,
@@ -181,7 +181,7 @@ export function planPackage(
   };
 }
 
-/** A clone comes after the data set it was made from. */
+/** Orders datasets so that each clone follows its origin. */
 function cloneOrder(pool: Pool, all: readonly string[]): readonly string[] {
   const ordered: string[] = [];
   const visit = (name: string): void => {

@@ -1,10 +1,10 @@
-/** Reads a resume token back. */
+/** Parses resume tokens. */
 import type { ResumeToken } from './token.ts';
 import { readFromZlib, unpackValues, wordSum } from './token-bytes.ts';
 
 export type TokenProblem = 'format' | 'version' | 'checksum' | 'content';
 
-/** What a token says, or what is wrong with it (`zfs_send_resume_token_to_nvlist()`). */
+/** Decodes a token or reports why it is invalid (`zfs_send_resume_token_to_nvlist()`). */
 export function readToken(
   text: string,
 ):

@@ -22,7 +22,7 @@ import { tokenText } from './token.ts';
 
 /** Properties that come with a stream or are given with `-o` and `-x`. */
 export interface ReceivedProperties {
-  /** Absent in a stream without properties: what there is stays. */
+  /** Absent if the stream has no properties; the existing ones are then kept. */
   readonly received?: Readonly<Record<string, string>>;
   readonly local: Readonly<Record<string, string>>;
 }
@@ -35,7 +35,7 @@ export interface ReceiveOptions {
   readonly isLeftUnmounted: boolean;
 }
 
-/** Bytes that the blocks of a stream will take, but for parity. */
+/** Bytes that the stream's blocks will take, without parity. */
 function neededBytes({ body }: Substream, pool: Pool, dataset: string): number {
   const isCompressed = propertyValue(pool, dataset, 'compression') !== 'off';
   return body.reduce(
@@ -66,7 +66,7 @@ function spaceRefusal(
     : { rule: 'receive.quota', name: dataset, stage };
 }
 
-/** What there is when everything of the stream is in its place; the very same tree when it brings nothing. */
+/** Applies the stream to the base tree. Returns the same tree object if nothing changes. */
 function arrived(ctx: ZfsContext, { base }: ReceivePlan, { begin, body, state }: Substream): ObjectTree {
   const isSame = body.length === 0 && begin.ids.length === Object.keys(base.objects).length;
   if (isSame && base.metadata.length > 0) return base;
@@ -78,7 +78,7 @@ function arrived(ctx: ZfsContext, { base }: ReceivePlan, { begin, body, state }:
   return state === 'whole' ? tree.tree(begin.ids, begin.nextObjectId) : tree.tree();
 }
 
-/** Where the stream broke off: the last block that is complete. */
+/** Builds a resume token that points to the last complete block. */
 function resumeToken({ begin, body, bytes }: Substream, before: number): string {
   const last = body.at(-1);
   const lastWrite = last?.kind === 'write' ? last : undefined;
@@ -113,7 +113,7 @@ function ownProperties(
   return { volsize: String(volume.bytes), volblocksize: String(volume.blockBytes), ...local };
 }
 
-/** The data set with what has arrived, before it has its snapshot. */
+/** The destination dataset with its new properties, before the data and snapshot are added. */
 function receivingDataset(
   ctx: ZfsContext,
   plan: ReceivePlan,
@@ -150,7 +150,7 @@ function newSnapshot(plan: ReceivePlan, begin: BeginRecord, tree: ObjectTree): S
   };
 }
 
-/** Keeps what has come of a stream that broke off, so that it can be gone on with. */
+/** Saves the state of an interrupted receive and returns its resume token. */
 function keepPart(
   ctx: ZfsContext,
   host: string,
@@ -187,7 +187,7 @@ function failed(
   return { rule, stage: options.stage, ...(token === undefined ? {} : { token }) };
 }
 
-/** Carries out a plan. Undefined when the snapshot is there. */
+/** Executes a receive plan. Returns a refusal, or undefined on success. */
 export function receiveOne(
   ctx: ZfsContext,
   host: string,

@@ -1,4 +1,4 @@
-/** What receiving a stream would do, or why it is refused: the checks of `zfs_receive_one()` and of the kernel, in order. */
+/** Validates and plans a receive, with the checks of `zfs_receive_one()` and the kernel in their original order. */
 import type { ObjectTree } from '../blocks/types.ts';
 import { isLocked } from '../dataset/encryption-state.ts';
 import { clonesOf, poolRefusal } from '../dataset/lookup.ts';
@@ -16,7 +16,7 @@ export interface ReceiveFlags {
   readonly isForced: boolean;
   /** `-s` */
   readonly isResumable: boolean;
-  /** Last snapshot of the package, if it is one that is received with `-R`. */
+  /** The stream is part of a replication package (`zfs send -R`). */
   readonly isInPackage: boolean;
 }
 
@@ -25,19 +25,19 @@ export interface ReceivePlan {
   readonly dataset: string;
   /** Short name. */
   readonly snapshot: string;
-  /** The data set is made by it. */
+  /** The receive creates the dataset. */
   readonly isNew: boolean;
-  /** What is there of it already. */
+  /** The existing tree that the stream is applied to. */
   readonly base: ObjectTree;
-  /** Of a clone. */
+  /** The origin snapshot, if a clone is received. */
   readonly origin?: string;
-  /** Snapshots of the data set that stay, oldest first. */
+  /** Existing snapshots that are retained, oldest first. */
   readonly kept: readonly Snapshot[];
 }
 
 export type Planned =
   | { readonly ok: true; readonly plan: ReceivePlan }
-  /** It has come before. */
+  /** The snapshot `known` was already received. */
   | { readonly ok: true; readonly plan?: undefined; readonly known: string }
   | { readonly ok: false; readonly refusal: ReceiveRefusal };
 
@@ -63,7 +63,7 @@ function isNewFileSystem({ fromGuid, isClone, resume }: BeginRecord): boolean {
   return (fromGuid === undefined || isClone === true) && resume === undefined;
 }
 
-/** The snapshot of any data set of the pool that has this guid. */
+/** Finds the snapshot with this GUID anywhere in the pool. */
 function snapshotByGuid(pool: Pool, guid: string | undefined): readonly [string, Snapshot] | undefined {
   for (const [name, { snapshots }] of Object.entries(pool.content.datasets)) {
     const found = snapshots.find((snapshot) => snapshot.guid === guid);
@@ -72,7 +72,7 @@ function snapshotByGuid(pool: Pool, guid: string | undefined): readonly [string,
   return undefined;
 }
 
-/** Why nothing may be made under this name. */
+/** Returns the reason why the destination cannot be created, if there is one. */
 function newPlaceRefusal(arrival: Arrival, pool: Pool | undefined): ReceiveRefusal | undefined {
   const { dataset, begin, stage } = arrival;
   const parent = parentName(dataset);
@@ -110,7 +110,7 @@ function planNew(arrival: Arrival, pool: Pool | undefined): Planned {
   return { ok: true, plan: { pool, dataset, snapshot, isNew: true, kept: [], ...fresh } };
 }
 
-/** Why an existing data set may not be overwritten by a full stream. */
+/** Returns the reason why a full stream cannot overwrite the dataset, if there is one. */
 function overwriteRefusal(
   { begin, dataset, flags, stage }: Arrival,
   pool: Pool,
@@ -138,7 +138,7 @@ function planOverwrite(arrival: Arrival, pool: Pool, existing: Dataset): Planned
   return { ok: true, plan: { pool, dataset, snapshot, isNew: false, kept: [], ...fresh } };
 }
 
-/** Snapshots that a forced receive gives up, unless something holds them. */
+/** The first of these snapshots with a hold or a clone, which a forced receive cannot destroy. */
 function heldAmong(pool: Pool, dataset: string, given: readonly Snapshot[]): string | undefined {
   return given
     .filter(({ holds, name }) => {
@@ -187,7 +187,7 @@ function stageOf(begin: BeginRecord): ReceiveStage {
   return isNewFileSystem(begin) ? 'new' : 'incremental';
 }
 
-/** What receiving this stream under that name would do. */
+/** Plans receiving a stream into `destination`, without changing anything. */
 export function planReceive(
   ctx: ZfsContext,
   host: string,

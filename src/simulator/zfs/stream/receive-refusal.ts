@@ -1,15 +1,15 @@
 /** Why a stream cannot be received (`zfs_receive_one()`, `dmu_recv_begin_check()`). */
 
-/** How far it had come: programs begin their sentence with it. */
+/** The kind of stream, if already known. It selects the prefix of the error message. */
 export type ReceiveStage = 'any' | 'new' | 'incremental' | 'resume';
 
 type Reason =
-  /** Nothing, or less than a record. */
+  /** The input is shorter than one record. */
   | { readonly rule: 'receive.no-stream' }
   | { readonly rule: 'receive.bad-magic' }
   | { readonly rule: 'receive.prefix-missing'; readonly name: string }
   | { readonly rule: 'receive.snapshot-with-prefix' }
-  /** A full stream onto a data set that exists. */
+  /** The destination of a full stream already exists. */
   | { readonly rule: 'receive.exists'; readonly name: string }
   | { readonly rule: 'receive.has-snapshots'; readonly snapshot: string }
   | { readonly rule: 'receive.root-volume'; readonly name: string }
@@ -24,10 +24,10 @@ type Reason =
   /** The snapshot that the stream builds on is not there. */
   | { readonly rule: 'receive.no-match'; readonly name: string }
   | { readonly rule: 'receive.modified'; readonly name: string }
-  /** What an earlier receive left has to be resumed or given up first. */
+  /** An interrupted receive must be resumed or aborted first. */
   | { readonly rule: 'receive.partial'; readonly name: string }
   | { readonly rule: 'receive.snapshot-exists'; readonly name: string }
-  /** `token`: what there is was kept, and this goes on with it. */
+  /** `token` is set if the partial state was saved for resuming. */
   | { readonly rule: 'receive.incomplete'; readonly token?: string }
   | { readonly rule: 'receive.damaged'; readonly token?: string }
   | { readonly rule: 'receive.quota'; readonly name: string }

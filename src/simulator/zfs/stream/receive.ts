@@ -42,7 +42,7 @@ export interface Received {
 export interface ReceiveResult {
   readonly received: readonly Received[];
   readonly refusal?: ReceiveRefusal;
-  /** Pools that were changed. */
+  /** The destination pool, which may have changed. */
   readonly pool?: Pool;
 }
 
@@ -57,7 +57,7 @@ function poolOf({ ctx, host, request }: Receiving): Pool | undefined {
   return poolByName(ctx.world, host, poolNameOf(request.target));
 }
 
-/** What the package tells of the data set that this snapshot is of. */
+/** The properties that the package carries for this snapshot's dataset. */
 function sentProperties(
   head: PackageRecord | undefined,
   begin: BeginRecord,
@@ -85,7 +85,7 @@ function topmostOf({ parts }: Receiving, begin: BeginRecord): string {
   return (parts.head?.toName ?? begin.toName).split('@', 1)[0] ?? '';
 }
 
-/** `-d`: data sets on the way to the destination are made. */
+/** `-d`: creates missing ancestors of the destination. */
 function makeParents({ ctx, host, request }: Receiving, destination: string): void {
   const parent = parentName(destination.split('@', 1)[0] ?? '');
   const pool = poolByName(ctx.world, host, poolNameOf(destination));
@@ -172,7 +172,7 @@ function takeAll(receiving: Receiving): ReceiveResult {
   return { received, ...changed };
 }
 
-/** Receives everything that a stream brings, up to the first thing that is refused. */
+/** Receives all snapshots in a stream, stopping at the first refusal. */
 export function receiveStream(
   ctx: ZfsContext,
   host: string,
@@ -187,7 +187,7 @@ export function receiveStream(
   if (parts === 'nothing') return { received: [], refusal: { rule: 'receive.no-stream', stage: 'any' } };
   if (parts === 'no-stream') return { received: [], refusal: { rule: 'receive.bad-magic', stage: 'any' } };
   const pool = poolOf(receiving);
-  // What comes is written as it comes: a pool that cannot is found out before the end.
+  // A real receive writes continuously, so sync now to detect an unwritable pool early.
   if (pool && (pool.onDisk || unwritable(ctx.world, host, pool))) syncPool(ctx, pool);
   return takeAll(receiving);
 }

@@ -1,6 +1,6 @@
-/** What a stream of `zfs send` is made of (zfs_ioctl.h's `dmu_replay_record`), as plain data. */
+/** The record types of a `zfs send` stream (`dmu_replay_record` in zfs_ioctl.h). */
 
-/** What a raw stream tells of the key that its data is encrypted with. */
+/** The encryption parameters carried by a raw stream. */
 export interface SentKey {
   readonly suite: string;
   readonly keyFormat: 'passphrase' | 'hex' | 'raw';
@@ -8,10 +8,10 @@ export interface SentKey {
   readonly keyDigest: string;
 }
 
-/** Where a stream goes on that was cut off before. */
+/** The position at which an interrupted stream resumes. */
 export interface ResumePoint {
   readonly object: number;
-  /** In bytes of the object. */
+  /** Byte offset within the object. */
   readonly offset: number;
 }
 
@@ -23,17 +23,16 @@ export interface BeginRecord {
   readonly toGuid: string;
   /** Absent in a full stream. */
   readonly fromGuid?: string;
-  /** The source is in another data set: what is received is a clone. */
+  /** The source is in another dataset, so the receiver creates a clone. */
   readonly isClone?: true;
   readonly type: 'filesystem' | 'volume';
   readonly createdAtMs: number;
-  /** Properties of the snapshot; of a volume its size and block size. */
   readonly snapshotProperties: Readonly<Record<string, string>>;
   readonly volume?: { readonly bytes: number; readonly blockBytes: number };
-  /** Ids of all objects that the snapshot has: others are given up. */
+  /** Ids of all objects in the snapshot. The receiver frees the others. */
   readonly ids: readonly number[];
   readonly nextObjectId: number;
-  /** Blocks come compressed (`-c`) or encrypted (`-w`) as they lie on disk. */
+  /** Blocks are sent as stored on disk: compressed (`-c`) or encrypted (`-w`). */
   readonly isCompressed?: true;
   readonly key?: SentKey;
   readonly resume?: ResumePoint;
@@ -55,7 +54,7 @@ export interface ObjectRecord {
   readonly sizeBytes: number;
   /** Target of a symlink. */
   readonly target?: string;
-  /** Blocks that it has; what lies between is a hole. */
+  /** Ranges of existing blocks; the gaps are holes. */
   readonly present: readonly (readonly [from: number, to: number])[];
 }
 
@@ -63,10 +62,10 @@ export interface ObjectRecord {
 export interface WriteRecord {
   readonly kind: 'write';
   readonly object: number;
-  /** In bytes of the object; whole blocks. */
+  /** Byte offset within the object, aligned to blocks. */
   readonly at: number;
   readonly blockBytes: number;
-  /** Of one block in the stream: less than `blockBytes` where it is sent compressed. */
+  /** Stream bytes per block; less than `blockBytes` if compressed. */
   readonly sentBytes: number;
   readonly content: string;
 }
@@ -75,7 +74,7 @@ export interface EndRecord {
   readonly kind: 'end';
 }
 
-/** A data set in the head of a package: what `-R` and `-p` tell of it. */
+/** A dataset's entry in the package header (`-R`, `-p`). */
 export interface SentDataset {
   readonly name: string;
   readonly guid: string;
@@ -93,7 +92,7 @@ export interface SentDataset {
 /** Begins a package of several streams. */
 export interface PackageRecord {
   readonly kind: 'package';
-  /** `pool/fs@snap` of the topmost. */
+  /** `pool/fs@snap` of the package's root dataset. */
   readonly toName: string;
   /** Short name. */
   readonly fromSnapshot?: string;
@@ -117,9 +116,9 @@ export type StreamRecord =
   | PackageRecord
   | PackageEndRecord;
 
-/** Bytes of one record without what belongs to it. */
+/** Size of a record without its payload. */
 export const RECORD_BYTES = 312;
-/** What an object's record carries besides: its attributes, and the record that frees what lies behind its end. */
+/** An object record, its attributes, and the record that frees the range past its end. */
 const OBJECT_BYTES = RECORD_BYTES + 176 + RECORD_BYTES;
 
 /** Length of a record in a real stream, in bytes. */

@@ -1,6 +1,6 @@
 /**
- * What a replication stream (`-R` with a source) changes besides bringing snapshots: what is gone or has another name at
- * the source goes or is renamed here (`recv_incremental_replication()`).
+ * Mirrors the source's renames and deletions when an incremental `-R` stream is received
+ * (`recv_incremental_replication()`).
  */
 import { renameDataset, renameSnapshot } from '../dataset/clone.ts';
 import { destroyDataset, destroySnapshots } from '../dataset/destroy.ts';
@@ -13,14 +13,14 @@ export interface Replication {
   readonly ctx: ZfsContext;
   readonly host: string;
   readonly pool: Pool;
-  /** Topmost data set here. */
+  /** The root dataset on the receiving side. */
   readonly root: string;
   readonly head: PackageRecord;
   /** `-F`: without it nothing is destroyed. */
   readonly isForced: boolean;
 }
 
-/** The data set at the source that has a snapshot in common with this one. */
+/** The source dataset that shares a snapshot with this local one. */
 function twinOf({ pool, head }: Replication, name: string): SentDataset | undefined {
   const guids = new Set(datasetNamed(pool, name).snapshots.map(({ guid }) => guid));
   return head.datasets.find(({ snapshots }) => snapshots.some(({ guid }) => guids.has(guid)));
@@ -37,13 +37,13 @@ function alignSnapshots({ ctx, host, pool, head, isForced }: Replication, name: 
   }
 }
 
-/** Under which name the data set of the source belongs here. */
+/** The local name for a source dataset. */
 function placeOf({ root, head }: Replication, sent: SentDataset): string {
   const top = head.toName.split('@', 1)[0] ?? '';
   return root + sent.name.slice(top.length);
 }
 
-/** Brings names and snapshots here into line with the source. */
+/** Renames and, with `-F`, destroys local datasets and snapshots to match the source. */
 export function alignWithSource(replication: Replication): void {
   const { ctx, host, pool, root, isForced } = replication;
   if (!pool.content.datasets[root]) return;

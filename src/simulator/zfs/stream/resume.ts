@@ -1,4 +1,4 @@
-/** Going on with a stream that was cut off, and giving up what has come of it. */
+/** Resumes an interrupted send, or aborts an interrupted receive. */
 import { changeDataset } from '../dataset/snapshot.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
@@ -7,7 +7,7 @@ import type { SendJob, SendSource } from './send.ts';
 import type { ResumeToken } from './token.ts';
 
 export type ResumeRefusal =
-  /** The snapshot of that name is another one by now. */
+  /** The name now belongs to a different snapshot. */
   | { readonly rule: 'resume.other-snapshot'; readonly name: string }
   | { readonly rule: 'resume.snapshot-gone'; readonly name: string }
   | { readonly rule: 'resume.source-gone'; readonly guid: string };
@@ -25,7 +25,7 @@ interface Found {
   readonly source: SendSource;
 }
 
-/** A snapshot or bookmark of this data set, or of any in these pools, with this guid. */
+/** Finds a GUID among all snapshots in these pools and the bookmarks of `dataset`. */
 function findByGuid(pools: readonly Pool[], guid: string, dataset: string): Found | undefined {
   for (const pool of pools) {
     for (const [name, { snapshots, bookmarks }] of Object.entries(pool.content.datasets)) {
@@ -39,7 +39,7 @@ function findByGuid(pools: readonly Pool[], guid: string, dataset: string): Foun
   return undefined;
 }
 
-/** What a token asks for. */
+/** Resolves a resume token to a send job. */
 export function resumedSend(
   pools: readonly Pool[],
   token: ResumeToken,
@@ -75,7 +75,7 @@ export function resumedSend(
   return { ok: true, resumed: { pool: to.pool, job, ...(from ? { source: from.name } : {}) } };
 }
 
-/** `zfs receive -A`: gives up what a receive left. Only for data sets that have something to give up. */
+/** `zfs receive -A`: discards a partial receive. Call it only for a dataset that has one. */
 export function abortReceive(ctx: ZfsContext, host: string, pool: Pool, name: string): void {
   if (pool.content.datasets[name]?.resume?.tree) {
     changeDataset(ctx, host, pool, name, ({ resume: _, ...kept }) => kept);

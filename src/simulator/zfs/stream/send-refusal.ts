@@ -5,9 +5,9 @@ export type SendRefusal =
   /** A mounted file system changes while it is read. */
   | { readonly rule: 'send.busy'; readonly name: string }
   | { readonly rule: 'send.key-not-loaded'; readonly name: string }
-  /** With properties only a raw stream may leave an encrypted data set. */
+  /** An encrypted dataset can be sent with properties only as a raw stream. */
   | { readonly rule: 'send.encrypted-properties'; readonly name: string; readonly dataset: string }
-  /** `-R`: a data set below has no such snapshot. */
+  /** `-R`: a descendant lacks the snapshot. */
   | { readonly rule: 'send.snapshot-missing'; readonly name: string; readonly missing: string }
   /** A block could not be read. */
   | { readonly rule: 'send.unreadable'; readonly name: string };

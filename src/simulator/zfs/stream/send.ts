@@ -1,4 +1,4 @@
-/** Makes the stream of one snapshot, or of a head that nobody writes to. */
+/** Generates the send stream of a snapshot or an unmounted dataset. */
 
 import { readRuns } from '../blocks/read-blocks.ts';
 import type { ObjectTree } from '../blocks/types.ts';
@@ -19,12 +19,12 @@ export interface SendSource {
   readonly createTxg: number;
   /** Absent for a bookmark: the snapshot may be gone. */
   readonly tree?: ObjectTree;
-  /** Snapshot of another data set, of which this one is a clone. */
+  /** The source is the origin snapshot of the clone being sent. */
   readonly isOrigin: boolean;
 }
 
 export interface SendJob {
-  /** `pool/fs@snap`, or a data set whose head is sent. */
+  /** `pool/fs@snap`, or a dataset whose head is sent. */
   readonly name: string;
   readonly source?: SendSource;
   readonly options: SendOptions;
@@ -32,12 +32,12 @@ export interface SendJob {
 }
 
 export interface Sent {
-  /** As much as could be made. */
+  /** The stream; empty or partial if there is a refusal. */
   readonly stream: string;
   readonly refusal?: SendRefusal;
 }
 
-/** A head has no snapshot's name and guid. */
+/** Placeholder snapshot name and GUID for sending a head. */
 const HEAD = { name: '--head--', guid: '0' } as const;
 
 function datasetName(name: string): string {
@@ -48,13 +48,13 @@ function treeOf(pool: Pool, name: string): ObjectTree {
   return snapshotOf(pool, name)?.tree ?? datasetNamed(pool, datasetName(name)).head;
 }
 
-/** recordsize or volblocksize of a data set. */
+/** The dataset's `recordsize` or `volblocksize`. */
 function sentBlockSize(pool: Pool, dataset: string): number {
   const isVolume = datasetNamed(pool, dataset).type === 'volume';
   return sizeProperty(pool, dataset, isVolume ? 'volblocksize' : 'recordsize');
 }
 
-/** Bytes that a stream will have about. */
+/** Estimates the stream's size in bytes. */
 export function estimate(pool: Pool, { name, source, options }: SendJob): number {
   return estimatedBytes({
     tree: treeOf(pool, name),
@@ -64,7 +64,7 @@ export function estimate(pool: Pool, { name, source, options }: SendJob): number
   });
 }
 
-/** Why this cannot be sent; undefined when it can. Snapshot and source are there. */
+/** Returns the reason why the job cannot be sent, if there is one. The snapshot and source must exist. */
 function sendRefusal(pool: Pool, { name, options }: SendJob): SendRefusal | undefined {
   const dataset = datasetNamed(pool, datasetName(name));
   if (!name.includes('@') && dataset.isMounted) return { rule: 'send.busy', name };
@@ -118,7 +118,7 @@ function keyOf(encryption: NonNullable<Dataset['encryption']>): NonNullable<Begi
   return { suite, keyFormat, keyLocation, keyDigest };
 }
 
-/** The stream; when a block cannot be read it ends there. */
+/** Generates the stream. It ends early at an unreadable block. */
 export function sendSnapshot(ctx: ZfsContext, host: string, pool: Pool, job: SendJob): Sent {
   const { name, source, options, resume } = job;
   const refusal = sendRefusal(pool, job);

@@ -1,4 +1,4 @@
-/** Which objects and blocks a stream carries: everything, or what was born after its source. */
+/** Selects the objects and blocks for a full or incremental stream. */
 import { byteLength, sliceContent } from '../../os/files/content.ts';
 import type { BlockRun, ObjectTree, StoredObject } from '../blocks/types.ts';
 import { normaliseRanges } from '../space/ranges.ts';
@@ -8,7 +8,7 @@ import type { ObjectRecord, ResumePoint, WriteRecord } from './records.ts';
 
 /** Larger blocks are cut into pieces of this size unless `-L` or `-w` is given. */
 const ORDINARY_BLOCK = 128 * KIB;
-/** What a block that lies in its pointer takes in a stream with `-e`. */
+/** Stream size of an embedded block with `-e`. */
 const EMBEDDED_BYTES = 112;
 
 export interface SendOptions {
@@ -22,7 +22,7 @@ export interface SendOptions {
 
 export interface Source {
   readonly tree: ObjectTree;
-  /** What the receiver has already. */
+  /** The tree that the receiver already has. */
   readonly from?: ObjectTree;
   /** Blocks born later are sent; 0 = all. */
   readonly sinceTxg: number;

@@ -1,4 +1,4 @@
-/** Takes a stream apart into the streams of single snapshots. */
+/** Splits a stream package into the streams of individual snapshots. */
 import { byteLength } from '../../os/files/content.ts';
 import { type ReadRecord, readStream } from './encode.ts';
 import {
@@ -12,7 +12,7 @@ import {
 export interface Substream {
   readonly begin: BeginRecord;
   readonly body: readonly (ObjectRecord | WriteRecord)[];
-  /** Of everything that was read of it. */
+  /** Bytes read for this substream. */
   readonly bytes: number;
   readonly state: 'whole' | 'cut' | 'damaged';
 }
@@ -20,7 +20,7 @@ export interface Substream {
 export interface StreamParts {
   readonly head?: PackageRecord;
   readonly substreams: readonly Substream[];
-  /** A package that has no end, or is not followed by what it promised. */
+  /** The package is truncated: its end record is missing. */
   readonly isCutBetween: boolean;
 }
 
@@ -51,7 +51,7 @@ class Splitter {
   }
 }
 
-/** The parts of a stream; a word where it is none at all. */
+/** Returns the parts, `nothing` for input shorter than a record, or `no-stream` if it does not begin like a stream. */
 export function splitStream(content: string): StreamParts | 'nothing' | 'no-stream' {
   if (byteLength(content) < RECORD_BYTES) return 'nothing';
   const { records, end } = readStream(content);
@@ -60,7 +60,7 @@ export function splitStream(content: string): StreamParts | 'nothing' | 'no-stre
   const splitter = new Splitter();
   for (const record of records) {
     splitter.take(record);
-    // a single stream ends with its end; what follows is left unread
+    // A single stream stops at its end record; the rest is left unread.
     if (splitter.isEnded || (first === 'begin' && splitter.substreams.length > 0)) break;
   }
   splitter.close(end === 'damaged' ? 'damaged' : 'cut');

@@ -1,4 +1,4 @@
-/** Name-value lists in the form that OpenZFS packs them in, and zlib's envelope around bytes that are not compressed. */
+/** The binary encoding of resume tokens: OpenZFS's packed nvlist inside an uncompressed zlib stream. */
 import { utf8Bytes } from '../../os/files/utf8.ts';
 
 export type NamedValue = readonly [name: string, value: bigint | string | true];
@@ -43,7 +43,7 @@ function pairBytes([name, value]: NamedValue): Uint8Array {
   return bytes;
 }
 
-/** Encoding (native), byte order (little), two bytes of nothing, version 0, unique names. */
+/** Encoding (native), byte order (little-endian), two reserved bytes, version 0, unique-names flag. */
 const LIST_HEAD = [0, 1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0];
 const LIST_END = [0, 0, 0, 0];
 
@@ -88,7 +88,7 @@ function adler32(bytes: Uint8Array): number {
   return b * 65536 + a;
 }
 
-/** zlib's header, and that of one stored block. */
+/** Sizes of the zlib header, the stored-block header and the Adler-32 trailer. */
 const [ZLIB_HEAD, STORED_HEAD, TAIL] = [2, 5, 4];
 
 /** A zlib stream of one stored block. At most 65,535 bytes. */
@@ -103,7 +103,7 @@ export function storeInZlib(bytes: Uint8Array): Uint8Array {
   return all;
 }
 
-/** What lies in such a stream; undefined when it is none. */
+/** The inverse of `storeInZlib`; undefined for invalid input. */
 export function readFromZlib(all: Uint8Array): Uint8Array | undefined {
   const head = ZLIB_HEAD + STORED_HEAD;
   if (all.length < head + TAIL || all[0] !== 0x78 || all[2] !== 1) return undefined;

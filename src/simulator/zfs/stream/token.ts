@@ -1,12 +1,12 @@
-/** Resume tokens: what is needed to go on with a receive that was cut off (`get_receive_resume_token()`). */
+/** Encodes the tokens that resume an interrupted receive (`get_receive_resume_token()`). */
 import { type NamedValue, packValues, storeInZlib, wordSum } from './token-bytes.ts';
 
 export interface ResumeToken {
   readonly fromGuid?: string;
   readonly object: number;
-  /** In bytes of the object. */
+  /** Byte offset within the object. */
   readonly offset: number;
-  /** Bytes of the stream that are there. */
+  /** Stream bytes received so far. */
   readonly bytes: number;
   readonly toGuid: string;
   readonly toName: string;
@@ -16,7 +16,7 @@ export interface ResumeToken {
   readonly isRaw?: boolean;
 }
 
-/** What is in a token, in its order and with its names. */
+/** The token's fields, with upstream's names and order. */
 export function tokenValues(token: ResumeToken): readonly NamedValue[] {
   const flag = (name: string, isSet: boolean | undefined): NamedValue[] =>
     isSet === true ? [[name, true]] : [];

@@ -1,4 +1,4 @@
-/** Refusals of data set operations and property values as libzfs words them. */
+/** The libzfs error messages for dataset operations and property values. */
 
 import type { ValueProblem } from '../dataset/property-value.ts';
 import type { DatasetRefusal } from '../dataset/refusal.ts';
@@ -33,7 +33,7 @@ export function valueProblemText(problem: ValueProblem): string {
   }
 }
 
-/** The part behind the colon, for refusals that one sentence says. */
+/** The reason after the colon, for refusals with a one-line message. */
 export function refusalText(refusal: DatasetRefusal | SetRefusal): string {
   switch (refusal.rule) {
     case 'pool.read-only':

@@ -1,10 +1,10 @@
-/** Numbers as ZFS writes them for people: three significant digits and a unit (zfs_nicenum()). */
+/** Formats human-readable numbers as ZFS does: three significant digits and a unit (`zfs_nicenum()`). */
 
 const UNITS = ['', 'K', 'M', 'G', 'T', 'P', 'E'];
-/** What fits into a column of numbers. */
+/** Maximum width in characters. */
 const WIDTH = 5;
 
-/** `value / unit` with so many decimals, halves rounded to even as printf does. */
+/** Formats `value / unit` to `decimals` places, rounding half to even as printf does. */
 function quotient(value: bigint, unit: bigint, decimals: number): string {
   const scaled = value * 10n ** BigInt(decimals);
   const [whole, twice] = [scaled / unit, (scaled % unit) * 2n];

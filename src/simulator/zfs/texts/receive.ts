@@ -1,4 +1,4 @@
-/** What `zfs receive` says of streams, and why it takes none. */
+/** Progress and error messages of `zfs receive`. */
 import type { Received } from '../stream/receive.ts';
 import type { ReceiveRefusal, ReceiveStage } from '../stream/receive-refusal.ts';
 import { nicebytes } from './nicenum.ts';
@@ -19,7 +19,7 @@ function incomplete(token: string | undefined, alone: string): string {
   );
 }
 
-/** The part behind the colon. */
+/** The reason after the colon. */
 function reason(refusal: ReceiveRefusal): string {
   switch (refusal.rule) {
     case 'receive.no-stream':
@@ -90,7 +90,7 @@ export function receiveRefusalLines(refusal: ReceiveRefusal): readonly string[] 
     : [line];
 }
 
-/** How fast a stream is taken in; the least time that is told of. */
+/** The receive speed and the minimum duration that `-v` reports. */
 const [BYTES_PER_SECOND, LEAST_SECONDS] = [250_000_000, 0.01] as const;
 
 /** `-v`: before and after each stream. */

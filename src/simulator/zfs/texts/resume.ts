@@ -1,3 +1,4 @@
+/** Messages of `zfs send -t`: token contents and errors. */
 import type { TokenProblem } from '../stream/read-token.ts';
 import type { ResumeRefusal } from '../stream/resume.ts';
 import { type ResumeToken, tokenValues } from '../stream/token.ts';

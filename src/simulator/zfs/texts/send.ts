@@ -1,4 +1,4 @@
-/** What `zfs send` says: sizes of what it would send, and why it cannot. */
+/** Size estimates, warnings and error messages of `zfs send`. */
 import type { PackageWarning } from '../stream/package.ts';
 import type { SendRefusal } from '../stream/send-refusal.ts';
 import { nicebytes } from './nicenum.ts';
@@ -18,12 +18,12 @@ export function streamLine(
   return `${what} estimated size is ${nicebytes(bytes)}\n`;
 }
 
-/** Everything together. */
+/** The estimated total of all streams. */
 export function totalLine(bytes: number, isParsable: boolean): string {
   return isParsable ? `size\t${bytes}\n` : `total estimated size is ${nicebytes(bytes)}\n`;
 }
 
-/** Heads the lines that tell every second how far a stream is. */
+/** Heading of the per-second progress lines. */
 export function progressHeading(name: string): string {
   return `TIME        SENT   SNAPSHOT ${name}\n`;
 }

@@ -3,7 +3,7 @@
 import { readSize } from '../size-words.ts';
 import { sizeProblemText } from './size-problem.ts';
 
-/** What is wrong with a word that should be a size; undefined when it is one. */
+/** Returns the error message for an invalid size; undefined for a valid one. */
 export function sizeProblem(text: string): string | undefined {
   const size = readSize(text);
   return size.ok ? undefined : sizeProblemText(size.problem);

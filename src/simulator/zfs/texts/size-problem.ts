@@ -1,6 +1,6 @@
 import type { SizeProblem } from '../size-words.ts';
 
-/** Why a size is none, as libzfs words it. */
+/** The libzfs error message for an invalid size. */
 export function sizeProblemText(problem: SizeProblem): string {
   if (problem.rule === 'size.not-a-number') return `bad numeric value '${problem.text}'`;
   if (problem.rule === 'size.suffix') return `invalid numeric suffix '${problem.suffix}'`;

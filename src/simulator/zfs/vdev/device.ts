@@ -1,8 +1,8 @@
-/** What of a device is left for blocks. */
+/** Calculates a device's allocatable size after partitions, labels and the boot area. */
 import { KIB, MIB, roundDown } from '../space/rounding.ts';
 
 const SECTOR = 512;
-/** In sectors: the backup of the partition table, partition 9, and the grid that partitions lie on. */
+/** In sectors: the backup partition table, partition 9 and the partition alignment. */
 const [TABLE, PARTITION_9, GRID] = [34, 16384, 2048] as const;
 
 const LABEL = 256 * KIB;

@@ -1,7 +1,7 @@
-/** `draid2:4d:8c:1s`: the layout that a word of a command line names, for so many disks (`draid_config_by_type()`). */
+/** Parses and validates a dRAID specification such as `draid2:4d:8c:1s` (`draid_config_by_type()`). */
 import type { Layout } from './layout.ts';
 
-/** A group has no more data disks than this unless it is asked for. */
+/** Default maximum of data disks per group. */
 const USUAL_DATA = 8;
 export const MOST_DRAID_PARITY = 3;
 const [MOST_SPARES, MOST_DISKS] = [100, 255] as const;
@@ -18,11 +18,11 @@ interface DraidWords {
   readonly parity: number;
   readonly data?: number;
   readonly spares: number;
-  /** Disks that the word itself claims. */
+  /** The disk count given with the `c` suffix. */
   readonly children?: number;
 }
 
-/** What the word says; undefined when a part of it is not a number with `d`, `c` or `s`. */
+/** Returns undefined if a part is not a number followed by `d`, `c` or `s`. */
 function readDraidWord(word: string): DraidWords | undefined {
   const [name = '', ...parts] = word.split(':');
   let read: DraidWords = { parity: Number(name.slice('draid'.length) || '1'), spares: 0 };
@@ -37,12 +37,12 @@ function readDraidWord(word: string): DraidWords | undefined {
   return read;
 }
 
-/** The data disks of a group where the word does not say. */
+/** Data disks per group when the specification has no `d` part. */
 export function usualDraidData(disks: number, parity: number, spares: number): number {
   return Math.min(disks - spares - parity, USUAL_DATA);
 }
 
-/** Can so many disks form this layout? The first rule that it breaks. */
+/** Returns the first rule that the layout violates with this many disks. */
 function draidRefusal(
   { parity, data, spares }: Extract<Layout, { type: 'draid' }>,
   disks: number,
@@ -54,7 +54,7 @@ function draidRefusal(
   return disks > MOST_DISKS ? { rule: 'draid.too-many-disks', disks, most: MOST_DISKS } : undefined;
 }
 
-/** The layout that the word names for so many disks. */
+/** Resolves a specification to a layout for this many disks. */
 export function draidLayout(
   word: string,
   disks: number,

@@ -1,9 +1,9 @@
-/** Changing the tree of vdevs: what is put in, taken out, and what then becomes of the group around it. */
+/** Adds, replaces and removes vdevs in the vdev tree. */
 import type { Pool } from '../types.ts';
 import { isTopLevel, withChildren } from './tree.ts';
 import type { GroupVdev, TopLevel, Vdev } from './types.ts';
 
-/** The vdev with the one of this guid replaced by what `change` makes of it. */
+/** Returns the tree with `change` applied to the vdev with this GUID. */
 export function editVdev(vdev: Vdev, guid: string, change: (found: Vdev) => Vdev): Vdev {
   if (vdev.guid === guid) return change(vdev);
   if (vdev.type === 'leaf') return vdev;
@@ -23,7 +23,7 @@ function collapsed(group: GroupVdev): Vdev {
   return only && others.length === 0 && !('parity' in group) ? only : group;
 }
 
-/** The vdev without the one of this guid; undefined when nothing is left. */
+/** Returns the tree without the vdev with this GUID; undefined if nothing is left. */
 export function withoutVdev(vdev: Vdev, guid: string): Vdev | undefined {
   if (vdev.guid === guid) return undefined;
   if (vdev.type === 'leaf') return vdev;

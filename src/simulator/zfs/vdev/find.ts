@@ -1,16 +1,16 @@
-/** Which vdev of a pool somebody means (`zpool_find_vdev()`). */
+/** Finds a pool's vdev by name, path or GUID (`zpool_find_vdev()`). */
 import type { Pool } from '../types.ts';
 import { isDevicePath, partitionPath } from './names.ts';
 import { liveTopLevels } from './tree.ts';
 import type { GroupVdev, LeafVdev, TopLevel, Vdev } from './types.ts';
 
-/** One vdev of the tree, with where it hangs. */
+/** A vdev with its position in the tree. */
 export interface PlacedVdev {
   readonly vdev: Vdev;
   readonly top: TopLevel;
   /** The vdev above; absent for a top-level vdev. */
   readonly parent?: GroupVdev;
-  /** Number in the pool or in its parent. */
+  /** Index in the pool or in its parent. */
   readonly place: number;
 }
 
@@ -55,7 +55,7 @@ export function isCalled(leaf: LeafVdev, name: string): boolean {
   return [...SEARCHED, '/dev'].some((directory) => asOpened(`${directory}/${name}`) === leaf.path);
 }
 
-/** Names of this kind mean a group: `mirror-0`, `raidz1-0`, `draid2-0`; the part behind a colon is not looked at. */
+/** Prefixes of group names such as `mirror-0`, `raidz1-0` and `draid2-0`. The part after a colon is ignored. */
 const INTERIOR = /^(raidz|spare|replacing|root|mirror|draid)/;
 const DRAID_SPARE = /^draid\d-\d+-\d+$/;
 
@@ -71,7 +71,7 @@ function matcher(name: string): (placed: PlacedVdev) => boolean {
   return ({ vdev }) => vdev.type === 'leaf' && (vdev.path === name || isCalled(vdev, name));
 }
 
-/** The vdev of this name, path or guid: first of the tree, then of the spares, then of the cache devices. */
+/** Searches the vdev tree, then the spares, then the cache devices. */
 export function findVdev(
   pool: Pick<Pool, 'topLevels' | 'spares' | 'caches'>,
   name: string,

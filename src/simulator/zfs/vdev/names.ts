@@ -1,4 +1,4 @@
-/** What vdevs are called (`zpool_vdev_name()`). */
+/** Display names and device paths of vdevs (`zpool_vdev_name()`). */
 import type { LeafVdev, Vdev } from './types.ts';
 
 /** Devices have nodes below /dev; everything else that is opened is a file. */
@@ -12,7 +12,7 @@ export function partitionPath(disk: string): string {
   return /\d$/.test(disk) ? `${disk}p1` : `${disk}1`;
 }
 
-/** The disk that `partitionPath` was made of (`zfs_strip_partition()`). */
+/** The inverse of `partitionPath` (`zfs_strip_partition()`). */
 export function diskPath(partition: string): string {
   return partition
     .replace(/-part\d+$/, '')
@@ -20,7 +20,10 @@ export function diskPath(partition: string): string {
     .replace(/^(\/dev\/[a-z]+)\d+$/, '$1');
 }
 
-/** A leaf without its directory, a whole disk without its partition. Full: as it is opened. */
+/**
+ * A leaf's device name without the directory and, for a whole disk, without the partition. `isFull` returns the full
+ * path.
+ */
 export function pathName(leaf: LeafVdev, isFull = false): string {
   if (isFull || !isDevicePath(leaf.path)) return leaf.path;
   const path = leaf.isWholeDisk ? diskPath(leaf.path) : leaf.path;
@@ -35,8 +38,8 @@ function typeName(vdev: Exclude<Vdev, LeafVdev>): string {
 }
 
 /**
- * Name in listings. `place`: number of a top-level vdev in its pool, of others in their parent. A device that was not
- * there when the pool was imported has its guid for a name.
+ * A vdev's name in listings. `index` is its position in the pool or its parent. A device that was missing at import
+ * is shown by its GUID.
  */
 export function vdevName(vdev: Vdev, place: number): string {
   if (vdev.type !== 'leaf') return `${typeName(vdev)}-${place}`;

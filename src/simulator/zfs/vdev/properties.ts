@@ -2,11 +2,11 @@
 
 export interface VdevProperty {
   readonly name: string;
-  /** Heading of its column; in small letters another name for it. */
+  /** The column heading. In lower case it is an alias for the property. */
   readonly header: string;
   readonly type: 'number' | 'text' | 'index';
   readonly isReadOnly: boolean;
-  /** What usage and error texts say may be given. */
+  /** The allowed values as shown in usage and error messages. */
   readonly values: string;
   readonly isHidden?: boolean;
 }
@@ -84,7 +84,7 @@ export const vdevProperties: readonly VdevProperty[] = [
   { name: 'scheduler', header: 'IO_SCHEDULER', type: 'index', isReadOnly: false, values: 'auto | on | off' },
 ];
 
-/** By its name, or the heading of its column in small letters. */
+/** Finds a property by its name or its lower-case column heading. */
 export function findVdevProperty(name: string): VdevProperty | undefined {
   return vdevProperties.find((property) => property.name === name || property.header.toLowerCase() === name);
 }

@@ -1,6 +1,6 @@
 /**
- * What `zpool create` and `zpool add` refuse without `-f`: vdevs that tolerate different numbers of failures, and devices
- * of different sizes within one vdev (`get_replication()` of zpool_vdev.c).
+ * Checks that `zpool create` and `zpool add` apply without `-f`: vdevs must have equal redundancy, and the devices
+ * within a vdev equal sizes (`get_replication()` in zpool_vdev.c).
  */
 import type { Layout } from './layout.ts';
 
@@ -14,7 +14,7 @@ export interface ReplicationGroup {
 export type ReplicationRefusal =
   /** `type`: of the vdev whose devices differ. */
   | { readonly rule: 'replication.sizes'; readonly group: number; readonly type: Layout['type'] }
-  /** Parity, or for a mirror of so many ways one less, on both sides. */
+  /** `failures` is the number that each vdev tolerates: its parity, or `ways` - 1 for a mirror. */
   | {
       readonly rule: 'replication.redundancy';
       readonly types: readonly [Layout['type'], Layout['type']];
@@ -24,7 +24,7 @@ export type ReplicationRefusal =
   | { readonly rule: 'replication.types'; readonly types: readonly [Layout['type'], Layout['type']] }
   | { readonly rule: 'replication.ways'; readonly ways: readonly [number, number] };
 
-/** Sizes that lie closer together count as the same (`ZPOOL_FUZZ`). */
+/** Sizes that differ by no more than this count as equal (`ZPOOL_FUZZ`). */
 const FUZZ_BYTES = 16 * 1024 * 1024;
 
 function hasMixedSizes({ layout, sizes }: ReplicationGroup): boolean {
@@ -33,7 +33,7 @@ function hasMixedSizes({ layout, sizes }: ReplicationGroup): boolean {
   return known.some((size, at) => at > 0 && Math.abs(size - (known[at - 1] ?? size)) > FUZZ_BYTES);
 }
 
-/** How a vdev differs from the one before it; undefined when both may stand in one pool. */
+/** Returns the mismatch between a vdev and the previous one; undefined if they are compatible. */
 function mismatch(before: ReplicationGroup, next: ReplicationGroup): ReplicationRefusal | undefined {
   const [one, other] = [before.layout, next.layout];
   const raidz = 'parity' in one ? one : 'parity' in other ? other : undefined;

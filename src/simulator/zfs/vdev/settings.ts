@@ -1,4 +1,4 @@
-/** Properties that may be set on a vdev (`vdev_prop_set()`), and what holds for it then. */
+/** Validates and sets vdev properties (`vdev_prop_set()`). */
 import { isUserProperty } from '../dataset-properties.ts';
 import type { PoolValueProblem } from '../pool-property-value.ts';
 import { readSize } from '../size-words.ts';
@@ -8,10 +8,10 @@ import type { PlacedVdev } from './find.ts';
 import { findVdevProperty } from './properties.ts';
 import type { VdevSettings } from './types.ts';
 
-/** Limits of the event daemon. */
+/** Error thresholds of the event daemon. */
 const LIMITS = ['checksum_n', 'checksum_t', 'io_n', 'io_t', 'slow_io_n', 'slow_io_t'];
 
-/** What the simulator keeps, with the value that holds where none is set. */
+/** The simulated properties and their defaults. */
 export const SETTING_DEFAULTS: VdevSettings = {
   comment: '-',
   failfast: 'on',
@@ -19,17 +19,17 @@ export const SETTING_DEFAULTS: VdevSettings = {
 };
 
 export type StoredSetting =
-  /** Without a value it is as if it had never been set. */
+  /** An absent `value` resets the property. */
   | { readonly ok: true; readonly name: string; readonly value?: string }
   | { readonly ok: false; readonly problem: PoolValueProblem }
-  /** OpenZFS can set it, the simulator cannot. */
+  /** Valid in OpenZFS, but not simulated. */
   | { readonly ok: false; readonly isPending: true };
 
 function refuse(problem: PoolValueProblem): StoredSetting {
   return { ok: false, problem };
 }
 
-/** What is stored for `typed=text`. */
+/** Parses the assignment `typed=text`, where `typed` is the property name or alias as entered. */
 export function storedSetting(typed: string, text: string): StoredSetting {
   const property = findVdevProperty(typed);
   if (!property) {
@@ -51,7 +51,7 @@ export function storedSetting(typed: string, text: string): StoredSetting {
     : refuse({ rule: 'pool-property.size', problem: size.problem });
 }
 
-/** Sets a property of a vdev of the pool, or takes it away. */
+/** Sets a vdev property, or resets it if `value` is absent. */
 export function changeSetting(
   pool: Pool,
   { top, vdev }: Pick<PlacedVdev, 'top' | 'vdev'>,

@@ -5,7 +5,7 @@ import { isUsable } from './state.ts';
 import { layoutOf } from './tree.ts';
 import type { TopLevel, Vdev } from './types.ts';
 
-/** Bytes of the smallest device below the vdev, those that are not there aside; undefined when none is. */
+/** Bytes of the vdev's smallest usable device; undefined if it has none. */
 function smallestDevice(vdev: Vdev): number | undefined {
   if (vdev.type === 'leaf') return isUsable(vdev) ? vdev.deviceBytes : undefined;
   const sizes = vdev.children.flatMap((child) => smallestDevice(child) ?? []);
@@ -18,7 +18,10 @@ function countedDisks(top: Pick<TopLevel, 'vdev' | 'createdDisks' | 'widths'>): 
   return top.widths.at(-1)?.disks ?? top.createdDisks;
 }
 
-/** Raw bytes that the devices give together (`vdev_mirror_open()`, `vdev_raidz_open()`, `vdev_draid_open()`); 0 without any. */
+/**
+ * Combined raw size of the usable devices (`vdev_mirror_open()`, `vdev_raidz_open()`, `vdev_draid_open()`); 0 without
+ * any.
+ */
 export function openedBytes(top: Pick<TopLevel, 'vdev' | 'ashift' | 'createdDisks' | 'widths'>): number {
   const memberBytes = smallestDevice(top.vdev);
   if (memberBytes === undefined) return 0;
@@ -26,7 +29,7 @@ export function openedBytes(top: Pick<TopLevel, 'vdev' | 'ashift' | 'createdDisk
   return topLevelBytes({ ...shape, memberBytes });
 }
 
-/** What a member must give at least: its share of the whole metaslabs (`vdev_get_min_asize()`). */
+/** Minimum size of a member: its share of the whole metaslabs (`vdev_get_min_asize()`). */
 export function leastMemberBytes(top: TopLevel): number {
   const whole = roundDown(top.spaceBytes, 2 ** top.metaslabShift);
   if (top.vdev.type === 'raidz') return Math.ceil(whole / countedDisks(top));
@@ -35,12 +38,12 @@ export function leastMemberBytes(top: TopLevel): number {
   return DRAID_RESERVE + Math.ceil(whole / (children.length - spares));
 }
 
-/** The size of a metaslab as a shift, for a new vdev of so many bytes. */
+/** Base-2 logarithm of the metaslab size for a new vdev of this size. */
 export function metaslabShiftOf(bytes: number): number {
   return exponentOf(metaslabBytes(bytes));
 }
 
-/** The vdev as its devices are now, without using more of them. */
+/** Returns the vdev with its current device sizes, without expanding it. */
 export function remeasured(top: TopLevel): TopLevel {
   const largestBytes = openedBytes(top);
   const isWhole = top.vdev.type === 'leaf' ? isUsable(top.vdev) : top.vdev.children.every(isUsable);
@@ -50,7 +53,7 @@ export function remeasured(top: TopLevel): TopLevel {
     : { ...top, largestBytes, spaceBytes };
 }
 
-/** The vdev using its devices to their end: more metaslabs of the same size (`vdev_expand()`). */
+/** Returns the vdev expanded to fill its devices, with more metaslabs of the same size (`vdev_expand()`). */
 export function expanded(top: TopLevel): TopLevel {
   const measured = remeasured(top);
   if (measured.largestBytes <= measured.spaceBytes) return measured;

@@ -1,9 +1,9 @@
-/** The words of a command line that say what vdevs a pool is made of (`construct_spec()` of zpool_vdev.c). */
+/** Parses the vdev specification on a `zpool` command line (`construct_spec()` in zpool_vdev.c). */
 import { type DraidRefusal, draidLayout, MOST_DRAID_PARITY } from './draid-words.ts';
 import type { Layout } from './layout.ts';
 import type { AllocationClass } from './types.ts';
 
-/** One top-level vdev, or all the spares or cache devices. `D`: what stands for a device; its word, unless it is found. */
+/** One top-level vdev, or all spares or cache devices. `D` is a device: its name, or the result of looking it up. */
 export interface SpecGroup<D = string> {
   readonly purpose: AllocationClass | 'spare' | 'cache';
   readonly layout: Layout;
@@ -25,7 +25,10 @@ type Read<D> =
 const MOST_MEMBERS = 255;
 const CLASSES = ['log', 'special', 'dedup'] as const;
 
-/** What a word begins; undefined for a device. Parity must be 1 to 3 without a zero in front: `raidz4` is a device. */
+/**
+ * Classifies a keyword; undefined for a device name. Parity must be 1 to 3 without a leading zero, so `raidz4` is a
+ * device.
+ */
 function opening(word: string): 'mirror' | 'raidz' | 'draid' | 'spare' | 'cache' | 'class' | undefined {
   if (word === 'mirror' || word === 'spare' || word === 'cache') return word;
   if (CLASSES.some((name) => name === word)) return 'class';
@@ -39,13 +42,13 @@ function parityOf(word: string): number {
   return Number(/^(?:raidz|draid)(\d)/.exec(word)?.[1] ?? '1');
 }
 
-/** The least number of members of the group that a word begins. */
+/** Minimum number of devices after this keyword. */
 function leastMembers(word: string): number {
   if (word === 'mirror') return 2;
   return word === 'spare' || word === 'cache' ? 1 : parityOf(word) + 1;
 }
 
-/** Does so wide a group exist? Devices that stand alone always do. */
+/** Validates the number of disks for a layout. Single disks always pass. */
 export function sizeRefusal(layout: Layout, disks: number): SpecRefusal | undefined {
   if (layout.type === 'disk') return undefined;
   const word = layout.type === 'mirror' ? 'mirror' : `${layout.type}${layout.parity}`;
@@ -77,14 +80,14 @@ function layoutOf(
   return { ok: true, layout: { type: word === 'mirror' ? 'mirror' : 'disk' } };
 }
 
-/** Reads the words behind the pool's name. Devices are not looked up. */
+/** Parses the arguments after the pool name, without looking up devices. */
 export function readSpecWords(words: readonly string[]): Read<string> {
   return findSpecs(words, (word) => word);
 }
 
 /**
- * Reads the words behind the pool's name and looks up each device as it comes: `find` hears of a device before a group
- * that has too few is refused.
+ * Parses the arguments after the pool name and looks up each device with `find`. A group's devices are looked up
+ * before their number is checked.
  */
 export function findSpecs<D>(words: readonly string[], find: (word: string) => D): Read<D> {
   const groups: SpecGroup<D>[] = [];

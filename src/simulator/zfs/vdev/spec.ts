@@ -1,15 +1,15 @@
-/** What vdevs a pool is to be made of, or to be given, once the devices that were named are found. */
+/** Specifications of the vdevs to create or add, with resolved device paths. */
 import type { Layout } from './layout.ts';
 import type { AllocationClass } from './types.ts';
 
 export interface DeviceSpec {
-  /** Node or file as it was meant: `/dev/sda`, `/dev/sda3`, `/dev/disk/by-id/…`, `/root/d1`. */
+  /** Path of the device or file: `/dev/sda`, `/dev/sda3`, `/dev/disk/by-id/…`, `/root/d1`. */
   readonly path: string;
   /** The whole disk is handed over: ZFS partitions it and uses partition 1. */
   readonly isWholeDisk: boolean;
 }
 
-/** One top-level vdev, or all the spares or cache devices (see spec-words.ts). */
+/** One top-level vdev, or all spares or cache devices (see `parse-vdev-spec.ts`). */
 export interface VdevSpec {
   readonly purpose: AllocationClass | 'spare' | 'cache';
   readonly layout: Layout;

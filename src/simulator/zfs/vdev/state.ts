@@ -1,4 +1,4 @@
-/** In what state groups and pools are, by their leaves (`vdev_propagate_state()`). */
+/** Derives the health of vdev groups and pools from their leaves (`vdev_propagate_state()`). */
 import type { Pool } from '../types.ts';
 import { liveTopLevels } from './tree.ts';
 import type { GroupVdev, LeafVdev, Vdev, VdevCause, VdevState } from './types.ts';
@@ -14,7 +14,7 @@ export function isUsable(vdev: Vdev): boolean {
   return state === 'online' || state === 'degraded';
 }
 
-/** How many members a group can lack. */
+/** Number of members that a group can lose. */
 export function tolerance(group: GroupVdev): number {
   return 'parity' in group ? group.parity : group.children.length - 1;
 }
@@ -38,12 +38,12 @@ function groupHealth(group: GroupVdev): VdevHealth {
   return { state: isWhole ? 'online' : 'degraded' };
 }
 
-/** State of a leaf as it is kept, of a group as its members imply. */
+/** Returns a leaf's stored state, or derives a group's state from its members. */
 export function vdevHealth(vdev: Vdev): VdevHealth {
   return vdev.type === 'leaf' ? leafHealth(vdev) : groupHealth(vdev);
 }
 
-/** State of the whole pool. A lost log degrades it, any other lost top-level vdev takes it away. */
+/** State of the whole pool. Losing a log degrades it; losing any other top-level vdev makes it unavailable. */
 export function poolHealth(pool: Pick<Pool, 'topLevels'>): VdevHealth {
   const tops = liveTopLevels(pool);
   const lost = tops.filter(({ vdev }) => !isUsable(vdev));

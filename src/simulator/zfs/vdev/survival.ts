@@ -1,10 +1,10 @@
 /**
- * What a pool survives when disks fail. It is lost as soon as one top-level vdev lost more disks than it tolerates; the
- * chances are exact: of all ways in which so many disks can fail at once, those are counted that the pool survives.
+ * Computes the exact probability that a pool survives simultaneous disk failures, by counting combinations. A pool is
+ * lost when one top-level vdev loses more disks than it tolerates.
  */
 import type { Layout } from './layout.ts';
 
-/** One top-level vdev, as far as losing disks goes. */
+/** The fault tolerance of one top-level vdev. */
 export interface Tolerance {
   readonly disks: number;
   /** Disks that it can lose, whichever they are. */
@@ -32,7 +32,7 @@ export function toleratedFailures(layout: Layout, disks: number): number {
   return layout.type === 'mirror' ? disks - 1 : layout.parity;
 }
 
-/** The two ends; a pool without vdevs survives nothing. */
+/** Failures survived in the worst and best case; both 0 for a pool without vdevs. */
 export function survivalOf(vdevs: readonly Tolerance[]): Survival {
   if (vdevs.length === 0) return { guaranteed: 0, best: 0 };
   return {

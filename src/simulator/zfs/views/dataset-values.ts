@@ -1,4 +1,4 @@
-/** The value of each property of a data set, snapshot or bookmark, as numbers and words (`zfs_prop_get()`). */
+/** Computes the property values of datasets, snapshots and bookmarks (`zfs_prop_get()`). */
 import { effectiveValue, mountpointOf, type PropertySource } from '../dataset/effective.ts';
 import { clonesOf, snapshotOf } from '../dataset/lookup.ts';
 import { isWrittenSince, type OwnerProperty, ownerProperty } from '../dataset-properties.ts';
@@ -125,7 +125,7 @@ function encryptionValue({ encryption, properties }: Dataset, property: string):
   }
 }
 
-/** Set once for all, or the same for every file system: nobody says where they come from. */
+/** Properties shown without a source, because they are fixed at creation or the same for every file system. */
 const WITHOUT_SOURCE = ['version', 'utf8only', 'normalization', 'casesensitivity'];
 const LIMITS = ['filesystem_limit', 'snapshot_limit'];
 const QUOTAS = ['quota', 'refquota', 'reservation', 'refreservation'];
@@ -140,7 +140,7 @@ function plain({ name, type }: DatasetProperty, value: string): PlainValue {
     : { kind: 'word', text: value };
 }
 
-/** A snapshot has the values of its data set, which it has from wherever that has them. */
+/** A snapshot shows its dataset's local and received values as inherited. */
 function ownSource(named: Named, source: PropertySource): PropertySource {
   const isSetThere = source.kind === 'local' || source.kind === 'received';
   return named.type === 'snapshot' && isSetThere ? { kind: 'inherited', from: datasetNameOf(named) } : source;
@@ -164,7 +164,7 @@ function setValue(named: Named, property: DatasetProperty): SourcedValue {
   return { value: plain(property, value), source: ownSource(named, source) };
 }
 
-/** Snapshots of a volume have nothing of what only file systems have, and the other way round. */
+/** A snapshot has only the properties that apply to its dataset's type. */
 function appliesTo({ appliesTo: types }: DatasetProperty, { type, dataset }: Named): boolean {
   if (!types.includes(type)) return false;
   const isOfLive = types.includes('filesystem') || types.includes('volume');
@@ -199,7 +199,7 @@ function writtenSince(named: Named, property: string): SourcedValue | undefined 
   return { value: { kind: 'number', value }, source: { kind: 'local' } };
 }
 
-/** `userused@name` and its relatives; a file system has them, and its snapshots. */
+/** The value of `userused@name` or a similar property. Only file systems and their snapshots have them. */
 function ownedValue(
   named: Named,
   { kind, isOfObjects, what, owner }: OwnerProperty,
@@ -217,7 +217,7 @@ function ownedValue(
   return { value: number(isOfObjects ? objectsOf : bytesOf), source: { kind: 'local' } };
 }
 
-/** The value of a property that has no entry in the table: `written@snapshot`, quotas of users, anybody's own. */
+/** The value of a property outside the native table: `written@snapshot`, a per-owner quota or a user property. */
 export function otherValue(named: Named, property: string): SourcedValue | undefined {
   if (isWrittenSince(property)) return writtenSince(named, property);
   const owned = ownerProperty(property);
@@ -229,7 +229,7 @@ export function otherValue(named: Named, property: string): SourcedValue | undef
   return { value: { kind: 'word', text: value }, source: ownSource(named, source) };
 }
 
-/** Names of all user properties that it has, sorted. */
+/** Sorted names of all user properties, including inherited ones. */
 export function userPropertiesOf(named: Named): readonly string[] {
   const names = new Set<string>();
   const own = named.type === 'snapshot' ? [named.snapshot.properties] : [];

@@ -1,4 +1,4 @@
-/** What the dedup table holds (`ddt_get_dedup_stats()`): worked out from the references to its blocks. */
+/** Statistics of the dedup table (`ddt_get_dedup_stats()`), computed from the references to its blocks. */
 import type { BlockRun } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
 import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
@@ -9,13 +9,13 @@ export interface DedupSizes {
   readonly blocks: number;
   readonly logicalBytes: number;
   readonly physicalBytes: number;
-  /** As data sets are charged for them. */
+  /** As charged to datasets. */
   readonly chargedBytes: number;
 }
 
 export interface DedupBucket {
   readonly allocated: DedupSizes;
-  /** Each block as often as it is referred to. */
+  /** Counts each block once per reference. */
   readonly referenced: DedupSizes;
 }
 
@@ -44,7 +44,7 @@ function withBlocks(bucket: DedupBucket, run: BlockRun, blocks: number, referenc
   };
 }
 
-/** Guid of the data set that a block was born in: a clone refers to its origin's without counting again. */
+/** GUID of the dataset that a block was born in. Blocks that a clone inherits from its origin are not counted again. */
 function ownerOf(datasets: PoolContent['datasets'], dataset: Dataset, birthTxg: number): string {
   const [name = '', snapshot] = dataset.origin?.split('@') ?? [];
   const parent = datasets[name];
@@ -53,7 +53,7 @@ function ownerOf(datasets: PoolContent['datasets'], dataset: Dataset, birthTxg: 
   return ownerOf(datasets, parent, birthTxg);
 }
 
-/** Every pointer to a block of the table once, in whichever heads and snapshots it stands. */
+/** All pointers to deduplicated blocks, each once across heads and snapshots. */
 function references({ datasets }: PoolContent): readonly BlockRun[] {
   const seen = new Map<string, Ranges>();
   const found: BlockRun[] = [];
@@ -82,7 +82,7 @@ interface Edge {
   readonly isStart: boolean;
 }
 
-/** Goes along a vdev and tells of each stretch of blocks how many references lie on it. */
+/** Sweeps a vdev and yields [run, block count, reference count] for each range. */
 function* stretchesOf(runs: readonly BlockRun[]): Generator<readonly [BlockRun, number, number]> {
   const edges = runs
     .flatMap((run): Edge[] => {
@@ -126,14 +126,14 @@ function compute(content: PoolContent): DedupStats {
 
 const known = new WeakMap<PoolContent, DedupStats>();
 
-/** Of everything in the pool. */
+/** Returns the pool's statistics, cached per content object. */
 export function dedupStats(content: PoolContent): DedupStats {
   const found = known.get(content) ?? compute(content);
   known.set(content, found);
   return found;
 }
 
-/** What is not taken because blocks are shared, as data sets count it. */
+/** Charged bytes that deduplication saves. */
 export function dedupSavedBytes(content: PoolContent): number {
   const { allocated, referenced } = dedupStats(content).total;
   return referenced.chargedBytes - allocated.chargedBytes;

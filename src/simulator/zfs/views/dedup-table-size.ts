@@ -1,23 +1,23 @@
-/** What the dedup table itself takes: on disk, and when all of it is in memory. */
+/** Estimates the size of the dedup table, on disk and fully loaded in memory. */
 import { allocatedBytes, deflatedBytes } from '../space/allocation.ts';
 import { KIB } from '../space/rounding.ts';
 import type { Pool } from '../types.ts';
 import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
 import { dedupStats } from './dedup-stats.ts';
 
-/** A leaf of the table (`ddt_zap_default_bs`), the entries that fit in it, and what compression leaves of it. */
+/** A leaf block's size (`ddt_zap_default_bs`), capacity and compressed size. */
 const LEAF = { bytes: 32 * KIB, entries: 180, storedBytes: 16 * KIB } as const;
-/** Entries wait in a log before they go into the table; it is written in blocks of so many. Fitted to recorded pools. */
+/** Capacity and size of a block of the log that entries pass through first. Fitted to recorded pools. */
 const LOG = { entries: 86, storedBytes: 12 * KIB } as const;
 const SMALL = 4 * KIB;
-/** Heads and pointers: two blocks of the table, and of the log. */
+/** Header and pointer blocks: two each for the table and the log. */
 const SMALL_BLOCKS = 4;
 /** The table is metadata of the pool itself. */
 const COPIES = 3;
-/** What is kept in memory beside its blocks. Fitted to recorded pools. */
+/** Memory overhead besides the blocks. Fitted to recorded pools. */
 const IN_CORE_BYTES = 820;
 
-/** Leaves are halved when they are full, so there are powers of two of them. */
+/** Full leaves split in two, so their number is a power of two. */
 function leaves(entries: number): number {
   let count = 1;
   while (count * LEAF.entries < entries) count *= 2;

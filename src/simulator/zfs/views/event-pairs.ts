@@ -1,4 +1,4 @@
-/** An event as the list of names and values that OpenZFS hands out (`zfs_event_create()`, `zfs_ereport_start()`). */
+/** Converts a kernel event to OpenZFS's name-value list (`zfs_event_create()`, `zfs_ereport_start()`). */
 import type { EventRequest, EventVdev, KernelEvent } from '../kernel-event-types.ts';
 import type { ZfsWorld } from '../types.ts';
 import type { VdevState } from '../vdev/types.ts';
@@ -20,7 +20,7 @@ const UINT64 = (1n << 64n) - 1n;
 const POOL_STATES = { active: 0, exported: 1, destroyed: 2 } as const;
 /** `spa_load_state_t`. */
 const CONTEXTS = { none: 0, import: 2, create: 6 } as const;
-/** `vdev_state_t`, with what the programs call it. */
+/** `vdev_state_t` values and their display names. */
 const VDEV_STATES: Readonly<Record<VdevState, readonly [number, string]>> = {
   offline: [2, 'OFFLINE'],
   removed: [3, 'REMOVED'],
@@ -32,9 +32,9 @@ const VDEV_STATES: Readonly<Record<VdevState, readonly [number, string]>> = {
 /** EBADE stands for a wrong checksum, EIO for a request that the device refused. */
 const ERRORS = { checksum: 0x34, io: 0x5 } as const;
 const TYPES = { read: 1, write: 2 } as const;
-/** Mentioned flags: may fail, does not hand its error on, is a scrub's, of the scan's thread. */
+/** zio flags. `child`: may fail, does not propagate its error. `scrub`: scrub I/O, issued by the scan thread. */
 const FLAGS = { child: 0x100080, scrub: 0x30 } as const;
-/** Stages of a request to a device: where a wrong checksum and where a refusal is noticed, and all of them. */
+/** The zio stages that detect checksum and I/O errors, and the mask of the whole pipeline. */
 const STAGES = { checksum: 0x1000000, io: 0x4000000, pipeline: 0x5e00000 } as const;
 /** `zio_priority_t`. */
 const PRIORITIES = { read: 0, write: 3, scrub: 4 } as const;
@@ -152,8 +152,8 @@ function reportPairs(event: KernelEvent, nowNs: bigint): EventPair[] {
 }
 
 /**
- * Everything that is told of an event, in its order. Left out is what the simulation does not know: how the wrong bytes
- * differ from the right ones.
+ * All fields of an event in upstream's order. Those that describe how corrupt bytes differ from the correct ones are
+ * not simulated.
  */
 export function eventPairs(world: ZfsWorld, host: string, event: KernelEvent): readonly EventPair[] {
   const isReport = event.class.startsWith('ereport.');

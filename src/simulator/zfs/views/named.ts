@@ -1,11 +1,11 @@
-/** Something in a pool that has a name of its own. */
+/** A dataset, snapshot or bookmark, resolved from its name. */
 import type { Bookmark, Dataset, Snapshot } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
 
 export type Named = {
   readonly name: string;
   readonly pool: Pool;
-  /** The data set itself, or the one a snapshot or bookmark is of. */
+  /** The dataset itself, or the one that the snapshot or bookmark belongs to. */
   readonly dataset: Dataset;
 } & (
   | { readonly type: 'filesystem' | 'volume' }
@@ -13,7 +13,7 @@ export type Named = {
   | { readonly type: 'bookmark'; readonly bookmark: Bookmark }
 );
 
-/** Name of the data set that it is, or that it is of. */
+/** The name without its `@snapshot` or `#bookmark` part. */
 export function datasetNameOf({ name }: Pick<Named, 'name'>): string {
   return name.split(/[@#]/, 1)[0] ?? '';
 }

@@ -1,4 +1,4 @@
-/** What each user, group and project has in a file system, and may have (`zfs_userspace_many()`). */
+/** Usage and quotas per user, group and project in a file system (`zfs_userspace_many()`). */
 import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
 import { objectBytes } from '../space/object-space.ts';
@@ -17,9 +17,9 @@ export interface OwnerSpace {
   readonly objectQuota: number;
 }
 
-/** Each object counts with its dnode (`DNODE_MIN_SIZE`). */
+/** Each object is also charged for its dnode (`DNODE_MIN_SIZE`). */
 const DNODE = 512;
-/** Every file belongs to it as long as nobody gives it another. */
+/** The project of files that have not been assigned one. */
 const DEFAULT_PROJECT = '0';
 
 const NOTHING = { usedBytes: 0, quotaBytes: 0, objects: 0, objectQuota: 0 } as const;
@@ -33,7 +33,7 @@ export function countedTree(pool: Pool, name: string, dataset: Dataset): ObjectT
   return pool.onDisk?.datasets[name]?.head ?? dataset.head;
 }
 
-/** Owners that have something, or a quota. */
+/** Lists the owners that have files or a quota. */
 export function ownerSpace(
   tree: ObjectTree,
   properties: Dataset['properties'],
@@ -61,7 +61,7 @@ export function ownerSpace(
 
 const KINDS: readonly OwnerKind[] = ['user', 'group', 'project'];
 
-/** Does one of the owners of a file have as much as he may? `isNew`: the file is yet to be made. */
+/** Whether the file's user, group or project has reached its quota. `isNew` also checks the object quota. */
 export function isOverOwnerQuota(
   pool: Pool,
   name: string,

@@ -1,26 +1,25 @@
-/** Values of properties before anybody writes them down. */
+/** Unformatted property values. */
 import type { PropertySource } from '../dataset/effective.ts';
 
-/** What a value is, for whoever writes it. */
+/** A value whose `kind` tells the formatter how to display it. */
 export type PlainValue =
   | { readonly kind: 'word'; readonly text: string }
   /** A number without a unit. */
   | { readonly kind: 'exact'; readonly text: string }
   /** `bytes` shows 0 as `0B`, `number` as `0`. */
   | { readonly kind: 'bytes' | 'number'; readonly value: number }
-  /** 0 means that there is none. */
+  /** 0 means no quota. */
   | { readonly kind: 'quota'; readonly value: number }
-  /** A number of things; undefined means that nothing limits or counts them. */
+  /** A count; undefined if unlimited or not tracked. */
   | { readonly kind: 'limit'; readonly value?: number }
-  /** Hundredths. */
   | { readonly kind: 'ratio'; readonly hundredths: number }
-  /** Percent; undefined where nothing can be said. */
+  /** Undefined if not available. */
   | { readonly kind: 'percent'; readonly value?: number }
-  /** Bytes of 64 bits without sign; 0 means that there is none. */
+  /** An unsigned 64-bit byte count; 0 means none. */
   | { readonly kind: 'extra'; readonly value: bigint }
   | { readonly kind: 'moment'; readonly atMs: number; readonly hasSeconds: boolean };
 
-/** Undefined: nothing can be said. */
+/** Wraps a percentage that may be unavailable. */
 export function percent(value: number | undefined): PlainValue {
   return value === undefined ? { kind: 'percent' } : { kind: 'percent', value };
 }

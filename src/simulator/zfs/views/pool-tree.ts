@@ -1,4 +1,4 @@
-/** The vdevs of a pool as listings show them: with their states, by what they are for. */
+/** A pool's vdev tree for listings, with states and grouped by allocation class. */
 import { blockDevice } from '../../os/disks/block-devices.ts';
 import { isSpareInUse } from '../pool/spares.ts';
 import { doneAt } from '../progress.ts';
@@ -17,29 +17,29 @@ import type {
 
 export interface VdevView {
   readonly vdev: Vdev;
-  /** Number of a top-level vdev in its pool, of others in their parent. */
+  /** Index in the pool or in the parent vdev. */
   readonly place: number;
-  /** Where it is one itself. */
+  /** Set only for a top-level vdev. */
   readonly top?: TopLevel;
   readonly health: VdevHealth;
-  /** Groups count none of their own. */
+  /** Always zero for groups. */
   readonly errors: ErrorCounts;
   /** Its data is being moved to other vdevs. */
   readonly isRemoving: boolean;
   /** Nothing new is written to it. */
   readonly isClosed: boolean;
   readonly isResilvering: boolean;
-  /** It waits until the resilver that runs is over. */
+  /** Its resilver is deferred until the current one finishes. */
   readonly isDeferred: boolean;
-  /** Bytes of the smallest block it is used with and of the one it prefers, where they differ. */
+  /** Sector sizes in bytes; set only if the configured size is below the native one. */
   readonly sectors?: { readonly configured: number; readonly native: number };
-  /** Of a leaf; absent when there never was one. */
+  /** A leaf's latest trim; absent if it never had one. */
   readonly trim?: PassView;
   readonly initialize?: PassView;
   readonly children: readonly VdevView[];
 }
 
-/** A pass over the free space of a leaf, as it is now. */
+/** Current progress of a trim or initialise pass. */
 export interface PassView {
   readonly state: BackgroundPass['state'];
   readonly sinceMs: number;
@@ -47,7 +47,7 @@ export interface PassView {
   readonly totalBytes: number;
 }
 
-/** `ONLINE`: a state and the reason for it as one word. */
+/** The displayed state, such as `ONLINE`. An unavailable vdev with corrupt data shows as `FAULTED`. */
 export function stateName({ state, cause }: VdevHealth): string {
   return state === 'unavail' && cause === 'corrupt-data' ? 'FAULTED' : state.toUpperCase();
 }
@@ -65,7 +65,7 @@ export interface PoolTree {
   readonly vdevs: Readonly<Record<AllocationClass, readonly VdevView[]>>;
   readonly caches: readonly VdevView[];
   readonly spares: readonly SpareView[];
-  /** Places of vdevs that were removed. */
+  /** Placeholders for removed vdevs. */
   readonly former: readonly FormerTopLevel[];
 }
 
@@ -125,7 +125,7 @@ function viewOf(around: Surroundings, vdev: Vdev, place: number, isTop: boolean)
   };
 }
 
-/** Everything that is in the pool now. */
+/** Builds the view of all of the pool's vdevs. */
 export function poolTree(world: ZfsWorld, host: string, pool: Pool): PoolTree {
   const around = { world, host, pool };
   const ofClass = (allocationClass: AllocationClass) =>
@@ -150,14 +150,14 @@ export function poolTree(world: ZfsWorld, host: string, pool: Pool): PoolTree {
   };
 }
 
-/** All leaves below a vdev, but none of a pair in which one is replaced: that is being mended. */
+/** All leaves below a vdev. Members of `replacing` groups are skipped if `withReplacing` is false. */
 export function leafViews(view: VdevView, withReplacing = true): readonly VdevView[] {
   if (view.vdev.type === 'leaf') return [view];
   if (view.vdev.type === 'replacing' && !withReplacing) return [];
   return view.children.flatMap((child) => leafViews(child, withReplacing));
 }
 
-/** State of the pool in one word; suspended before anything else. */
+/** The pool's displayed state. `SUSPENDED` takes precedence. */
 export function poolStateName(pool: Pool): string {
   if (pool.isSuspended) return 'SUSPENDED';
   return stateName(poolHealth(pool));

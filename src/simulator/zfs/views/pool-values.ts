@@ -1,4 +1,4 @@
-/** The value of each property of a pool, as numbers and words (`zpool_get_prop()`). */
+/** Computes the property values of a pool (`zpool_get_prop()`). */
 
 import type { PropertySource } from '../dataset/effective.ts';
 import { type PoolProperty, poolProperties } from '../pool-properties.ts';
@@ -17,7 +17,7 @@ const unsigned = (value: number): bigint => BigInt.asUintN(64, BigInt(value));
 const number = (value: number): PlainValue => ({ kind: 'number', value });
 const NO_RATIO: PlainValue = { kind: 'ratio', hundredths: 100 };
 
-/** Drawn anew with every import; here it follows from the pool's own. */
+/** ZFS picks a random load GUID at each import. The simulator derives it from the pool's GUID. */
 function loadGuid({ guid }: Pool): string {
   return String(BigInt.asUintN(64, BigInt(guid) * 0x9e37_79b9_7f4a_7c15n));
 }
@@ -26,13 +26,13 @@ function lastScrubbed({ scan }: Pool): string {
   return scan?.function === 'scrub' && scan.state === 'finished' ? String(scan.upToTxg) : '0';
 }
 
-/** As if nothing were shared, to as it is. */
+/** Referenced size divided by allocated size, for cloned blocks. */
 function cloneRatio({ usedBytes, savedBytes }: ClonedSpace): PlainValue {
   if (usedBytes === 0) return NO_RATIO;
   return { kind: 'ratio', hundredths: Math.floor(((usedBytes + savedBytes) * 100) / usedBytes) };
 }
 
-/** As if nothing were shared, to as it is; of the blocks in the dedup table. */
+/** Referenced size divided by allocated size, for blocks in the dedup table. */
 function dedupRatio({ total: { allocated, referenced } }: DedupStats): PlainValue {
   if (allocated.chargedBytes === 0) return NO_RATIO;
   const hundredths = Math.floor((referenced.chargedBytes * 100) / allocated.chargedBytes);
@@ -71,14 +71,14 @@ export function poolValue(pool: Pool, { name, default: byDefault = '-' }: PoolPr
     : { value: { kind: 'exact', text: own }, source: { kind: 'local' } };
 }
 
-/** `feature@name`, or somebody's own property; undefined when the pool has no such thing. */
+/** The value of `feature@name` or a user property; undefined if the pool lacks it. */
 export function otherPoolValue(pool: Pool, name: string): SourcedValue | undefined {
   const feature = name.startsWith('feature@') ? name.slice('feature@'.length) : undefined;
   const text = feature === undefined ? pool.properties[name] : pool.features[feature];
   return text === undefined ? undefined : { value: { kind: 'word', text }, source: { kind: 'local' } };
 }
 
-/** Names of the properties that the administrator made up, sorted. */
+/** Sorted names of the pool's user properties. */
 export function ownPropertiesOf({ properties }: Pool): readonly string[] {
   const known = new Set(poolProperties.map(({ name }) => name));
   return Object.keys(properties)

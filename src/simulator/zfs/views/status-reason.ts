@@ -1,4 +1,6 @@
-/** What is wrong with a pool, as the first of the rules that apply says (`check_status()` of libzfs_status.c). */
+/**
+ * Chooses the problem that `zpool status` reports: the first rule that applies (`check_status()` in libzfs_status.c).
+ */
 import { featuresOf, isEnabled, wantedFeatures } from '../features.ts';
 import { isRebuilding } from '../scan.ts';
 import type { OpenZfsVersion, Pool } from '../types.ts';
@@ -26,9 +28,9 @@ interface PoolFacts {
   readonly pool: Pick<Pool, 'scan' | 'rebuilds' | 'isSuspended' | 'features' | 'properties'>;
   readonly version: OpenZfsVersion;
   readonly dataErrors: number;
-  /** It is not imported yet: only what the labels tell is known. */
+  /** The pool is not imported yet, so only its labels are known. */
   readonly isImport?: boolean;
-  /** Another host used it last, and did not let it go. */
+  /** Another host used the pool last and did not export it. */
   readonly isForeign?: boolean;
 }
 
@@ -36,7 +38,7 @@ type Test = (view: VdevView) => boolean;
 
 const isFaulted: Test = ({ health }) => health.state === 'faulted';
 const cannotOpen: Test = ({ health }) => health.state === 'unavail';
-/** A device that was not there at import counts as one with a bad label: nobody knows what it was. */
+/** A device that was absent at import cannot be identified, so it counts as a bad label instead. */
 const isMissing: Test = ({ vdev, health }) =>
   health.state === 'unavail' &&
   health.cause === 'open-failed' &&
@@ -48,7 +50,7 @@ const isOffline: Test = ({ health }) => health.state === 'offline';
 const isRemoved: Test = ({ health }) => health.state === 'removed';
 const hasSmallSectors: Test = ({ sectors }) => sectors !== undefined;
 
-/** Why a pool that lacks too much cannot be used. */
+/** The reason why a pool is unavailable. */
 function unavailable(has: (test: Test) => boolean, { health }: PoolTree): StatusReason | undefined {
   if (has(isFaulted)) return 'faulted-no-replicas';
   if (has(isMissing)) return 'missing-no-replicas';
@@ -56,7 +58,7 @@ function unavailable(has: (test: Test) => boolean, { health }: PoolTree): Status
   return health.cause === 'corrupt-data' ? 'corrupt-pool' : undefined;
 }
 
-/** Enabled where all features are wanted; nobody misses those that are enabled by name only. */
+/** Whether a feature allowed by `compatibility` is disabled. Features that `zpool upgrade` skips do not count. */
 function lacksFeatures({ pool, version }: PoolFacts): boolean {
   const wanted = wantedFeatures(version, pool.properties.compatibility ?? 'off');
   return featuresOf(version).some(
@@ -65,13 +67,13 @@ function lacksFeatures({ pool, version }: PoolFacts): boolean {
   );
 }
 
-/** The first thing that is to be said about the pool; undefined when all is well. */
+/** Returns the pool's most important problem; undefined if it is healthy. */
 export function statusReason(tree: PoolTree, facts: PoolFacts): StatusReason | undefined {
   const { scan, isSuspended } = facts.pool;
   const tops = Object.values(tree.vdevs).flat();
   const has = (test: Test, withReplacing = false) =>
     tops.some((top) => leafViews(top, withReplacing).some(test)) ||
-    // Of a cache device that cannot be opened nobody says why.
+    // No cause is reported for a cache device that cannot be opened, so it never counts as missing.
     (test !== isMissing && tree.caches.some(test));
   if ((scan?.function === 'resilver' && scan.state === 'running') || isRebuilding(facts.pool))
     return 'resilvering';

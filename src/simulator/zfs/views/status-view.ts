@@ -1,4 +1,4 @@
-/** What `zpool status` tells of a pool, as numbers and names. */
+/** Collects the unformatted data for `zpool status`. */
 import { type ErrorName, namesOfErrors } from '../error-log.ts';
 import { reflowedBytes } from '../pool/expansion.ts';
 import { mappingMemory } from '../pool/removal.ts';
@@ -14,7 +14,7 @@ import { type DedupTableSize, dedupTableSize } from './dedup-table-size.ts';
 import { type PoolTree, poolTree } from './pool-tree.ts';
 import { type StatusReason, statusReason } from './status-reason.ts';
 
-/** Work that goes on, or came to an end. */
+/** A running or ended background operation. */
 interface WorkView {
   readonly state: 'running' | 'finished' | 'canceled';
   readonly startedAtMs: number;
@@ -31,7 +31,7 @@ export interface ScanView {
   readonly pausedAtMs?: number;
   readonly doneBytes: number;
   readonly totalBytes: number;
-  /** Repaired by a scrub, written anew by a resilver. */
+  /** Bytes repaired by a scrub or rewritten by a resilver. */
   readonly processedBytes: number;
   readonly errors: number;
 }
@@ -45,7 +45,7 @@ export interface RebuildView extends WorkView {
 
 export interface RemovalView extends WorkView {
   readonly topLevel: number;
-  /** Unknown when it is gone. */
+  /** Absent once the vdev has been removed. */
   readonly vdev?: Vdev;
   readonly mappingBytes: number;
 }
@@ -53,7 +53,7 @@ export interface RemovalView extends WorkView {
 export interface ExpansionView extends WorkView {
   readonly topLevel: number;
   readonly vdev?: Vdev;
-  /** Some member is missing or is being resilvered. */
+  /** The expansion is waiting for a resilver. */
   readonly isWaiting: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What devices of a pool have read and written since it was created: what `zpool iostat` counts. */
+/** Bytes read and written by a pool's devices since its creation, for `zpool iostat`. */
 import { doneAt } from '../progress.ts';
 import { lengthOf } from '../space/ranges.ts';
 import { usedSpace } from '../space/used-space.ts';
@@ -17,17 +17,17 @@ export type LeafTransfers = Readonly<Record<string, Transfers>>;
 /** One label and one uberblock ring are read when a device is opened, and written when it becomes a member. */
 const LABEL_BYTES = 4 * 256 * 1024;
 
-/** The part of a vdev's raw space that lies on one of its members. */
+/** One member's share of the vdev's raw space. */
 function shareOf({ vdev }: TopLevel): number {
   return 'parity' in vdev ? 1 / vdev.children.length : 1;
 }
 
-/** A leaf that a resilver writes to: it lacks something, and it or a group above it is being completed. */
+/** Whether the leaf is missing data, which makes it the target of a resilver. */
 function isBeingWritten(leaf: LeafVdev): boolean {
   return leaf.missingTxgs.length > 0;
 }
 
-/** How much of a vdev's data the scan of the pool has been through; 0 without one. */
+/** Completed fraction of the pool's scan; 0 without one. */
 function scanned({ scan }: Pool, nowMs: number): number {
   if (!scan || scan.progress.totalBytes === 0) return 0;
   return doneAt(scan.progress, nowMs) / scan.progress.totalBytes;
@@ -42,7 +42,7 @@ function transfersOf(leaf: LeafVdev, allocated: number, part: number, isResilver
   };
 }
 
-/** Everything up to this moment. */
+/** Returns each leaf's totals so far. */
 export function leafTransfers(world: ZfsWorld, pool: Pool): LeafTransfers {
   const used = usedSpace(pool);
   const part = scanned(pool, world.kernel.nowMs);
@@ -58,7 +58,7 @@ export function leafTransfers(world: ZfsWorld, pool: Pool): LeafTransfers {
   return Object.fromEntries([...entries, ...caches]);
 }
 
-/** What the leaves below a vdev did together. */
+/** Sums the transfers of a vdev's leaves. */
 export function sumBelow(vdev: Vdev, of: (guid: string) => Transfers): Transfers {
   return leavesOf(vdev)
     .map(({ guid }) => of(guid))

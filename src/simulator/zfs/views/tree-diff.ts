@@ -1,4 +1,4 @@
-/** What became of the objects of a file system from one moment to another (`dmu_diff()`, `write_inuse_diffs_one()`). */
+/** Lists the changed objects between two states of a file system (`dmu_diff()`, `write_inuse_diffs_one()`). */
 
 import { areSameEntries, entriesOf } from '../blocks/directory-tables.ts';
 import type { ObjectTree, StoredObject } from '../blocks/types.ts';
@@ -7,7 +7,7 @@ import { parentOf } from '../dataset/tree-change.ts';
 export type ObjectChange = {
   /** Below the mount point, without a leading slash; of a renamed object the old one. */
   readonly path: string;
-  /** As it is, or as it was when it went. */
+  /** The new state, or the last state of a removed object. */
   readonly object: StoredObject;
 } & (
   | { readonly kind: 'added' | 'removed' | 'modified' }
@@ -17,9 +17,9 @@ export type ObjectChange = {
 interface Found {
   readonly path: string;
   readonly object: StoredObject;
-  /** Directory that it lies in. */
+  /** Id of the parent directory. */
   readonly parentId: number | undefined;
-  /** Of a directory. */
+  /** Set only for a directory. */
   readonly entries: readonly string[] | undefined;
 }
 
@@ -43,8 +43,8 @@ function nameOf({ path }: Found): string {
 }
 
 /**
- * Is the ctime another? Virtual time may have stood still between two changes, so what moves it is looked at as well. An
- * access, and blocks that were written anew as they are, do not.
+ * Whether the ctime changed. Virtual time may not advance between two changes, so the attributes that affect ctime
+ * are compared too. Reads and block rewrites do not count.
  */
 function isChanged(was: Found, is: Found): boolean {
   const [old, now] = [was.object, is.object];
@@ -53,7 +53,7 @@ function isChanged(was: Found, is: Found): boolean {
   return changedAt(old) !== changedAt(now) || old.content !== now.content || old.mode !== now.mode;
 }
 
-/** An object is the same as long as it has its number; one with another kind is another. */
+/** Compares two states of an object id. A change of kind counts as a removal and an addition. */
 function changesOf(was: Found | undefined, is: Found | undefined): readonly ObjectChange[] {
   if (!was && !is) return [];
   if (!was) return is ? [{ kind: 'added', path: is.path, object: is.object }] : [];

@@ -80,7 +80,7 @@ function setting({ vdev }: PlacedVdev, property: string): SourcedValue | undefin
   return { value: exact(own ?? standard), source: { kind: isSet ? 'local' : 'default' } };
 }
 
-/** Undefined for what the simulator does not know of this vdev. */
+/** Returns undefined if the property is not simulated or does not apply to this vdev. */
 export function vdevValue(pool: Pool, placed: PlacedVdev, property: string): SourcedValue | undefined {
   const compute = Object.hasOwn(COMPUTED, property) ? COMPUTED[property] : undefined;
   const value = compute?.(pool, placed);
