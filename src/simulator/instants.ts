@@ -1,23 +1,23 @@
-/** Moving a whole World along the time axis. */
+/** Shifts all timestamps in a World by a fixed offset. */
 
-/** Names of fields that hold a moment of virtual time, in milliseconds. */
+/** Matches the names of fields that hold a timestamp in virtual milliseconds. */
 const INSTANT = /(?:^at|At|[sS]ince)Ms$/;
 
-/** Field names that were looked at: there are few, on very many objects. */
+/** Caches the result per field name: a few names recur on very many objects. */
 const known = new Map<string, boolean>();
 
 function isInstant(name: string): boolean {
   const before = known.get(name);
   if (before !== undefined) return before;
   const found = INSTANT.test(name);
-  // Ids and host names are keys too: only what is a field's name is worth keeping.
+  // Ids and host names are keys too, but only field names are worth caching.
   if (name.endsWith('Ms')) known.set(name, found);
   return found;
 }
 
 /**
- * Adds `ms` to every moment below `part`, in place. Durations (other names in `Ms`) stay as they are. What is found in
- * several places is moved once.
+ * Adds `ms` to every timestamp in `part`, recursively and in place. Durations (other names ending in `Ms`) are
+ * unchanged. An object that is referenced several times is shifted once.
  */
 export function shiftInstants(part: object, ms: number, seen = new Set<object>()): void {
   if (seen.has(part)) return;

@@ -1,4 +1,4 @@
-/** The system log of a host: every room writes its lines from its events. */
+/** Renders the system journal of a host from the events of all subsystems. */
 
 import type { World } from './cluster.ts';
 import { oomLog } from './guests/host-memory.ts';
@@ -18,13 +18,13 @@ import { zfsLog } from './zfs/log.ts';
 /** One entry of a host's journal. */
 export interface JournalLine {
   readonly atMs: number;
-  /** Number of the boot it was written in, from 1. */
+  /** The boot during which the line was written, counted from 1. */
   readonly boot: number;
   /** Without `.service`. */
   readonly unit: string | undefined;
   readonly identifier: string;
   readonly pid: number | undefined;
-  /** syslog's: 3 error, 4 warning, 5 notice, 6 information. */
+  /** The syslog priority: 3 error, 4 warning, 5 notice, 6 information. */
   readonly priority: number;
   readonly text: string;
 }
@@ -43,13 +43,13 @@ function pmxcfsLine(pid: number, text: string): LogLine {
 
 const pmxcfsLog: LogTable<World> = {
   'pmxcfs.logged': ({ data: { pid, entry } }) => renderPmxcfsLog(entry).map((text) => pmxcfsLine(pid, text)),
-  // Whoever writes to the cluster log writes the same to the system log first.
+  // Every cluster log message is written to the system log first.
   'pmxcfs.cluster-log': ({ data: { tag, pid, priority, user, message } }) => [
     { identifier: tag, pid, unit: unitDefinition(tag)?.name, priority, text: `<${user}> ${message}` },
   ],
 };
 
-/** Lines one event writes on its own host, in order. */
+/** The log lines that an event produces on its own host, in order. */
 export function renderLog(event: SimEvent, world: World): readonly LogLine[] {
   return [
     ...linesFor(kernelLog, event, world),
@@ -65,15 +65,15 @@ export function renderLog(event: SimEvent, world: World): readonly LogLine[] {
   ];
 }
 
-/** What a daemon writes while it ends comes before systemd's word that it has ended. */
+/** The number of systemd's stop lines that precede a daemon's shutdown messages. The remaining ones follow them. */
 const LINES_BEFORE_THE_END = 1;
 
-/** Is this event still part of the same stop: the daemon's last words, or what its end causes at once? */
+/** Whether the event is part of a unit's stop: a final message of the daemon, or an immediate effect of its exit. */
 function belongsToStop(stop: SimEvent, event: SimEvent): boolean {
   return event.atMs === stop.atMs && !event.type.startsWith('os.');
 }
 
-/** The log of a host, oldest first, from the event at index `fromEvent` of the World's list on. */
+/** The journal of a host, oldest first, starting at index `fromEvent` of `world.events`. */
 export function journalOf(world: World, host: string, fromEvent = 0): readonly JournalLine[] {
   let boot = 0;
   let stop: SimEvent | undefined;
@@ -88,7 +88,7 @@ export function journalOf(world: World, host: string, fromEvent = 0): readonly J
     stop = undefined;
   };
   for (const [index, recorded] of world.events.entries()) {
-    // A switch belongs to no host, but each one sees its link go.
+    // A switch belongs to no host, but every host logs the change of its link.
     const event = recorded.type === 'hardware.switch' ? { ...recorded, host } : recorded;
     if (event.host !== host) continue;
     if (index < fromEvent) {

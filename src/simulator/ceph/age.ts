@@ -1,6 +1,6 @@
 /** Durations as Ceph prints them. */
 
-/** Unit, its seconds, and up to how many seconds it is used. */
+/** Each row holds a unit, its length in seconds, and the duration in seconds below which it is used. */
 const AGES = [
   ['s', 1, 120],
   ['m', 60, 7200],
@@ -9,7 +9,7 @@ const AGES = [
   ['w', 604_800, Number.POSITIVE_INFINITY],
 ] as const;
 
-/** `12m` */
+/** Formats a duration, for example as `12m`. */
 export function ageOf(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   const [unit, length] = AGES.find(([, , below]) => seconds < below) ?? AGES[0];

@@ -1,19 +1,19 @@
-/** How many placement groups a pool should have, as the manager's module pg_autoscaler reckons it. */
+/** Calculates how many placement groups a pool should have, as the manager module pg_autoscaler does. */
 import { totalBytes } from './space.ts';
 import type { CephCluster, Pool } from './types.ts';
 
 /** `mon_target_pg_per_osd` */
 const GROUPS_PER_OSD = 100;
-/** What a pool has at least when nothing is set for it (`PG_NUM_MIN`). */
+/** The default minimum number of placement groups (`PG_NUM_MIN`). */
 const LEAST = 32;
-/** `pg_autoscale_bias`: the directories of a file system are small, but busy. */
+/** `pg_autoscale_bias`: the metadata pool of a CephFS is small but busy. */
 const METADATA_BIAS = 4;
 
 function keepsDirectories({ fileSystems }: CephCluster, { name }: Pool): boolean {
   return fileSystems.some((fileSystem) => name === `${fileSystem}_metadata`);
 }
 
-/** `pg_num_min` of a pool: Ceph sets it for its own one and for the directories of a file system. */
+/** `pg_num_min` of a pool. Ceph sets it for the manager's pool and for CephFS metadata pools. */
 export function leastPgCount(cluster: CephCluster, pool: Pool): number | undefined {
   if (pool.application === 'mgr') return 1;
   return keepsDirectories(cluster, pool) ? 16 : undefined;

@@ -1,4 +1,4 @@
-/** What clients on each host meet: those whose pool cannot answer, or cannot be reached, wait until it can. */
+/** Tracks, for each host, the Ceph pools on which client I/O is stalled. */
 import type { Context } from '../kernel/types.ts';
 import { cephClusterOf } from './config.ts';
 import { waitingPools } from './groups.ts';
@@ -6,8 +6,8 @@ import { hears } from './reach.ts';
 import type { CephCluster, CephWorld } from './types.ts';
 
 /**
- * Pools whose clients on this host have to wait: one of their groups has too few copies, or one of the OSDs that should
- * have the copy does not answer and is not yet known to be down.
+ * The pools that are stalled for clients on this host: a placement group has too few copies, or one of its OSDs is
+ * unreachable but not yet marked down.
  */
 function stalledPools(world: CephWorld, cluster: CephCluster, host: string): readonly string[] {
   const silent = new Set(
@@ -23,7 +23,7 @@ export function isStalled(world: CephWorld, cluster: CephCluster, host: string, 
   return stalledPools(world, cluster, host).includes(pool);
 }
 
-/** Tells the hosts on which other pools answer than before. */
+/** Recomputes `cluster.stalled` and emits `ceph.io` for each host whose list has changed. */
 export function tellClients(ctx: Context<CephWorld>, cluster: CephCluster): void {
   const { world } = ctx;
   const before = cluster.stalled;

@@ -1,9 +1,9 @@
-/** `/etc/pve/ceph.conf`: by it a node knows its Ceph cluster. */
+/** Reads and writes `/etc/pve/ceph.conf`, which identifies the Ceph cluster of a node. */
 import { runningPmxcfs } from '../pmxcfs/cluster-link.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import type { CephCluster, CephWorld } from './types.ts';
 
-/** Its path below `/etc/pve`. */
+/** Relative to `/etc/pve`. */
 export const CEPH_CONF = 'ceph.conf';
 
 interface ConfigValues {
@@ -40,7 +40,7 @@ export function cephConfigText(world: CephWorld, host: string): string | undefin
   return entryAt(runningPmxcfs(world, host)?.pmxcfs.database, CEPH_CONF)?.content;
 }
 
-/** With how many copies a pool of this size works unless somebody says otherwise. */
+/** The default `min_size` for a pool with `size` replicas. */
 export function defaultMinSize(world: CephWorld, host: string, size: number): number {
   const text = cephConfigText(world, host) ?? '';
   const [, configured = '0'] = /^\s*osd_pool_default_min_size\s*=\s*(\d+)/m.exec(text) ?? [];

@@ -51,7 +51,7 @@ export function copiesAt(
     if (receivers.includes(copy.osd)) {
       return received(copy, (RECOVERY_OBJECTS_PER_SECOND * seconds) / objectsIn(group));
     }
-    // A copy that the members still recover from has all that they lack.
+    // A copy that the members still recover from has all the objects they lack, so it stays current.
     if (written === 0 || isMember(copy) || (isCurrent(copy) && !hasOwnSource)) return copy;
     return { ...copy, outdated: Math.min(1, copy.outdated + written) };
   });
@@ -71,7 +71,7 @@ export function storedCopies(
   });
 }
 
-/** Forgets the copies of a destroyed OSD: a new OSD may get the same number. */
+/** Removes the copies of a destroyed OSD, because a new OSD may get the same id. */
 export function forgetCopies(cluster: CephCluster, id: number): void {
   for (const [name, record] of Object.entries(cluster.groups)) {
     cluster.groups[name] = {

@@ -1,4 +1,4 @@
-/** What `pveceph` makes: the configuration, OSDs, pools and file systems. */
+/** Creates the Ceph configuration, OSDs, pools and file systems for `pveceph`. */
 import { findDisk, randomGuid } from '../hardware/disks.ts';
 import type { Context } from '../kernel/types.ts';
 import { startUnit } from '../os/units.ts';
@@ -16,7 +16,7 @@ interface InitSettings {
   readonly minSize: number;
 }
 
-/** `pveceph init`: a new configuration, and nothing that runs yet. */
+/** `pveceph init`: writes a new configuration without starting any daemons. */
 export function initCeph(ctx: Context<CephWorld>, host: string, settings: InitSettings): void {
   const fsid = randomGuid(ctx).toLowerCase();
   ctx.world.ceph[fsid] = emptyCephCluster(fsid, ctx.nowMs);
@@ -24,7 +24,7 @@ export function initCeph(ctx: Context<CephWorld>, host: string, settings: InitSe
   commitFile(ctx, host, CEPH_CONF, text, text);
 }
 
-/** Turns a disk into an OSD, which comes up at once and then takes in what belongs on it. */
+/** Turns a disk into an OSD, which starts at once and is then backfilled. */
 export function createOsd(
   ctx: Context<CephWorld>,
   cluster: CephCluster,
@@ -44,14 +44,14 @@ export function createOsd(
   review(ctx, cluster.fsid);
 }
 
-/** A file system whose pools are there. */
+/** Adds a CephFS. Its pools must already exist. */
 export function createFileSystem(ctx: Context<CephWorld>, cluster: CephCluster, name: string): void {
   cluster.epoch += 1;
   cluster.fileSystems = [...cluster.fileSystems, name];
   review(ctx, cluster.fsid);
 }
 
-/** A new pool without any objects. */
+/** Creates an empty pool. */
 export function createPool(
   ctx: Context<CephWorld>,
   cluster: CephCluster,

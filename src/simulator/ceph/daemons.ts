@@ -1,16 +1,16 @@
-/** Monitors, managers and metadata servers that come and go for good. */
+/** Creates and removes Ceph monitors, managers and metadata servers. */
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { CEPH_CONF, cephConfigText } from './config.ts';
 import { review } from './review.ts';
 import type { CephCluster, CephWorld, Monitor } from './types.ts';
 
-/** The addresses as numbers: monitors are ranked by them. */
+/** The monitor's IPv4 address as a number, which determines its rank. */
 function rankOf({ address }: Monitor): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-/** Has ceph.conf name the monitors that there are. */
+/** Updates `mon_host` in ceph.conf to list the current monitors. */
 function writeAddresses(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   const line = `\tmon_host = ${cluster.monitors.map(({ address }) => address).join(' ')}\n`;
   const without = (cephConfigText(ctx.world, host) ?? '').replace(/^\tmon_host = .*\n/m, '');
@@ -18,7 +18,7 @@ function writeAddresses(ctx: Context<CephWorld>, cluster: CephCluster, host: str
   commitFile(ctx, host, CEPH_CONF, text, text);
 }
 
-/** A monitor on this host; with the first one comes a manager. */
+/** Adds a monitor. The first monitor also gets a manager. */
 export function createMonitor(ctx: Context<CephWorld>, cluster: CephCluster, monitor: Monitor): void {
   const { host } = monitor;
   if (cluster.monitors.length === 0) cluster.managers = [host];
@@ -27,7 +27,7 @@ export function createMonitor(ctx: Context<CephWorld>, cluster: CephCluster, mon
   review(ctx, cluster.fsid);
 }
 
-/** Takes a host's monitor away: the others need a majority among themselves from now on. */
+/** Removes a host's monitor. Quorum then requires a majority of the remaining ones. */
 export function removeMonitor(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   cluster.monitors = cluster.monitors.filter((monitor) => monitor.host !== host);
   cluster.quorum = cluster.quorum.filter((other) => other !== host);
@@ -36,7 +36,7 @@ export function removeMonitor(ctx: Context<CephWorld>, cluster: CephCluster, hos
   review(ctx, cluster.fsid);
 }
 
-/** A metadata server on this host, which waits until there is a file system for it. */
+/** Adds a metadata server, which is on standby until a file system needs it. */
 export function createMetadataServer(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   cluster.metadataServers = [...cluster.metadataServers, host];
   review(ctx, cluster.fsid);
@@ -47,14 +47,14 @@ export function removeMetadataServer(ctx: Context<CephWorld>, cluster: CephClust
   review(ctx, cluster.fsid);
 }
 
-/** One more manager, which stands by when there is another. */
+/** Adds a manager, which is on standby if another one exists. */
 export function createManager(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   if (cluster.managers.length === 0) cluster.managerSinceMs = ctx.nowMs;
   cluster.managers = [...cluster.managers, host];
   review(ctx, cluster.fsid);
 }
 
-/** When it was the active one, the next takes over. */
+/** Removes a manager. If it was the active one, the next takes over. */
 export function removeManager(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
   if (cluster.managers[0] === host) cluster.managerSinceMs = ctx.nowMs;
   cluster.managers = cluster.managers.filter((other) => other !== host);

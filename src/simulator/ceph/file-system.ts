@@ -1,13 +1,13 @@
-/** CephFS: a file system whose files lie in one pool and whose directories in another. */
+/** Queries about CephFS, which stores file contents in a data pool and directories in a metadata pool. */
 import { heardHosts } from './reach.ts';
 import type { CephCluster, CephWorld } from './types.ts';
 
-/** The pool with the contents of the files; of the first file system when none is named, undefined without one. */
+/** The name of a file system's data pool, or undefined if there is no such file system. Defaults to the first one. */
 export function dataPool({ fileSystems }: CephCluster, name = fileSystems[0]): string | undefined {
   return name !== undefined && fileSystems.includes(name) ? `${name}_data` : undefined;
 }
 
-/** File systems that no metadata server is left for: each needs one of its own. */
+/** The file systems without a reachable metadata server. Each needs its own. */
 export function offlineFileSystems(world: CephWorld, cluster: CephCluster): readonly string[] {
   return cluster.fileSystems.slice(heardHosts(world, cluster, cluster.metadataServers).length);
 }

@@ -1,4 +1,4 @@
-/** The health checks of placement groups (PGs), as `PGMap::get_health_checks` words them. */
+/** The health checks of placement groups (PGs), with the wording of `PGMap::get_health_checks`. */
 import { ageOf } from './age.ts';
 import { copyCounts, type GroupState, groupStates } from './groups.ts';
 import type { CephCluster, CephWorld, HealthCheck } from './types.ts';
@@ -22,7 +22,7 @@ function sinceMsOf(cluster: CephCluster, { record }: GroupState, problem: keyof 
   return problem === 'inactive' ? cluster.upSinceMs : undefined;
 }
 
-/** When the PGs that are in trouble now count as stuck. */
+/** The times at which the currently inactive, stale or undersized PGs count as stuck. */
 export function stuckTimes({ groups }: CephCluster): readonly number[] {
   const times = new Set<number>();
   for (const record of Object.values(groups)) {
@@ -33,7 +33,7 @@ export function stuckTimes({ groups }: CephCluster): readonly number[] {
   return [...times];
 }
 
-/** Counts the PGs with each problem. The last problem that a PG has words its line of detail. */
+/** Counts the PGs with each problem. A PG's detail line describes the last of its problems. */
 function survey(
   nowMs: number,
   cluster: CephCluster,

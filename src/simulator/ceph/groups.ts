@@ -5,11 +5,11 @@ import { nextRepair } from './recovery.ts';
 import type { CephCluster, CephWorld, Copy, GroupRecord } from './types.ts';
 
 export interface GroupState extends PlacementGroup {
-  /** `active+clean`. */
+  /** For example `active+clean`. */
   readonly state: string;
-  /** The words of `state`. */
+  /** `state`, split at each `+`. */
   readonly flags: readonly string[];
-  /** No running OSD has its newest writes. */
+  /** No running OSD has the PG's newest writes. */
   readonly lacksWrites: boolean;
   /** Clients can read and write all of its objects. */
   readonly canServe: boolean;
@@ -27,8 +27,8 @@ export function membersOf(record: GroupRecord | undefined): readonly number[] {
 const cannotPeer = ({ blocker }: GroupRecord) => blocker === 'down' || blocker === 'incomplete';
 
 /**
- * What the copies that CRUSH asks for lack, in multiples of the PG's objects. It is misplaced as far as an acting OSD
- * elsewhere has it, and degraded otherwise.
+ * The data missing from the copies that CRUSH asks for, in multiples of the PG's object count. It counts as misplaced
+ * if another acting OSD has it, and as degraded otherwise.
  */
 function shortfall(size: number, record: GroupRecord, copies: readonly Copy[]) {
   const { up, acting } = record;
@@ -46,7 +46,7 @@ function shortfall(size: number, record: GroupRecord, copies: readonly Copy[]) {
   return { degraded, misplaced };
 }
 
-/** In the order in which Ceph prints them. */
+/** The PG's state flags, in the order in which Ceph prints them. */
 function flagsOf(group: PlacementGroup, record: GroupRecord): readonly string[] {
   const { up, acting, copies, receivers, blocker, staleSinceMs, inactiveSinceMs, undersizedSinceMs } = record;
   const stale = staleSinceMs === undefined ? [] : ['stale'];
@@ -96,7 +96,7 @@ export function groupStates(cluster: CephCluster): readonly GroupState[] {
   });
 }
 
-/** Copies of objects: how many there should be, how many are missing or outdated, and how many lie elsewhere. */
+/** Counts object copies: the wanted total, the missing or outdated ones, and those stored on the wrong OSD. */
 export function copyCounts(
   { kernel }: CephWorld,
   cluster: CephCluster,
@@ -114,7 +114,7 @@ export function copyCounts(
   return { wanted, degraded: Math.round(degraded), misplaced: Math.round(misplaced) };
 }
 
-/** Names of the pools with a PG that cannot serve clients, or that needs one of these OSDs. */
+/** Names of the pools with a PG that cannot serve clients or that needs an unreachable OSD. */
 export function waitingPools(cluster: CephCluster, unheard: ReadonlySet<number>): readonly string[] {
   const isUnheard = (osd: number) => unheard.has(osd);
   const waiting = placementGroups(cluster).filter(({ id }) => {
@@ -125,8 +125,9 @@ export function waitingPools(cluster: CephCluster, unheard: ReadonlySet<number>)
 }
 
 /**
- * What the write of a connected client meets now: it goes through; it waits until the monitors mark a silent OSD down;
- * or it is held until copies or monitors are back. A client needs the monitors only when the map has to change.
+ * The outcome of a connected client's write: it succeeds (`flows`), waits until the monitors mark a silent OSD down
+ * (`pauses`), or waits until copies or monitors are back (`blocked`). A client needs the monitors only when the map
+ * has to change.
  */
 export function ioState(cluster: CephCluster): 'flows' | 'pauses' | 'blocked' {
   const silent = cluster.osds.filter(({ silentSinceMs }) => silentSinceMs !== undefined).map(({ id }) => id);

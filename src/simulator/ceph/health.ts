@@ -1,4 +1,4 @@
-/** The health checks of the monitors, in their words and their order (Monitor, OSDMap::check_health, PGMap). */
+/** Ceph's health checks, with upstream's wording and order (Monitor, OSDMap::check_health, PGMap). */
 import { DETECTION_MS, reporters } from './failure-reports.ts';
 import { offlineFileSystems } from './file-system.ts';
 import { groupChecks } from './group-health.ts';
@@ -53,7 +53,7 @@ function downOsds({ osds }: CephCluster): HealthCheck[] {
   return [osdCheck, ...(hosts.length > 0 ? [hostCheck] : []), ...(isGone(osds) ? [rootCheck] : [])];
 }
 
-/** When each failure report reached the monitors that still waits for a second host to confirm it. */
+/** The arrival times of the failure reports that still need confirmation from a second host. */
 function openReports(cluster: CephCluster): readonly number[] {
   return cluster.osds.flatMap(({ isUp, silentSinceMs }) =>
     isUp && silentSinceMs !== undefined
@@ -62,7 +62,7 @@ function openReports(cluster: CephCluster): readonly number[] {
   );
 }
 
-/** When the open failure reports count as slow. */
+/** The times at which the open failure reports count as slow ops. */
 export function complaintTimes(cluster: CephCluster): readonly number[] {
   return openReports(cluster).map((atMs) => atMs + COMPLAINT_MS);
 }
@@ -100,13 +100,13 @@ function fileSystemsWithoutServer(world: CephWorld, cluster: CephCluster): Healt
   ];
 }
 
-/** The word for all checks together: `HEALTH_OK` when there are none. */
+/** The overall status: `HEALTH_OK`, `HEALTH_WARN` or `HEALTH_ERR`. */
 export function healthWord(checks: readonly HealthCheck[]): string {
   if (checks.some(({ isError }) => isError)) return 'HEALTH_ERR';
   return checks.length > 0 ? 'HEALTH_WARN' : 'HEALTH_OK';
 }
 
-/** What is not as it should be; nothing = HEALTH_OK. */
+/** The failing health checks. An empty list means `HEALTH_OK`. */
 export function healthChecks(world: CephWorld, cluster: CephCluster): readonly HealthCheck[] {
   return [
     ...fileSystemsWithoutServer(world, cluster),

@@ -1,8 +1,7 @@
 /**
- * What running guests write to RBD images.
- *
- * A write is acknowledged when all copies that are at hand have it. So what a client was told is safe is in the image,
- * whatever becomes of the client's host.
+ * Simulates the writes of running guests to RBD images.
+ * A write is acknowledged once all available copies have it, so acknowledged data survives the loss of the client's
+ * host.
  */
 import type { Context } from '../kernel/types.ts';
 import { installedOn, lastNoteIn, writtenUntilNow } from '../os/disks/guest-image.ts';
@@ -16,7 +15,7 @@ export function caughtUp(world: CephWorld, image: RbdImage): RbdImage {
   return writer ? { ...image, ...writtenUntilNow(world, content, writer) } : image;
 }
 
-/** A guest on this host begins to write to an image; one that is empty gets an operating system first. */
+/** Starts a guest's workload on an image. An empty image gets an operating system first. */
 export function startImageWrites(
   { nowMs }: Context<CephWorld>,
   cluster: CephCluster,
@@ -27,13 +26,13 @@ export function startImageWrites(
   putImage(cluster, { ...image, content, writer: { ...newWriter(writer, nowMs), host } });
 }
 
-/** It writes no more; everything up to now is written. */
+/** Stops the workload on an image, after applying all writes up to now. */
 export function stopImageWrites({ world }: Context<CephWorld>, cluster: CephCluster, image: RbdImage): void {
   const { writer: _, ...left } = caughtUp(world, image);
   putImage(cluster, left);
 }
 
-/** The host is gone: its guests write no more, and what they had written stays. */
+/** Stops the workloads of a host that has gone down. Their writes so far are kept. */
 export function loseImageWriters(ctx: Context<CephWorld>, host: string): void {
   for (const cluster of Object.values(ctx.world.ceph)) {
     for (const image of Object.values(cluster.images)) {
@@ -42,7 +41,10 @@ export function loseImageWriters(ctx: Context<CephWorld>, host: string): void {
   }
 }
 
-/** Up to when the guest's data is there, in virtual milliseconds; undefined where no guest ever wrote. */
+/**
+ * The time of the guest's last heartbeat line in the image, in virtual milliseconds; undefined if no guest has
+ * written to it.
+ */
 export function lastImageNoteMs(world: CephWorld, image: RbdImage): number | undefined {
   return lastNoteIn(world, image.content);
 }

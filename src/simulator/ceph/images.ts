@@ -1,16 +1,16 @@
-/** RBD images: disks of guests that lie in a pool, seen by every host of the cluster alike. */
+/** RBD images: guest disks that are stored in a Ceph pool and shared by all hosts of the cluster. */
 import { piecesOf, zeroContent } from '../os/files/content.ts';
 import type { CephCluster, RbdImage } from './types.ts';
 
 /** Images are cut into objects of this size. */
 const OBJECT_BYTES = 4 * 2 ** 20;
 
-/** By what an image is known in its cluster. */
+/** The image's key in `cluster.images`. */
 export function imageKey({ pool, name }: Pick<RbdImage, 'name' | 'pool'>): string {
   return `${pool}/${name}`;
 }
 
-/** An image that nothing was written to. */
+/** Creates an empty image. */
 export function newImage(
   { pool, name, sizeBytes }: Pick<RbdImage, 'name' | 'pool'> & { readonly sizeBytes: number },
   nowMs: number,
@@ -18,14 +18,14 @@ export function newImage(
   return { pool, name, createdAtMs: nowMs, content: zeroContent(sizeBytes), snapshots: [] };
 }
 
-/** Images of a pool by name. */
+/** The images of a pool, sorted by name. */
 export function imagesOf({ images }: CephCluster, pool: string): readonly RbdImage[] {
   return Object.values(images)
     .filter((image) => image.pool === pool)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** How many objects a content takes: those with something else than zeros in them. */
+/** Counts the objects needed to store `content`. Objects that hold only zeros are not stored. */
 function countObjects(content: string): number {
   let [at, count, counted] = [0, 0, 0];
   for (const { kind, bytes } of piecesOf(content)) {
@@ -39,7 +39,7 @@ function countObjects(content: string): number {
   return count;
 }
 
-/** The pool of an image has so many objects more. */
+/** Adjusts the object count and stored bytes of the image's pool. `added` may be negative. */
 function addObjects(cluster: CephCluster, { pool: name }: RbdImage, added: number): void {
   if (added === 0) return;
   cluster.pools = cluster.pools.map((pool) => {
@@ -49,7 +49,7 @@ function addObjects(cluster: CephCluster, { pool: name }: RbdImage, added: numbe
   });
 }
 
-/** Puts an image into its pool, or in place of what it was. */
+/** Adds or replaces an image and updates its pool's usage. */
 export function putImage(cluster: CephCluster, image: RbdImage): void {
   const key = imageKey(image);
   const before = cluster.images[key];
@@ -58,7 +58,7 @@ export function putImage(cluster: CephCluster, image: RbdImage): void {
   addObjects(cluster, image, countObjects(image.content) - countObjects(before?.content ?? ''));
 }
 
-/** Takes an image out of its pool, with its snapshots. */
+/** Removes an image and its snapshots from the pool. */
 export function removeImage(cluster: CephCluster, image: RbdImage): void {
   delete cluster.images[imageKey(image)];
   addObjects(cluster, image, -countObjects(image.content));

@@ -1,6 +1,4 @@
-/**
- * RBD images as block devices (`rbd map`): the kernel of a host has those of its containers, whose files it mounts.
- */
+/** RBD images as block devices (`rbd map`). A host maps the images of its containers in order to mount them. */
 
 import { remembering } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
@@ -12,7 +10,7 @@ import type { CephCluster, CephWorld, RbdImage } from './types.ts';
 
 const DEVICE = /^\/dev\/rbd-pve\/([^/]+)\/(.+)$/;
 
-/** The link that names the device of an image, which is the same on all hosts. */
+/** The path of the symlink to an image's device. It is the same on all hosts. */
 export function devicePath({ fsid }: CephCluster, image: RbdImage): string {
   return `/dev/rbd-pve/${fsid}/${imageKey(image)}`;
 }
@@ -24,7 +22,7 @@ function placeOf({ ceph }: CephWorld, path: string): { cluster: CephCluster; ima
   return cluster && image && { cluster, image };
 }
 
-/** What the device at this path contains; undefined where it is none of an image. */
+/** The content of the device at this path; undefined if it is not an RBD image. */
 export function mappedContent(world: CephWorld, path: string): string | undefined {
   return placeOf(world, path)?.image.content;
 }

@@ -1,4 +1,4 @@
-/** What an administrator does with OSDs: takes them out and in again, and removes them. */
+/** Administrative actions on OSDs: marking them out or in, and removing them. */
 import { findDisk } from '../hardware/disks.ts';
 import type { Context } from '../kernel/types.ts';
 import { forgetCopies } from './copies.ts';
@@ -6,21 +6,21 @@ import { removeOsdUnit } from './osd-units.ts';
 import { markIn, review } from './review.ts';
 import type { CephCluster, CephWorld, Osd } from './types.ts';
 
-/** `ceph osd out`: its copies move to other OSDs. It stays out until somebody takes it in. */
+/** `ceph osd out`: the OSD's copies move to other OSDs. It stays out until it is marked in manually. */
 export function takeOut(ctx: Context<CephWorld>, cluster: CephCluster, osd: Osd): void {
   markIn(ctx, cluster, osd, false);
   osd.isOutByHand = true;
   review(ctx, cluster.fsid);
 }
 
-/** `ceph osd in`: it gets its share of the copies again. */
+/** `ceph osd in`: the OSD gets its share of the copies again. */
 export function takeIn(ctx: Context<CephWorld>, cluster: CephCluster, osd: Osd): void {
   markIn(ctx, cluster, osd, true);
   delete osd.isOutByHand;
   review(ctx, cluster.fsid);
 }
 
-/** Takes an OSD out of all maps. Its disk stays occupied by its logical volume unless that is wiped too. */
+/** Removes an OSD from all maps. Its logical volume keeps occupying the disk unless `isWiped` is set. */
 export function removeOsd(ctx: Context<CephWorld>, cluster: CephCluster, osd: Osd, isWiped: boolean): void {
   removeOsdUnit(ctx, osd);
   forgetCopies(cluster, osd.id);

@@ -1,4 +1,4 @@
-/** The service of each OSD: `ceph-osd@0`. */
+/** The systemd units of OSDs, such as `ceph-osd@0`. */
 import { findDisk } from '../hardware/disks.ts';
 import type { Context } from '../kernel/types.ts';
 import { freshUnit } from '../os/packages.ts';
@@ -9,7 +9,7 @@ import type { CephWorld, Osd } from './types.ts';
 
 const PREFIX = 'ceph-osd@';
 
-/** Its name without `.service`. */
+/** The unit name of an OSD, without `.service`. */
 export function osdUnit(id: number): string {
   return `${PREFIX}${id}`;
 }
@@ -19,13 +19,13 @@ export function isOsdUnit(unit: string): boolean {
   return unit.startsWith(PREFIX);
 }
 
-/** The host has a service for an OSD from now on, which starts at boot. */
+/** Installs the unit of an OSD on a host. It starts at boot. */
 export function addOsdUnit(os: OsHost | undefined, id: number): void {
   const definition = unitDefinition(osdUnit(id));
   if (os && definition) os.units[definition.name] = freshUnit(definition);
 }
 
-/** Stops the service of an OSD for good. */
+/** Stops, disables and removes the unit of an OSD. */
 export function removeOsdUnit(ctx: Context<CephWorld>, { host, id }: Osd): void {
   stopUnit(ctx, host, osdUnit(id));
   enableUnit(ctx, host, osdUnit(id), false);
@@ -41,21 +41,21 @@ function osdsOn(world: CephWorld, host: string, device: string): readonly Osd[] 
   return osds.filter((osd) => osd.host === host && osd.device === device);
 }
 
-/** Without its disk the process ends, and again each time that systemd starts it, until systemd gives up. */
+/** Fails the OSDs on a pulled disk. A real OSD exits after every restart until systemd gives up. */
 export function loseDisk(ctx: Context<CephWorld>, host: string, device: string): void {
   for (const { id } of osdsOn(ctx.world, host, device)) {
     failUnit(ctx, host, osdUnit(id), 'exit-code', 1, 'stays-down');
   }
 }
 
-/** The disk is back: udev finds the OSD on it, and what has failed without it is started. */
+/** Restarts the failed OSDs on a disk that was plugged back in, as udev does. */
 export function regainDisk(ctx: Context<CephWorld>, host: string, device: string): void {
   for (const { id } of osdsOn(ctx.world, host, device)) {
     if (unitState(ctx.world, host, osdUnit(id))?.active === 'failed') startUnit(ctx, host, osdUnit(id));
   }
 }
 
-/** A service that is started without a disk ends at once. */
+/** Fails an OSD unit that was started while its disk is pulled. */
 export function failWithoutDisk(ctx: Context<CephWorld>, host: string, unit: string): void {
   const osds = Object.values(ctx.world.ceph).flatMap((cluster) => cluster.osds);
   const osd = osds.find((each) => each.host === host && osdUnit(each.id) === unit);

@@ -1,11 +1,14 @@
-/** Where copies lie: each on another host, and which ones follows from the name of the group alone (CRUSH, straw2). */
+/**
+ * Maps placement groups to OSDs (CRUSH, straw2). Each copy goes to a different host, chosen by a hash of the group's
+ * id.
+ */
 import { ln } from '../kernel/logarithm.ts';
 import { textSeed } from '../kernel/random.ts';
 import type { CephCluster, Osd, Pool } from './types.ts';
 
 const PRIME = 0x9e3779b1;
 
-/** The length of a straw: a heavier item draws the longest one more often. */
+/** The straw2 draw for an item. The longest straw wins, and a heavier item wins more often. */
 function straw(name: string, weight: number): number {
   const mixed = Math.imul(textSeed(name) ^ (textSeed(name) >>> 15), PRIME);
   const share = ((mixed ^ (mixed >>> 13)) >>> 0) / 2 ** 32;
@@ -23,7 +26,7 @@ function weightOf(osds: readonly Osd[]): number {
   return osds.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) / 2 ** 40;
 }
 
-/** The OSDs that one placement group belongs on, its primary first; fewer than its size where hosts are lacking. */
+/** The OSDs for one placement group, the primary first. With too few hosts there are fewer than the pool's size. */
 function placeGroup(
   hosts: ReadonlyMap<string, readonly Osd[]>,
   { id, size }: Pool,
@@ -38,7 +41,7 @@ function placeGroup(
 }
 
 export interface PlacementGroup {
-  /** `2.1f`: its pool and its number. */
+  /** The pool id and the group's hexadecimal number, such as `2.1f`. */
   readonly id: string;
   readonly number: number;
   readonly pool: Pool;

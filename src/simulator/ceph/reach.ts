@@ -1,4 +1,4 @@
-/** Which parts of a Ceph cluster run and hear each other, by hosts, networks and disks as they are now. */
+/** Reachability of Ceph daemons, given the current state of hosts, networks and disks. */
 import { canReach, canReachAddress, findAddress } from '../hardware/reachability.ts';
 import { isOsdRunning } from './osd-units.ts';
 import type { CephCluster, CephWorld, Monitor, Osd } from './types.ts';
@@ -38,19 +38,19 @@ function reachesMonitor(
   );
 }
 
-/** Does this host get maps: do monitors that have a majority, and still can have it, answer it? */
+/** Whether this host can fetch maps: it reaches a monitor that is in the quorum and can stay in it. */
 export function monitorsAnswer(world: CephWorld, cluster: CephCluster, host: string): boolean {
   const agreeing = possibleQuorum(world, cluster).filter((name) => cluster.quorum.includes(name));
   return reachesMonitor(world, cluster, host, agreeing);
 }
 
-/** Does the process of a disk run, and does one of these monitors hear it? */
+/** Whether the OSD is running and reaches a monitor on one of the hosts in `among`. */
 export function isHeard(world: CephWorld, cluster: CephCluster, osd: Osd, among: readonly string[]): boolean {
   if (!isRunning(world, osd.host) || !isOsdRunning(world, osd)) return false;
   return reachesMonitor(world, cluster, osd.host, among);
 }
 
-/** Does a packet get from one host to the other in the network of the monitors, and back? */
+/** Whether two hosts reach each other over the monitors' network. */
 export function hears(
   world: CephWorld,
   { monitors: [first] }: CephCluster,
@@ -68,7 +68,10 @@ export function reachesPeers(world: CephWorld, cluster: CephCluster, osd: Osd): 
   return runs(osd) && peers.every(({ host }) => hears(world, cluster, osd.host, host));
 }
 
-/** Has the process ended on a host that still answers? It refuses connections, and that is noticed at once. */
+/**
+ * Whether the OSD has exited on a host that is still reachable. Connections are then refused, which is detected at
+ * once.
+ */
 export function refusesConnections(
   world: CephWorld,
   cluster: CephCluster,
@@ -79,7 +82,7 @@ export function refusesConnections(
   return !isOsdRunning(world, osd) && isRunning(world, host) && reachesMonitor(world, cluster, host, among);
 }
 
-/** Those of these hosts whose daemons the monitors hear, in the same order. */
+/** Filters `hosts` to those that are running and reach a monitor in the quorum. */
 export function heardHosts(
   world: CephWorld,
   cluster: CephCluster,

@@ -9,7 +9,7 @@ export interface Repair {
   readonly targets: readonly number[];
 }
 
-/** What a PG has to do next to become clean. Recovery comes before backfill. */
+/** The next repair that a PG needs to become clean. Recovery comes before backfill. */
 export function nextRepair({ copies, up, acting, blocker }: GroupRecord): Repair | undefined {
   if (blocker) return undefined;
   const outdated = copies.filter((copy) => !isCurrent(copy) && acting.includes(copy.osd));

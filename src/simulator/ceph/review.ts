@@ -1,4 +1,7 @@
-/** What the monitors do about hosts and disks that come and go. Times are Ceph's defaults. */
+/**
+ * The monitors' control loop: elects a quorum and updates the OSD map as hosts and disks fail or return. Times are
+ * Ceph's defaults.
+ */
 import type { Context } from '../kernel/types.ts';
 import { tellClients } from './clients.ts';
 import { downAtMs, trackReporters } from './failure-reports.ts';
@@ -11,17 +14,17 @@ import type { CephCluster, CephWorld, Osd } from './types.ts';
 
 /** `mon_election_timeout`, and also `mon_lease`, after which a monitor without a majority stops answering. */
 const ELECTION_MS = 5000;
-/** `mon_lease` times `mon_lease_ack_timeout_factor`: a silent monitor is missed after this long. */
+/** `mon_lease` times `mon_lease_ack_timeout_factor`: the time it takes to detect a silent monitor. */
 const LEASE_ACK_MS = 10_000;
 /** `mon_osd_down_out_interval` */
 const DOWN_OUT_MS = 600_000;
-/** `mon_osd_min_in_ratio`: with fewer of them in, none is taken out by itself. */
+/** `mon_osd_min_in_ratio`: if a smaller share of the OSDs is in, none is marked out automatically. */
 const MIN_IN_RATIO = 0.75;
 function hasPassed(ctx: Context<CephWorld>, sinceMs: number | undefined, ms: number): boolean {
   return sinceMs !== undefined && ctx.nowMs - sinceMs >= ms;
 }
 
-/** A standby takes over where the active manager is gone, and keeps the work when that one is back. */
+/** Promotes a standby if the active manager is unreachable. It stays active when the old one returns. */
 function chooseManager(ctx: Context<CephWorld>, cluster: CephCluster): void {
   const { managers } = cluster;
   const [active] = heardHosts(ctx.world, cluster, managers);
@@ -30,7 +33,7 @@ function chooseManager(ctx: Context<CephWorld>, cluster: CephCluster): void {
   cluster.managerSinceMs = ctx.nowMs;
 }
 
-/** How long the monitors take to get from their quorum to this one. */
+/** The time that the monitors need to change from the current quorum to `possible`. */
 function electionMs({ monitors, quorum }: CephCluster, possible: readonly string[]): number {
   // An election ends as soon as every monitor has answered.
   if (quorum.length > 0 && possible.length === monitors.length) return 0;
@@ -123,7 +126,7 @@ function after(sinceMs: number | undefined, ms: number): readonly number[] {
   return sinceMs === undefined ? [] : [sinceMs + ms];
 }
 
-/** Moments at which monitors with a majority have something to do. */
+/** The times at which quorate monitors have to re-evaluate the cluster. */
 function monitorTimes(cluster: CephCluster): readonly number[] {
   const ofOsds = cluster.osds.flatMap((osd) => [
     ...after(downAtMs(cluster, osd), 0),
@@ -132,7 +135,10 @@ function monitorTimes(cluster: CephCluster): readonly number[] {
   return [...ofOsds, ...stuckTimes(cluster), ...complaintTimes(cluster)];
 }
 
-/** Looks at everything anew: after something has changed around the cluster, and when something is due. */
+/**
+ * Re-evaluates quorum, OSD map, peering and health, and schedules the next run. Call it after any change that affects
+ * the cluster.
+ */
 export function review(ctx: Context<CephWorld>, fsid: string): void {
   const cluster = ctx.world.ceph[fsid];
   if (cluster === undefined) return;

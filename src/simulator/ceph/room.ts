@@ -1,4 +1,4 @@
-/** The rules of Ceph. */
+/** Registers the timers and event listeners of the Ceph subsystem. */
 import '../hardware/events.ts';
 import type { Context, Room } from '../kernel/types.ts';
 import '../os/events.ts';
@@ -7,15 +7,15 @@ import { failWithoutDisk, isOsdUnit, loseDisk, osdUnit, regainDisk } from './osd
 import { review } from './review.ts';
 import type { CephWorld } from './types.ts';
 
-/** An OSD was stopped: it has told the monitors before it ended (`osd_fast_shutdown_notify_mon`). */
+/** An OSD that is stopped cleanly notifies the monitors before it exits (`osd_fast_shutdown_notify_mon`). */
 function sayGoodbye({ world }: Context<CephWorld>, host: string, unit: string): void {
   const osds = Object.values(world.ceph).flatMap((cluster) => cluster.osds);
   for (const osd of osds) if (osd.host === host && osdUnit(osd.id) === unit) osd.hasEnded = true;
 }
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All of its state is in the World. */
 export function cephRoom<W extends CephWorld>(): Room<W> {
-  /** Who hears whom may have changed. */
+  /** Reachability may have changed, so re-evaluate every Ceph cluster. */
   const look = ({ world, schedule }: Context<W>) => {
     for (const fsid of Object.keys(world.ceph)) schedule(0, 'ceph.review', { fsid });
   };

@@ -1,23 +1,23 @@
-/** What an administrator changes in the maps of a Ceph cluster. */
+/** Administrative changes to the flags, pools and file systems of a Ceph cluster. */
 import type { Context } from '../kernel/types.ts';
 import { review } from './review.ts';
 import type { CephCluster, CephWorld, PoolSettings } from './types.ts';
 
-/** Keeps OSDs from being taken out by themselves, or lets them again. */
+/** Sets or clears `noout`, which prevents OSDs from being marked out automatically. */
 export function setNoout(ctx: Context<CephWorld>, cluster: CephCluster, isNoout: boolean): void {
   cluster.isNoout = isNoout;
   cluster.epoch += 1;
   review(ctx, cluster.fsid);
 }
 
-/** Takes a pool away that no disk lies in. */
+/** Removes a pool. It must not contain any images. */
 export function removePool(ctx: Context<CephWorld>, cluster: CephCluster, name: string): void {
   cluster.epoch += 1;
   cluster.pools = cluster.pools.filter((pool) => pool.name !== name);
   review(ctx, cluster.fsid);
 }
 
-/** Changes what a pool is set to: how many copies it has, or how many it needs, … */
+/** Changes a pool's settings, such as `size` or `min_size`. */
 export function changePool(
   ctx: Context<CephWorld>,
   cluster: CephCluster,
@@ -30,7 +30,7 @@ export function changePool(
   review(ctx, cluster.fsid);
 }
 
-/** Takes a CephFS away; its pools stay. */
+/** Removes a CephFS but keeps its pools. */
 export function removeFileSystem(ctx: Context<CephWorld>, cluster: CephCluster, name: string): void {
   cluster.epoch += 1;
   cluster.fileSystems = cluster.fileSystems.filter((other) => other !== name);

@@ -1,20 +1,20 @@
-/** How much of a Ceph cluster is taken, and what is left for a pool. */
+/** Used and available space of a Ceph cluster and its pools. */
 import { storedCopies } from './copies.ts';
 import type { CephCluster, Pool } from './types.ts';
 
-/** `mon_osd_full_ratio`: with so much of an OSD taken nothing more is written to it. */
+/** `mon_osd_full_ratio`: an OSD that is this full accepts no more writes. */
 const FULL_RATIO = 0.95;
 
 function sum(values: Iterable<number>): number {
   return [...values].reduce((total, value) => total + value, 0);
 }
 
-/** Bytes of all OSDs that data belongs on. */
+/** The raw capacity of all OSDs that are in. */
 export function totalBytes({ osds }: CephCluster): number {
   return sum(osds.filter(({ isIn }) => isIn).map(({ sizeBytes }) => sizeBytes));
 }
 
-/** Bytes that the existing copies take, by the number of their OSD. OSDs that are out report nothing. */
+/** Raw bytes used, by OSD id. OSDs that are out are omitted. */
 export function usedBytesByOsd(
   cluster: CephCluster,
   nowMs: number,
@@ -28,12 +28,12 @@ export function usedBytesByOsd(
   return used;
 }
 
-/** Bytes that the copies of all pools take, or those of one. */
+/** Raw bytes used by all pools, or by the pool `only`. */
 export function usedBytes(cluster: CephCluster, nowMs: number, only?: Pool): number {
   return sum(usedBytesByOsd(cluster, nowMs, only).values());
 }
 
-/** What can still be written to a pool, in bytes, each counted once (`MAX AVAIL` of `ceph df`). */
+/** The bytes that can still be written to a pool, before replication (`MAX AVAIL` of `ceph df`). */
 export function availableBytes(cluster: CephCluster, { size }: Pool): number {
   const neededBytes = sum(cluster.pools.map((pool) => pool.storedBytes * pool.size));
   return Math.max(0, Math.floor((totalBytes(cluster) * FULL_RATIO - neededBytes) / size));

@@ -1,15 +1,15 @@
-/** A Ceph cluster from a short description, as it is before its hosts are switched on. */
+/** Builds a Ceph cluster from a specification, in its state before the hosts are powered on. */
 import { formatCephConfig } from './config.ts';
 import { imageKey, newImage } from './images.ts';
 import type { CephCluster, Monitor, Osd, Pool, RbdImage } from './types.ts';
 
 export interface CephSpec {
   readonly fsid: string;
-  /** The network it uses, in CIDR form. */
+  /** The Ceph network, in CIDR form. */
   readonly network: string;
-  /** Every one of them has a monitor and a manager. */
+  /** Each of these hosts runs a monitor and a manager. */
   readonly monitors: readonly Monitor[];
-  /** An OSD's number is its place in the list unless it has an `id`. */
+  /** One OSD per disk. `id` defaults to the index in this list. */
   readonly disks: readonly (Pick<Osd, 'host' | 'device' | 'sizeBytes'> &
     Partial<Pick<Osd, 'id' | 'deviceClass'>>)[];
   readonly pools: readonly Omit<Pool, 'epoch' | 'id'>[];
@@ -19,7 +19,7 @@ export interface CephSpec {
   readonly images?: readonly (Pick<RbdImage, 'name' | 'pool'> & { readonly sizeBytes: number })[];
 }
 
-/** A cluster without anything. */
+/** Creates a cluster without daemons or pools. */
 export function emptyCephCluster(fsid: string, nowMs: number): CephCluster {
   return {
     fsid,
@@ -44,7 +44,7 @@ export function emptyCephCluster(fsid: string, nowMs: number): CephCluster {
   };
 }
 
-/** No OSD is up yet: they come up with their hosts. */
+/** Builds the cluster with all OSDs down. They come up when their hosts boot. */
 export function buildCephCluster({
   fsid,
   monitors,
@@ -55,7 +55,7 @@ export function buildCephCluster({
   images = [],
 }: CephSpec): CephCluster {
   const osds = disks.map((disk, id) => ({ id, deviceClass: 'ssd', ...disk, isUp: false, isIn: true }));
-  // Each OSD that was made and each pool has brought a map of its own.
+  // The creation of each OSD and each pool counts as one map epoch.
   const made = pools.map((pool, at) => ({ ...pool, id: at + 1, epoch: osds.length + at + 2 }));
   return {
     ...emptyCephCluster(fsid, 0),
@@ -71,7 +71,7 @@ export function buildCephCluster({
   };
 }
 
-/** Its ceph.conf. */
+/** The text of ceph.conf for a specification. */
 export function cephConfigOf({ fsid, network, monitors }: CephSpec): string {
   const monitorAddresses = monitors.map(({ address }) => address);
   return formatCephConfig({ fsid, network, size: 3, minSize: 2, monitorAddresses });

@@ -1,15 +1,15 @@
 /**
- * What a client saw of a guest: it stands in the LAN, writes a numbered record every second, and counts both the seconds
- * without an answer and the records that were acknowledged and are gone.
+ * Measures downtime and data loss as a guest's client sees them. The client is in the LAN and writes one numbered
+ * record per second. It counts the seconds without a response and the acknowledged records that were lost.
  */
 import type { World } from '../cluster.ts';
 import { answeredSpans, gaps, overlap, type Span } from '../guests/client-reach.ts';
 import { lostRecords } from '../guests/heartbeat.ts';
 
 export interface ClientView {
-  /** Without an answer, oldest first. */
+  /** The periods without a response, oldest first. */
   readonly outages: readonly Span[];
-  /** When the records were written that had been acknowledged and were missing once the guest was back. */
+  /** The periods whose records were acknowledged but were missing once the guest was back. */
   readonly lost: readonly Span[];
   /** Is the guest answering at the end? */
   readonly isAnswered: boolean;
@@ -20,12 +20,12 @@ function recordsIn({ sinceMs, untilMs }: Span): number {
   return lostRecords({ sinceMs, untilAtMs: untilMs }, untilMs);
 }
 
-/** For how long there was no answer, in milliseconds. */
+/** The total duration of all outages. */
 export function downtimeMs({ outages }: ClientView): number {
   return outages.reduce((sum, { sinceMs, untilMs }) => sum + untilMs - sinceMs, 0);
 }
 
-/** How many acknowledged records were missing: as many as seconds. */
+/** The number of acknowledged records that were lost, which equals the seconds of lost writes. */
 export function missingRecords({ lost }: ClientView): number {
   return lost.reduce((sum, span) => sum + recordsIn(span), 0);
 }

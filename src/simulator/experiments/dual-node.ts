@@ -44,7 +44,7 @@ function createStorage(ctx: Context<World>, host: string): void {
   if (!result.ok) throw new Error(`Cannot set up the storage of ${host}: ${JSON.stringify(result)}`);
 }
 
-/** Takes part in the first boot only. */
+/** Creates the storage. This subsystem is registered for the first boot only. */
 const installer: Room<World> = {
   name: 'installer',
   listeners: { 'os.booted': (ctx, { host = '' }) => createStorage(ctx, host) },

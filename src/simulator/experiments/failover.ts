@@ -1,6 +1,6 @@
 /**
- * How long a crashed node's guest is away: the whole cluster is simulated, its node loses the power at a random moment
- * of the HA daemons' rounds, and a client counts until it is answered again.
+ * Measures HA failover time. The whole cluster is simulated, the guest's node loses power at a random point in the HA
+ * daemons' rounds, and the time is taken until the guest responds again.
  */
 import { clusterRooms, type World } from '../cluster.ts';
 import { downtimes } from '../guests/heartbeat.ts';
@@ -11,31 +11,31 @@ import { type ClusterSpec, createWorld } from '../scenario.ts';
 
 const VMID = '100';
 const SID = `vm:${VMID}`;
-/** From the first round to a guest that has booted and daemons in full swing. */
+/** Warm-up time for the guest to boot and the HA daemons to settle. */
 const SETTLED_MS = 240_000;
-/** The fault comes at some moment of this time: longer than a round, so that every phase is met. */
+/** The window in which the fault occurs. It is longer than a round, so that every phase is covered. */
 const PHASE_MS = 30_000;
 const GIVE_UP_MS = 900_000;
 
-/** Which node loses its power: the one with the guest, which is the CRM master or is not. */
+/** Whether the guest's node, which loses power, is the CRM master. */
 export type Victim = 'master' | 'other';
 
-/** Times from the fault on, in milliseconds of virtual time. */
+/** The milestones of a failover, in virtual milliseconds since the fault. */
 export interface FailoverRun {
   readonly seed: number;
   /** The virtual time of the fault itself. */
   readonly faultAtMs: number;
   /** The manager notices that the node is gone. */
   readonly unknownMs: number;
-  /** It wants to fence it. */
+  /** The manager decides to fence the node. */
   readonly fenceMs: number;
-  /** It has its lock, and gives the guest to another node. */
+  /** The manager holds the node's lock and assigns the guest to another node. */
   readonly recoveryMs: number;
-  /** The guest's process is there. */
+  /** The guest's process has started. */
   readonly startedMs: number;
-  /** Its clients are answered again. */
+  /** The guest responds to clients again. */
   readonly answeredMs: number;
-  /** The part of it that the guest's own boot takes. */
+  /** The duration of the guest's own boot. */
   readonly bootMs: number;
 }
 
@@ -56,7 +56,7 @@ export function masterOf(world: World): string | undefined {
   return Object.entries(world.ha.hosts).find(([, { crm }]) => crm?.state.status === 'master')?.[0];
 }
 
-/** The World of a seed in which the guest's node is, or is not, the master. */
+/** Creates a World in which the guest runs on the master or on another node, as `victim` requires. */
 function startWorld(spec: ClusterSpec, seed: number, victim: Victim): { world: World; node: string } {
   const nodes = spec.hosts.filter(({ role }) => role === 'pve').map(({ name }) => name);
   for (const node of nodes) {
@@ -66,7 +66,7 @@ function startWorld(spec: ClusterSpec, seed: number, victim: Victim): { world: W
   throw new Error(`No node of seed ${seed} is ${victim === 'master' ? 'the master' : 'another node'}.`);
 }
 
-/** The first numbers of neighbouring seeds are neighbours too, so take a later one. */
+/** Adjacent seeds produce similar first random numbers, so use a later one. */
 function faultMomentMs({ kernel }: World): number {
   return drawInts(kernel, 'failover.moment', 10, 0, PHASE_MS - 1).at(-1) ?? 0;
 }
@@ -92,9 +92,9 @@ function isUnknown(event: SimEvent, node: string): boolean {
 }
 
 /**
- * One failover.
+ * Simulates one failover and returns its timings.
  * @param spec a cluster without guests
- * @throws when the guest does not come back within a quarter of an hour
+ * @throws if the guest is not back within 15 minutes
  */
 export function measureFailover(spec: ClusterSpec, seed: number, victim: Victim): FailoverRun {
   const { world, node } = startWorld(spec, seed, victim);

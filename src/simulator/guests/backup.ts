@@ -1,4 +1,4 @@
-/** Backups of guests as `vzdump` writes them: one file with the settings and the volumes as they were. */
+/** Guest backups as `vzdump` writes them: one file with the configuration and the contents of the volumes. */
 import type { Context } from '../kernel/types.ts';
 import { byteLength, piecesOf, recordContent } from '../os/files/content.ts';
 import { findGuestDisk } from '../storage/volumes.ts';
@@ -11,9 +11,9 @@ import type { GuestsWorld, Vmid } from './types.ts';
 /** A volume in a backup. */
 export interface SavedVolume extends Pick<GuestDisk, 'key' | 'volume' | 'options'> {
   readonly sizeBytes: number;
-  /** Of a VM: what is on the disk. */
+  /** The disk's content. VMs only. */
   readonly content: string;
-  /** Of a container. */
+  /** The volume's files. Containers only. */
   readonly files: FilesToUnpack;
 }
 
@@ -24,7 +24,7 @@ export interface Backup {
   readonly volumes: readonly SavedVolume[];
 }
 
-/** Headers of an archive of a VM (VMA). */
+/** The header size of a VM archive (VMA). */
 const HEADER_BYTES = 12_288;
 
 /** Bytes of a disk that are not zero. */
@@ -32,14 +32,14 @@ export function dataBytes(content: string): number {
   return piecesOf(content).reduce((sum, { kind, bytes }) => sum + (kind === 'zero' ? 0 : bytes), 0);
 }
 
-/** How long the file of a backup is. */
+/** The size of the backup file. */
 export function backupBytes({ type, volumes }: Backup): number {
   return type === 'lxc'
     ? volumes.reduce((sum, { files }) => sum + archiveBytes(files), 0)
     : volumes.reduce((sum, { content }) => sum + dataBytes(content), HEADER_BYTES);
 }
 
-/** The volume of a guest as it is now, or as it was at a snapshot; undefined when it is not there. */
+/** Captures a guest's volume, either now or at a snapshot. Returns undefined if the volume does not exist. */
 export function saveVolume<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -57,7 +57,7 @@ export function saveVolume<W extends GuestsWorld>(
   return { key, volume, options, sizeBytes, content, files };
 }
 
-/** What the file of a backup contains. */
+/** Serialises a backup to file content. */
 export function writeBackup(backup: Backup): string {
   return recordContent(JSON.stringify(backup), backupBytes(backup));
 }
@@ -66,7 +66,7 @@ function isBackup(value: unknown): value is Backup {
   return typeof value === 'object' && value !== null && 'volumes' in value && 'config' in value;
 }
 
-/** The backup in a file; undefined when there is none, or not all of it. */
+/** Parses a backup file. Returns undefined if it is truncated or not a backup. */
 export function readBackup(content: string): Backup | undefined {
   const [first] = piecesOf(content);
   if (first?.kind !== 'record' || first.bytes !== first.total) return undefined;

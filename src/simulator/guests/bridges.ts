@@ -1,9 +1,9 @@
-/** Bridges that the cards of guests hang on. */
+/** Looks up the network bridges that guests' network cards are attached to. */
 import type { OsWorld } from '../os/types.ts';
 import type { GuestConfig } from './config-text.ts';
 import { readOptions } from './disks.ts';
 
-/** The first bridge that a guest's cards name and this host does not have. */
+/** The first bridge in a guest's configuration that does not exist on this host. */
 export function missingBridge({ os }: OsWorld, host: string, config: GuestConfig): string | undefined {
   const text = os[host]?.files['/etc/network/interfaces']?.content ?? '';
   const known = [...text.matchAll(/^\s*iface\s+(\S+)/gm)].map(([, name]) => name);

@@ -1,4 +1,4 @@
-/** When clients reached a guest: they stand in the client network, and something between them and its host may be cut. */
+/** Works out when clients could reach a guest, given the faults between the client network and its host. */
 
 import { isSilenced, withPartition, withPath } from '../hardware/path-cuts.ts';
 import { hasCarrier } from '../hardware/reachability.ts';
@@ -7,7 +7,7 @@ import type { SimEvent } from '../kernel/types.ts';
 import type { Answering, GuestsState, Vmid } from './types.ts';
 import '../hardware/events.ts';
 
-/** Virtual milliseconds. */
+/** A time range in virtual milliseconds. */
 export interface Span {
   readonly sinceMs: number;
   readonly untilMs: number;
@@ -24,14 +24,17 @@ export function isReachedByClients(world: Witnessed & HardwareWorld, host: strin
   return !nic || (hasCarrier(world, nic) && !isSilenced(hardware, host, nic.network));
 }
 
-/** Undefined for an event that changes no path. */
+/** The cut network paths after an event; undefined if the event changes no path. */
 function pathCutsAfter(event: SimEvent, hardware: HardwareState): PathCut[] | undefined {
   if (isOf(event, 'hardware.path')) return withPath(hardware, event.data, event.data.isCut);
   if (isOf(event, 'hardware.partition')) return withPartition(hardware, event.data.groups);
   return event.type === 'hardware.heal' ? [] : undefined;
 }
 
-/** A part between the clients and a host, and whether it is cut now; undefined for all other events. */
+/**
+ * The component between the clients and a host that an event affects, and whether it is now down. Undefined for
+ * unrelated events.
+ */
 function cutOf(
   event: SimEvent,
   { networks }: HardwareState,
@@ -62,7 +65,10 @@ interface Scan {
 
 const scans = new WeakMap<readonly SimEvent[], Scan>();
 
-/** The picture asks on every tick, so only new events are read. A list that was cut back is read again. */
+/**
+ * Filters the hardware events. The cluster view calls this on every tick, so only new events are scanned, unless the
+ * list was truncated.
+ */
 function hardwareEvents(events: readonly SimEvent[]): readonly SimEvent[] {
   const known = scans.get(events);
   const before = known && events[known.length - 1] === known.last ? known : { length: 0, found: [] };
@@ -72,7 +78,7 @@ function hardwareEvents(events: readonly SimEvent[]): readonly SimEvent[] {
   return found;
 }
 
-/** When no client reached this host, from the events alone: at first everything is connected. */
+/** The spans in which clients could not reach this host. Replays the events, starting with everything connected. */
 function cutSpans({ events, guests, hardware }: Witnessed, host: string): readonly Span[] {
   const { clientNetwork = '' } = guests;
   const past: HardwareState = { ...hardware, pathCuts: [] };
@@ -95,14 +101,14 @@ function cutSpans({ events, guests, hardware }: Witnessed, host: string): readon
   return broken.size === 0 ? spans : [...spans, { sinceMs, untilMs: Number.POSITIVE_INFINITY }];
 }
 
-/** What both spans cover: one span, or nothing. */
+/** The intersection of two spans, as a list of zero or one. */
 export function overlap(a: Span, b: Span): Span[] {
   const sinceMs = Math.max(a.sinceMs, b.sinceMs);
   const untilMs = Math.min(a.untilMs, b.untilMs);
   return sinceMs < untilMs ? [{ sinceMs, untilMs }] : [];
 }
 
-/** What of `whole` none of the spans covers; they are in order. */
+/** The parts of `whole` that `spans` do not cover. `spans` must be sorted. */
 export function gaps(whole: Span, spans: readonly Span[]): Span[] {
   const edges = [
     whole.sinceMs,

@@ -1,4 +1,4 @@
-/** The drive by which cloud-init is told: an ISO image that is written when the VM starts. */
+/** The cloud-init drive: an ISO image with the VM's settings, written when the VM starts. */
 import type { Context } from '../kernel/types.ts';
 import { byteLength, joinContent, zeroContent } from '../os/files/content.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
@@ -12,14 +12,14 @@ import type { GuestsWorld, Vmid } from './types.ts';
 
 /** `CLOUDINIT_DISK_SIZE` */
 export const CLOUD_INIT_BYTES = 4 * 2 ** 20;
-/** What a tool says when it has the drive written. */
+/** The message that tools print when they generate the drive. */
 export const GENERATING = 'generating cloud-init ISO\n';
-/** An ISO image begins with room for a boot loader, then comes its descriptor with its label. */
+/** An ISO image begins with space for a boot loader, followed by the volume descriptor with the label. */
 const SYSTEM_AREA_BYTES = 32_768;
 const SECTOR_BYTES = 2048;
 const LABEL = 'cidata';
 
-/** The image as far as it can be read here: descriptor and files, one after the other. */
+/** Builds a simplified ISO image: the descriptor, followed by the files. */
 function imageOf(files: readonly string[]): string {
   const descriptor = `\u0001CD001\u0001\u0000${' '.repeat(32)}${LABEL.padEnd(32)}`;
   const padded = (text: string) => {
@@ -29,7 +29,7 @@ function imageOf(files: readonly string[]): string {
   return joinContent(zeroContent(SYSTEM_AREA_BYTES), ...[descriptor, ...files].flatMap(padded));
 }
 
-/** Writes the files for cloud-init to its drive. A node that has only now got the VM makes the volume. */
+/** Writes the cloud-init files to the drive. Allocates the volume if it is missing, as after a move to another node. */
 function writeCloudInitDrive<W extends GuestsWorld>(ctx: Context<W>, host: string, vmid: Vmid): void {
   const config = guestConfig(ctx.world, host, 'qemu', vmid);
   const id = config && cloudInitDrive(config)?.volume;
@@ -50,7 +50,10 @@ function writeCloudInitDrive<W extends GuestsWorld>(ctx: Context<W>, host: strin
   found.value.plugin.write(ctx, host, found.value.volume, 0, imageOf([user, network, meta]));
 }
 
-/** Tells cloud-init what the settings are now. Gives whether the VM has a drive for that. */
+/**
+ * Regenerates the drive from the current settings and clears the record of changes. Returns whether the VM has a
+ * cloud-init drive.
+ */
 export function tellCloudInit<W extends GuestsWorld>(ctx: Context<W>, host: string, vmid: Vmid): boolean {
   const text = guestText(ctx.world, host, 'qemu', vmid);
   if (text === undefined) return false;

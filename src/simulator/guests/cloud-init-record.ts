@@ -1,6 +1,7 @@
 /**
- * What the cloud-init of a running VM was told and is no longer so: it learns of changes with its next start, or when
- * its drive is written anew. Kept in the VM's file under `[special:cloudinit]`.
+ * Records the old values of cloud-init settings that were changed while the VM was running. Cloud-init sees the new
+ * ones at the next start, or when the drive is regenerated. The record is the `[special:cloudinit]` section of the
+ * VM's configuration file.
  */
 import { readList } from '../pmxcfs/section-config.ts';
 import { CLOUD_INIT_SETTINGS } from './cloud-init.ts';
@@ -16,7 +17,7 @@ function isTold(key: string): boolean {
   return CLOUD_INIT_SETTINGS.test(key) || /^(?:name|net\d+)$/.test(key);
 }
 
-/** The record after one more change; `added` lists settings that were not there. */
+/** Returns the record with one more change. Its key `added` lists the settings that had no previous value. */
 export function withRecorded(record: GuestConfig, { key, before, after }: Change): GuestConfig {
   if (!isTold(key) || before === after) return record;
   const { added, ...old } = record;

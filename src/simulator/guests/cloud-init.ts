@@ -1,15 +1,15 @@
-/** What cloud-init in a VM is told, from the VM's settings and those of its host (`PVE::QemuServer::Cloudinit`). */
+/** Generates cloud-init data from the settings of a VM and its host (`PVE::QemuServer::Cloudinit`). */
 import { contentSha1 } from '../os/hashes/sha1.ts';
 import type { OsHost } from '../os/types.ts';
 import type { GuestConfig } from './config-text.ts';
 import { type GuestDisk, guestDisks, readOptions } from './disks.ts';
 import type { Vmid } from './types.ts';
 
-/** Settings that cloud-init learns of. */
+/** Matches the configuration keys that are passed to cloud-init. */
 export const CLOUD_INIT_SETTINGS =
   /^(?:cicustom|cipassword|citype|ciupgrade|ciuser|nameserver|searchdomain|sshkeys|ipconfig\d+)$/;
 
-/** The drive by which the VM is told. */
+/** The VM's cloud-init drive, if it has one. */
 export function cloudInitDrive(config: GuestConfig): GuestDisk | undefined {
   return guestDisks(config).find(({ volume }) => /[:/]vm-\d+-cloudinit(?:\.|$)/.test(volume));
 }
@@ -42,7 +42,7 @@ function maskOf(bits: number): string {
   return [0, 8, 16, 24].map((from) => 256 - 2 ** (8 - Math.min(8, Math.max(0, bits - from)))).join('.');
 }
 
-/** The lines of one card. IPv6 addresses stand beside those of IPv4. */
+/** The YAML lines for one network card, with its IPv4 and IPv6 subnets. */
 function cardLines(number: string, card: string, settings: string): readonly string[] {
   const [, mac = ''] = /=([0-9A-F:]{17})/i.exec(card) ?? [];
   const { ip, gw, ip6, gw6 } = readOptions(settings);
@@ -71,7 +71,7 @@ function cardLines(number: string, card: string, settings: string): readonly str
   ];
 }
 
-/** Where the VM's settings name no servers and domains, they are those of its host. */
+/** Builds the network configuration. Name servers and search domains default to those of the host. */
 function networkData(os: OsHost | undefined, config: GuestConfig): string {
   const text = os?.files['/etc/resolv.conf']?.content ?? '';
   const servers =
@@ -97,7 +97,7 @@ function networkData(os: OsHost | undefined, config: GuestConfig): string {
   ].join('\n');
 }
 
-/** How the VM's cloud-init wants to be told. */
+/** The VM's cloud-init format. Windows defaults to `configdrive2`, others to `nocloud`. */
 export function cloudInitFormat({ citype, ostype = '' }: GuestConfig): string {
   return citype ?? (/^w/.test(ostype) ? 'configdrive2' : 'nocloud');
 }
@@ -108,7 +108,7 @@ interface CloudInitData {
   readonly meta: string;
 }
 
-/** The files for a VM whose cloud-init knows the format `nocloud`. */
+/** The cloud-init files in the `nocloud` format. */
 export function cloudInitData(os: OsHost | undefined, config: GuestConfig, vmid: Vmid): CloudInitData {
   const [user, network] = [userData(config, vmid), networkData(os, config)];
   return { user, network, meta: `instance-id: ${contentSha1(user + network)}\n` };

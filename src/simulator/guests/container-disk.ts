@@ -1,7 +1,4 @@
-/**
- * The file system of a container, which it takes for `/`: a data set that its host mounts, or ext4 in a file on a storage
- * that is a directory.
- */
+/** A container's root file system: either a ZFS dataset that the host mounts, or ext4 in a raw image. */
 import { randomGuid } from '../hardware/disks.ts';
 import type { Context } from '../kernel/types.ts';
 import { ext4Space } from '../os/disks/disk-file-systems.ts';
@@ -17,11 +14,11 @@ import { snapshotOf } from '../zfs/dataset/lookup.ts';
 import { type FilesToUnpack, unpackInto } from '../zfs/dataset/unpack.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
-/** Blocks of an archive, and of what `tar` writes at once. */
+/** The block and record sizes of `tar`, in bytes. */
 const TAR_BLOCK = 512;
 const TAR_RECORD = 10_240;
 
-/** How long an archive with these files is. */
+/** The size of a tar archive with these files. */
 export function archiveBytes(files: FilesToUnpack): number {
   const blocks = Object.values(files).map(({ content }) => 1 + Math.ceil(byteLength(content) / TAR_BLOCK));
   const all = blocks.reduce((sum, count) => sum + count, 2) * TAR_BLOCK;
@@ -34,7 +31,7 @@ export interface NewDisk {
   readonly sizeBytes: number;
 }
 
-/** The ext4 file system on a container's volume, or as it was at a snapshot; undefined where that is a data set. */
+/** The ext4 file system on a container's volume, now or at a snapshot; undefined if the volume is a dataset. */
 export function imageTreeOn(
   world: GuestsWorld,
   host: string,
@@ -47,7 +44,7 @@ export function imageTreeOn(
   return content === undefined ? undefined : treeOfImage(content);
 }
 
-/** Makes an ext4 file system with these files on a volume. False when there is no room for them. */
+/** Creates an ext4 file system with these files on a volume. Returns false if they do not fit. */
 function format<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,

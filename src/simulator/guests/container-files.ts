@@ -1,4 +1,4 @@
-/** What lies in a new container: the template, and what Proxmox VE writes into it (`PVE::LXC::Setup`). */
+/** The files of a new container: the template, plus those that Proxmox VE writes (`PVE::LXC::Setup`). */
 import { randomContent } from '../os/files/content.ts';
 import { freshTree } from '../os/files/fresh-tree.ts';
 import { debianNumbered } from '../os/pve-releases.ts';
@@ -7,7 +7,7 @@ import type { FilesToUnpack } from '../zfs/dataset/unpack.ts';
 import type { GuestConfig } from './config-text.ts';
 import { readOptions } from './disks.ts';
 
-/** What the packages of the template take beside the files that are shown, in bytes. */
+/** The size of the template's packages, whose files are not simulated individually. */
 const PACKAGES_BYTES = 527 * 2 ** 20;
 const CARD = /^net\d+$/;
 
@@ -31,13 +31,13 @@ function interfacesText(config: GuestConfig): string {
 interface Surroundings {
   readonly hostname: string;
   readonly timezone: string;
-  /** Of the host: what is in its resolv.conf. */
+  /** The content of the host's resolv.conf. */
   readonly resolver: string;
-  /** root's in `/etc/shadow`. */
+  /** The line for root in `/etc/shadow`. */
   readonly rootLine: string;
-  /** Of those who may log in as root by SSH. */
+  /** The authorised SSH keys for root. */
   readonly keys?: string;
-  /** What the template was made of: `12`. */
+  /** The template's Debian version, such as `12`. */
   readonly debian: string;
 }
 

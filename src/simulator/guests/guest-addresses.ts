@@ -1,4 +1,4 @@
-/** What the cards of a guest are called inside it, and the addresses they have there. */
+/** The names and IP addresses of network interfaces, as seen inside a guest. */
 
 import { cloudInitDrive } from './cloud-init.ts';
 import { guestConfig } from './config.ts';
@@ -9,18 +9,18 @@ import type { GuestsWorld, RunningGuest } from './types.ts';
 export interface GuestCard {
   readonly name: string;
   readonly mac: string;
-  /** Absent where nobody gives it one. */
+  /** Absent if the interface has neither a static address nor a DHCP lease. */
   readonly address?: string;
   readonly prefixLength: number;
   readonly gateway?: string;
 }
 
-/** Slot of a VM's first card on its PCI bus, by which Linux names it: `ens18`. */
+/** The PCI slot of a VM's first network card, from which Linux derives the name `ens18`. */
 const FIRST_SLOT = 18;
-/** Where the addresses begin that the router of the first network hands out, and how many there are. */
+/** The DHCP range of the router in the first network: its first host number and its size. */
 const LEASES = { first: 100, count: 150 } as const;
 
-/** The router's answer to DHCP: the same for the same guest. */
+/** The guest's DHCP lease. It is derived from the VMID, so it never changes. */
 function lease({ hardware }: GuestsWorld, host: string, vmid: string) {
   const own = hardware.hosts[host]?.nics[0];
   if (!own?.address) return {};
@@ -42,13 +42,13 @@ function addressOf(
   return { address, prefixLength: Number(bits), ...(gateway === undefined ? {} : { gateway }) };
 }
 
-/** A VM that nobody tells otherwise asks by DHCP. */
+/** The IP settings of a network card. A VM without `ipconfigN` uses DHCP. */
 function settingsOf(config: GuestConfig, key: string): Readonly<Record<string, string>> {
   const own = readOptions(config[key] ?? '');
   return config.rootfs === undefined ? readOptions(config[`ipconfig${key.slice(3)}`] ?? 'ip=dhcp') : own;
 }
 
-/** Cards of a guest that runs on this host, in the order of their numbers. */
+/** The network cards of a guest that runs on this host, sorted by number. */
 export function guestCards(
   world: GuestsWorld,
   host: string,

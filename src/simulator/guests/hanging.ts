@@ -1,6 +1,6 @@
 /**
- * A guest whose disk does not answer hangs, and so does one that is paused: it boots no further, and its clients get no
- * answer. It goes on as if nothing had been as soon as the disk answers again, or somebody lets it.
+ * A guest hangs while it is paused or its disk is stalled: booting stops and clients get no response. It continues
+ * where it left off once it is resumed or the disk responds again.
  */
 import type { Context } from '../kernel/types.ts';
 import { isVolumeStalled } from '../storage/guest-writes.ts';
@@ -14,7 +14,7 @@ function isHeldUp(world: GuestsWorld, host: string, guest: RunningGuest): boolea
   return disk !== undefined && isVolumeStalled(world, host, disk);
 }
 
-/** It writes no more, and its clients get no answer any more. */
+/** Stops the guest's writes and its responses to clients. */
 export function endAnswering<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -33,7 +33,7 @@ function hang<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: Runni
   ctx.emit('guests.hanging', { vmid: guest.vmid }, host);
 }
 
-/** Its operating system is up: it writes and its clients are answered, unless its disk keeps it from that. */
+/** Starts the writes of a booted guest and its responses to clients, unless it has to hang. */
 export function beginAnswering<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -62,7 +62,7 @@ function goOn<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: Runni
   });
 }
 
-/** Lets the guests of a host hang that have to, and the others go on: its disks answer again, or no longer. */
+/** Hangs or resumes each guest of a host, according to whether it is paused or its disk is stalled. */
 export function reviewGuests<W extends GuestsWorld>(ctx: Context<W>, host: string): void {
   for (const guest of Object.values(ctx.world.guests.running[host] ?? {})) {
     // QEMU has not opened the disk yet.

@@ -1,17 +1,17 @@
 /**
- * What a client of a guest sees: it writes a numbered record every second, kept as spans in which the guest answered,
- * so that quiet time costs nothing.
+ * Tracks a guest's availability as seen by a client that writes one numbered record per second. Only the spans in
+ * which the guest answered are stored, so uneventful time costs nothing.
  */
 import type { Answering, GuestsState, Vmid } from './types.ts';
 
-/** A guest begins to answer. If it runs twice, its client now talks to the newer copy. */
+/** Records that a guest starts answering. If it runs twice, its client switches to the newer copy. */
 export function openSpan(guests: GuestsState, vmid: Vmid, host: string, nowMs: number): void {
   closeSpan(guests, vmid, nowMs);
   const spans = guests.answering[vmid] ?? [];
   guests.answering[vmid] = [...spans, { host, sinceMs: nowMs }];
 }
 
-/** A guest no longer answers; nothing happens when it did not. */
+/** Records that a guest stops answering. Does nothing if no span is open. */
 export function closeSpan(guests: GuestsState, vmid: Vmid, nowMs: number): void {
   const last = guests.answering[vmid]?.at(-1);
   if (last !== undefined && last.untilAtMs === undefined) last.untilAtMs = Math.max(last.sinceMs, nowMs);
@@ -36,11 +36,11 @@ export function isAnswering(guests: GuestsState, vmid: Vmid): boolean {
 /** A span in which a guest did not answer though it had before. */
 export interface Downtime {
   readonly sinceMs: number;
-  /** Absent while it goes on. */
+  /** Absent while the downtime lasts. */
   readonly untilAtMs?: number;
 }
 
-/** The gaps between the spans, and the one that lasts. */
+/** The gaps between the spans, including a downtime that has not ended yet. */
 export function downtimes(spans: readonly Answering[]): Downtime[] {
   return spans.flatMap(({ untilAtMs }, at): Downtime[] => {
     if (untilAtMs === undefined) return [];

@@ -7,7 +7,7 @@ import type { GuestConfig } from './config-text.ts';
 import type { GuestsWorld, RunningGuest } from './types.ts';
 import { guestUsage } from './usage.ts';
 
-/** Roughly what the kernel and the services of a node need. */
+/** The approximate memory use of a node's kernel and services. */
 const SYSTEM_BYTES = 1.5 * 2 ** 30;
 
 /** RAM and swap. */

@@ -1,4 +1,4 @@
-/** The `lock` in a guest's file, as far as starting the guest goes. */
+/** Handles the `lock` setting of a guest's configuration when the guest is started. */
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { clusterGuests, findGuest, guestConfig, guestPath, guestText } from './config.ts';
@@ -6,7 +6,7 @@ import { formatGuestText, withLock } from './config-text.ts';
 import { type GuestResult, startGuest } from './lifecycle.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
-/** A start without `--skiplock`. A container whose disk is mounted may start. */
+/** Starts a guest unless it is locked, as without `--skiplock`. A container with the lock `mounted` may start. */
 export function startUnlockedGuest<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -19,8 +19,8 @@ export function startUnlockedGuest<W extends GuestsWorld>(
 }
 
 /**
- * What `startall` does first: removes the backup locks of all guests of the node, those under HA too. Gives a warning for
- * each. The host must have quorum, and no backup may be running.
+ * The first step of `startall`: removes the backup locks of all guests of the node, including HA guests. Returns a
+ * warning for each. The host must have quorum, and no backup may be running.
  */
 export function removeBackupLocks<W extends GuestsWorld>(ctx: Context<W>, host: string): readonly string[] {
   return clusterGuests(ctx.world, host).flatMap(({ vmid, type }) => {
@@ -36,5 +36,5 @@ export function isBackupRunning({ tasks }: GuestsWorld, host: string): boolean {
   return tasks[host]?.some(({ upid }) => upid.includes(':vzdump:')) === true;
 }
 
-/** What `startall` says instead while a backup runs. */
+/** The message that `startall` prints, instead of removing the locks, while a backup is running. */
 export const BACKUP_BUSY = "trying to acquire lock...\ncan't lock file '/var/run/vzdump.lock' - got timeout";

@@ -1,4 +1,4 @@
-/** Network cards of guests, as their files name them. */
+/** Generates MAC addresses for guests' network cards. */
 
 import { drawInts } from '../kernel/random.ts';
 import type { Context } from '../kernel/types.ts';
@@ -6,10 +6,13 @@ import { isPveAtLeast } from '../os/version-order.ts';
 import { datacenterConfig } from '../pmxcfs/datacenter.ts';
 import type { GuestsWorld } from './types.ts';
 
-/** What Proxmox Server Solutions has registered, in use since 8.1; `datacenter.cfg` can name another. */
+/** The prefix registered by Proxmox Server Solutions, used since 8.1. `datacenter.cfg` can override it. */
 const MAC_PREFIX = [0xbc, 0x24, 0x11] as const;
 
-/** An address for a new card: `BC:24:11:0A:5C:F2`. Older releases draw all of it, marked as locally administered. */
+/**
+ * Generates a MAC address such as `BC:24:11:0A:5C:F2`. Before 8.1 it is fully random and marked as locally
+ * administered.
+ */
 export function newMacAddress<W extends GuestsWorld>(
   { world }: Pick<Context<W>, 'world'>,
   host: string,

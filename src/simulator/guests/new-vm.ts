@@ -1,4 +1,4 @@
-/** What a new VM gets besides what it was asked to have. */
+/** Adds the generated settings to the configuration of a new or cloned VM. */
 
 import { drawInts } from '../kernel/random.ts';
 import type { Context } from '../kernel/types.ts';
@@ -18,7 +18,7 @@ function newUuid({ world }: Pick<Context<GuestsWorld>, 'world'>): string {
   return [[0, 8], [8, 12], [12, 16], [16, 20], [20]].map(([from, to]) => digits.slice(from, to)).join('-');
 }
 
-/** Windows keeps the machine that it was installed on: its version is written down. */
+/** The `machine` setting. For Windows it is pinned to the QEMU version at installation. */
 function machineOf({ machine, ostype = '' }: GuestConfig, qemu: string): string | undefined {
   if (!/^w/.test(ostype)) return machine;
   const version = qemu.replace(/\.\d+$/, '');
@@ -26,7 +26,7 @@ function machineOf({ machine, ostype = '' }: GuestConfig, qemu: string): string 
   return machine === 'q35' ? `pc-q35-${version}` : machine;
 }
 
-/** The settings of a copy: another machine to its operating system. */
+/** Gives a clone a new SMBIOS UUID and `vmgenid`, so that its operating system sees a different machine. */
 export function withNewIds<W extends GuestsWorld>(ctx: Context<W>, config: GuestConfig): GuestConfig {
   const { smbios1 = '', vmgenid } = config;
   const others = smbios1.split(',').filter((part) => part !== '' && !part.startsWith('uuid='));
@@ -37,7 +37,7 @@ export function withNewIds<W extends GuestsWorld>(ctx: Context<W>, config: Guest
   };
 }
 
-/** The settings with boot order, ids and creation date. */
+/** Adds the boot order, ids and creation date to the configuration of a new VM. */
 export function completeVm<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,

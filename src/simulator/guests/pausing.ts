@@ -1,10 +1,10 @@
-/** `qm suspend` and `resume`: QEMU holds the processors of a VM. Its memory stays, and its clients wait. */
+/** `qm suspend` and `qm resume`: QEMU stops a VM's CPUs. The VM keeps its memory, and its clients wait. */
 import type { Context } from '../kernel/types.ts';
 import { reviewGuests } from './hanging.ts';
 import { type GuestResult, runningGuest } from './lifecycle.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
-/** Pauses a guest, or lets it go on; nothing happens when it is so already. */
+/** Pauses or resumes a guest. Does nothing if it is already in that state. */
 export function setPaused<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,

@@ -1,4 +1,4 @@
-/** The rules of the guests. */
+/** Registers the timers, event listeners and inputs of the guests subsystem. */
 import * as z from 'zod/mini';
 import { inputName } from '../kernel/input-name.ts';
 import type { Room } from '../kernel/types.ts';
@@ -7,22 +7,22 @@ import { reviewGuests } from './hanging.ts';
 import { endGuest, finishBoot, finishStart, loseGuests, sameProcess } from './lifecycle.ts';
 import type { GuestsState, GuestsWorld } from './types.ts';
 
-/** How long a guest of the course boots unless a scenario says otherwise. */
+/** The default boot time of a guest. A scenario can override it. */
 const BOOT_MS = 40_000;
 
-/** State of the room before any guest was started. */
+/** The subsystem's initial state, with no guest running. */
 export function emptyGuestsState(bootMs = BOOT_MS): GuestsState {
   return { running: {}, answering: {}, lostData: {}, bootMs };
 }
 
 declare module '../kernel/types.ts' {
   interface InputMap {
-    /** The process of a guest dies: SIGKILL, or a crash. Nothing happens when it does not run there. */
+    /** Kills a guest's process, like SIGKILL or a crash. Does nothing if it is not running on that host. */
     'guests.kill': { host: string; vmid: string };
   }
 }
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All of its state is in the World. */
 export function guestsRoom<W extends GuestsWorld>(): Room<W> {
   return {
     name: 'guests',

@@ -1,4 +1,4 @@
-/** Snapshots of guests: of all their volumes, and of their settings (`PVE::AbstractConfig`). */
+/** Guest snapshots, which cover all volumes and the configuration (`PVE::AbstractConfig`). */
 
 import type { Context } from '../kernel/types.ts';
 import { secondsAt } from '../os/wall-clock.ts';
@@ -14,20 +14,20 @@ import { attachedDisks, type GuestDisk } from './disks.ts';
 import type { GuestsWorld } from './types.ts';
 import { withUnusedVolumes } from './volumes.ts';
 
-/** Why a guest has no snapshot more, or does not go back to one. */
+/** The reason why a snapshot cannot be taken, deleted or rolled back to. */
 export type SnapshotRefusal =
   | { readonly reason: 'name-taken' | 'no-such-snapshot'; readonly name: string }
-  /** Its creation or removal was interrupted. */
+  /** The snapshot's creation or removal was interrupted. */
   | { readonly reason: 'incomplete'; readonly state: string }
   | { readonly reason: 'storage'; readonly refusal: StorageRefusal };
 
 export type SnapshotResult =
-  /** `ignored`: errors that a forced removal went past. */
+  /** `ignored`: the errors that a forced removal skipped. */
   | { readonly ok: true; readonly text: GuestText; readonly ignored?: readonly StorageRefusal[] }
-  /** `left`: the file as an action that failed halfway leaves it, with its lock. */
+  /** `left`: the locked configuration that remains after a failure halfway through. */
   | { readonly ok: false; readonly refusal: SnapshotRefusal; readonly left?: GuestText };
 
-/** Keys that belong to the guest or to a snapshot, not to what is kept of the settings. */
+/** Keys that are not copied between the current configuration and a snapshot. */
 const NOT_KEPT = /^(?:description|lock|snaptime|snapstate|vmstate|unused\d+)$/;
 
 function keptOf(config: GuestConfig): GuestConfig {
@@ -38,7 +38,7 @@ function refuse(refusal: SnapshotRefusal): SnapshotResult {
   return { ok: false, refusal };
 }
 
-/** Does the same with each volume; gives the first refusal. */
+/** Runs `act` on each volume. Stops at the first refusal and returns it. */
 function forEachVolume(
   disks: readonly GuestDisk[],
   act: (volume: VolumeId) => StorageResult<unknown>,
@@ -57,7 +57,7 @@ export function isInSnapshot({ snapshots }: Pick<GuestText, 'snapshots'>, volume
     .some((disk) => disk.volume === volume);
 }
 
-/** Takes a snapshot. Gives the guest's file with it; writing that is up to whoever holds its lock. */
+/** Takes a snapshot and returns the updated configuration. The caller, who holds the lock, must write it. */
 export function takeGuestSnapshot<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -88,7 +88,7 @@ export function takeGuestSnapshot<W extends GuestsWorld>(
   };
 }
 
-/** Whoever came after a removed snapshot comes after the one before it. */
+/** Reparents a configuration whose parent snapshot was removed. */
 function withParent(
   { parent, ...config }: GuestConfig,
   gone: string,
@@ -98,7 +98,7 @@ function withParent(
   return next === undefined ? config : { ...config, parent: next };
 }
 
-/** Removes a snapshot; `isForced` whatever the storage says. Gives the guest's file without it. */
+/** Removes a snapshot and returns the updated configuration. With `isForced`, storage errors are ignored. */
 export function deleteGuestSnapshot<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -129,12 +129,12 @@ function volumesIn(config: GuestConfig): readonly VolumeId[] {
   return attachedDisks(config).map(({ volume }) => volume);
 }
 
-/** Snapshots of storage replication do not stand in the way: they are removed, and the next run takes another. */
+/** Replication snapshots do not block a rollback: they are removed, and the next run takes a new one. */
 function isOfReplication(snapshot: string): boolean {
   return snapshot.startsWith('__replicate_');
 }
 
-/** What is in the way of going back to a snapshot; undefined when nothing is. */
+/** The reason why the guest cannot be rolled back to a snapshot, if there is one. */
 export function rollbackRefusal(
   world: GuestsWorld,
   host: string,
@@ -152,7 +152,7 @@ export function rollbackRefusal(
   return snapshot.snapstate === undefined ? undefined : { reason: 'incomplete', state: snapshot.snapstate };
 }
 
-/** Removes the snapshots of replication that are newer than this one. Gives their full names. */
+/** Removes the replication snapshots that are newer than this snapshot. Returns their full names. */
 export function clearRollbackPath<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -168,7 +168,7 @@ export function clearRollbackPath<W extends GuestsWorld>(
   });
 }
 
-/** Takes the volumes of a guest that does not run back to a snapshot. Gives its file with the settings of then. */
+/** Rolls the volumes of a stopped guest back to a snapshot. Returns the configuration with the snapshot's settings. */
 export function rollBackGuest<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,

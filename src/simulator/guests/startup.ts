@@ -1,12 +1,12 @@
-/** `startup: order=1,up=30,down=60`: a guest's turn among the others, and how patient its node is with it. */
+/** Parses `startup: order=1,up=30,down=60`: a guest's start order, startup delay and shutdown timeout. */
 import type { GuestConfig } from './config-text.ts';
 
 export interface Startup {
-  /** Without one it is the last to start and the first to end. */
+  /** A guest without an order starts last and shuts down first. */
   readonly order: number;
-  /** Seconds until the next one starts. */
+  /** The delay before the next guest starts, in seconds. */
   readonly upS?: number;
-  /** Seconds it may take to end. */
+  /** The shutdown timeout, in seconds. */
   readonly downS?: number;
 }
 

@@ -1,4 +1,4 @@
-/** Refusals about guests as Proxmox VE words them. */
+/** Error messages for guest operations, in the wording of Proxmox VE. */
 
 import { PROCESSORS } from '../hardware/processors.ts';
 import { storageRefusalText } from '../storage/texts.ts';
@@ -7,12 +7,12 @@ import type { GuestKind } from './kinds.ts';
 import type { GuestRefusal } from './lifecycle.ts';
 import type { Vmid } from './types.ts';
 
-/** What is said when a guest's file does not lie on this node. */
+/** The error message for a guest whose configuration file is not on this node. */
 export function missingConfigText(host: string, { type }: GuestKind, vmid: Vmid): string {
   return `Configuration file '${guestPath(host, type, vmid)}' does not exist`;
 }
 
-/** Why a guest was not started or ended. */
+/** The error message for a refused start or stop. */
 export function guestRefusalText(host: string, kind: GuestKind, vmid: Vmid, refusal: GuestRefusal): string {
   switch (refusal.reason) {
     case 'no-config':

@@ -1,27 +1,27 @@
-/** What a running guest takes of its host: a model of an idle server, not a measurement. */
+/** CPU and memory usage of a running guest. It is a model of an idle server, not a measurement. */
 import { type GuestConfig, guestMemoryBytes } from './config.ts';
 import type { GuestsWorld, RunningGuest } from './types.ts';
 
 const MIB = 2 ** 20;
-/** Of its memory, what a guest's own system and services use once they are up. Containers bring no kernel. */
+/** The share of its memory that a booted guest uses. Containers need less because they have no kernel. */
 const USED_SHARE = { qemu: 0.4, lxc: 0.15, openvz: 0.15 } as const;
-/** What QEMU needs for itself. */
+/** QEMU's own memory overhead. */
 const EMULATOR_BYTES = 110 * MIB;
-/** Of its processors: busy while it boots, then hardly. */
+/** CPU utilisation, from 0 to 1, while booting and when idle. */
 const BOOT_CPU = 0.85;
 const IDLE_CPU = 0.0103;
 
 export interface GuestUsage {
-  /** Share of its own processors, 0 to 1. */
+  /** Utilisation of the guest's CPUs, from 0 to 1. */
   readonly cpu: number;
-  /** As the guest sees it. */
+  /** Memory use as seen inside the guest. */
   readonly memoryBytes: number;
-  /** As its host sees it. */
+  /** Memory use as seen by the host. */
   readonly hostBytes: number;
   readonly uptimeS: number;
 }
 
-/** What a running guest uses now. */
+/** The current resource usage of a running guest. */
 export function guestUsage(world: GuestsWorld, guest: RunningGuest, config: GuestConfig): GuestUsage {
   const isUp = guest.phase === 'up' || guest.phase === 'shutting-down';
   const share = USED_SHARE[guest.type];

@@ -1,8 +1,11 @@
-/** What a VM boots from: its drives and cards have an order. */
+/** The boot order of a VM's drives and network cards. */
 import type { GuestConfig } from './config-text.ts';
 import { type GuestDisk, readDisk, readOptions } from './disks.ts';
 
-/** Where drives can be attached, in the order in which one to boot from is looked for (`valid_drive_names`). */
+/**
+ * The buses and their numbers of drives, in the order in which they are searched for a boot drive
+ * (`valid_drive_names`).
+ */
 const BUSES: readonly (readonly [bus: string, drives: number])[] = [
   ['ide', 4],
   ['scsi', 31],
@@ -15,14 +18,14 @@ function numbered(stem: string, count: number): string[] {
   return Array.from({ length: count }, (_, number) => `${stem}${number}`);
 }
 
-/** All names that a drive can have, those to boot from first. */
+/** All valid drive names, the bootable ones first. */
 export const DRIVE_NAMES: readonly string[] = [
   ...BUSES.flatMap(([bus, drives]) => numbered(bus, drives)),
   'efidisk0',
   'tpmstate0',
 ];
 
-/** The order that a new VM gets: its first disk, its first CD drive, its first card. */
+/** The boot order of a new VM: its first disk, first CD drive and first network card. */
 export function defaultBootOrder(config: GuestConfig): readonly string[] {
   const drives = DRIVE_NAMES.slice(0, -2).flatMap((name) =>
     config[name] === undefined ? [] : [readDisk(name, config[name])],
@@ -33,18 +36,18 @@ export function defaultBootOrder(config: GuestConfig): readonly string[] {
   return [disk, cdrom, card].filter((name) => name !== undefined);
 }
 
-/** `order=scsi0;net0`; nothing for a VM that has nothing to boot from. */
+/** Formats the `boot` setting, such as `order=scsi0;net0`. Empty if there are no devices. */
 export function writeBootOrder(devices: readonly string[]): string {
   return devices.length === 0 ? '' : `order=${devices.join(';')}`;
 }
 
-/** The devices that a VM boots from, the first one first. */
+/** Parses the `boot` setting into a list of devices. */
 export function bootOrder(config: GuestConfig): readonly string[] {
   const { order } = readOptions(config.boot ?? '');
   return order?.split(/[;\s]+/).filter(Boolean) ?? [];
 }
 
-/** The first disk in the order. */
+/** The first disk in the boot order, ignoring CD drives. */
 export function bootDisk(config: GuestConfig): GuestDisk | undefined {
   return bootOrder(config)
     .flatMap((name) => {

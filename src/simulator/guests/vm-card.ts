@@ -4,7 +4,7 @@ import { readOptions } from './disks.ts';
 import { newMacAddress } from './network-card.ts';
 import type { GuestsWorld } from './types.ts';
 
-/** Kinds of cards that QEMU can show a guest. */
+/** The network card models that QEMU emulates. */
 const MODELS =
   `e1000 e1000-82540em e1000-82544gc e1000-82545em e1000e i82551 i82557b i82559er ne2k_isa ne2k_pci pcnet
   rtl8139 virtio vmxnet3`.split(/\s+/);
@@ -24,7 +24,7 @@ function readCard(text: string): Card {
   return { model, macaddr: macaddr ?? (ownAddress || undefined), options };
 }
 
-/** What is wrong with the text of a card, for each of its parts; nothing when it is fine. */
+/** Validates a `netN` value. Returns the error messages by property, or an empty object. */
 export function cardProblems(text: string): Readonly<Record<string, string>> {
   const { model, macaddr, options } = readCard(text);
   const strange = Object.keys(options).filter((key) => !OPTIONS.includes(key));
@@ -42,7 +42,7 @@ export function cardProblems(text: string): Readonly<Record<string, string>> {
   };
 }
 
-/** The card as it is written down: with an address, its options by name. */
+/** Normalises a `netN` value: adds a MAC address if it has none, and sorts the options. */
 export function completeCard<W extends GuestsWorld>(
   ctx: Pick<Context<W>, 'world'>,
   host: string,
@@ -52,7 +52,7 @@ export function completeCard<W extends GuestsWorld>(
   return cardText(card, macaddr ?? newMacAddress(ctx, host));
 }
 
-/** The same card with another address. */
+/** Returns the `netN` value with a new MAC address. */
 export function renewCard<W extends GuestsWorld>(
   ctx: Pick<Context<W>, 'world'>,
   host: string,

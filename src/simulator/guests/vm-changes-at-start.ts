@@ -1,4 +1,4 @@
-/** A VM that starts is what its settings say by then. */
+/** Applies a VM's pending configuration changes when it starts. */
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { freeVolume } from '../storage/allocate.ts';
@@ -7,7 +7,7 @@ import { formatGuestText } from './config-text.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 import { applyPending } from './vm-changes.ts';
 
-/** Makes the changes that have waited for the next start of a VM of this host. */
+/** Applies all pending changes, writes the configuration and frees the volumes of deleted disks. */
 export function makePendingChanges<W extends GuestsWorld>(ctx: Context<W>, host: string, vmid: Vmid): void {
   const before = guestText(ctx.world, host, 'qemu', vmid);
   if (Object.keys(before?.pending ?? {}).length === 0 || !before) return;

@@ -1,4 +1,7 @@
-/** Changes of a VM's settings: what a running one takes at once, and what waits for its next start. */
+/**
+ * Changes to a VM's configuration: hotplugs those that a running VM allows and keeps the rest pending until its next
+ * start.
+ */
 import { readList } from '../pmxcfs/section-config.ts';
 import type { VolumeId } from '../storage/types.ts';
 import { CLOUD_INIT_SETTINGS, cloudInitDrive } from './cloud-init.ts';
@@ -8,22 +11,22 @@ import { attachedDisks, readDisk } from './disks.ts';
 import type { Vmid } from './types.ts';
 import { bootOrder, DRIVE_NAMES } from './vm-boot.ts';
 
-/** Settings that mean nothing to a running VM, or that it takes over (`$fast_plug_option`). */
+/** Settings that can always be changed while the VM is running (`$fast_plug_option`). */
 const AT_ONCE =
   /^(?:balloon|description|hookscript|lock|migrate_(?:downtime|speed)|name|onboot|protection|shares|startup|tags|vmstatestorage|unused\d+)$/;
 const DEFAULT_HOTPLUG = 'network,disk,usb';
 const UNUSED_MAX = 256;
-/** Marks a disk in the list of what goes: its volume goes too. */
+/** A prefix in the pending `delete` list: the disk's volume is destroyed too. */
 const WITH_VOLUME = '!';
 
-/** Options of a disk that can change under a running VM; for the others it has to start again. */
+/** Disk options that can be changed while the VM is running. The others need a restart. */
 const LIVE_OPTIONS = /^(?:backup|replicate|(?:m?bps|iops).*|size)$/;
 
 function hasFeature({ hotplug = '1' }: GuestConfig, feature: string): boolean {
   return readList(hotplug === '1' ? DEFAULT_HOTPLUG : hotplug).includes(feature);
 }
 
-/** Does a running VM take another text for a disk it has? Not for one that it booted from. */
+/** Whether an attached disk can be changed while the VM is running. A volume in the boot order cannot be replaced. */
 function isDiskSwapped(config: GuestConfig, key: string, value: string | undefined): boolean {
   const [before, after] = [readDisk(key, config[key] ?? ''), readDisk(key, value ?? '')];
   if (before.volume !== after.volume) return !bootOrder(config).includes(key);
@@ -32,7 +35,10 @@ function isDiskSwapped(config: GuestConfig, key: string, value: string | undefin
   );
 }
 
-/** Does a running VM take this value, or that it is gone? Cards and disks are plugged; on IDE and SATA they cannot be. */
+/**
+ * Whether a setting can be changed, or deleted, while the VM is running. Network cards and disks can be hotplugged,
+ * except on IDE and SATA.
+ */
 function isTakenRunning(config: GuestConfig, key: string, value: string | undefined): boolean {
   if (AT_ONCE.test(key) || CLOUD_INIT_SETTINGS.test(key)) return true;
   if (/^net\d+$/.test(key)) return hasFeature(config, 'network');
@@ -48,7 +54,7 @@ export function isOwnVolume(volume: VolumeId, vmid: Vmid): boolean {
   return new RegExp(`[:/](?:base|vm)-${vmid}-`).test(volume);
 }
 
-/** Keeps a volume that is attached nowhere under the first free `unusedN`. Gives the name too. */
+/** Lists a detached volume under the first free `unusedN`. Returns that key and the new configuration. */
 export function withUnused(
   config: GuestConfig,
   volume: VolumeId,
@@ -59,7 +65,7 @@ export function withUnused(
   return { key, config: { ...config, [key]: volume } };
 }
 
-/** Volumes that are attached again are not unused. */
+/** Drops the `unusedN` entries of volumes that are attached again. */
 function withoutUsed(config: GuestConfig): GuestConfig {
   const used = new Set(attachedDisks(config).map(({ volume }) => volume));
   return Object.fromEntries(
@@ -67,7 +73,7 @@ function withoutUsed(config: GuestConfig): GuestConfig {
   );
 }
 
-/** The settings without one, or with another value of it; a disk that is no longer attached is kept as unused. */
+/** Sets a key, or deletes it if `value` is undefined. A disk that this detaches is kept as unused. */
 function changed(config: GuestConfig, vmid: Vmid, key: string, value: string | undefined): GuestConfig {
   const { [key]: before, ...others } = config;
   const next = value === undefined ? others : { ...others, [key]: value };
@@ -87,7 +93,10 @@ function keyOf(word: string): string {
   return word.replace(WITH_VOLUME, '');
 }
 
-/** Takes a setting away. The volume of a disk stays as unused; of one that is unused already it goes. */
+/**
+ * Deletes a setting. An attached disk's volume becomes unused; it is freed if it was unused already or is marked with
+ * `WITH_VOLUME`.
+ */
 function without({ config, freed }: ChangedSettings, vmid: Vmid, word: string): ChangedSettings {
   const key = keyOf(word);
   const { [key]: text = '', ...others } = config;
@@ -101,15 +110,15 @@ function listed(going: readonly string[]): GuestConfig {
   return going.length > 0 ? { delete: going.join(',') } : {};
 }
 
-/** Settings with their new values, and those that are to go. */
+/** A requested change: the values to set (`settings`) and the keys to delete (`gone`). */
 export interface VmChange {
   readonly settings: GuestConfig;
   readonly gone: readonly string[];
-  /** Volumes of disks that are taken away go with them. */
+  /** Whether deleting a disk also destroys its volume. */
   readonly freesVolumes: boolean;
 }
 
-/** Notes a change. A disk that was never attached, and now will not be, is kept as unused. */
+/** Adds a change to the pending section. A pending disk that it supersedes is kept as unused. */
 export function withPending(
   text: GuestText,
   vmid: Vmid,
@@ -129,7 +138,7 @@ export function withPending(
   return { ...text, config, pending: { ...Object.fromEntries(kept), ...settings, ...listed(going) } };
 }
 
-/** The file after the changes that can be made: all of them while the VM is off. The others go on waiting. */
+/** Applies all pending changes to a stopped VM, or the hotpluggable ones to a running VM. The rest stay pending. */
 export function applyPending(
   text: GuestText,
   vmid: Vmid,
@@ -153,7 +162,7 @@ export function applyPending(
   return { text: next, freed: [...less.freed, ...lostCloudInitDrive(text.config, config)] };
 }
 
-/** What cloud-init of a running VM was told, after its settings have become others. */
+/** Updates a running VM's record of changed cloud-init settings. */
 function recordOf({ config: before, cloudInit = {} }: GuestText, after: GuestConfig): GuestConfig {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].reduce(
     (record, key) => withRecorded(record, { key, before: before[key], after: after[key] }),
@@ -161,13 +170,13 @@ function recordOf({ config: before, cloudInit = {} }: GuestText, after: GuestCon
   );
 }
 
-/** The volume of a drive for cloud-init that is no longer attached: it is not kept as unused. */
+/** The volume of a cloud-init drive that was detached. It is freed instead of being kept as unused. */
 function lostCloudInitDrive(before: GuestConfig, after: GuestConfig): readonly VolumeId[] {
   const volume = cloudInitDrive(before)?.volume;
   return volume === undefined || cloudInitDrive(after)?.volume === volume ? [] : [volume];
 }
 
-/** The settings as they are once all changes are made. */
+/** The configuration with all pending changes applied. */
 export function comingConfig(text: GuestText, vmid: Vmid): GuestConfig {
   return applyPending(text, vmid, false).text.config;
 }

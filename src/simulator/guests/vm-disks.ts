@@ -1,4 +1,4 @@
-/** Disks of VMs as they are asked for: a new volume of so many GiB, one that is there, or an empty drive. */
+/** Resolves the disk arguments of a VM: a new volume with a size in GiB, an existing volume or an empty drive. */
 import type { Context } from '../kernel/types.ts';
 import { allocateVolume } from '../storage/allocate.ts';
 import type { StorageResult, VolumeId } from '../storage/types.ts';
@@ -9,10 +9,10 @@ import type { GuestsWorld, Vmid } from './types.ts';
 
 const MIB = 2 ** 20;
 const KIB = 2 ** 10;
-/** Volumes whose size does not depend on what is asked for: EFI variables, and the state of a TPM. */
+/** EFI variables and TPM state have a fixed size, whatever size is requested. */
 const FIXED_BYTES: Readonly<Record<string, number>> = { efidisk0: MIB, tpmstate0: 4 * MIB };
 
-/** `vmdata:32`: the storage, if one is named, and the GiB of a volume that is to be made. */
+/** Parses a request for a new volume, such as `vmdata:32` (GiB). The storage is optional. */
 export function askedVolume(
   volume: string,
 ): { readonly storage: string | undefined; readonly sizeBytes: number } | undefined {
@@ -20,20 +20,20 @@ export function askedVolume(
   return size === undefined ? undefined : { storage, sizeBytes: Math.ceil(Number(size) * MIB) * KIB };
 }
 
-/** `vmdata:cloudinit`: where the drive for cloud-init is to be made; undefined for other disks. */
+/** The storage in a request such as `vmdata:cloudinit`; undefined for other disks. */
 export function cloudInitStorage(volume: string, fallback = ''): string | undefined {
   const found = /^(?:([^/:\s]+):)?cloudinit$/.exec(volume);
   return found ? (found[1] ?? fallback) : undefined;
 }
 
 export interface VmDisk {
-  /** As it is written into the VM's file. */
+  /** The value for the VM's configuration file. */
   readonly text: string;
-  /** The volume that was made for it. */
+  /** The newly allocated volume, if any. */
   readonly made?: VolumeId;
 }
 
-/** Makes what a disk needs. `storage`: where new volumes go that name none. */
+/** Resolves a disk argument and allocates its volume if needed. `storage` is the default storage for new volumes. */
 export function makeVmDisk<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,

@@ -1,6 +1,6 @@
 /**
- * The files in a VM, as its guest agent sees them: those that were installed, and on its disk what was changed since.
- * So they go where the disk goes: into snapshots, clones, backups, to other nodes.
+ * The files inside a VM, as its guest agent sees them: a fixed installation plus later changes. The changes are
+ * stored on the VM's disk, so they follow it into snapshots, clones and backups and to other nodes.
  */
 
 import { remembering } from '../kernel/remembering.ts';
@@ -22,18 +22,21 @@ import { SYSTEM_BYTES } from './written-data.ts';
 
 type Files = Readonly<Record<string, FileNode>>;
 
-/** What differs from a fresh installation. */
+/** The differences from a fresh installation. */
 interface Changes {
-  /** By path; null for what was removed. */
+  /** The changed files by path; null for a deleted one. */
   readonly files: Readonly<Record<string, FileNode | null>>;
-  /** How many bytes were written for it in all. */
+  /** The total number of bytes written for these changes. */
   readonly writtenBytes: number;
 }
 
-/** On the disk the changes come after the operating system; their contents go round and round behind them. */
+/**
+ * The disk offset of the change record, after the operating system. The space behind it is a ring buffer for file
+ * data.
+ */
 const CHANGES_AT = NOTES_BYTES + DATA_BYTES + SYSTEM_BYTES.other;
 const CHANGES_BYTES = 2 ** 16;
-/** On a small disk the operating system takes no more than this. */
+/** The largest share of a small disk that the operating system may occupy. */
 const SYSTEM_SHARE_MAX = 0.9;
 /** The image is rebuilt on every access, so its size is estimated as the number of files that cost as much. */
 const [INSTALLED_CHARACTERS, CHARACTERS_PER_FILE] = [12_000, 16] as const;
@@ -54,7 +57,7 @@ function file(content: string, mode = 0o644): FileNode {
   return { kind: 'file', content, mode, owner: 'root', group: 'root', modifiedAtMs: 0 };
 }
 
-/** A small Debian; what its packages take is one file that nobody looks into. */
+/** The files of a minimal Debian. One placeholder file accounts for the size of its packages. */
 function installed(world: GuestsWorld, host: string, vmid: Vmid, sizeBytes: number): Files {
   const hostname = guestConfig(world, host, 'qemu', vmid)?.name ?? `vm${vmid}`;
   const fresh = freshTree({ role: 'witness', nics: [] }, { hostname, timezone: 'Etc/UTC' }, trixie);
@@ -91,7 +94,7 @@ function diskOfVm(world: GuestsWorld, host: string, vmid: Vmid) {
   return found?.ok && typeof content === 'string' ? { ...found.value, content } : undefined;
 }
 
-/** The files of a VM whose disk this host sees; undefined where it has none. */
+/** The file tree of a VM; undefined if this host cannot access its disk. */
 export function vmTree(world: GuestsWorld, host: string, vmid: Vmid): ImageTree | undefined {
   const disk = diskOfVm(world, host, vmid);
   if (!disk) return undefined;
@@ -104,7 +107,7 @@ export function vmTree(world: GuestsWorld, host: string, vmid: Vmid): ImageTree 
   return newImageTree(guidOf(`vm ${vmid}`).toLowerCase(), Object.fromEntries(files), 0);
 }
 
-/** Writes down what is different now. False when there is no room for it. */
+/** Writes the changed files to the VM's disk. Returns false if they do not fit. */
 function writeTree(ctx: Context<GuestsWorld>, host: string, vmid: Vmid, after: Files): boolean {
   const disk = diskOfVm(ctx.world, host, vmid);
   const base = vmTree(ctx.world, host, vmid)?.files;

@@ -4,7 +4,7 @@ import type { GuestConfig, GuestText } from './config-text.ts';
 import { type GuestDisk, guestDisks } from './disks.ts';
 
 export interface GuestVolume extends GuestDisk {
-  /** Its strongest reference. */
+  /** The highest-ranking reference to the volume, in the order listed here. */
   readonly use: 'attached' | 'unused' | 'snapshot' | 'pending';
   /** The snapshots that refer to it, by name. */
   readonly snapshots: readonly string[];
@@ -28,12 +28,12 @@ export function guestVolumes({ config, snapshots, pending = {} }: GuestText): re
   return [...found.values()].sort((a, b) => (a.volume < b.volume ? -1 : 1));
 }
 
-/** What a container calls a path of its host. */
+/** The mount point type of a host path in a container. */
 export function mountType(path: string): 'bind' | 'device' {
   return path.startsWith('/dev/') ? 'device' : 'bind';
 }
 
-/** Lists those of these volumes as `unusedN` that nothing else refers to. */
+/** Adds an `unusedN` entry for each of these volumes that the configuration does not refer to. */
 export function withUnusedVolumes(text: GuestText, volumes: readonly VolumeId[]): GuestText {
   const known = new Set(guestVolumes(text).map(({ volume }) => volume));
   const config = { ...text.config };

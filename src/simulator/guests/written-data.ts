@@ -1,4 +1,4 @@
-/** What a running guest writes to its disk, and what of it is there when it starts again somewhere. */
+/** Starts and stops a guest's synthetic disk writes, and detects lost writes when the guest starts again. */
 import type { Context } from '../kernel/types.ts';
 import { NOTE_EVERY_MS } from '../os/steady-writer.ts';
 import { lastWriteMs, startGuestWrites, stopGuestWrites } from '../storage/guest-writes.ts';
@@ -8,12 +8,15 @@ import { systemVolume } from './disks.ts';
 import { isAnswering } from './heartbeat.ts';
 import type { GuestsWorld, LostData, RunningGuest, Vmid } from './types.ts';
 
-/** What an idle server writes: logs and a small database, in bytes per second. */
+/** The write rate of an idle server with logs and a small database. */
 const BYTES_PER_SECOND = 20_000;
-/** What an installed operating system takes of its disk. */
+/** The disk space of an installed operating system. */
 export const SYSTEM_BYTES = { windows: 4 * 2 ** 30, other: 2 * 2 ** 30 } as const;
 
-/** The volume that a guest of this host runs from and writes to, as `viewer` knows it; undefined when it is not there. */
+/**
+ * The system volume of a guest on `host`, according to the configuration that node `viewer` sees; undefined if it
+ * does not exist.
+ */
 export function diskOf(
   world: GuestsWorld,
   host: string,
@@ -39,14 +42,14 @@ export function missingWrites(
       fromMs: Math.max(sinceMs, keptUntilMs),
       untilMs: untilAtMs,
     }))
-    // Less than the time between two notes is no loss.
+    // A gap of up to one heartbeat interval does not count as a loss.
     .filter(({ fromMs, untilMs }) => untilMs - fromMs > NOTE_EVERY_MS)
     .filter((span) => !known.some((lost) => lost.fromMs <= span.fromMs && span.untilMs <= lost.untilMs));
   const [first, last] = [missing[0], missing.at(-1)];
   return first && last && { fromMs: first.fromMs, untilMs: last.untilMs };
 }
 
-/** The guest is up: what it has lost since it was last answering is noted, and it writes from now on. */
+/** Starts the writes of a booted guest, after recording any data lost since it last answered. */
 export function beginWriting<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -59,7 +62,8 @@ export function beginWriting<W extends GuestsWorld>(
   guest.disk = disk;
   const { vmid } = guest;
   const notedMs = lastWriteMs(world, host, disk);
-  // Writes that were waiting while the guest hung are completed, not lost. A copy that still answers keeps its own.
+  // Writes that were waiting while the guest hung are completed, not lost. Nor is anything lost while another copy
+  // still answers.
   const lost =
     isResuming || isAnswering(world.guests, vmid) ? undefined : missingWrites(world, vmid, notedMs);
   if (lost) {
@@ -72,7 +76,7 @@ export function beginWriting<W extends GuestsWorld>(
   startGuestWrites(ctx, host, disk, { bytesPerSecond: BYTES_PER_SECOND, seed: Number(vmid), systemBytes });
 }
 
-/** The guest ends, or its disk is about to be used elsewhere. */
+/** Stops the guest's writes, because it exits or its disk is about to be used elsewhere. */
 export function endWriting<W extends GuestsWorld>(ctx: Context<W>, host: string, guest: RunningGuest): void {
   const disk = diskOf(ctx.world, host, guest);
   if (disk !== undefined) stopGuestWrites(ctx, host, disk);

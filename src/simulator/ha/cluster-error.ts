@@ -5,10 +5,16 @@ export class ClusterFileError extends Error {
   override readonly name = 'ClusterFileError';
 }
 
-/** The error of a reason. Made once: daemons without quorum run into one each round, and nobody reads where. */
+/**
+ * Returns a cached error for each reason. Daemons without quorum hit one every round, and its stack trace is never
+ * read.
+ */
 export const clusterFileError = remembering((reason: string) => new ClusterFileError(reason));
 
-/** The reason of a failed access, for a log line. @throws anything that is no failed access: that is a defect */
+/**
+ * The message of a `ClusterFileError`, for a log line.
+ * @throws any other error, since that indicates a bug
+ */
 export function accessFailure(error: unknown): string {
   if (error instanceof ClusterFileError) return error.message;
   throw error;

@@ -1,4 +1,7 @@
-/** The cluster resource manager of a node (specification 4): competes for the manager lock, and manages when it has it. */
+/**
+ * The cluster resource manager (CRM) of a node (specification 4). It competes for the manager lock and acts as the
+ * master while it holds it.
+ */
 import { accessFailure } from './cluster-error.ts';
 import type { CrmEnvironment } from './environment.ts';
 import { manage, startManager } from './manager/manage.ts';
@@ -7,21 +10,21 @@ import type { CrmStateName } from './messages.ts';
 import { hasServiceToFence } from './service-index.ts';
 import { MANAGER_LOCK, type ManagerStatus } from './types.ts';
 
-/** Rounds without a service after which the master lets go of its lock. */
+/** The number of rounds without a service after which the master releases its lock. */
 const IDLE_ROUNDS = 90;
 
-/** What a cluster resource manager remembers. */
+/** The state that a CRM keeps between rounds. */
 export interface CrmState {
   status: CrmStateName;
   isShutdownRequested: boolean;
   idleRounds: number;
   hasWatchdog: boolean;
-  /** It knows that HA is fully disarmed, and needs no watchdog. */
+  /** HA is fully disarmed, so the CRM needs no watchdog. */
   isDisarmed: boolean;
   manager?: ManagerMemory;
 }
 
-/** A cluster resource manager that has just been started; reports its first state. */
+/** Creates the state of a newly started CRM and logs its first status. */
 export function startCrm(env: Pick<CrmEnvironment, 'report'>): CrmState {
   env.report('status-change', { from: 'startup', to: 'wait_for_quorum' });
   return {
@@ -33,7 +36,7 @@ export function startCrm(env: Pick<CrmEnvironment, 'report'>): CrmState {
   };
 }
 
-/** Asks it to end in its next round. */
+/** Asks the CRM to exit in its next round. */
 export function requestCrmShutdown(crm: CrmState, env: Pick<CrmEnvironment, 'report'>): void {
   env.report('crm-shutdown-request', {});
   crm.isShutdownRequested = true;
@@ -67,7 +70,7 @@ function hasServices(env: CrmEnvironment): boolean {
   return false;
 }
 
-/** Has a manager something to do though no service is configured? */
+/** Whether a manager is needed although no service is configured. */
 function hasOtherWork(env: CrmEnvironment, status: ManagerStatus): boolean {
   const hasStaleMaintenance = Object.entries(status.node_status ?? {}).some(
     ([node, state]) => state === 'maintenance' && status.node_request?.[node]?.maintenance === undefined,
@@ -91,7 +94,7 @@ function canBeActive(env: CrmEnvironment): boolean {
   return !hasOtherMaster(env, status) && hasOtherWork(env, status);
 }
 
-/** Takes or renews the manager lock, and with it the watchdog. */
+/** Acquires or renews the manager lock, and resets the watchdog. */
 function holdLock(crm: CrmState, env: CrmEnvironment): boolean {
   if (!env.acquireLock(MANAGER_LOCK)) return false;
   if (!crm.isDisarmed) {
@@ -148,7 +151,7 @@ function letGo(crm: CrmState, env: CrmEnvironment): void {
   else env.report('crm-lock-not-released', {});
 }
 
-/** Lets go of the watchdog when HA is disarmed, and takes it again with the next lock when it is armed. */
+/** Closes the watchdog when HA is disarmed. After re-arming, the next lock renewal opens it again. */
 function followDisarm(crm: CrmState, env: CrmEnvironment): void {
   const isDisarmed = env.readManagerStatus().disarm?.state === 'disarmed';
   if (isDisarmed === crm.isDisarmed) return;
@@ -179,7 +182,7 @@ function workAsMaster(crm: CrmState, env: CrmEnvironment): boolean {
   return true;
 }
 
-/** One round. False when the daemon has ended. */
+/** Runs one round. Returns false when the daemon exits. */
 export function iterateCrm(crm: CrmState, env: CrmEnvironment): boolean {
   if (crm.status === 'master') stayMaster(crm, env);
   else compete(crm, env);

@@ -1,6 +1,6 @@
 /**
- * What the HA daemons need of the world around them. The machines know no more of it: neither who calls them nor how
- * often, nor what a node, a guest or the cluster file system is made of.
+ * The interfaces through which the HA daemons access their environment. Their state machines know nothing else about
+ * scheduling, nodes, guests or the cluster file system.
  */
 import type { HaMessages, HaMessageType, ShutdownPolicy } from './messages.ts';
 import type { Group, Rule } from './rules/types.ts';
@@ -20,7 +20,7 @@ export interface Usage {
   readonly memBytes: number;
 }
 
-/** What a node has and, where it was measured, what is used of it. */
+/** A node's capacity and, if measured, its current usage. */
 export interface NodeUsage {
   readonly max: Usage;
   readonly used: Usage;
@@ -42,14 +42,14 @@ export interface HaOptions {
   readonly autoRebalance?: boolean;
   /** Imbalance above which services are moved. Default 0.3. */
   readonly rebalanceThreshold?: number;
-  /** Rounds for which it has to be above. Default 3. */
+  /** The number of rounds for which the imbalance must exceed the threshold. Default 3. */
   readonly rebalanceHoldRounds?: number;
   /** Relative improvement a move has to bring. Default 0.1. */
   readonly rebalanceMargin?: number;
   readonly rebalanceMethod?: 'bruteforce' | 'topsis' | (string & {});
 }
 
-/** Of the clock, the log and the cluster: both daemons need it. */
+/** The clock, log and cluster access that both the CRM and the LRM need. */
 export interface DaemonEnvironment {
   readonly node: string;
   /** The daemon's clock, in seconds. */
@@ -63,11 +63,11 @@ export interface DaemonEnvironment {
   /** @throws ClusterFileError */
   readServices(): ServiceConfigs;
   options(): HaOptions;
-  /** Takes or renews a cluster-wide lock in this node's name; reports one that is newly taken. */
+  /** Acquires or renews a cluster-wide lock for this node. A newly acquired lock is logged. */
   acquireLock(name: string): boolean;
-  /** Gives a lock back. False when that was not possible. */
+  /** Releases a lock. Returns false on failure. */
   releaseLock(name: string): boolean;
-  /** Opens the watchdog or feeds it. */
+  /** Resets the watchdog, opening it first if necessary. */
   feedWatchdog(): void;
   closeWatchdog(): void;
 }
@@ -78,34 +78,37 @@ export interface CrmEnvironment extends DaemonEnvironment {
   members(): Readonly<Record<string, MemberInfo>>;
   readLrmStatus(node: string): LrmStatus | undefined;
   hasCommands(): boolean;
-  /** Empties the queue of commands. */
+  /** Returns the queued CRM commands and clears the queue. */
   takeCommands(): readonly string[];
   rules(): readonly Rule[];
   groups(): readonly Group[];
-  /** Does this manager know rules? Older ones leave groups as they are. */
+  /** Whether this manager supports HA rules. Older ones do not migrate groups. */
   knowsRules(): boolean;
-  /** A name for an order that no other order has. */
+  /** Generates a unique id for a command to an LRM. */
   newUid(): string;
   setRequestedState(sid: Sid, state: RequestedState): void;
   /** Moves a service's configuration to another node: only after its node was fenced. */
   stealService(sid: Sid, from: string, to: string): void;
-  /** Removes a lock that an interrupted action left on a guest. Gives its name. */
+  /** Removes a lock that an interrupted action left on a guest. Returns its name. */
   removeLeftoverLock(sid: Sid): string | undefined;
-  /** Writes the rules that replace the groups, takes the groups from the services, and removes the groups' file. */
+  /**
+   * This and the next two methods migrate groups to rules: write the rules, detach the services from their groups,
+   * and delete the groups file.
+   */
   writeRules(rules: readonly Rule[]): void;
   detachGroups(configs: ServiceConfigs): void;
   deleteGroups(): void;
   nodeUsage(node: string, mode: 'static' | 'dynamic'): NodeUsage | undefined;
-  /** What a service may use at most (`static`) or uses now (`dynamic`). */
+  /** A service's resource limits (`static`) or current usage (`dynamic`). */
   serviceUsage(sid: Sid, mode: 'static' | 'dynamic'): Usage;
 }
 
-/** How far an action on a guest is: `busy` means that it goes on and will be asked for again. */
+/** The progress of an action on a guest. A `busy` action is still running and will be polled again. */
 export type ActionProgress = 'done' | 'failed' | 'busy';
 
 export interface LrmEnvironment extends DaemonEnvironment {
   /**
-   * Keeps nothing of `status` itself: it goes on changing.
+   * Must not keep a reference to `status`, which the caller goes on mutating.
    * @throws ClusterFileError
    */
   writeLrmStatus(status: LrmStatus): void;
@@ -116,8 +119,8 @@ export interface LrmEnvironment extends DaemonEnvironment {
   /** `timeoutS` 0 is a hard stop. */
   stop(sid: Sid, timeoutS: number | undefined): ActionProgress;
   /**
-   * Moves a service's guest to another node: running to `migrate`, stopped for it to `relocate`. Says itself what it
-   * does: a guest's kind decides how it is moved.
+   * Moves a service's guest to another node: while running for `migrate`, stopped for `relocate`. The implementation
+   * does the logging, because the guest's type decides how it is moved.
    */
   move(sid: Sid, target: string, kind: MoveKind): ActionProgress;
 }

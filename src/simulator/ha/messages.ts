@@ -1,4 +1,4 @@
-/** What the HA daemons report: each kind with its facts. `texts.ts` puts them into the words of the log. */
+/** The message types of the HA daemons and their payloads. `texts.ts` formats them as log lines. */
 import type { LrmStateName, MoveKind, NodeState, ResourceMode, ServiceState, Sid } from './types.ts';
 
 export type CrmStateName = 'wait_for_quorum' | 'slave' | 'master' | 'lost_manager_lock';
@@ -30,7 +30,7 @@ export interface DaemonMessages {
   'killed-by-poweroff': Record<never, never>;
 }
 
-/** Reports of the cluster resource manager, but those of services. */
+/** Reports of the cluster resource manager, except those about services. */
 export interface CrmMessages {
   'crm-shutdown-request': Record<never, never>;
   'crm-lock-released': Record<never, never>;
@@ -172,7 +172,7 @@ export interface LrmMessages {
   'container-not-live': Record<never, never>;
 }
 
-/** What the daemons of real nodes say besides: of the cluster file system's locks, and of the watchdog. */
+/** Additional reports of daemons that run on cluster nodes: pmxcfs locks and the watchdog. */
 export interface LiveMessages {
   'lock-acquired': { readonly lock: string };
   'lock-lost': { readonly lock: string; readonly reason: string };
@@ -182,7 +182,7 @@ export interface LiveMessages {
 
 export interface HaMessages extends DaemonMessages, CrmMessages, ServiceMessages, LrmMessages, LiveMessages {}
 export type HaMessageType = keyof HaMessages;
-/** What a report is about, whatever its kind. */
+/** The payload fields that can be read without knowing a report's type. */
 export interface HaFacts {
   readonly sid?: Sid;
   readonly node?: string;
@@ -191,7 +191,7 @@ export interface HaFacts {
   readonly target?: string;
   readonly lock?: string;
 }
-/** A report as an event keeps it: its kind, what it is about, and its words. */
+/** A report as stored in an event: its type, key fields and log line. */
 export interface HaReport {
   readonly type: HaMessageType;
   readonly facts: HaFacts;

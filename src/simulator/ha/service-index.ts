@@ -1,4 +1,4 @@
-/** Questions about the manager's services that every daemon has in every round. */
+/** Cached lookups on the manager's service status, which every daemon needs in every round. */
 import { remembering } from '../kernel/remembering.ts';
 import type { ManagerStatus, Sid } from './types.ts';
 
@@ -7,11 +7,11 @@ type Services = ManagerStatus['service_status'];
 interface ServiceIndex {
   /** Node → its services, in plain string order. */
   readonly byNode: ReadonlyMap<string, readonly Sid[]>;
-  /** Nodes with a service that waits for them to be fenced. */
+  /** Nodes that have a service in the state `fence`. */
   readonly fenced: ReadonlySet<string>;
 }
 
-/** What was read is not changed any more. */
+/** Memoised per status object, which is not mutated once it has been read. */
 const indexOf = remembering((services: Services): ServiceIndex => {
   const byNode = new Map<string, Sid[]>();
   const fenced = new Set<string>();
@@ -30,7 +30,7 @@ export function servicesOn(services: Services, node: string): readonly Sid[] {
   return indexOf(services).byNode.get(node) ?? [];
 }
 
-/** Does a service of this node wait for it to be fenced? */
+/** Whether this node has a service in the state `fence`. */
 export function hasServiceToFence(services: Services, node: string): boolean {
   return indexOf(services).fenced.has(node);
 }

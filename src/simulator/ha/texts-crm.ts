@@ -1,7 +1,7 @@
-/** The words of the cluster resource manager's log, as pve-ha-manager 5.2 writes them. */
+/** The log messages of the cluster resource manager, as pve-ha-manager 5.2 writes them. */
 import type { CrmMessages, DaemonMessages, HaLevel, LiveMessages } from './messages.ts';
 
-/** Level and words of each report. */
+/** The log level and formatter for each message type. */
 export type LogTexts<M> = { readonly [K in keyof M]: readonly [HaLevel, (data: M[K]) => string] };
 
 const CLUSTER_STEPS = {

@@ -1,4 +1,4 @@
-/** The words of the local resource manager's log, as pve-ha-manager 5.2 writes them. */
+/** The log messages of the local resource manager, as pve-ha-manager 5.2 writes them. */
 import type { LrmMessages } from './messages.ts';
 import type { LogTexts } from './texts-crm.ts';
 

@@ -1,4 +1,4 @@
-/** The words of the log about services and commands, as pve-ha-manager 5.2 writes them. */
+/** The log messages about services and commands, as pve-ha-manager 5.2 writes them. */
 import type { ServiceMessages } from './messages.ts';
 import type { LogTexts } from './texts-crm.ts';
 

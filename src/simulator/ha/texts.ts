@@ -1,4 +1,4 @@
-/** Puts what the HA daemons report into the words of their log. */
+/** Formats the reports of the HA daemons as log lines. */
 import type { HaLevel, HaMessages, HaMessageType } from './messages.ts';
 import { CRM_TEXTS, DAEMON_TEXTS, LIVE_TEXTS, type LogTexts } from './texts-crm.ts';
 import { LRM_TEXTS } from './texts-lrm.ts';
@@ -12,7 +12,7 @@ const TEXTS: LogTexts<HaMessages> = {
   ...LRM_TEXTS,
 };
 
-/** Level and words of a report, as pve-ha-manager 5.2 logs it. */
+/** The level and text of a report, as pve-ha-manager 5.2 logs it. */
 export function logLine<K extends HaMessageType>(
   type: K,
   data: HaMessages[K],

@@ -2,7 +2,7 @@
 
 const LETTERS = 26;
 
-/** Name of the disk in a place, counted from 0: sda … sdz, sdaa …. */
+/** The name of the disk with this zero-based index: sda … sdz, sdaa and so on. */
 export function diskName(place: number): string {
   let name = '';
   for (let rest = place; rest >= 0; rest = Math.floor(rest / LETTERS) - 1) {

@@ -1,15 +1,15 @@
-/** What this room tells the others. */
+/** The events and inputs of the hardware subsystem. */
 import type { Fault } from './types.ts';
 
 declare module '../kernel/types.ts' {
   interface EventMap {
-    /** `feed`: the power of several machines is back. */
+    /** `feed`: a power feed that supplies several machines was restored. */
     'hardware.power-on': { reason: 'button' | 'reset' | 'feed' };
     'hardware.power-off': { reason: 'loss' | 'reset' | 'shutdown' };
     'hardware.cable': { nic: string; network: string; cable: 'plugged' | 'unplugged' };
     /** The administrator took a card down or brought it up. */
     'hardware.nic': { nic: string; network: string; isUp: boolean };
-    /** A card has another address; empty = none. */
+    /** A network card's address has changed. An empty string means no address. */
     'hardware.address': { nic: string; address: string };
     'hardware.switch': { switch: string; power: 'on' | 'off' };
     'hardware.feed': { feed: string; power: 'on' | 'off' };
@@ -21,12 +21,12 @@ declare module '../kernel/types.ts' {
     'hardware.disk-plugged': { disk: string };
     'hardware.disk-errors': { disk: string; readPercent: number; writePercent: number };
     'hardware.disk-slow': { disk: string; ms: number };
-    /** A disk has another partition table. */
+    /** A disk's partition table has changed. */
     'hardware.partitioned': { disk: string };
   }
 
   interface InputMap {
-    /** Something breaks or is repaired by hand. A fault that names what does not exist is refused with a sentence. */
+    /** Injects or repairs a fault. If its target does not exist, it is refused with an error message. */
     'hardware.fault': { fault: Fault };
   }
 }

@@ -1,4 +1,4 @@
-/** Breaking and repairing things by hand. */
+/** Validates and applies the hardware faults and repairs that the user injects. */
 import * as z from 'zod/mini';
 import { inputName as name } from '../kernel/input-name.ts';
 import type { Context } from '../kernel/types.ts';
@@ -51,7 +51,9 @@ export const faultSchema = z.discriminatedUnion('kind', [
   }),
 ]);
 
-/** An input that names something that does not exist. The World is as it was. */
+/**
+ * Error thrown when a fault cannot be applied, for example because its target does not exist. The World is unchanged.
+ */
 export class RefusedFault extends Error {
   override readonly name = 'RefusedFault';
 }
@@ -60,7 +62,7 @@ function unknownHost(world: HardwareWorld, host: string): string | undefined {
   return world.hardware.hosts[host] ? undefined : `There is no host '${host}'.`;
 }
 
-/** Why a machine cannot be switched on; undefined when it can. */
+/** An error message if the device's power feed is off; otherwise undefined. */
 function unfed(world: HardwareWorld, what: string, device: { readonly feed?: string }): string | undefined {
   return isFed(world, device) ? undefined : `${what} gets no power: its feed '${device.feed}' is off.`;
 }
@@ -84,7 +86,7 @@ function beyondDisk(world: HardwareWorld, host: string, device: string, endMib: 
   return endMib > mib ? `Disk '${device}' of host '${host}' ends at ${mib} MiB.` : undefined;
 }
 
-/** A sentence why this fault cannot be carried out, undefined when it can. Units of `kill-unit` are not looked at. */
+/** Returns an error message if the fault cannot be applied. Does not check the unit of `kill-unit`. */
 export function whyRefused(world: HardwareWorld, fault: Fault): string | undefined {
   switch (fault.kind) {
     case 'power-off':
@@ -161,8 +163,8 @@ function setPath(ctx: Context<HardwareWorld>, cut: PathCut, isCut: boolean): voi
 }
 
 /**
- * Carries out a fault. `kill-unit` and `corrupt-disk` are the operating system's (os/faults.ts) and do nothing here.
- * @throws RefusedFault when it names something that does not exist; nothing is changed then.
+ * Applies a fault. `kill-unit` and `corrupt-disk` are handled in `os/faults.ts` and do nothing here.
+ * @throws RefusedFault if the fault is invalid; nothing is changed then.
  */
 export function applyFault(ctx: Context<HardwareWorld>, fault: Fault): void {
   const refusal = whyRefused(ctx.world, fault);

@@ -2,7 +2,7 @@
 
 import type { Nic } from './types.ts';
 
-/** The address as an unsigned 32-bit number, undefined when the text is no IPv4 address in four parts. */
+/** Parses a dotted-quad address into an unsigned 32-bit number; undefined if it is malformed. */
 export function parseIpv4(text: string): number | undefined {
   const parts = text.split('.');
   if (parts.length !== 4) return undefined;

@@ -1,9 +1,9 @@
 import type { Host } from './types.ts';
 
-/** Of what is built in, the kernel keeps a little for itself. */
+/** The share of the installed memory that the kernel reserves for itself. */
 const KERNEL_SHARE = 1 / 48;
 
-/** Memory the kernel hands out (`MemTotal`), in bytes. */
+/** The memory available for allocation (`MemTotal`), in bytes. */
 export function usableMemoryBytes({ memoryBytes }: Pick<Host, 'memoryBytes'>): number {
   return Math.floor(memoryBytes * (1 - KERNEL_SHARE));
 }

@@ -1,4 +1,4 @@
-/** Dropped paths between hosts, and whose connection they count against. */
+/** Cut network paths between hosts, and the rules for attributing a cut to one host's connection. */
 import type { HardwareState, PathCut } from './types.ts';
 
 type Paths = Pick<HardwareState, 'hosts' | 'networks' | 'pathCuts'>;
@@ -9,7 +9,7 @@ export function withPath({ pathCuts }: Paths, { from, to, network }: PathCut, is
   return isCut ? [...others, { from, to, network }] : others;
 }
 
-/** A new partition replaces every cut there was between two of the hosts it names. */
+/** The path cuts after partitioning the network into `groups`. Earlier cuts between these hosts are replaced. */
 export function withPartition(paths: Paths, groups: readonly (readonly string[])[]): PathCut[] {
   const named = [...new Set(groups.flat())].sort();
   const cuts = paths.pathCuts.filter((cut) => !named.includes(cut.from) || !named.includes(cut.to));
@@ -42,7 +42,7 @@ function isIsolated(paths: Paths, host: string): boolean {
     .every(({ network }) => areAllCut(paths, host, network, 'from') && areAllCut(paths, host, network, 'to'));
 }
 
-/** A cut path has two ends. It counts against this host unless the host at the other end is cut off more widely. */
+/** Whether any cut is attributed to this host. A cut is, unless the host at its other end is more isolated. */
 export function hasOwnCuts(paths: Paths, host: string, network: string): boolean {
   const extent = (name: string, direction: Direction): number =>
     Number(areAllCut(paths, name, network, direction)) + Number(isIsolated(paths, name));
@@ -58,7 +58,10 @@ export function dropsAll(paths: Paths, host: string, network: string, direction:
   return hasOwnCuts(paths, host, network) && areAllCut(paths, host, network, direction);
 }
 
-/** Whether nobody in the network gets an answer from the host. Between only two hosts, a one-way cut could be at either end. */
+/**
+ * Whether the host is unreachable for the whole network. With only two hosts, a one-way cut does not count, since it
+ * could be at either end.
+ */
 export function isSilenced(paths: Paths, host: string, network: string): boolean {
   const dropped = (['from', 'to'] as const).filter((direction) => dropsAll(paths, host, network, direction));
   return dropped.length === 2 || (dropped.length === 1 && othersIn(paths, host, network).length > 1);

@@ -1,14 +1,14 @@
-/** The power button, the power cord, and the feed behind several of them. */
+/** Turns hosts, switches, network cards and shared power feeds on and off. */
 import type { Context } from '../kernel/types.ts';
 import './events.ts';
 import type { HardwareWorld } from './types.ts';
 
-/** Is there power at the socket of a machine that hangs on this feed? */
+/** Whether a device's power feed is on. A device without a feed always has power. */
 export function isFed({ hardware }: HardwareWorld, { feed }: { readonly feed?: string }): boolean {
   return feed === undefined || hardware.feeds[feed]?.power !== 'off';
 }
 
-/** Switches a host on. Nothing happens to one that is on already, or has no power at its socket. */
+/** Powers a host on. Does nothing if it is already on or its feed is off. */
 export function powerOn(
   ctx: Context<HardwareWorld>,
   host: string,
@@ -21,7 +21,9 @@ export function powerOn(
   ctx.emit('hardware.power-on', { reason }, host);
 }
 
-/** Takes the power away. `shutdown`: the operating system ended first; otherwise everything in memory is lost. */
+/**
+ * Powers a host off. With `shutdown`, the operating system has stopped first; otherwise everything in memory is lost.
+ */
 export function powerOff(
   ctx: Context<HardwareWorld>,
   host: string,
@@ -34,7 +36,7 @@ export function powerOff(
   ctx.emit('hardware.power-off', { reason }, host);
 }
 
-/** Takes a card down or brings it up, as the kernel does; nothing happens to one that is so already. */
+/** Sets a network card up or down. Does nothing if it is already in that state. */
 export function setNicUp(ctx: Context<HardwareWorld>, host: string, nicName: string, isUp: boolean): void {
   const nic = ctx.world.hardware.hosts[host]?.nics.find((candidate) => candidate.name === nicName);
   if (nic === undefined || (nic.isDown !== true) === isUp) return;
@@ -43,7 +45,7 @@ export function setNicUp(ctx: Context<HardwareWorld>, host: string, nicName: str
   ctx.emit('hardware.nic', { nic: nicName, network: nic.network, isUp }, host);
 }
 
-/** Switches a switch on or off, or pulls its plug. */
+/** Powers a network switch on or off. */
 export function setSwitch(ctx: Context<HardwareWorld>, switchName: string, power: 'on' | 'off'): void {
   const device = ctx.world.hardware.switches[switchName];
   if (!device || device.power === power) return;
@@ -52,8 +54,8 @@ export function setSwitch(ctx: Context<HardwareWorld>, switchName: string, power
 }
 
 /**
- * The feed fails, with all that hangs on it, or is back. Then what was running starts again by itself, as firmware does
- * that is set to restore the last state after a power loss.
+ * Cuts or restores a power feed. When it is restored, the devices that were running start again, like firmware that
+ * is set to restore the last state after a power loss.
  */
 export function setFeed(ctx: Context<HardwareWorld>, feedName: string, power: 'on' | 'off'): void {
   const { feeds, hosts, switches } = ctx.world.hardware;
@@ -83,7 +85,7 @@ export function setFeed(ctx: Context<HardwareWorld>, feedName: string, power: 'o
   });
 }
 
-/** The reset button, or a watchdog that was not fed: memory is lost, the host starts again at once. */
+/** Hard reset by the button or the watchdog: memory is lost and the host boots again at once. */
 export function resetHost(ctx: Context<HardwareWorld>, host: string): void {
   powerOff(ctx, host, 'reset');
   powerOn(ctx, host, 'reset');

@@ -1,7 +1,7 @@
-/** Processors of every machine: scenarios differ in memory, disks and networks only. */
+/** The number of CPUs in every host. Scenarios differ only in memory, disks and networks. */
 export const PROCESSORS = 4;
 
-/** What they are, as the kernel tells: one socket, each core one processor. */
+/** The CPU model as the kernel reports it: one socket, one thread per core. */
 export const processorModel = {
   vendor: 'GenuineIntel',
   name: 'Intel(R) Xeon(R) E-2324G CPU @ 3.10GHz',
@@ -13,7 +13,7 @@ export const processorModel = {
   mhzTo: 4600,
   physicalAddressBits: 39,
   virtualAddressBits: 48,
-  /** Of each core, and the last one of all together. */
+  /** L1 and L2 are per core; L3 is shared. */
   cachesKib: { l1d: 48, l1i: 32, l2: 512, l3: 8192 },
   flags:
     'fpu vme de pse tsc msr pae mce cx8 apic sep mtrr pge mca cmov pat pse36 clflush dts acpi mmx fxsr sse sse2 ss ht tm ' +

@@ -10,7 +10,7 @@ function isPlugged(hardware: HardwareState, host: string, network: string): bool
   return machine.nics.some((nic) => nic.network === network && nic.cable === 'plugged' && !nic.isDown);
 }
 
-/** Does this NIC have a link: taken up, cable in, switch with power? */
+/** Whether a NIC has a link: it is up, its cable is plugged in and its switch has power. */
 export function hasCarrier(world: HardwareWorld, nic: Nic): boolean {
   const network = world.hardware.networks[nic.network];
   const isSwitchOn = world.hardware.switches[network?.switch ?? '']?.power === 'on';
@@ -21,7 +21,7 @@ function isCut({ pathCuts }: HardwareState, from: string, to: string, network: s
   return pathCuts.some((cut) => cut.from === from && cut.to === to && cut.network === network);
 }
 
-/** Does a packet from host `from` arrive at host `to` over this network? A host always hears itself. */
+/** Whether a packet from host `from` arrives at host `to` over this network. A running host always reaches itself. */
 export function canSend(world: HardwareWorld, from: string, to: string, network: string): boolean {
   const { hardware } = world;
   if (from === to) return hardware.hosts[from]?.power === 'on';
@@ -36,7 +36,7 @@ export function canReach(world: HardwareWorld, a: string, b: string, network: st
   return canSend(world, a, b, network) && !isCut(world.hardware, b, a, network);
 }
 
-/** Where an address is. */
+/** The host and NIC that have an address. */
 interface AddressOwner {
   readonly host: string;
   readonly nic: Nic;
@@ -44,7 +44,7 @@ interface AddressOwner {
   neighbours?: ReadonlySet<string>;
 }
 
-/** Index of the addresses of a rack; `setAddress` invalidates it. */
+/** A cached index of all hosts' addresses. `setAddress` invalidates it. */
 const addressesOf = new WeakMap<HardwareState['hosts'], ReadonlyMap<string, AddressOwner>>();
 
 function readAddresses(hosts: HardwareState['hosts']): ReadonlyMap<string, AddressOwner> {
@@ -94,7 +94,7 @@ export function canReachAddress(world: HardwareWorld, from: string, address: str
   return target.neighbours.has(from) && canReach(world, from, target.host, target.nic.network);
 }
 
-/** One-way delay of a network in milliseconds, beyond the tenths every network has. */
+/** The extra one-way latency of a network in milliseconds, on top of the usual few tenths. */
 export function latencyMs(world: HardwareWorld, network: string): number {
   return world.hardware.latencyMs[network] ?? 0;
 }

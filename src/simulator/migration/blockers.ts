@@ -1,4 +1,4 @@
-/** What keeps a guest from moving before its disks are looked at. */
+/** The preconditions of a migration that are checked before its disks are scanned. */
 
 import { clusterGuests, guestConfig } from '../guests/config.ts';
 import { attachedDisks, guestDisks } from '../guests/disks.ts';
@@ -10,26 +10,26 @@ import { usableStorage } from '../storage/config.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import type { MigrationOrder, MigrationWorld } from './types.ts';
 
-/** Why a migration does not begin. */
+/** The reason why a migration is refused before its task starts. */
 export type MigrationRefusal =
   | { readonly rule: 'migration.no-config' }
   | { readonly rule: 'migration.no-quorum' }
   | { readonly rule: 'migration.locked'; readonly lock: string }
-  /** A run of replication has to end first. */
+  /** A running replication job has to finish first. */
   | { readonly rule: 'migration.replicating' }
   | { readonly rule: 'migration.storage-not-there'; readonly storage: string; readonly node: string }
   | { readonly rule: 'migration.not-a-replication-target'; readonly node: string };
 
-/** What its task finds while it prepares. */
+/** A problem that the migration task finds during preparation. */
 export type MigrationBlocker =
   | { readonly rule: 'migration.device'; readonly keys: readonly string[] }
   | { readonly rule: 'migration.bind-mount'; readonly key: string; readonly path: string }
   | { readonly rule: 'migration.job-in-removal' };
 
-/** Keys of devices that belong to the host; serial ports that are sockets do not. */
+/** Matches the keys of passed-through host devices. `hostDevices` exempts sockets and SPICE. */
 const DEVICES = /^(?:hostpci|usb|serial|parallel)\d+$/;
 
-/** Why the guest cannot even begin to move; undefined when it can. */
+/** Returns the reason why the migration cannot start, if there is one. */
 export function migrationRefusal(
   world: MigrationWorld,
   host: string,
@@ -63,7 +63,7 @@ export function hostDevices(config: Readonly<Record<string, string>>): readonly 
     .sort();
 }
 
-/** What ends the task before the guest is locked; undefined when nothing does. */
+/** Returns the problem that aborts the task before the guest is locked, if there is one. */
 export function migrationBlocker(
   world: MigrationWorld,
   host: string,

@@ -1,4 +1,4 @@
-/** The disks of a guest that moves: brought up to date by replication, or copied. */
+/** The migration steps that transfer a guest's local disks, by replication or as an offline copy. */
 
 import type { Context } from '../kernel/types.ts';
 import { jobsOf } from '../replication/jobs.ts';
@@ -18,12 +18,15 @@ import { dropSnapshot, onlineDisks, SNAPSHOT, waiting } from './snapshot.ts';
 import { type Transport, transportOf } from './transport.ts';
 import type { LocalVolume, Migration, MigrationWorld, Step } from './types.ts';
 
-/** What comes when all disks are dealt with. */
+/** The step that follows once all of these disks are transferred. */
 function stepAfterDisks({ way }: Migration): Step {
   return way === 'live' ? 'start-remote' : 'move';
 }
 
-/** The last run of replication before the guest moves; who hears of its end goes on. */
+/**
+ * Starts a final replication run, if there is a job for the target. The listener for `replication.ended` continues
+ * the migration.
+ */
 export function replicate<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, vmid, target, kind } = before;
   const job = jobsOf(ctx.world, host).find((other) => other.guest === vmid && other.target === target);
@@ -44,7 +47,7 @@ export function replicate<W extends MigrationWorld>(ctx: Context<W>, before: Mig
   startRun(ctx, host, job, { isForMigration: true });
 }
 
-/** The way of a disk to the target, or why there is none. */
+/** The transport for copying a disk to the target, or an error message. */
 function findTransport<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
@@ -61,7 +64,7 @@ function findTransport<W extends MigrationWorld>(
   return transportOf(ctx, migration, disk.value.volume, storage.value);
 }
 
-/** Runs a step of the copy that is under way; ends the migration if its disk or storage is gone. */
+/** Runs a step of the current disk copy. Aborts the migration if the disk or its storage is gone. */
 function withTransport<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
@@ -84,7 +87,7 @@ function paceOf(world: MigrationWorld, migration: Migration, transport: Transpor
   return { startedAtMs: migration.stepAtMs, bytes, bytesPerSecond: Math.min(SSH_BYTES_PER_SECOND, limit) };
 }
 
-/** Begins to copy the next disk, or goes on when there is none. */
+/** Starts copying the next disk, or moves to the next step if none is left. */
 export function copy<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   if (waiting(before) === undefined) {
     next(ctx, before, stepAfterDisks(before), 0);
@@ -109,7 +112,7 @@ export function copy<W extends MigrationWorld>(ctx: Context<W>, before: Migratio
   });
 }
 
-/** Tells every second how much is sent. */
+/** Logs the progress of the copy, once per second. */
 export function progress<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   withTransport(ctx, before, (transport) => {
     const pace = paceOf(ctx.world, before, transport);
@@ -119,7 +122,7 @@ export function progress<W extends MigrationWorld>(ctx: Context<W>, before: Migr
   });
 }
 
-/** The disk is on the target. */
+/** Completes the copy by importing the disk on the target. */
 export function arrive<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   withTransport(ctx, before, (transport, disk) => {
     const brought = transport.bring();

@@ -1,4 +1,7 @@
-/** The end of a migration: the guest belongs to its new node with all that is known of it, or stays where it was. */
+/**
+ * Completes or aborts a migration: handles the guest's lock, configuration and replication state, and cleans up its
+ * disks.
+ */
 import { guestPath, guestText } from '../guests/config.ts';
 import { formatGuestText, type GuestText, withLock } from '../guests/config-text.ts';
 import { runOomKiller, startGuest } from '../guests/lifecycle.ts';
@@ -16,7 +19,7 @@ import { dropSnapshot } from './snapshot.ts';
 import { clockDuration } from './texts.ts';
 import type { Migration, MigrationWorld } from './types.ts';
 
-/** Changes the file of a guest of a node. */
+/** Edits the guest's configuration file in the directory of `node`. */
 function rewrite<W extends MigrationWorld>(
   ctx: Context<W>,
   { host, kind, vmid }: Migration,
@@ -30,12 +33,12 @@ function rewrite<W extends MigrationWorld>(
   commitFile(ctx, host, guestPath(node, kind.type, vmid), text, text);
 }
 
-/** Marks the guest: nobody else may change it until it has moved. */
+/** Sets the `migrate` lock, which blocks other changes to the guest. */
 export function lockGuest<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): void {
   rewrite(ctx, migration, migration.host, (text) => withLock(text, 'migrate'));
 }
 
-/** The guest may be changed again; it lies on this node. */
+/** Removes the lock from the guest's configuration on `node`. */
 export function unlockGuest<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
@@ -44,7 +47,7 @@ export function unlockGuest<W extends MigrationWorld>(
   rewrite(ctx, migration, node, (text) => withLock(text, undefined));
 }
 
-/** The guest's file goes to the target's directory, with the names that its disks have there. */
+/** Moves the configuration file to the target's directory, with the new volume names. Returns false without quorum. */
 export function moveConfig<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): boolean {
   const { host, kind, vmid, target, volumes } = migration;
   if (!isWritable(ctx.world, host)) return false;
@@ -54,7 +57,9 @@ export function moveConfig<W extends MigrationWorld>(ctx: Context<W>, migration:
   return true;
 }
 
-/** What is remembered of the guest's jobs goes along, and the job that led here leads back from now on. */
+/**
+ * Transfers the guest's replication state to the target and reverses the direction of the job between the two nodes.
+ */
 export function handOverReplication<W extends MigrationWorld>(ctx: Context<W>, before: Migration): Migration {
   const { host, target, vmid } = before;
   if (!jobsOf(ctx.world, host).some(({ guest }) => guest === vmid)) return before;
@@ -81,7 +86,7 @@ function tellEnd<W extends MigrationWorld>(
   ctx.emit('migration.ended', error === undefined ? told : { ...told, error }, host);
 }
 
-/** Everything is on the target: what is left here and is no copy goes. */
+/** Completes a successful migration. Frees the source volumes, except the replicated ones. */
 export function finish<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, volumes, target } = before;
   for (const { volume, isReplicated } of volumes) if (!isReplicated) freeVolume(ctx, host, volume);
@@ -92,7 +97,7 @@ export function finish<W extends MigrationWorld>(ctx: Context<W>, before: Migrat
   runOomKiller(ctx, target);
 }
 
-/** Nothing has moved: the guest is as it was. */
+/** Aborts a migration and cleans up. The guest stays on the source node. */
 export function abort<W extends MigrationWorld>(ctx: Context<W>, before: Migration, error: string): void {
   const { host, target, volumes, phase } = before;
   for (const { copy, isReplicated } of volumes) {
@@ -125,7 +130,7 @@ export function abort<W extends MigrationWorld>(ctx: Context<W>, before: Migrati
   tellEnd(ctx, now, error);
 }
 
-/** Breaks a migration off, as long as the guest has not moved. */
+/** Cancels a running migration, unless the guest has already moved. */
 export function cancelMigration<W extends MigrationWorld>(ctx: Context<W>, host: string, vmid: Vmid): void {
   const migration = migrationOf(ctx.world, host, vmid);
   if (migration === undefined || migration.result !== undefined || migration.hasMoved) return;

@@ -1,14 +1,17 @@
-/** Copying the memory of a running VM: rounds over what was changed meanwhile, then a short pause (QEMU's pre-copy). */
+/**
+ * Models QEMU's pre-copy migration of memory: each round sends the pages dirtied during the previous one, and the
+ * rest is sent in a short pause.
+ */
 
-/** What one connection carries of 10 Gbit/s, in bytes per second. */
+/** The throughput of one connection over 10 Gbit/s, in bytes per second. */
 const BANDWIDTH = 1_100_000_000;
 /** How fast an idle server writes to its memory, in bytes per second. */
 const DIRTY_RATE = 40_000_000;
 /** The VM pauses when the rest takes no longer than this (`migrate_downtime`, qm.conf(5)). */
 export const PAUSE_LIMIT_MS = 100;
-/** QEMU slows a VM down that changes its memory faster than this share of what is sent (`throttle-trigger-threshold`). */
+/** QEMU throttles a VM that dirties more than this share of the bytes sent (`throttle-trigger-threshold`). */
 const THROTTLE_TRIGGER = 0.5;
-/** By how much of its time at first, and by how much more each time (`cpu-throttle-initial`, `-increment`). */
+/** The share of CPU time withheld at first, and its increase per round (`cpu-throttle-initial`, `-increment`). */
 const THROTTLE = { initial: 0.2, increment: 0.1, max: 0.99 } as const;
 const MIB = 2 ** 20;
 
@@ -24,11 +27,11 @@ export interface Precopy {
   readonly rounds: readonly PrecopyRound[];
   readonly copyMs: number;
   readonly pauseMs: number;
-  /** All that is sent, the rest in the pause included. */
+  /** The total sent, including the remainder sent during the pause. */
   readonly sentBytes: number;
 }
 
-/** What of its memory an idle guest has in use, in bytes: pages that were never written travel for free. */
+/** The memory that an idle guest uses, in bytes. Pages that were never written cost no transfer time. */
 export function usedMemoryBytes(memoryBytes: number): number {
   return Math.min(memoryBytes, 256 * MIB + Math.floor(memoryBytes / 8));
 }
@@ -39,8 +42,8 @@ function throttleAfter({ bytes, throttle }: PrecopyRound, dirtiedBytes: number):
 }
 
 /**
- * How the copy of so much memory goes. Rates in bytes per second. A VM that writes as fast as its memory is sent is
- * slowed down until it does not.
+ * Calculates the rounds and the pause for copying `usedBytes` of memory. A VM that dirties memory too fast is
+ * throttled until the copy converges.
  */
 export function precopy(
   usedBytes: number,
@@ -59,7 +62,7 @@ export function precopy(
     const dirtied = (round.ms / 1000) * dirtyBytesPerSecond * (1 - throttle);
     restBytes = Math.min(usedBytes, Math.floor(dirtied));
     throttle = throttleAfter(round, dirtied);
-    // At its slowest it still writes faster than can be sent: QEMU would go on for ever.
+    // The copy does not converge even at maximum throttle. QEMU would continue forever.
     if (round.throttle === THROTTLE.max && restBytes >= round.bytes) break;
   }
   const copyMs = rounds.reduce((sum, { ms }) => sum + ms, 0);

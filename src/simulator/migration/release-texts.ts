@@ -1,22 +1,25 @@
-/** Lines of a migration that differ between releases of Proxmox VE. */
+/** The log messages and behaviour of migrations that differ between releases of Proxmox VE. */
 import { isPveAtLeast, isVersionAtLeast } from '../os/version-order.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
-/** How its source words them. */
+/** The variants that apply to the release on the source node. */
 export interface MigrationWords {
-  /** Before anything else, for a running VM. */
+  /** Logged at the start of a live migration. */
   readonly warnings: readonly string[];
-  /** Why a disk comes along. */
+  /** The reason that is logged for each local disk found. */
   readonly reasons: Readonly<Record<LocalVolume['use'], string>>;
-  /** A cloud-init drive whose name is taken on the target gets that of a disk, and so stops being one. */
+  /**
+   * If a cloud-init drive's name is taken on the target, it is renamed like an ordinary disk and so stops being a
+   * cloud-init drive.
+   */
   readonly renamesCloudInit: boolean;
-  /** What QEMU calls the job that mirrors a disk: `drive-scsi0`. */
+  /** The name of the QEMU job that mirrors a disk, such as `drive-scsi0`. */
   readonly job: (disk: LocalVolume) => string;
   /** Mirrors that are ready write to both sides at once. */
   readonly hasActiveMirrors: boolean;
   readonly completing: string;
   readonly tellsTransferred: boolean;
-  /** Snapshots keep a running VM from moving even where replication has them on the target. */
+  /** The snapshots that block a live migration. `snapshots` includes those that are replicated to the target. */
   readonly minds: 'snapshots' | 'non-replicated snapshots';
 }
 

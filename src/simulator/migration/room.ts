@@ -1,4 +1,4 @@
-/** The rules of migrations. */
+/** Registers the timers and event listeners of the migration subsystem. */
 import type { Room } from '../kernel/types.ts';
 import { runOf } from '../replication/say.ts';
 import '../hardware/events.ts';
@@ -6,7 +6,7 @@ import { migrationOf, say } from './say.ts';
 import { goOnAfterReplication, step } from './steps.ts';
 import type { MigrationWorld } from './types.ts';
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All of its state is in the World. */
 export function migrationRoom<W extends MigrationWorld>(): Room<W> {
   return {
     name: 'migration',

@@ -1,4 +1,4 @@
-/** A migration as the World keeps it, and what it says. */
+/** Helpers for all migration steps: read and update the migration's state, write its log and schedule the next step. */
 
 import type { Vmid } from '../guests/types.ts';
 import type { Context } from '../kernel/types.ts';
@@ -6,12 +6,12 @@ import { clockText, dateText, wallTime } from '../os/wall-clock.ts';
 import { writeTaskLog } from '../tasks/tasks.ts';
 import type { Migration, MigrationWorld, Step } from './types.ts';
 
-/** The migration of a guest away from this host that goes on, or the last one. */
+/** The running or most recent migration of a guest from this host. */
 export function migrationOf(world: MigrationWorld, host: string, vmid: Vmid): Migration | undefined {
   return world.migrations[host]?.[vmid];
 }
 
-/** Changes a migration; they are replaced, never changed. */
+/** Stores and returns an updated copy of a migration. Migration objects are immutable. */
 export function change<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
@@ -23,7 +23,7 @@ export function change<W extends MigrationWorld>(
   return next;
 }
 
-/** Adds lines as they are: what QEMU's block jobs tell has no time in front of it. */
+/** Logs lines without a timestamp, as the output of QEMU's block jobs appears. */
 export function sayPlain<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
@@ -34,7 +34,7 @@ export function sayPlain<W extends MigrationWorld>(
   return change(ctx, migration, { lines: [...lines, ...texts], saidAtMs: ctx.nowMs });
 }
 
-/** Adds lines with the time in front of each. */
+/** Logs lines, each with a timestamp. */
 export function say<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
@@ -49,7 +49,7 @@ export function say<W extends MigrationWorld>(
   );
 }
 
-/** The next step comes after a while. */
+/** Schedules the next step after `delayMs`. */
 export function next<W extends MigrationWorld>(
   ctx: Context<W>,
   { host, vmid, startedAtMs }: Migration,

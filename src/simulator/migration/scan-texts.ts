@@ -1,4 +1,4 @@
-/** What the log of a migration says about the volumes that were found. */
+/** The log lines and errors of a migration's volume scan. */
 import type { GuestKind } from '../guests/kinds.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import type { MigrationWords } from './release-texts.ts';

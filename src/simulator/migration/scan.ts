@@ -13,11 +13,11 @@ import { findVolume, volumesOf } from '../storage/volumes.ts';
 import { type MigrationWords, wordsOf } from './release-texts.ts';
 import type { LocalVolume, MigrationOrder, MigrationWorld } from './types.ts';
 
-/** Why a volume cannot come along. */
+/** The reason why a volume cannot be migrated. */
 export type VolumeProblem =
   | { readonly rule: 'migration.local-path' | 'migration.local-cdrom' }
   | { readonly rule: 'migration.needs-option' | 'migration.has-clones' }
-  /** `snapshots`: those that have the drive, if the VM itself no longer does. */
+  /** `snapshots` lists the snapshots that contain the drive, if the VM itself no longer has it. */
   | { readonly rule: 'migration.cdrom-drive'; readonly snapshots: readonly string[] }
   | { readonly rule: 'migration.storage'; readonly refusal: StorageRefusal }
   | { readonly rule: 'migration.other-owner'; readonly owner: string }
@@ -70,7 +70,7 @@ function problemOf(
   return base === undefined ? undefined : { rule: 'migration.linked-clone', base };
 }
 
-/** What the guest has on this node alone, and what of it keeps the guest here. */
+/** Finds the guest's local volumes and the problems that prevent their migration. */
 export function scanVolumes(
   world: MigrationWorld,
   host: string,

@@ -1,4 +1,6 @@
-/** The snapshot that a disk is copied by before its guest moves. */
+/**
+ * Selects the disks of a migration to copy or mirror, and removes the temporary snapshot from which a disk is copied.
+ */
 import type { Context } from '../kernel/types.ts';
 import { deleteVolumeSnapshot } from '../storage/snapshots.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
@@ -18,7 +20,7 @@ export function waiting(migration: Migration): LocalVolume | undefined {
   );
 }
 
-/** Takes the snapshot of the disk that is being copied away; false when there is none. */
+/** Deletes the temporary snapshot of the disk being copied. Returns false if there is none. */
 export function dropSnapshot<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): boolean {
   const disk = waiting(migration);
   return disk !== undefined && deleteVolumeSnapshot(ctx, migration.host, disk.volume, SNAPSHOT).ok;

@@ -25,16 +25,16 @@ import { followMirror, mirror, openTunnel, startRemote } from './target.ts';
 import { blockerText } from './texts.ts';
 import type { Migration, MigrationOrder, MigrationWorld, Step } from './types.ts';
 
-/** A first call of the target by ssh; and how long the kernel tries to reach one that does not answer. */
+/** The duration of the first SSH call to the target, and the kernel's timeout if it is unreachable. */
 const CALL_MS = 700;
 const NO_ROUTE_MS = 3100;
-/** How long a container may take to end, in seconds. */
+/** The default shutdown timeout of a container, in seconds. */
 const TIMEOUT_S = 180;
 const LOOK_MS = 500;
-/** `pct start` on the target. */
+/** The duration of `pct start` on the target. */
 const START_MS = 1500;
 
-/** Begins to move a guest, or says why not. */
+/** Starts a migration, or returns the reason why it is refused. */
 export function startMigration<W extends MigrationWorld>(
   ctx: Context<W>,
   host: string,
@@ -56,17 +56,17 @@ export function startMigration<W extends MigrationWorld>(
   return undefined;
 }
 
-/** Waits for the end of a container that is to start anew on the target. */
+/** Waits for a container to shut down in a restart migration. */
 function awaitShutdown<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): void {
   const { host, vmid, startedAtMs, timeoutS = TIMEOUT_S } = migration;
-  // One that was still booting did not hear it: it is asked again.
+  // Repeat the request, because a container that is still booting ignores it.
   shutDownGuest(ctx, host, vmid);
   if (runningGuest(ctx.world, host, vmid) === undefined) next(ctx, migration, 'scan', 0);
   else if (ctx.nowMs - startedAtMs < timeoutS * 1000) next(ctx, migration, 'shutdown', LOOK_MS);
   else abort(ctx, migration, 'container did not stop');
 }
 
-/** Of a container: what both nodes see of its disks. */
+/** The log lines for a container's volumes on shared storage. */
 function sharedLines(world: MigrationWorld, { host, vmid, kind }: Migration): readonly string[] {
   if (kind.noun !== 'CT') return [];
   return attachedDisks(guestConfig(world, host, kind.type, vmid) ?? {}).flatMap(({ volume }) => {
@@ -77,7 +77,7 @@ function sharedLines(world: MigrationWorld, { host, vmid, kind }: Migration): re
   });
 }
 
-/** The target answers, the guest is locked, and it is known what has to come along. */
+/** Checks the connection to the target, locks the guest and scans its local volumes. */
 function scan<W extends MigrationWorld>(ctx: Context<W>, started: Migration): void {
   const { host, vmid, target, kind, way } = started;
   const traffic = trafficOf(ctx.world, started);
@@ -124,7 +124,7 @@ function scan<W extends MigrationWorld>(ctx: Context<W>, started: Migration): vo
   abort(ctx, say(ctx, migration, ...log), error);
 }
 
-/** A stopped guest goes over. */
+/** Moves the configuration of a stopped guest to the target. */
 function move<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, vmid, target, kind, way } = before;
   if (!moveConfig(ctx, before)) {
@@ -170,10 +170,10 @@ const HANDLERS: Readonly<Record<Step, Handler>> = {
   end: finish,
 };
 
-/** Steps that need nobody else. */
+/** The steps that run without an open connection to the target. */
 const ALONE: readonly Step[] = ['shutdown', 'scan', 'end'];
 
-/** Carries out the next step of a migration; nothing when it is not the one that goes on. */
+/** Runs a scheduled step. Does nothing if its migration has ended or been replaced. */
 export function step<W extends MigrationWorld>(
   ctx: Context<W>,
   of: { host: string; vmid: string; startedAtMs: number; step: Step },
@@ -187,14 +187,14 @@ export function step<W extends MigrationWorld>(
   else loseTarget(ctx, migration);
 }
 
-/** The target is gone in the middle of it: a running VM goes on here. */
+/** Aborts after the connection to the target was lost. A running VM continues on the source. */
 function loseTarget<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): void {
   if (migration.phase === 2) abort(ctx, say(ctx, migration, 'migration status error: failed'), 'aborting');
   else
     abort(ctx, say(ctx, migration, 'client_loop: send disconnect: Broken pipe'), copyFailure(ctx, migration));
 }
 
-/** Replication of the guest has ended: the migration that waits for it goes on. */
+/** Continues or aborts the migration that was waiting for the guest's replication run. */
 export function goOnAfterReplication<W extends MigrationWorld>(
   ctx: Context<W>,
   host: string,

@@ -1,4 +1,7 @@
-/** A VM moves while it runs: its memory is copied in rounds, then it stands still for a moment and goes on at the target. */
+/**
+ * The final steps of a live migration: the VM's memory is copied in rounds, then the VM pauses briefly and resumes on
+ * the target.
+ */
 
 import { guestConfig, guestMemoryBytes } from '../guests/config.ts';
 import { beginAnswering, reviewGuests } from '../guests/hanging.ts';
@@ -21,9 +24,9 @@ import { mirrorError } from './target.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
 const SECOND_MS = 1000;
-/** Until the first pages are on their way. */
+/** The delay before the first pages are sent. */
 const SETUP_MS = 800;
-/** Both sides are tidied up. */
+/** The duration of the final clean-up on both nodes. */
 const CLEANUP_MS = 3000;
 
 function memoryOf(world: MigrationWorld, { host, vmid }: Migration): number {
@@ -60,7 +63,7 @@ function openingLines(
   ];
 }
 
-/** Sent so far, of rounds that follow each other without a pause. */
+/** The bytes sent after `ms`. The rounds run back to back. */
 function sentAfter({ rounds }: Precopy, ms: number): number {
   let leftMs = ms;
   let sent = 0;
@@ -73,7 +76,7 @@ function sentAfter({ rounds }: Precopy, ms: number): number {
   return sent;
 }
 
-/** Copies the memory; tells every second how far it is. */
+/** Copies the memory and logs the progress every second. */
 export function copyMemory<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const memoryBytes = memoryOf(ctx.world, before);
   const plan = planOf(ctx.world, before);
@@ -91,7 +94,7 @@ export function copyMemory<W extends MigrationWorld>(ctx: Context<W>, before: Mi
   else next(ctx, migration, 'switch', Math.max(0, leftMs) + plan.pauseMs);
 }
 
-/** The process of the VM ends here and goes on there, as it was. */
+/** Ends the VM's process on the source and continues it on the target in the same state. */
 function moveProcess<W extends MigrationWorld>(
   ctx: Context<W>,
   { host, target, vmid }: Migration,
@@ -151,7 +154,7 @@ function mirrorEnds({ job, completing }: MigrationWords, migration: Migration): 
   ];
 }
 
-/** Nothing is written to the disks any more, and the copies are made what the disks are now. Gives a disk where that failed. */
+/** Stops the guest's writes and brings the disk mirrors up to date. Returns the first disk for which that fails. */
 function settleDisks<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,
@@ -164,7 +167,7 @@ function settleDisks<W extends MigrationWorld>(
   );
 }
 
-/** The last of the memory is over: the VM belongs to the target. */
+/** Switches the VM over to the target once its memory has been copied. */
 export function switchOver<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, vmid, pid = 0, target } = before;
   const guest = sameProcess(ctx.world, { host, vmid, pid });
@@ -173,14 +176,14 @@ export function switchOver<W extends MigrationWorld>(ctx: Context<W>, before: Mi
     return;
   }
   if (guest.isHanging && !guest.isPaused) {
-    // QEMU lets go of a disk only when everything is written.
+    // QEMU releases a disk only after all pending writes have completed.
     next(ctx, before, 'switch', SECOND_MS);
     return;
   }
   const words = wordsOf(ctx.world, before);
   const memoryBytes = memoryOf(ctx.world, before);
   const plan = planOf(ctx.world, before);
-  // The guest's file tells where it writes: that has to end before the file is elsewhere.
+  // The guest's disk is looked up in its configuration, so writes must stop before that file is moved.
   const failed = settleDisks(ctx, before, guest);
   if (failed !== undefined || !moveConfig(ctx, before)) {
     if (guest.phase === 'up') beginWriting(ctx, host, guest);

@@ -1,4 +1,4 @@
-/** The target of a VM that moves while it runs: a waiting process, room for its disks, and mirrors of these. */
+/** Prepares the target of a live migration: starts a paused QEMU process, allocates the disks and mirrors them. */
 
 import { guestConfig } from '../guests/config.ts';
 import { hostRefusal } from '../guests/lifecycle.ts';
@@ -17,21 +17,24 @@ import { change, next, say, sayPlain } from './say.ts';
 import { onlineDisks } from './snapshot.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
-/** QEMU starts on the target; then a tunnel to it is opened. */
+/** The time it takes to start QEMU on the target, and then to open the tunnel. */
 const REMOTE_START_MS = 2000;
 const TUNNEL_MS = 1000;
 /** Disks are mirrored this fast, in bytes per second. */
 const MIRROR_RATE = 300_000_000;
 const SECOND_MS = 1000;
 
-/** A paused process on the target waits for the VM. */
+/** Starts the paused process on the target that will receive the VM. */
 export function startRemote<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { vmid, target } = before;
   const migration = say(ctx, before, `starting VM ${vmid} on remote node '${target}'`);
   next(ctx, change(ctx, migration, { phase: 2 }), 'tunnel', REMOTE_START_MS);
 }
 
-/** Room for the disks that are not there yet, under the next free name. Gives the error when there is none. */
+/**
+ * Allocates a disk on the target under the next free name, unless it is replicated. Returns an error message on
+ * failure.
+ */
 function allocate<W extends MigrationWorld>(
   ctx: Context<W>,
   { target, vmid, targetStorage }: Migration,
@@ -43,7 +46,7 @@ function allocate<W extends MigrationWorld>(
   return made.ok ? { ...disk, copy: made.value } : storageRefusalText(made.refusal);
 }
 
-/** The target is there: its disks are named, and the way to it is open. */
+/** Checks that the target can run the VM, allocates its disks and opens the tunnel. */
 export function openTunnel<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, target, kind, vmid } = before;
   const refusal = hostRefusal(
@@ -84,7 +87,7 @@ export function openTunnel<W extends MigrationWorld>(ctx: Context<W>, before: Mi
   next(ctx, migration, 'mirror', TUNNEL_MS);
 }
 
-/** How far the mirror of a disk is after so many milliseconds. */
+/** The progress line of a disk mirror after `ms` milliseconds. */
 export function mirrorLine(job: string, sent: number, total: number, ms: number): string {
   const isReady = sent === total && ms > 0;
   const percent = total === 0 ? 100 : (sent / total) * 100;
@@ -121,12 +124,12 @@ export function mirror<W extends MigrationWorld>(ctx: Context<W>, before: Migrat
   next(ctx, migration, 'mirroring', SECOND_MS);
 }
 
-/** What a mirror says whose target has taken no more: it has no room, or is gone. */
+/** The error of a mirror job whose target is full or gone. */
 export function mirrorError(job: string): string {
   return `block job (mirror) error: ${job}: 'mirror' has been cancelled`;
 }
 
-/** Tells every second how far the mirror is; from its end on, both disks get what the VM writes. */
+/** Logs the mirror's progress every second. Once it is ready, the VM's writes go to both disks. */
 export function followMirror<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { volumes, stepAtMs, stepBytes } = before;
   const disk = onlineDisks(before).find(({ isMirrored }) => !isMirrored);

@@ -1,11 +1,11 @@
-/** Refusals and numbers of migrations as Proxmox VE words them. */
+/** Error messages and durations of migrations, in the wording of Proxmox VE. */
 import type { GuestKind } from '../guests/kinds.ts';
 import { missingConfigText } from '../guests/texts.ts';
 import type { Vmid } from '../guests/types.ts';
 import { mountType } from '../guests/volumes.ts';
 import type { MigrationBlocker, MigrationRefusal } from './blockers.ts';
 
-/** Why a migration did not begin. */
+/** The error message for a refused migration. */
 export function migrationRefusalText(
   host: string,
   kind: GuestKind,
@@ -43,7 +43,7 @@ export function blockerText(blocker: MigrationBlocker): string {
   }
 }
 
-/** `00:01:13` */
+/** Formats a duration, for example as `00:01:13`. */
 export function clockDuration(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60]

@@ -1,4 +1,4 @@
-/** How a disk that no VM writes to gets to another node: as a ZFS stream, or, where it is a file, through dd. */
+/** Copies a disk that is not in use to another node: as a ZFS stream or, if it is a file, with dd. */
 import type { Context } from '../kernel/types.ts';
 import { summary, transferText } from '../os/disks/dd-text.ts';
 import { allocateVolume, freeName, freeVolume } from '../storage/allocate.ts';
@@ -17,18 +17,18 @@ const BLOCK_BYTES = 4096;
 export interface Transport {
   /** The format of `pvesm export`. */
   readonly format: 'zfs' | 'raw+size';
-  /** What the target says if it has a volume of this name. */
+  /** The target's message if it already has a volume of this name. */
   readonly conflict?: string;
-  /** What is said before it begins. */
+  /** Prepares the copy and returns its opening log lines. */
   prepare(): StorageResult<readonly string[]>;
-  /** Known once it is prepared. */
+  /** The number of bytes to send. Valid only after `prepare`. */
   bytes(): number;
   progressLine(pace: Pace): string;
-  /** What is said at its end. */
+  /** The log lines at the end of the copy. */
   closingLines(pace: Pace): readonly string[];
-  /** What the sender says when the target takes no data. */
+  /** The sender's error message if the target stops reading. */
   readonly brokenPipe: string;
-  /** Gives what the copy is called. */
+  /** Creates the copy on the target and returns its volume id. */
   bring(): StorageResult<VolumeId>;
 }
 
@@ -108,7 +108,10 @@ function asFile<W extends MigrationWorld>(
   };
 }
 
-/** The way of a volume to a storage of the target. It keeps its name, or gets the next free one if that is taken. */
+/**
+ * Creates the transport of a volume to a storage on the target. The volume keeps its name, or gets the next free one
+ * if that is taken.
+ */
 export function transportOf<W extends MigrationWorld>(
   ctx: Context<W>,
   migration: Migration,

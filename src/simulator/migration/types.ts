@@ -1,4 +1,4 @@
-/** Moving guests to other nodes: VMs while they run, stopped guests, containers that are started anew. */
+/** Types for migrating guests to other nodes: live, offline or with a restart. */
 import type { GuestKind } from '../guests/kinds.ts';
 import type { Vmid } from '../guests/types.ts';
 import type { GuestVolume } from '../guests/volumes.ts';
@@ -7,37 +7,37 @@ import type { ReplicationWorld } from '../replication/types.ts';
 import type { VolumeId } from '../storage/types.ts';
 import type { Upid } from '../tasks/types.ts';
 
-/** `live`: while it runs; `offline`: it is stopped; `restart`: a container ends here and starts there. */
+/** `live`: a running VM. `offline`: a stopped guest. `restart`: a container is shut down and started on the target. */
 export type Way = 'live' | 'offline' | 'restart';
 
-/** What is asked for. */
+/** The parameters of a requested migration. */
 export interface MigrationOrder {
   readonly vmid: Vmid;
   readonly target: string;
   readonly way: Way;
-  /** Copy disks that lie on this node alone. */
+  /** Allows local disks to be copied. */
   readonly withLocalDisks: boolean;
-  /** Also to a node that the guest is not replicated to. */
+  /** Allows a target to which the guest is not replicated. */
   readonly isForced?: boolean;
-  /** How long a container may take to end, in seconds. */
+  /** The shutdown timeout of a container, in seconds. */
   readonly timeoutS?: number;
-  /** Where disks go that lie on this node alone; to the same storage when absent. */
+  /** The target storage for local disks. Defaults to the storage of the same name. */
   readonly targetStorage?: string;
-  /** Past ssh, unencrypted. `datacenter.cfg` decides where this is absent. */
+  /** Sends the data unencrypted, without the SSH tunnel. Defaults to the setting in `datacenter.cfg`. */
   readonly isInsecure?: boolean;
-  /** Network of the traffic, as `10.10.10.0/24`. `datacenter.cfg` decides where this is absent. */
+  /** The migration network, such as `10.10.10.0/24`. Defaults to the setting in `datacenter.cfg`. */
   readonly network?: string;
   /** Replaces the configured limits; 0 lifts them. */
   readonly bytesPerSecondMax?: number;
-  /** The target's firewall learns of its open connections. */
+  /** Transfers the guest's conntrack state to the target's firewall. */
   readonly keepsConnections?: boolean;
-  /** Whose log is written; a command writes its own. */
+  /** The task to log to. Absent for shell commands, which write their own log. */
   readonly task?: Upid;
 }
 
-/** A disk that lies on this node alone. */
+/** A disk on the source node's local storage. */
 export interface LocalVolume {
-  /** `scsi0`, `rootfs`. */
+  /** The configuration key, such as `scsi0` or `rootfs`. */
   readonly key: string;
   readonly volume: VolumeId;
   /** `generated`: the cloud-init drive or the TPM state. Only `attached` disks of a running VM are mirrored. */
@@ -45,11 +45,11 @@ export interface LocalVolume {
   readonly sizeBytes: number;
   /** Snapshots of the guest refer to it. */
   readonly hasSnapshots: boolean;
-  /** The target has it up to the last run of replication. */
+  /** The target has a replica as of the last replication run. */
   readonly isReplicated: boolean;
-  /** Its name on the target, once there is room for it or it is there. */
+  /** The volume id on the target, once it is allocated or copied. */
   readonly copy?: VolumeId;
-  /** What is written to it while the VM moves goes to both. */
+  /** The mirror is ready, so the VM's writes go to both nodes. */
   readonly isMirrored?: true;
   /** A dirty bitmap records what the VM has written since the last replication. */
   readonly isTracked?: true;
@@ -75,33 +75,36 @@ export interface Migration extends MigrationOrder, Connection {
   readonly kind: GuestKind;
   readonly host: string;
   readonly startedAtMs: number;
-  /** Process of the VM that moves while it runs. */
+  /** The pid of the VM in a live migration. */
   readonly pid?: number;
 
-  /** What it said, oldest first, as it stands in the log. */
+  /** The log lines, oldest first. `saidAtMs` is the time of the last one. */
   readonly lines: readonly string[];
   readonly saidAtMs: number;
   readonly volumes: readonly LocalVolume[];
-  /** What is being copied now: since when, in virtual milliseconds, and how much it is. */
+  /** The start time, in virtual milliseconds, and the size of the current transfer. */
   readonly stepAtMs: number;
   readonly stepBytes: number;
-  /** 0 = it prepares, and has nothing to clean up; 2 = the target takes part, and is cleaned up too. */
+  /**
+   * Determines the clean-up after an error. 0: preparing, nothing to clean up. 1: the guest is locked. 2: the target
+   * is involved and is cleaned up too.
+   */
   readonly phase: 0 | 1 | 2;
   /** The guest belongs to the target. */
   readonly hasMoved?: true;
-  /** Absent while it goes on. */
+  /** Absent while the migration is running. */
   readonly result?: 'ok' | { readonly error: string };
 }
 
 export interface MigrationWorld extends ReplicationWorld {
-  /** Source → guest → its migration, or the last one. */
+  /** The running or most recent migration, by source node and VMID. */
   migrations: Record<string, Record<Vmid, Migration>>;
 }
 
 declare module '../kernel/types.ts' {
   interface EventMap {
     'migration.started': { vmid: string; target: string; way: Way };
-    /** The guest belongs to this host now. `pauseMs`: how long a running VM stood still. */
+    /** The guest now belongs to the event's host. `pauseMs` is the downtime of a live migration. */
     'migration.moved': { vmid: string; source: string; pauseMs: number };
     'migration.ended': { vmid: string; target: string; error?: string };
   }

@@ -1,8 +1,8 @@
-/** Sizes and spans of time as the Proxmox VE tools show them (PVE::Format). */
+/** Formats sizes and durations as the Proxmox VE tools do (PVE::Format). */
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 
-/** `15.62 GiB`; logs of migrations have one decimal. */
+/** Formats a size, such as `15.62 GiB`. Migration logs use one decimal. */
 export function bytesText(bytes: number, decimals = 2): string {
   let rest = bytes;
   let unit = 0;
@@ -18,7 +18,7 @@ const SPANS = [
   ['s', 1],
 ] as const;
 
-/** `1h 12m 5s` of a number of seconds. */
+/** Formats seconds, for example as `1h 12m 5s`. */
 export function durationText(seconds: number): string {
   let rest = Math.round(seconds);
   const parts = SPANS.flatMap(([unit, length]) => {

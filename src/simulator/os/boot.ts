@@ -1,4 +1,4 @@
-/** Power comes: firmware, kernel, services in order. An orderly end: services in reverse order, then power goes. */
+/** Boots a host (firmware, kernel, services in order) and shuts it down (services in reverse order, then power-off). */
 import { disksOf, rereadTable } from '../hardware/disks.ts';
 import { powerOff, powerOn } from '../hardware/power.ts';
 import type { Host } from '../hardware/types.ts';
@@ -11,7 +11,7 @@ import type { OsHost, OsWorld } from './types.ts';
 import { inBootOrder, unitDefinition } from './unit-table.ts';
 import { isActivating, isReadyToStop, isUnitActive, loseProcesses, startUnit, stopUnit } from './units.ts';
 
-/** How often a shutdown looks whether a service has brought its work to an end. */
+/** How often a shutdown checks whether a service has finished its work. */
 const ENDING_LOOK_MS = 1000;
 
 /** Units of this host that start at boot, in order. */
@@ -32,7 +32,7 @@ function hasBootDevice({ systemDisk, disks }: Host): boolean {
   );
 }
 
-/** The power button was pressed, or power came back after a reset. */
+/** Starts a boot after power-on or a reset. */
 export function beginBoot(ctx: Context<OsWorld>, host: string): void {
   const os = ctx.world.os[host];
   const machine = ctx.world.hardware.hosts[host];
@@ -45,7 +45,7 @@ export function beginBoot(ctx: Context<OsWorld>, host: string): void {
   for (const { device } of disksOf(ctx.world, host)) rereadTable(ctx, host, device);
   if (!hasBootDevice(machine)) os.bootProblem = 'no-boot-device';
   ctx.emit('os.boot-started', { bootCount: os.bootCount }, host);
-  // The firmware finds nothing to start, and goes on looking until somebody switches it off.
+  // Without a boot device, the host stays in the firmware until it is powered off.
   if (os.bootProblem) return;
   const delayMs = machine.role === 'pve' ? FIRMWARE_MS + KERNEL_MS : WITNESS_BOOT_MS;
   ctx.schedule(delayMs, 'os.boot-step', { host, bootCount: os.bootCount, step: 0 });
@@ -76,7 +76,7 @@ function beginShutdown(ctx: Context<OsWorld>, host: string, then: 'power-off' | 
   return true;
 }
 
-/** `poweroff`: services end in order, then the power goes. False when the host is not up. */
+/** `poweroff`: stops the services in order, then powers off. Returns false if the host is not up. */
 export function shutDown(ctx: Context<OsWorld>, host: string): boolean {
   return beginShutdown(ctx, host, 'power-off');
 }
@@ -86,7 +86,7 @@ export function reboot(ctx: Context<OsWorld>, host: string): boolean {
   return beginShutdown(ctx, host, 'reboot');
 }
 
-/** Stops the next service of a shutdown; after the last one the power goes. */
+/** Stops the next service of a shutdown, and powers off after the last one. */
 export function shutdownStep(
   ctx: Context<OsWorld>,
   host: string,
@@ -115,7 +115,7 @@ export function shutdownStep(
   if (then === 'reboot') powerOn(ctx, host, 'reset');
 }
 
-/** The power is gone, whatever ran. */
+/** Discards the host's mounts and processes when its power goes off. */
 export function losePower(ctx: Context<OsWorld>, host: string): void {
   const os = ctx.world.os[host];
   if (!os) return;

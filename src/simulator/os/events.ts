@@ -1,4 +1,4 @@
-/** What the operating systems tell the other rooms. */
+/** The events and timers of the operating system subsystem. */
 import type { EndedFor } from './types.ts';
 
 /** One SSH connection, as the server sees it. */
@@ -6,7 +6,7 @@ export interface SshClient {
   readonly user: string;
   readonly address: string;
   readonly port: number;
-  /** Of the server's process for this connection. */
+  /** The pid of the sshd process for this connection. */
   readonly pid: number;
 }
 
@@ -31,19 +31,19 @@ declare module '../kernel/types.ts' {
     'os.boot-started': { bootCount: number };
     'os.booted': { bootCount: number };
     'os.shutdown-started': { then: 'power-off' | 'reboot' };
-    /** A service's process runs. Listeners that find it cannot run call `failUnit`. */
+    /** A service's process was spawned. A listener calls `failUnit` if the service cannot run. */
     'os.unit-started': { unit: string; pid: number };
-    /** The start is through: the service runs. */
+    /** The start has completed and the service is running. */
     'os.unit-ready': { unit: string; pid: number };
-    /** The start is through: the process ended at once. */
+    /** The start has failed because the process exited immediately. */
     'os.unit-not-ready': { unit: string };
-    /** The service is told to end. Who has to end its work first sets `isEndingWork`. */
+    /** The service is asked to stop. A listener that needs time to finish sets `isEndingWork`. */
     'os.unit-stopping': { unit: string; then: EndedFor };
-    /** Ended as asked: `systemctl stop`, or a shutdown. */
+    /** The service was stopped by `systemctl stop` or a shutdown. */
     'os.unit-stopped': { unit: string; pid: number };
-    /** Ended by itself or by a signal. */
+    /** The service exited by itself or was killed by a signal. */
     'os.unit-failed': { unit: string; pid: number; result: 'exit-code' | 'signal'; status: number };
-    /** Not started, and no failure: the file the unit wants is not there. */
+    /** The unit was skipped, without failing, because its `ConditionPathExists` file is missing. */
     'os.unit-skipped': { unit: string; path: string };
     /** A service writes errors to its journal. */
     'os.unit-errors': { unit: string; lines: readonly string[] };

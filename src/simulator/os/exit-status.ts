@@ -1,4 +1,4 @@
-/** How systemd names exit codes and signals (systemd.exec(5), "Process exit codes"). */
+/** systemd's names for exit codes and signals (systemd.exec(5), "Process exit codes"). */
 
 function numbered(first: number, names: string): (readonly [number, string])[] {
   return names.split(/\s+/).map((name, index) => [first + index, name]);

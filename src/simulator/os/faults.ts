@@ -1,4 +1,4 @@
-/** Faults by hand as one input: those of the hardware, and the sudden death of a process. */
+/** Handles the input `hardware.fault`: hardware faults, killed processes and disk corruption. */
 
 import * as z from 'zod/mini';
 import { findDisk } from '../hardware/disks.ts';
@@ -12,10 +12,10 @@ import { killUnit, unitState } from './units.ts';
 
 const MIB = 2 ** 20;
 
-/** What the input `hardware.fault` carries. */
+/** The payload of the input `hardware.fault`. */
 export const faultInputSchema = z.object({ fault: faultSchema });
 
-/** A sentence why this fault cannot happen now, undefined when it can: for buttons, before the input is sent. */
+/** Returns an error message if the fault cannot be injected now. Buttons use it before sending the input. */
 export function faultRefusal(world: OsWorld, fault: Fault): string | undefined {
   const refusal = whyRefused(world, fault);
   if (refusal !== undefined || fault.kind !== 'kill-unit') return refusal;
@@ -24,7 +24,7 @@ export function faultRefusal(world: OsWorld, fault: Fault): string | undefined {
   return state.pid === undefined ? `Unit '${fault.unit}' does not run on host '${fault.host}'.` : undefined;
 }
 
-/** No program writes, and no error is reported: whoever lives on the disk finds out when it looks. */
+/** Corrupts a disk range silently. No error is reported until the data is read. */
 function corruptDisk(
   ctx: Context<OsWorld>,
   { host, disk: device, fromMib, mib }: Extract<Fault, { kind: 'corrupt-disk' }>,
@@ -36,8 +36,8 @@ function corruptDisk(
 }
 
 /**
- * Carries out one fault.
- * @throws RefusedFault when it names something that does not exist or does not run; nothing is changed then.
+ * Injects one fault.
+ * @throws RefusedFault if its target does not exist or is not running; nothing is changed then.
  */
 export function injectFault(ctx: Context<OsWorld>, fault: Fault): void {
   const refusal = faultRefusal(ctx.world, fault);

@@ -1,4 +1,4 @@
-/** A host as the installer leaves it: switched off, files on its disk, services that start at boot. */
+/** Creates a freshly installed host: powered off, with its files, packages and services. */
 import type { Host } from '../hardware/types.ts';
 import { freshTree } from './files/fresh-tree.ts';
 import { addPackage, freshUnit } from './packages.ts';
@@ -9,7 +9,7 @@ import { unitTable } from './unit-table.ts';
 export interface InstallOptions {
   /** Versions by package name, beyond those of the role. */
   readonly packages?: Readonly<Record<string, string>>;
-  /** Of a `pve` host. */
+  /** The Proxmox VE release. Used only for `pve` hosts. */
   readonly release: PveRelease;
   readonly rootPassword: string;
   readonly timezone: string;

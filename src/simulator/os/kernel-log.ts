@@ -1,4 +1,4 @@
-/** What the kernel logs about its boot and the hardware. A real boot log is much longer. */
+/** The kernel's log lines about booting and hardware. A real boot log is much longer. */
 import { disksOf, findDisk } from '../hardware/disks.ts';
 import { NIC_DRIVER, NIC_SPEED_MBIT, pciAddress } from '../hardware/network-card.ts';
 import { PROCESSORS, processorModel } from '../hardware/processors.ts';

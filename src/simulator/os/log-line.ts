@@ -1,8 +1,8 @@
-/** What a line of the system log is, and how a room says which of its events become lines. */
+/** Types for journal lines, and for the tables with which subsystems turn events into lines. */
 import type { EventType, SimEvent } from '../kernel/types.ts';
 import type { OsWorld } from './types.ts';
 
-/** syslog's numbers. */
+/** The syslog priority levels. */
 export const PRIORITY = { crit: 2, error: 3, warning: 4, notice: 5, info: 6, debug: 7 } as const;
 
 export interface LogLine {
@@ -19,7 +19,7 @@ export function kernelLine(text: string, priority: number = PRIORITY.info): LogL
   return { identifier: 'kernel', priority, text };
 }
 
-/** Event type → its lines on the event's host, in order. */
+/** Maps each event type to a function that renders its log lines on the event's host. */
 export type LogTable<W extends OsWorld = OsWorld> = {
   readonly [K in EventType]?: (event: SimEvent<K>, world: W) => readonly LogLine[];
 };

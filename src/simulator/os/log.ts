@@ -1,4 +1,4 @@
-/** What systemd writes to the system log. */
+/** The journal lines of systemd. */
 import './events.ts';
 import { exitCodeName, signalName } from './exit-status.ts';
 import { type LogLine, type LogTable, PRIORITY } from './log-line.ts';

@@ -1,4 +1,4 @@
-/** Packages that bring services with them. */
+/** Installs and removes packages, together with their systemd units. */
 import type { Context } from '../kernel/types.ts';
 import type { OsHost, OsWorld, UnitState } from './types.ts';
 import { type UnitDefinition, unitTable } from './unit-table.ts';
@@ -14,7 +14,7 @@ function unitsOf(packageName: string): readonly UnitDefinition[] {
   return unitTable.filter((unit) => unit.packageName === packageName);
 }
 
-/** Puts a package and its units on a host without starting anything: the state an installer leaves. */
+/** Adds a package and its units to a host without starting them, as the installer does. */
 export function addPackage(os: OsHost, packageName: string, version: string): void {
   os.packages[packageName] = version;
   for (const definition of unitsOf(packageName)) {
@@ -40,7 +40,7 @@ export function installPackage(
   }
 }
 
-/** `apt remove`: services are stopped, their units go, configuration stays. */
+/** `apt remove`: stops the package's services and removes their units, but keeps the configuration. */
 export function removePackage(ctx: Context<OsWorld>, host: string, packageName: string): void {
   const os = ctx.world.os[host];
   if (!os || !(packageName in os.packages)) return;

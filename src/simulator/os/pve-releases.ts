@@ -1,12 +1,12 @@
 /**
- * The releases of Proxmox VE that a host may run: packages, kernel, and the Debian below. 7.3 and 8.4 are as they came
- * out. 9.1 has the later pve-ha-manager (April 2026) and pve-cluster (May 2026) that the recordings were made with,
- * and qemu-server 9.1.4, the first that refuses to rename a cloud-init drive during a migration.
+ * The releases of Proxmox VE that a host can run, with their packages, kernel and Debian base. 7.3 and 8.4 are as
+ * first released. 9.1 has the later pve-ha-manager (April 2026) and pve-cluster (May 2026) that the recordings were
+ * made with, and qemu-server 9.1.4, the first that refuses to rename a cloud-init drive during a migration.
  */
 
 export type PveRelease = '7.3' | '8.4' | '9.1';
 
-/** What `uname` tells. */
+/** The kernel version, as `uname` reports it. */
 export interface KernelRelease {
   readonly release: string;
   readonly version: string;
@@ -14,10 +14,10 @@ export interface KernelRelease {
 }
 
 export interface Debian {
-  /** `13`. */
+  /** The major version, such as `13`. */
   readonly number: number;
   readonly codename: string;
-  /** `13.2`. */
+  /** For example `13.2`. */
   readonly pointRelease: string;
   readonly packages: Readonly<Record<string, string>>;
 }
@@ -28,7 +28,7 @@ interface ReleaseFacts {
   readonly kernel: KernelRelease;
   /** Version of QEMU in its package pve-qemu-kvm. */
   readonly qemu: string;
-  /** What brings Proxmox VE, beside Debian's packages. */
+  /** The packages that Proxmox VE adds to Debian's, with their versions. */
   readonly packages: Readonly<Record<string, string>>;
   readonly debian: Debian;
 }
@@ -162,7 +162,7 @@ export function releaseOf(pveVersion: string): ReleaseFacts {
   return known?.[1] ?? pveReleases['9.1'];
 }
 
-/** The Debian with this number; the newest where none is known. */
+/** The Debian release with this major version. Falls back to the newest. */
 export function debianNumbered(number: string): Debian {
   return [bullseye, bookworm].find((debian) => String(debian.number) === number) ?? trixie;
 }

@@ -1,4 +1,4 @@
-/** What `uname` tells about a host's kernel. */
+/** The kernel version of a host, as `uname` reports it. */
 import { type KernelRelease, releaseOf } from './pve-releases.ts';
 import type { OsHost } from './types.ts';
 
@@ -8,7 +8,7 @@ const DEBIAN_KERNEL: KernelRelease = {
   builder: 'debian-kernel@lists.debian.org',
 };
 
-/** Proxmox VE hosts run its own kernel, all others Debian's. */
+/** Proxmox VE hosts run the Proxmox kernel, all others Debian's. */
 export function release(os: OsHost | undefined): KernelRelease {
   return os?.pveVersion === undefined ? DEBIAN_KERNEL : releaseOf(os.pveVersion).kernel;
 }

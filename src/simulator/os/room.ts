@@ -1,4 +1,7 @@
-/** The rules of the operating systems: they boot when power comes and lose everything when it goes. */
+/**
+ * Registers the timers, event listeners and inputs of the operating system subsystem: boot, shutdown, services and
+ * faults.
+ */
 
 import type { RoomFactory } from '../kernel/types.ts';
 import { beginBoot, bootStep, losePower, shutdownStep } from './boot.ts';
@@ -23,7 +26,7 @@ export const osRoom: RoomFactory<OsWorld> = () => ({
       if (data.unit === 'ssh') startSshd(ctx, host);
     },
     'os.unit-stopped': (ctx, { host = '', data }) => {
-      // A shutdown leaves the cards up until the power goes.
+      // During a shutdown, the network cards stay up until power-off.
       if (data.unit === 'networking' && ctx.world.os[host]?.boot === 'up') stopNetworking(ctx, host);
     },
     'os.boot-started': (ctx, { host = '' }) => {

@@ -1,14 +1,14 @@
-/** Lines of `/etc/shadow`. Their hashes are real ones, but not made as crypt(5) makes them. */
+/** Lines of `/etc/shadow`. The hashes are plain salted SHA-256, not the algorithm of crypt(5). */
 import { contentSha256 } from './hashes/sha256.ts';
 
 const DAY_MS = 86_400_000;
 
-/** What is kept of a password. */
+/** The hash field for a password. */
 export function hashOf(password: string, salt: string): string {
   return `$5$${salt}$${contentSha256(salt + password)}`;
 }
 
-/** The line of a user; one without a password cannot log in with any. */
+/** A user's line. Without a password, password login is disabled. */
 export function shadowLine(user: string, password: string | undefined, changedAtMs: number): string {
   const hash = password === undefined ? '*' : hashOf(password, contentSha256(user).slice(0, 16));
   return `${user}:${hash}:${Math.floor(changedAtMs / DAY_MS)}:0:99999:7:::\n`;

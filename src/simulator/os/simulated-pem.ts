@@ -1,4 +1,7 @@
-/** PEM files whose frame and length are those of real ones and whose content says that they are not. */
+/**
+ * Generates dummy PEM files. They have the format and length of real ones, but their content states that they are
+ * simulated.
+ */
 
 const NOTICE = 'Simulated by Quorate. This is not a key and protects nothing. ';
 const LINE = 64;
@@ -17,13 +20,13 @@ function element(tag: number, content: readonly number[]): number[] {
   return [tag, ...lengthBytes(content.length), ...content];
 }
 
-/** How much content makes an element of this many bytes in all. */
+/** The content length that gives a DER element of this total size. */
 function contentBytes(elementBytes: number): number {
   const content = elementBytes - 4;
   return content + 3 - lengthBytes(content).length;
 }
 
-/** Bytes that look like those of a key: xorshift from one number. */
+/** Pseudo-random filler bytes, generated with xorshift. */
 function noise(seed: number, count: number): number[] {
   let state = seed || 1;
   const bytes: number[] = [];
@@ -37,8 +40,9 @@ function noise(seed: number, count: number): number[] {
 }
 
 /**
- * A PEM file of `derBytes` bytes of content: a sequence of a readable notice with `subject` in it, and of noise from
- * `seed`. Well-formed DER, so that `base64 -d` and `openssl asn1parse` show the notice; no program takes it for a key.
+ * Builds a PEM file of `derBytes` decoded bytes: a readable notice that includes `subject`, followed by filler from
+ * `seed`. It is well-formed DER, so `base64 -d` and `openssl asn1parse` show the notice, but no program accepts it as
+ * a key.
  */
 export function simulatedPem(label: string, subject: string, derBytes: number, seed: number): string {
   const text = element(

@@ -1,9 +1,9 @@
-/** Keys and ids that are made once, when something is installed: the same for the same thing, each time. */
+/** Deterministic ids, derived from a seed string, for things that get a random id when they are installed. */
 
 const DIGITS = '0123456789ABCDEF';
 const LETTERS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** As many characters of an alphabet as asked for, the same for the same text. */
+/** Derives `count` pseudo-random characters of `alphabet` from `text`. */
 export function charactersFrom(text: string, count: number, alphabet: string): string {
   let hash = 0x811c9dc5;
   for (const char of text) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193);
@@ -17,19 +17,19 @@ export function charactersFrom(text: string, count: number, alphabet: string): s
   return characters;
 }
 
-/** A GUID as version 4 has it, in capitals. */
+/** An upper-case GUID in the format of version 4. */
 export function guidOf(thing: string): string {
   const digits = charactersFrom(`guid ${thing}`, 32, DIGITS);
   return digits.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12})$/, '$1-$2-4$3-A$4-$5');
 }
 
-/** An id of LVM: `yXMM4U-NI1V-d2Bx-LGZq-zdXV-BxRD-VuDisz`. */
+/** An LVM UUID, such as `yXMM4U-NI1V-d2Bx-LGZq-zdXV-BxRD-VuDisz`. */
 export function lvmIdOf(thing: string): string {
   const letters = charactersFrom(`lvm ${thing}`, 32, LETTERS);
   return letters.replace(/^(.{6})(.{4})(.{4})(.{4})(.{4})(.{4})(.{6})$/, '$1-$2-$3-$4-$5-$6-$7');
 }
 
-/** An id of a FAT file system: `AAB0-FB5E`. */
+/** A FAT volume id, such as `AAB0-FB5E`. */
 export function fatIdOf(thing: string): string {
   return charactersFrom(`fat ${thing}`, 8, DIGITS).replace(/^(.{4})/, '$1-');
 }

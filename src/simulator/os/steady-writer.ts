@@ -1,51 +1,54 @@
 /**
- * What a running guest writes to its disk all the time, whoever keeps that disk: each second it notes the time and syncs
- * the note, so the last one says up to when its data is there; and its data goes round and round in one place.
+ * The synthetic write load of a running guest, on any type of storage. Every second the guest writes and syncs a
+ * heartbeat line with the current time, so the last line shows how recent a disk's data is. It also writes random
+ * data to a ring buffer.
  */
 import type { KernelWorld } from '../kernel/types.ts';
 import { randomContent } from './files/content.ts';
 
 export interface SteadyWriter {
   readonly bytesPerSecond: number;
-  /** Of the random bytes it writes. */
+  /** The seed of the random data. */
   readonly seed: number;
-  /** Since when it writes, in virtual milliseconds. */
+  /** The start of the workload, in virtual milliseconds. */
   readonly startedAtMs: number;
-  /** Up to when everything is written, in virtual milliseconds. */
+  /** The time up to which writes have been applied to the disk, in virtual milliseconds. */
   readonly writtenUntilAtMs: number;
-  /** Bytes since it began, without its notes. */
+  /** The bytes written since the start, excluding heartbeats. */
   readonly writtenBytes: number;
 }
 
-/** Who writes: `seed` differs for each guest, `systemBytes` is what its operating system takes when it is installed. */
+/**
+ * Options for a new workload. `seed` differs for each guest; `systemBytes` is the size of its installed operating
+ * system.
+ */
 export interface NewWriter extends Pick<SteadyWriter, 'bytesPerSecond' | 'seed'> {
   readonly systemBytes: number;
 }
 
-/** Where a container writes them, below its root. */
+/** The paths of the heartbeat and data files in a container, relative to its root. */
 export const NOTES_FILE = 'root/heartbeat';
 export const DATA_FILE = 'var/log/journal/system.journal';
-/** On the disk of a VM the notes have so much room at the beginning; its data comes after them. */
+/** The space for heartbeats at the start of a VM's disk. The ring buffer follows it. */
 export const NOTES_BYTES = 2 ** 20;
-/** The room its data goes round in. */
+/** The size of the ring buffer for data. */
 export const DATA_BYTES = 64 * 2 ** 20;
-/** Lines of notes it keeps. */
+/** The number of heartbeat lines that are kept. */
 const NOTES_MAX = 600;
 const SECOND_MS = 1000;
-/** How often it notes the time. */
 export const NOTE_EVERY_MS = SECOND_MS;
 
-/** A writer that begins now. */
+/** Creates a workload that starts now. */
 export function newWriter({ bytesPerSecond, seed }: NewWriter, nowMs: number): SteadyWriter {
   return { bytesPerSecond, seed, startedAtMs: nowMs, writtenUntilAtMs: nowMs, writtenBytes: 0 };
 }
 
-/** The notes in a text: one time in seconds since 1970 a line. */
+/** Extracts the heartbeats from a text. Each is a line with a Unix time in seconds. */
 export function notesIn(text: string): readonly string[] {
   return text.match(/^\d+$/gm) ?? [];
 }
 
-/** When a note was written, in virtual milliseconds. */
+/** The time of a heartbeat, in virtual milliseconds. */
 export function noteMs({ kernel }: KernelWorld, note: string): number {
   return Number(note) * SECOND_MS - kernel.startEpochMs;
 }
@@ -54,12 +57,14 @@ function epochSeconds({ kernel }: KernelWorld, atMs: number): number {
   return Math.floor((kernel.startEpochMs + atMs) / SECOND_MS);
 }
 
-/** Whole seconds of the clock on the wall that nothing was written in yet. */
+/** The number of whole wall-clock seconds whose writes have not been applied yet. */
 export function unwrittenSeconds(world: KernelWorld, { writtenUntilAtMs }: SteadyWriter): number {
   return epochSeconds(world, world.kernel.nowMs) - epochSeconds(world, writtenUntilAtMs);
 }
 
-/** The notes with those of the seconds that are missing since the guest began to write. */
+/**
+ * Appends the heartbeats that are missing since the workload started, and returns the text of the most recent lines.
+ */
 export function notesUntilNow(
   world: KernelWorld,
   before: readonly string[],
@@ -72,7 +77,10 @@ export function notesUntilNow(
   return [...before, ...coming].slice(-NOTES_MAX).join('\n').concat('\n');
 }
 
-/** Its next bytes of data, and where in their room they go. What it would write over again at once is left out. */
+/**
+ * The next `bytes` of data, as chunks with their offsets in the ring buffer. Data that would be overwritten
+ * immediately is skipped.
+ */
 export function nextData(
   { seed, writtenBytes }: SteadyWriter,
   bytes: number,

@@ -1,10 +1,10 @@
-/** What a service reports about its configuration. */
+/** Logs configuration errors and ignored settings on behalf of a service. */
 
 import type { Context } from '../kernel/types.ts';
 import type { OsWorld } from './types.ts';
 import { failUnit } from './units.ts';
 
-/** The service logs why it cannot start and stays down. */
+/** Logs why a service cannot start, and fails it without a restart. */
 export function failStart(
   ctx: Context<OsWorld>,
   host: string,

@@ -1,30 +1,30 @@
-/** The services this course meets, as the packages ship them. */
+/** The systemd units used in this course, as their packages ship them. */
 import type { HostRole } from '../hardware/types.ts';
 
 export interface UnitDefinition {
   readonly name: string;
   readonly description: string;
-  /** Hosts of these roles have it from the installation on. */
+  /** The host roles on which the unit is preinstalled. */
   readonly roles: readonly HostRole[];
-  /** A host of another role has it with this package. */
+  /** The package that installs the unit on other hosts. */
   readonly packageName?: string;
-  /** Not started, and no failure, while this file does not exist. */
+  /** `ConditionPathExists`: without this file, the unit is skipped but does not fail. */
   readonly conditionPath?: string;
-  /** Started before it, and stopped with it. */
+  /** `Requires`: these units are started first, and stopping one also stops this unit. */
   readonly requires?: readonly string[];
-  /** A boot starts it only once this unit is no longer activating. */
+  /** `After`: a boot starts this unit only once the named one is no longer activating. */
   readonly after?: string;
   /** `RefuseManualStart` and `RefuseManualStop`. */
   readonly refusesManualJobs?: boolean;
-  /** Milliseconds a boot spends on it before the next one. */
+  /** The time that starting the unit takes during a boot. */
   readonly startMs: number;
-  /** Started again this long after it failed; absent = stays down. */
+  /** The delay before a restart after a failure. If absent, the unit stays down. */
   readonly restartMs?: number;
-  /** Its package neither enables nor starts it; absent = both. */
+  /** Installing the package neither enables nor starts the unit. By default it does both. */
   readonly isLeftDisabled?: boolean;
-  /** Processes its main process starts besides itself. */
+  /** The number of worker processes besides the main process. */
   readonly workers?: number;
-  /** `Type=oneshot`-like units without a process that stays. */
+  /** Like `Type=oneshot`: no process keeps running. */
   readonly isOneShot?: boolean;
 }
 
@@ -32,7 +32,7 @@ const all: readonly HostRole[] = ['pve', 'witness', 'storage'];
 const pve: readonly HostRole[] = ['pve'];
 const none: readonly HostRole[] = [];
 
-/** In boot order; a shutdown goes the other way. */
+/** All units in boot order. A shutdown stops them in reverse. */
 export const unitTable: readonly UnitDefinition[] = [
   { name: 'systemd-journald', description: 'Journal Service', roles: all, startMs: 120 },
   {
@@ -135,7 +135,7 @@ export const unitTable: readonly UnitDefinition[] = [
   },
 ];
 
-/** Facts of one unit by its name without `.service`; `ceph-osd@0` is made from the template `ceph-osd@`. */
+/** Looks up a unit by its name without `.service`. `ceph-osd@0` is instantiated from the template `ceph-osd@`. */
 export function unitDefinition(name: string): UnitDefinition | undefined {
   const [, template, instance = ''] = /^(.+@)(.+)$/.exec(name) ?? [];
   const definition = unitTable.find((unit) => unit.name === (template ?? name));
@@ -143,7 +143,7 @@ export function unitDefinition(name: string): UnitDefinition | undefined {
   return { ...definition, name, description: definition.description.replace('%i', instance) };
 }
 
-/** The units among these names in boot order; those made from one template in the order in which they were made. */
+/** Sorts unit names into boot order. Instances of a template keep their given order. */
 export function inBootOrder(names: readonly string[]): readonly string[] {
   return unitTable.flatMap(({ name }) =>
     name.endsWith('@')
@@ -152,7 +152,7 @@ export function inBootOrder(names: readonly string[]): readonly string[] {
   );
 }
 
-/** `corosync.service` and `corosync` are the same unit. */
+/** Strips the optional suffix `.service`. */
 export function unitName(text: string): string {
   return text.endsWith('.service') ? text.slice(0, -'.service'.length) : text;
 }

@@ -1,4 +1,7 @@
-/** What every node of Proxmox VE needs below /etc/pve: `pvecm updatecerts` makes it, and pve-cluster runs that at its start. */
+/**
+ * Creates the files and directories that every node needs in /etc/pve, as `pvecm updatecerts` does when pve-cluster
+ * starts.
+ */
 import type { Context } from '../kernel/types.ts';
 import type { OsHost } from '../os/types.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
@@ -10,7 +13,7 @@ import { commitDirectory, commitFile } from './replicate.ts';
 import { mergeSshKeys } from './shared-ssh-keys.ts';
 import type { PmxcfsWorld } from './types.ts';
 
-/** How long after a failed attempt the base files are tried again while there is no quorum yet. */
+/** The retry interval while there is no quorum. */
 const RETRY_MS = 5000;
 
 const SHARED_DIRECTORIES = [
@@ -37,7 +40,7 @@ const INSTALLED_FILES: Readonly<Record<string, string>> = {
     'PATH="/usr/sbin:/usr/bin:/sbin:/bin"\n\n',
 };
 
-/** The text of one of them: images to import have a directory of their own since Proxmox VE 9. */
+/** Adapts an installed file to the release: since Proxmox VE 9, `local` also has the content type `import`. */
 function installedText(os: OsHost | undefined, path: string, text: string): string {
   return path === 'storage.cfg' && isPveAtLeast(os, '9') ? text.replace(/images$/m, 'images,import') : text;
 }
@@ -55,10 +58,7 @@ function ensureFile<W extends PmxcfsWorld>(ctx: Context<W>, host: string, path: 
   }
 }
 
-/**
- * Creates what is missing for this node; `isForced`: also a new node certificate. False without quorum: nothing can be
- * written then.
- */
+/** Creates this node's missing files. `isForced` also renews the node certificate. Returns false without quorum. */
 export function ensureBaseFiles<W extends PmxcfsWorld>(
   ctx: Context<W>,
   host: string,
@@ -78,7 +78,7 @@ export function ensureBaseFiles<W extends PmxcfsWorld>(
   return true;
 }
 
-/** The service's own attempt at its start; repeats until there is quorum. A host with nothing but pmxcfs has no such files. */
+/** Creates the base files when pve-cluster starts, retrying until there is quorum. Skips hosts without pve-manager. */
 export function provideBaseFiles<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   const running = runningPmxcfs(ctx.world, host);
   if (running === undefined || ctx.world.os[host]?.packages['pve-manager'] === undefined) return;

@@ -1,4 +1,4 @@
-/** Keys and certificates below /etc/pve, as `pvecm updatecerts` makes them: what is there already stays. */
+/** Creates the missing keys and certificates in /etc/pve, as `pvecm updatecerts` does. */
 import type { Context } from '../kernel/types.ts';
 import { simulatedPem } from '../os/simulated-pem.ts';
 import { runningPmxcfs } from './cluster-link.ts';
@@ -6,13 +6,13 @@ import { entryAt } from './database.ts';
 import { commitFile } from './replicate.ts';
 import type { PmxcfsWorld } from './types.ts';
 
-/** Bytes of DER: PKCS#8 keys and the public key of RSA by their length in bits. */
+/** The DER sizes of RSA private keys (PKCS#8) and of the public key, by key length. */
 const RSA_2048_BYTES = 1218;
 const RSA_4096_BYTES = 2374;
 const PUBLIC_2048_BYTES = 294;
-/** A CA of 4096 bits with the three names Proxmox VE gives it. */
+/** The DER size of a 4096-bit CA certificate with the three names that Proxmox VE gives it. */
 const CA_BYTES = 1489;
-/** A node's certificate without its names. */
+/** The DER size of a node certificate, excluding its names. */
 const NODE_CERTIFICATE_BYTES = 1236;
 const SERIAL_FILE = 'priv/pve-root-ca.srl';
 
@@ -38,7 +38,7 @@ function provideAuthKey<W extends PmxcfsWorld>(ctx: Context<W>, host: string): v
   writePem(ctx, host, 'authkey.pub', ['PUBLIC KEY', 'Checks the tickets of the API.', PUBLIC_2048_BYTES]);
 }
 
-/** True when there is a new CA: certificates of the old one are worth nothing then. */
+/** Creates the CA if it is missing. Returns true if it did, which invalidates existing certificates. */
 function provideAuthority<W extends PmxcfsWorld>(ctx: Context<W>, host: string): boolean {
   const hasKey = isThere(ctx.world, host, 'priv/pve-root-ca.key');
   if (hasKey && isThere(ctx.world, host, 'pve-root-ca.pem')) return false;
@@ -69,7 +69,7 @@ function writeNodeCertificate<W extends PmxcfsWorld>(ctx: Context<W>, host: stri
   writePem(ctx, host, `nodes/${host}/pve-ssl.pem`, ['CERTIFICATE', subject, bytes]);
 }
 
-/** Makes the keys and certificates this node needs and does not find; `isForced`: a new node certificate in any case. */
+/** Creates this node's missing keys and certificates. `isForced` always renews the node certificate. */
 export function provideCertificates<W extends PmxcfsWorld>(
   ctx: Context<W>,
   host: string,

@@ -1,4 +1,7 @@
-/** The cluster log: a ring in each pmxcfs. New lines go to all members; rings are merged when members meet. */
+/**
+ * The cluster log, a ring buffer in each pmxcfs. New entries go to all members, and the buffers are merged after a
+ * membership change.
+ */
 
 import type { Context } from '../kernel/types.ts';
 import { secondsAt } from '../os/wall-clock.ts';
@@ -8,39 +11,41 @@ import type { ClusterLogEntry, PmxcfsWorld } from './types.ts';
 /** Entries a host keeps (the real ring buffer counts bytes: 128 kB). */
 const CLUSTER_LOG_MAX = 500;
 
-/** What a program tells the cluster log: the rest is known of the host it runs on. */
+/** A message for the cluster log. The node, time and sequence number are added when it is written. */
 export interface ClusterLogLine {
   readonly tag: string;
-  /** As in syslog: 5 is a notice, 6 an information. */
+  /** The syslog priority: 5 is notice, 6 is info. */
   readonly priority: number;
-  /** Process that says so. */
+  /** The pid of the logging process. */
   readonly pid: number;
   readonly user: string;
   readonly message: string;
 }
 
-/** The low half of FNV-1a with 64 bits, over the name and its zero byte: what entries of one second are sorted by. */
+/**
+ * The sort key for entries within one second: the low half of the 64-bit FNV-1a hash of the NUL-terminated node name.
+ */
 function nodeDigest(node: string): number {
   let hash = 0x84222325;
   for (const byte of [...new TextEncoder().encode(node), 0]) hash = Math.imul(hash ^ byte, 0x1b3);
   return hash;
 }
 
-/** Order of entries (logger.c of pve-cluster): second, node, number. 0 = the same entry. */
+/** Orders entries by second, node and uid (logger.c of pve-cluster). Returns 0 for the same entry. */
 function compareEntries(world: PmxcfsWorld, a: ClusterLogEntry, b: ClusterLogEntry): number {
   const seconds = secondsAt(world, a.loggedAtMs) - secondsAt(world, b.loggedAtMs);
   const nodes = a.node === b.node ? 0 : (nodeDigest(a.node) - nodeDigest(b.node)) | 0;
   return seconds || nodes || a.uid - b.uid;
 }
 
-/** An entry of this process; its numbers begin at 1 with each start. */
+/** Creates an entry with the next uid. Uids restart at 1 with each pmxcfs process. */
 export function newEntry(running: RunningPmxcfs, nowMs: number, line: ClusterLogLine): ClusterLogEntry {
   running.process.clusterLogUid += 1;
   const uid = running.process.clusterLogUid;
   return { uid, loggedAtMs: nowMs, node: running.host, ...line };
 }
 
-/** Writes a line to the cluster log of every member of this host's group. Without pmxcfs nobody hears of it. */
+/** Appends a line to the cluster log of every member of this host's group. It is dropped if pmxcfs is not running. */
 export function writeClusterLog<W extends PmxcfsWorld>(
   ctx: Context<W>,
   host: string,
@@ -57,7 +62,7 @@ export function writeClusterLog<W extends PmxcfsWorld>(
   ctx.emit('pmxcfs.cluster-log', { ...line }, host);
 }
 
-/** Members met: each gets what any of them has, sorted, every entry once; the oldest go when there are too many. */
+/** Gives each member the sorted, deduplicated union of all their logs, trimmed to the newest entries. */
 export function mergeClusterLogs(world: PmxcfsWorld, group: readonly RunningPmxcfs[]): void {
   const all = group
     .flatMap(({ pmxcfs }) => pmxcfs.clusterLog)

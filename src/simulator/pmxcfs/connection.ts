@@ -1,29 +1,35 @@
-/** A connection from one node to another, as ssh keeps it: it outlives neither the other end nor a long silence. */
+/**
+ * The state of an SSH connection between two nodes. It breaks if the target reboots or stays unreachable for too
+ * long.
+ */
 
 import { canReachAddress } from '../hardware/reachability.ts';
 import type { OsWorld } from '../os/types.ts';
 import { canReachNode } from './host-address.ts';
 import type { PmxcfsWorld } from './types.ts';
 
-/** Linux gives a silent connection up after this long (`tcp_retries2`, tcp(7)). */
+/** Linux drops an unresponsive connection after this long (`tcp_retries2`, tcp(7)). */
 const SILENCE_MS = 924_000;
 
 export interface Connection {
   readonly target: string;
-  /** Boot of the target that it leads to. */
+  /** The target's boot count when the connection was opened. */
   readonly targetBoot: number;
   /** Address in a dedicated network; absent when the node's usual address is used. */
   readonly dedicatedAddress?: string;
 }
 
-/** `silent`: nothing comes through, and nobody has noticed yet. `lost`: the other end was started anew, or time is up. */
+/**
+ * `silent`: the target is unreachable, but the connection has not timed out. `lost`: it has timed out, or the target
+ * has rebooted.
+ */
 export type ConnectionState = 'open' | 'silent' | 'lost';
 
 export function connectTo(world: OsWorld, target: string): Connection {
   return { target, targetBoot: world.os[target]?.bootCount ?? 0 };
 }
 
-/** `heardAtMs`: when something came through last, in virtual milliseconds. */
+/** The current state of a connection. `lastTrafficAtMs` is the virtual time at which data last got through. */
 export function connectionState(
   world: PmxcfsWorld,
   host: string,

@@ -1,4 +1,4 @@
-/** How a corosync.conf in /etc/pve becomes the one corosync runs with. */
+/** Propagates /etc/pve/corosync.conf to the local file that corosync reads. */
 
 import type { Context } from '../kernel/types.ts';
 import { placeFile } from '../os/files/local-space.ts';
@@ -17,8 +17,8 @@ function configVersionOf(text: string): number {
 }
 
 /**
- * Copies corosync.conf of the data base to the local file when it is newer or differs, and schedules the reload.
- * A lower config_version than the local one is refused and logged.
+ * Copies corosync.conf from the database to the local file if it differs, and schedules the reload. A
+ * `config_version` lower than the local one is rejected and logged.
  */
 export function acceptCorosyncConf<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   const running = runningPmxcfs(ctx.world, host);

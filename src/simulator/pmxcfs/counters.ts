@@ -1,8 +1,9 @@
+/** Maintains the version counters that pmxcfs shows in `.version` and `.vmlist`. */
 import { guestOfPath, guestsOf } from './guests.ts';
 import type { Database, PmxcfsProcess } from './types.ts';
 import { isWatched, WATCHED_FILES } from './watched-files.ts';
 
-/** What happened to a path, as far as the counters of `.vmlist` and `.version` care. */
+/** The kinds of change to a path that the counters distinguish. */
 export type Step = 'created' | 'written' | 'deleted' | 'moved-here' | 'moved-away';
 
 /** Counts one change of a file, as this host's pmxcfs does. */
@@ -20,7 +21,7 @@ export function countFileChange(process: PmxcfsProcess, path: string, step: Step
   process.guestVersions[guest.vmid] = process.guestCounter;
 }
 
-/** Counts a directory of guests that was renamed or removed with what is in it. */
+/** Updates the counters for a reload of the whole guest list, as after a directory was renamed or removed. */
 export function countReload(process: PmxcfsProcess, database: Database): void {
   process.guestListVersion += 1;
   process.guestVersions = {};
@@ -30,13 +31,16 @@ export function countReload(process: PmxcfsProcess, database: Database): void {
   }
 }
 
-/** Counts what the leader sent: every watched file and the whole list of guests. */
+/** Updates the counters after a synchronisation from the leader: every watched file and the whole guest list. */
 export function countSynchronisation(process: PmxcfsProcess, database: Database): void {
   for (const path of WATCHED_FILES) process.fileVersions[path] = (process.fileVersions[path] ?? 1) + 1;
   countReload(process, database);
 }
 
-/** How many writes a text needs: the shell writes a guest's few lines one by one, other files go in one piece. */
+/**
+ * The number of writes to count for a text: one per line for a guest's configuration, as the shell writes it, and
+ * otherwise one.
+ */
 export function writesOf(path: string, text: string): number {
   if (text === '') return 0;
   return guestOfPath(path) === undefined ? 1 : Math.max(1, text.split('\n').length - 1);

@@ -1,4 +1,4 @@
-/** pve-cluster.service: pmxcfs starts, mounts /etc/pve, and goes again. */
+/** Starts and stops pmxcfs, the daemon of pve-cluster.service that mounts /etc/pve. */
 
 import type { Context } from '../kernel/types.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
@@ -12,7 +12,7 @@ import { requestRefresh, tryToConnect } from './membership.ts';
 import { logPmxcfs } from './synchronise.ts';
 import type { PmxcfsHost, PmxcfsProcess, PmxcfsWorld, StartRefusal } from './types.ts';
 
-/** A data base that does not exist yet takes over the local corosync.conf; one that exists never does (recorded). */
+/** A new database imports the local corosync.conf; an existing one never does (recorded). */
 function openDatabase<W extends PmxcfsWorld>(ctx: Context<W>, host: string): PmxcfsHost {
   const known = ctx.world.pmxcfs.hosts[host];
   if (known !== undefined) return known;
@@ -58,7 +58,9 @@ function startRefusal(world: PmxcfsWorld, host: string): StartRefusal | undefine
   return hasFiles ? { kind: 'mount-point-not-empty' } : undefined;
 }
 
-/** pmxcfs starts with this process id, mounts /etc/pve and joins the group when corosync runs. False when it cannot. */
+/**
+ * Starts pmxcfs, which mounts /etc/pve and joins the group if corosync is running. Returns false if it cannot start.
+ */
 export function startPmxcfs<W extends PmxcfsWorld>(
   ctx: Context<W>,
   host: string,
@@ -93,7 +95,7 @@ export function startPmxcfs<W extends PmxcfsWorld>(
   return true;
 }
 
-/** pmxcfs ends and /etc/pve is an empty directory again. `isClean`: it could say goodbye to its log. */
+/** Stops pmxcfs, leaving /etc/pve empty. Only a clean stop is logged. */
 export function stopPmxcfs<W extends PmxcfsWorld>(ctx: Context<W>, host: string, isClean: boolean): void {
   const running = runningPmxcfs(ctx.world, host);
   if (running === undefined) return;
@@ -103,7 +105,7 @@ export function stopPmxcfs<W extends PmxcfsWorld>(ctx: Context<W>, host: string,
   requestRefresh(ctx);
 }
 
-/** Forgets everything below /etc/pve on a host, as joining a cluster does. pmxcfs must be stopped. */
+/** Discards a host's pmxcfs database, as joining a cluster does. pmxcfs must be stopped. */
 export function discardDatabase<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   delete ctx.world.pmxcfs.hosts[host];
 }

@@ -1,15 +1,16 @@
+/** Operations on one node's replica of the pmxcfs database, which holds the files of /etc/pve. */
 import { byteLength } from '../os/files/content.ts';
 import { forgetGuests } from './guests.ts';
 import type { Database, DatabaseEntry } from './types.ts';
 
-/** Largest file and largest sum of all files, in bytes (memdb.h of pve-cluster 9.1). */
+/** The size limits for one file and for all files together, in bytes (memdb.h of pve-cluster 9.1). */
 export const FILE_BYTES_MAX = 1024 * 1024;
 export const TOTAL_BYTES_MAX = 128 * 1024 * 1024;
 const BLOCK_BYTES = 4096;
-/** Most files and directories. */
+/** The maximum number of files and directories. */
 export const INODES_MAX = 256 * 1024;
 
-/** What a change is told: who made it and when. */
+/** The metadata of a change: the writer's node id and the time. */
 export interface Change {
   readonly writer: number;
   readonly atMs: number;
@@ -24,7 +25,7 @@ export function parentOf(path: string): string {
   return slash < 0 ? '' : path.slice(0, slash);
 }
 
-/** The entry of a path. Names such as `constructor` are names like any other: what is inherited has no kind. */
+/** Looks up a path. Checking `kind` excludes inherited properties, so that `constructor` is an ordinary file name. */
 export function entryAt(database: Database | undefined, path: string): DatabaseEntry | undefined {
   const entry = database?.entries[path];
   return entry?.kind === undefined ? undefined : entry;
@@ -69,7 +70,7 @@ export function totalBytes(database: Database): number {
   return bytes;
 }
 
-/** What `df` calls used: the files in blocks of 4 KiB, at least one (recorded). */
+/** The used space that `df` reports: the total size rounded up to 4 KiB blocks, at least one (recorded). */
 export function usedBytes(database: Database | undefined): number {
   const blocks = Math.ceil((database === undefined ? 0 : totalBytes(database)) / BLOCK_BYTES);
   return Math.max(1, blocks) * BLOCK_BYTES;
@@ -82,8 +83,8 @@ function nextVersion(database: Database, change: Change): number {
 }
 
 /**
- * Creates or replaces one entry; the data base counts one change. `twin`: what the same change made of another replica,
- * shared when it is equal. Gives the entry.
+ * Creates or replaces an entry, increments the database version and returns the entry. `twin` is the result of the
+ * same change on another replica; the object is reused if it is equal.
  */
 export function putEntry(
   database: Database,
@@ -104,7 +105,7 @@ export function putEntry(
   return entry;
 }
 
-/** Did the change that made this entry also make its path? */
+/** Whether this is the first version of an entry, that is, its last change created it. */
 export function isFirst({ inode, version }: DatabaseEntry): boolean {
   return inode === version;
 }
@@ -138,7 +139,7 @@ function isSameEntry(a: DatabaseEntry | undefined, b: DatabaseEntry): boolean {
   return a?.inode === b.inode && a.version === b.version && a.writer === b.writer && a.content === b.content;
 }
 
-/** Do two replicas hold the same, change for change? */
+/** Whether two replicas have identical contents and versions. */
 export function isSameDatabase(a: Database, b: Database): boolean {
   const paths = Object.keys(a.entries);
   return (

@@ -13,7 +13,7 @@ const parse = remembering(
     ),
 );
 
-/** The settings as this host has them, by key. */
+/** The settings in this host's copy of the file, by key. */
 export function datacenterConfig(world: PmxcfsWorld, host: string): Settings {
   return parse(entryAt(runningPmxcfs(world, host)?.pmxcfs.database, 'datacenter.cfg')?.content ?? '');
 }

@@ -40,8 +40,8 @@ function generatedStatus(world: PmxcfsWorld, running: RunningPmxcfs, name: Gener
 }
 
 /**
- * What `stat` tells of a path relative to the mount point, links not followed; undefined when there is nothing.
- * Without quorum the write bits are missing, except on the mount point and `.debug` (recorded).
+ * The `stat` result for a path relative to the mount point, without following links; undefined if it does not exist.
+ * Without quorum the write bits are cleared, except on the mount point and `.debug` (recorded).
  */
 export function statusOf(world: PmxcfsWorld, running: RunningPmxcfs, path: string): FileStat | undefined {
   const epochMs = -world.kernel.startEpochMs;

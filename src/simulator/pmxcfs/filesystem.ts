@@ -1,4 +1,4 @@
-/** /etc/pve as one host sees it: the same operations as a local file system, with pmxcfs's own refusals. */
+/** The file system operations on /etc/pve, with the error codes of pmxcfs. */
 import type { Context } from '../kernel/types.ts';
 import {
   byteLength,
@@ -44,8 +44,8 @@ function locate(world: PmxcfsWorld, host: string, absolute: string, followLast: 
 }
 
 /**
- * Why nothing may be changed now: EACCES without quorum; EPERM for a write that hung until quorum was lost, and for
- * one that did not wait for the token.
+ * The error for a write at this moment, if any: EACCES without quorum; EPERM if the write hung until quorum was lost,
+ * or did not wait for a lost token.
  */
 function refusalOfWrites<W extends PmxcfsWorld>(ctx: Context<W>, { running }: Place): Errno | undefined {
   if (running.process.failedWrites > 0) {
@@ -56,7 +56,7 @@ function refusalOfWrites<W extends PmxcfsWorld>(ctx: Context<W>, { running }: Pl
   return isTokenLost(ctx.world, running.host) ? 'EPERM' : undefined;
 }
 
-/** Why nothing can be created at this path, apart from quorum. */
+/** The error for creating an entry at this path, if any. Quorum is checked separately. */
 function refusalOfCreation({ running, path }: Place): Errno | undefined {
   const { database } = running.pmxcfs;
   const parent = parentOf(path);
@@ -65,7 +65,7 @@ function refusalOfCreation({ running, path }: Place): Errno | undefined {
   return undefined;
 }
 
-/** Makes a file hold `content`, by writing `text`. */
+/** Stores `content` within the size limits. `text` is the part that was actually written. */
 function writeContent<W extends PmxcfsWorld>(
   ctx: Context<W>,
   { running, path }: Place,
@@ -83,7 +83,7 @@ function writeContent<W extends PmxcfsWorld>(
   return refuse('EFBIG');
 }
 
-/** Writes `text` to a file, which then holds what `make` gives of what it held; a file that is not there is made. */
+/** Writes `text` to a file, creating it if necessary. `make` computes the new content from the old. */
 function change<W extends PmxcfsWorld>(
   ctx: Context<W>,
   host: string,
@@ -115,7 +115,7 @@ function refusalOfMove(from: Place, to: Place): Errno | undefined {
   return refusalOfCreation(to);
 }
 
-/** The cluster file system, for the operations the shell knows. All refusals as recorded from pmxcfs 9.1.6. */
+/** The cluster file system, with the operations that the shell uses. All errors are as recorded from pmxcfs 9.1.6. */
 export const clusterFileSystem: FileSystem<Context<PmxcfsWorld>> = {
   stat(ctx, host, path, followLink): FileResult<FileStat> {
     const place = locate(ctx.world, host, path, followLink);

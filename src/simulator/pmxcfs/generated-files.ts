@@ -4,7 +4,7 @@ import { hashTableOrder } from './hash-order.ts';
 import type { Database, PmxcfsHost, PmxcfsProcess, PmxcfsWorld } from './types.ts';
 import { WATCHED_FILES } from './watched-files.ts';
 
-/** The files pmxcfs makes up at each read, in the order `ls -A` sorts them. */
+/** The virtual files that pmxcfs generates on each read, in the order of `ls -A`. */
 export const GENERATED_FILES = ['.clusterlog', '.debug', '.members', '.rrd', '.version', '.vmlist'] as const;
 export type GeneratedFile = (typeof GENERATED_FILES)[number];
 

@@ -1,6 +1,7 @@
+/** Finds the guest configuration files in a pmxcfs database. */
 import type { Database } from './types.ts';
 
-/** A guest's configuration file, read from its path. */
+/** A guest's id, node and type, parsed from the path of its configuration file. */
 export interface GuestFile {
   readonly vmid: string;
   readonly node: string;
@@ -22,15 +23,15 @@ export function guestOfPath(path: string): GuestFile | undefined {
   return node === undefined || vmid === undefined || type === undefined ? undefined : { vmid, node, type };
 }
 
-/** Guests of the data bases that were asked for: an index, made again when a path came or went. */
+/** The cached guest list of each database. */
 const known = new WeakMap<Database['entries'], readonly GuestFile[]>();
 
-/** A path of this data base came or went. */
+/** Clears the cached guest list. Call it when a path is added or removed. */
 export function forgetGuests({ entries }: Database): void {
   known.delete(entries);
 }
 
-/** All guests of a data base by VMID, ascending. The same list until a path comes or goes. */
+/** All guests in a database, sorted by VMID. Returns the same array until a path is added or removed. */
 export function guestsOf({ entries }: Database): readonly GuestFile[] {
   const before = known.get(entries);
   if (before !== undefined) return before;
@@ -42,7 +43,7 @@ export function guestsOf({ entries }: Database): readonly GuestFile[] {
   return guests;
 }
 
-/** May a file be created at `path`? A VMID exists once in the whole cluster. `except` is the file that moves there. */
+/** Whether a file at `path` would keep VMIDs unique in the cluster. For a rename, `except` is the source path. */
 export function isVmidFree(database: Database, path: string, except?: string): boolean {
   const guest = guestOfPath(path);
   if (guest === undefined) return true;

@@ -1,4 +1,4 @@
-/** Table sizes of GLib's GHashTable and the primes it takes the remainder by (ghash.c). */
+/** The table sizes of GLib's GHashTable, each with its prime modulus (ghash.c). */
 const SIZES = [
   [8, 7],
   [16, 13],

@@ -1,4 +1,4 @@
-/** The addresses by which the nodes of a cluster call each other. */
+/** Resolves the addresses at which cluster nodes reach each other. */
 
 import { canReachAddress, findAddress } from '../hardware/reachability.ts';
 import { hostsAddresses } from '../os/network/names.ts';
@@ -22,12 +22,12 @@ export function hostAddress(world: OsWorld, host: string): string | undefined {
   return resolveOwnName(world, host) ?? world.hardware.hosts[host]?.nics[0]?.address;
 }
 
-/** The address of a node in this host's `.members`: what that node's pmxcfs resolved when it started. */
+/** The address of a node in this host's `.members`, as that node's pmxcfs resolved it at start-up. */
 export function nodeAddress(world: PmxcfsWorld, host: string, node: string): string {
   return world.pmxcfs.hosts[host]?.process?.addresses[node] ?? hostAddress(world, node) ?? node;
 }
 
-/** Is another node up, and does a connection to its address come through? */
+/** Whether another node is up and reachable at its address. */
 export function canReachNode(world: PmxcfsWorld, host: string, node: string): boolean {
   const address = nodeAddress(world, host, node);
   return (

@@ -19,9 +19,9 @@ function ensureDirectories<W extends PmxcfsWorld>(ctx: Context<W>, host: string)
 }
 
 /**
- * Since when a lock has not been renewed, as the member with the lowest node id counts, who alone lets locks expire. It
- * knows of no time before its own start, nor before it took over the files of another (memdb.c, dcdb.c): who boots
- * with old files finds nothing in them that has expired. Undefined when nobody has the lock.
+ * The time from which a lock's expiry is counted; undefined if it is not held. Only the member with the lowest node
+ * id expires locks, and it counts from no earlier than its own start or its last synchronisation from another node
+ * (memdb.c, dcdb.c). A node that boots with old files therefore finds no expired locks in them.
  */
 export function lockedSinceMs(world: PmxcfsWorld, host: string, name: string): number | undefined {
   const held = entryAt(runningPmxcfs(world, host)?.pmxcfs.database, lockPath(name));
@@ -81,7 +81,7 @@ export function acquireLockWithRetry<W extends PmxcfsWorld>(
   return first === 'busy' ? acquireLock(ctx, host, name) : first;
 }
 
-/** Renews a lock that a process of `host` took. False when another host has it by now, nobody, or without quorum. */
+/** Renews a lock held by `host`. Returns false if the host no longer holds it or has no quorum. */
 export function renewLock<W extends PmxcfsWorld>(ctx: Context<W>, host: string, name: string): boolean {
   const held = entryAt(runningPmxcfs(ctx.world, host)?.pmxcfs.database, lockPath(name));
   if (!isWritable(ctx.world, host) || held?.writer !== nodeIdOf(ctx.world, host)) return false;
@@ -89,7 +89,7 @@ export function renewLock<W extends PmxcfsWorld>(ctx: Context<W>, host: string, 
   return true;
 }
 
-/** Gives a lock back. Without quorum it stays until it expires. */
+/** Releases a lock. Without quorum it stays until it expires. */
 export function releaseLock<W extends PmxcfsWorld>(ctx: Context<W>, host: string, name: string): void {
   const running = runningPmxcfs(ctx.world, host);
   const held = entryAt(running?.pmxcfs.database, lockPath(name));

@@ -1,3 +1,4 @@
+/** The journal messages of pmxcfs. */
 import type { PmxcfsLogEntry } from './types.ts';
 
 const LIBRARY_ERROR = 'CS_ERR_LIBRARY (failed to connect to corosync)';
@@ -70,7 +71,10 @@ function reconnectLines(isFirst: boolean): string[] {
   ]);
 }
 
-/** Lines of the system log, without time, host and `pmxcfs[PID]:`. Spelling as in the original. */
+/**
+ * Renders an entry as journal lines, without time, host and `pmxcfs[PID]:`. The spelling, including typos, is
+ * upstream's.
+ */
 export function renderPmxcfsLog(entry: PmxcfsLogEntry): string[] {
   switch (entry.kind) {
     case 'address':

@@ -1,4 +1,4 @@
-/** What the local resource manager of a node tells the cluster: `nodes/NODE/lrm_status`. */
+/** Writes the initial `nodes/NODE/lrm_status` of a node's local resource manager (LRM). */
 
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive } from '../os/units.ts';
@@ -9,8 +9,8 @@ import { commitFile } from './replicate.ts';
 import type { PmxcfsWorld } from './types.ts';
 
 /**
- * Says that the LRM of this host runs and has nothing to do. Without quorum, or before the node has its directory, it
- * cannot; the base files bring it then. The time is that of its start: without HA resources it has no other news.
+ * Publishes that this host's LRM is running and idle. This needs quorum and the node's directory; otherwise
+ * `ensureBaseFiles` does it later. Without HA resources, the timestamp stays that of the LRM's start.
  */
 export function publishLrmStatus<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   const running = runningPmxcfs(ctx.world, host);

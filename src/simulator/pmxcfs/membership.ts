@@ -1,24 +1,26 @@
-/** How pmxcfs follows corosync: connection, quorum, members of its group, cluster information. */
+/** Keeps pmxcfs in step with corosync: connection, quorum, group members and cluster information. */
 import type { Context, SimEvent } from '../kernel/types.ts';
 import { corosyncConfig, isQuorate as isRingQuorate, nodeName, shownRing } from '../quorum/views.ts';
 import { knownGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
 import { logPmxcfs, memberName, synchroniseGroup } from './synchronise.ts';
 import type { PmxcfsWorld } from './types.ts';
 
-/** corosync tells all nodes of a new membership within a millisecond or two; pmxcfs reacts about then. */
+/** Corosync announces a new membership to all nodes within a millisecond or two, and pmxcfs reacts just after that. */
 const REFRESH_DELAY_MS = 3;
-/** First attempt after a lost connection, and the distance of all further ones (recorded: 0.75 to 0.8 s, 6.0 s). */
+/**
+ * The delay before the first reconnection attempt, and the interval of further ones (recorded: 0.75 to 0.8 s, 6.0 s).
+ */
 const FIRST_RETRY_MS = 780;
 const RETRY_MS = 6000;
 
-/** Has every pmxcfs look at its corosync soon. Several reasons in one instant make one look. */
+/** Schedules `refreshMemberships`. Requests are coalesced until it runs. */
 export function requestRefresh<W extends PmxcfsWorld>(ctx: Context<W>): void {
   if (ctx.world.pmxcfs.isRefreshDue) return;
   ctx.world.pmxcfs.isRefreshDue = true;
   ctx.schedule(REFRESH_DELAY_MS, 'pmxcfs.refresh', {});
 }
 
-/** corosync told a host something. What pmxcfs finds there soon follows from it. */
+/** Requests a refresh, and records the corosync event as the cause of the resulting changes. */
 export function hearCorosync<W extends PmxcfsWorld>(ctx: Context<W>, { seq, host = '' }: SimEvent): void {
   ctx.world.pmxcfs.corosyncNews[host] = seq;
   requestRefresh(ctx);
@@ -59,7 +61,7 @@ function disconnect<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxc
   ctx.schedule(FIRST_RETRY_MS, 'pmxcfs.reconnect', { host, pid: process.pid, isFirst: true });
 }
 
-/** Connects to a running corosync, or notes that there is none and tries again later. */
+/** Connects to corosync. If it is not running, logs the failure and schedules a retry. */
 export function tryToConnect<W extends PmxcfsWorld>(
   ctx: Context<W>,
   running: RunningPmxcfs,
@@ -77,7 +79,7 @@ export function tryToConnect<W extends PmxcfsWorld>(
   requestRefresh(ctx);
 }
 
-/** Looks at one host's corosync, and gives the hosts of its group when they are others than before. */
+/** Updates one host from its corosync. Returns the group's members if they have changed. */
 function lookAt<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxcfs): string[] | undefined {
   const members = knownGroupOf(ctx.world, running.host);
   const isNew = members.join() !== running.process.members.join();
@@ -96,7 +98,10 @@ function updateQuorum<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPm
   logPmxcfs(ctx, running, { kind: 'quorum', isQuorate });
 }
 
-/** Every member tells the others its address when it comes; a new or changed one counts. */
+/**
+ * Records the addresses that members announce on joining. Each new or changed one increments the cluster info
+ * version.
+ */
 function learnAddresses(world: PmxcfsWorld, { process }: RunningPmxcfs): void {
   for (const member of process.members) {
     const address = world.pmxcfs.hosts[member]?.process?.address;
@@ -126,7 +131,7 @@ function takeMembers<W extends PmxcfsWorld>(
   logPmxcfs(ctx, running, { kind: 'members', members: names, sequel });
 }
 
-/** Writes that waited for a new token go on with quorum; without it they fail and the node resynchronises. */
+/** Writes that waited for a new token proceed if there is quorum. Otherwise they fail and the node resynchronises. */
 function finishWaitingWrites<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxcfs): void {
   const { process } = running;
   if (process.waitingWrites === 0) return;
@@ -137,7 +142,7 @@ function finishWaitingWrites<W extends PmxcfsWorld>(ctx: Context<W>, running: Ru
   process.waitingWrites = 0;
 }
 
-/** Does something that follows from what a host's corosync told last, if that is new. */
+/** Runs `act` with the host's last unhandled corosync event, if any, as its cause. */
 function becauseOfNews<W extends PmxcfsWorld, T>(ctx: Context<W>, { host }: RunningPmxcfs, act: () => T): T {
   const { corosyncNews } = ctx.world.pmxcfs;
   const seq = corosyncNews[host];
@@ -145,7 +150,7 @@ function becauseOfNews<W extends PmxcfsWorld, T>(ctx: Context<W>, { host }: Runn
   return seq === undefined ? act() : ctx.because(seq, act);
 }
 
-/** Looks at every host's corosync now: connections, quorum, groups; groups that changed are synchronised. */
+/** Updates every host's connection, quorum and members from corosync, then synchronises the groups that changed. */
 export function refreshMemberships<W extends PmxcfsWorld>(ctx: Context<W>): void {
   const { pmxcfs } = ctx.world;
   pmxcfs.isRefreshDue = false;

@@ -1,4 +1,4 @@
-/** `/etc/pve/nodes/NODE/config`: notes on a node, how it is woken, and how long its guests wait after a boot. */
+/** Reads and formats `/etc/pve/nodes/NODE/config`: a node's description, wake-on-LAN setting and guest start delay. */
 import { decodeText, encodeText } from '../os/files/encoded-text.ts';
 import { runningPmxcfs } from './cluster-link.ts';
 import { entryAt } from './database.ts';
@@ -7,12 +7,12 @@ import type { PmxcfsWorld } from './types.ts';
 /** Options of a node as written; `description` without its `#`. */
 export type NodeConfig = Readonly<Record<string, string>>;
 
-/** Its place below `/etc/pve`. */
+/** The file's path, relative to `/etc/pve`. */
 export function nodeConfigPath(node: string): string {
   return `nodes/${node}/config`;
 }
 
-/** The options of any node, as this host has them. */
+/** Reads a node's options from this host's copy of the file. */
 export function readNodeConfig(world: PmxcfsWorld, host: string, node = host): NodeConfig {
   const entry = entryAt(runningPmxcfs(world, host)?.pmxcfs.database, nodeConfigPath(node));
   const lines = entry?.kind === 'file' ? entry.content.split('\n') : [];
@@ -24,7 +24,7 @@ export function readNodeConfig(world: PmxcfsWorld, host: string, node = host): N
   return { ...(notes.length > 0 ? { description: notes.join('\n') } : {}), ...Object.fromEntries(pairs) };
 }
 
-/** The file: notes as comments on top, then the options by name. */
+/** Formats the file: the description as comments, then the options sorted by name. */
 export function formatNodeConfig({ description = '', ...options }: NodeConfig): string {
   const notes = description === '' ? [] : description.split('\n');
   const lines = Object.entries(options)

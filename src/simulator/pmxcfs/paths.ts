@@ -1,7 +1,7 @@
 /** Where the cluster file system is mounted. */
 export const MOUNT_POINT = '/etc/pve';
 
-/** Links pmxcfs shows at the top, to the directory of the host that looks; their targets by host. */
+/** The symlinks at the top of /etc/pve, which point into the local node's directory. */
 const LOCAL_LINKS: Readonly<Record<string, (host: string) => string>> = {
   local: (host) => `nodes/${host}`,
   'qemu-server': (host) => `nodes/${host}/qemu-server`,
@@ -11,7 +11,7 @@ const LOCAL_LINKS: Readonly<Record<string, (host: string) => string>> = {
 
 export const LINK_NAMES: readonly string[] = Object.keys(LOCAL_LINKS);
 
-/** Does this absolute path lie in the cluster file system (the mount point itself included)? */
+/** Whether an absolute path is the mount point or below it. */
 export function isBelowMountPoint(path: string): boolean {
   return path === MOUNT_POINT || path.startsWith(`${MOUNT_POINT}/`);
 }
@@ -35,7 +35,7 @@ export function resolveLinks(host: string, path: string, followLast: boolean): s
   return slash < 0 ? target : target + path.slice(slash);
 }
 
-/** Everything in and below `priv` is for root alone. */
+/** Whether a path is in a `priv` directory, which only root can access. */
 export function isPrivate(path: string): boolean {
   return path === 'priv' || path.startsWith('priv/') || /^nodes\/[^/]+\/priv(\/|$)/.test(path);
 }

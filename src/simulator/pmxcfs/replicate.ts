@@ -1,4 +1,4 @@
-/** One change, carried out on every replica of the writer's partition in the same instant. */
+/** Commits a change to /etc/pve, simultaneously on every replica in the writer's partition. */
 import { whileCalm } from '../kernel/calm.ts';
 import type { Context } from '../kernel/types.ts';
 import { groupOf, nodeIdOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
@@ -33,8 +33,8 @@ function announce<W extends PmxcfsWorld>(
 }
 
 /**
- * Writes a file (creates it when absent). `text` is what was written, `content` the whole file afterwards. Gives the
- * file as it is now; replicas that are in step share it.
+ * Writes or creates a file. `text` is the part written, and `content` the whole file afterwards. Returns the new
+ * entry, which synchronised replicas share.
  */
 export function commitFile<W extends PmxcfsWorld>(
   ctx: Context<W>,

@@ -1,4 +1,7 @@
-/** The rules of the cluster file system: what it does when units, memberships and quorum change. */
+/**
+ * Registers the timers and event listeners of the pmxcfs subsystem, which reacts to changes of units, membership and
+ * quorum.
+ */
 
 import type { Room } from '../kernel/types.ts';
 import { failUnit } from '../os/units.ts';
@@ -22,12 +25,12 @@ import type { PmxcfsState, PmxcfsWorld } from './types.ts';
 
 const UNIT = 'pve-cluster';
 
-/** State of the room before any pve-cluster ran. */
+/** The subsystem's initial state, before pve-cluster has run on any host. */
 export function emptyPmxcfsState(): PmxcfsState {
   return { hosts: {}, isRefreshDue: false, corosyncNews: {} };
 }
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All of its state is in the World. */
 export function pmxcfsRoom<W extends PmxcfsWorld>(): Room<W> {
   return {
     name: 'pmxcfs',
@@ -51,7 +54,7 @@ export function pmxcfsRoom<W extends PmxcfsWorld>(): Room<W> {
     listeners: {
       'os.unit-started'(ctx, { host, data }) {
         if (host === undefined) return;
-        // pveproxy.service runs `pvecm updatecerts` first; during a boot pve-cluster has seen to it.
+        // pveproxy.service runs `pvecm updatecerts` first. During a boot, pve-cluster has already done so.
         if (data.unit === 'pveproxy' && ctx.world.os[host]?.boot === 'up') ensureBaseFiles(ctx, host);
         if (data.unit !== UNIT) return;
         if (startPmxcfs(ctx, host, data.pid)) provideBaseFiles(ctx, host);

@@ -1,4 +1,4 @@
-/** What the nodes tell each other for ssh: root's keys and the host keys of all nodes, below /etc/pve. */
+/** Shares each node's root key and SSH host key with the cluster through /etc/pve. */
 
 import type { Context } from '../kernel/types.ts';
 import { localText } from '../os/files/config-files.ts';
@@ -26,7 +26,10 @@ function mergeLines<W extends PmxcfsWorld>(
   if (text !== old) commitFile(ctx, host, path, text, text);
 }
 
-/** Restores root's key pair and the link to the shared list. Keys of a file in the link's place are kept. */
+/**
+ * Restores root's key pair and the symlink to the shared `authorized_keys`. If a regular file has replaced the link,
+ * its keys are merged.
+ */
 function mergeRootKeys<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   const read = (path: string) => localText(ctx.world, host, path)?.split('\n') ?? [];
   const identity = '/root/.ssh/id_rsa';
@@ -37,7 +40,10 @@ function mergeRootKeys<W extends PmxcfsWorld>(ctx: Context<W>, host: string): vo
   localFileSystem.symlink(ctx, host, '/etc/pve/priv/authorized_keys', AUTHORIZED_KEYS);
 }
 
-/** Enters this node's keys where they are missing; those of the others stay, also of nodes that are gone. A file for each node since 8.2. */
+/**
+ * Adds this node's keys to the shared files. Other nodes' keys are kept, even those of removed nodes. Since 8.2, each
+ * node also has its own host key file.
+ */
 export function mergeSshKeys<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   const address = hostAddress(ctx.world, host);
   const names = address === undefined ? [host] : [host, address];

@@ -1,4 +1,4 @@
-/** An attempt to log in over SSH that does not succeed at once, as the server logs it. */
+/** Logs failed SSH login attempts on the server. */
 import { isOnLink } from '../hardware/ipv4.ts';
 import type { Context } from '../kernel/types.ts';
 import type { LoginRefusal, SshClient } from '../os/events.ts';
@@ -17,7 +17,10 @@ const FIRST_CLIENT_PORT = 32_768;
 const CLIENT_PORTS = 14_116;
 const PORT_STRIDE = 7919;
 
-/** A new connection. Port and process id follow from the event count, so that logging changes no other number. */
+/**
+ * Describes a new connection. Port and pid are derived from the event count, so that logging does not affect the rest
+ * of the simulation.
+ */
 function newSshClient(world: PmxcfsWorld, server: string, user: string, address: string): SshClient {
   const count = world.kernel.nextEventSeq;
   const port = FIRST_CLIENT_PORT + 2 * ((count * PORT_STRIDE) % CLIENT_PORTS);
@@ -66,7 +69,7 @@ function keyRefusals(
   }));
 }
 
-/** The client hangs up because it does not trust the host key. */
+/** Logs that the client disconnected because it does not trust the host key. */
 export function logUntrustedHost<W extends PmxcfsWorld>(ctx: Context<W>, route: SshRoute): void {
   const client = newSshClient(ctx.world, route.server, '', clientAddress(ctx.world, route));
   logRefusals(ctx, route.server, client, [{ rule: 'closed' }]);

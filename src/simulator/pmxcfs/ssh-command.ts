@@ -1,4 +1,4 @@
-/** How Proxmox VE calls another node (`PVE::SSHInfo`), and why such a call fails. */
+/** The SSH command with which Proxmox VE calls another node (`PVE::SSHInfo`), and its errors. */
 
 import type { Context } from '../kernel/types.ts';
 import { hostKeys, isSshListening } from '../os/network/sshd.ts';
@@ -24,7 +24,7 @@ function pinnedKeyFile(world: PmxcfsWorld, host: string, node: string): string |
     : undefined;
 }
 
-/** The command as it stands in logs. */
+/** The command as it appears in logs. */
 export function sshCommand(
   world: PmxcfsWorld,
   host: string,
@@ -36,7 +36,10 @@ export function sshCommand(
   return `/usr/bin/ssh -e none -o 'BatchMode=yes' -o 'HostKeyAlias=${node}'${pinned} root@${address}`;
 }
 
-/** Tries that login. Returns what the command prints when it fails, which the other node logs too. */
+/**
+ * Attempts the login of `sshCommand`. On failure, returns the command's error output; a refused login is also logged
+ * on the other node.
+ */
 export function sshFailure<W extends PmxcfsWorld>(
   ctx: Context<W>,
   host: string,

@@ -88,7 +88,7 @@ export function offeredMethods(world: PmxcfsWorld, server: string): Method[] {
   return settings?.passwordauthentication?.[0] === 'yes' ? [...methods, 'password'] : methods;
 }
 
-/** The list in sshd_config that keeps root out when it comes from this client. */
+/** The refusal from an Allow or Deny list in sshd_config that blocks root from this client, if any. */
 export function listRefusal(world: PmxcfsWorld, client: string, server: string): LoginRefusal | undefined {
   const { allowusers = [], allowgroups = [], denyusers = [], denygroups = [] } = world.os[server]?.sshd ?? {};
   const isRoot = (pattern: string) => {

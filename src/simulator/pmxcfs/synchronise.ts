@@ -1,3 +1,4 @@
+/** Synchronises the pmxcfs replicas of a group after a membership change. */
 import type { Context } from '../kernel/types.ts';
 import { nodeIdOf, type RunningPmxcfs, runningPmxcfs } from './cluster-link.ts';
 import { mergeClusterLogs } from './cluster-log.ts';
@@ -20,8 +21,8 @@ export function memberName(world: PmxcfsWorld, { host, process }: RunningPmxcfs)
 }
 
 /**
- * Whose data base everybody takes: the one with the most changes, then the later last change, then the lower node
- * id (dcdb.c; the list comes by node id). The recording `p2-pmxcfs-split` shows the first rule.
+ * Elects the member whose database all others adopt: the highest version wins, then the latest change, then the
+ * lowest node id (dcdb.c; `group` is sorted by node id). The recording `p2-pmxcfs-split` shows the first rule.
  */
 function electLeader(group: readonly RunningPmxcfs[]): RunningPmxcfs | undefined {
   return group.reduce<RunningPmxcfs | undefined>((best, candidate) => {
@@ -32,7 +33,7 @@ function electLeader(group: readonly RunningPmxcfs[]): RunningPmxcfs | undefined
   }, undefined);
 }
 
-/** Makes all replicas of a group equal after its members changed; what the losers had written is gone. */
+/** Copies the leader's database to all other members. Changes that only they had are lost. */
 export function synchroniseGroup<W extends PmxcfsWorld>(ctx: Context<W>, hosts: readonly string[]): void {
   const group = hosts.flatMap((host) => runningPmxcfs(ctx.world, host) ?? []);
   const leader = electLeader(group);

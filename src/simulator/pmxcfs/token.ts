@@ -1,4 +1,7 @@
-/** Whether the token still goes round: a write to /etc/pve is delivered with it, and hangs while it is lost. */
+/**
+ * Models the effect of a lost Corosync token on /etc/pve: writes are delivered with the token, so they hang until it
+ * is back.
+ */
 import { canReachAddress } from '../hardware/reachability.ts';
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive } from '../os/units.ts';
@@ -13,7 +16,7 @@ function isReachable(world: PmxcfsWorld, host: string, member: ConfiguredNode | 
   return Object.values(member.addresses).some((address) => canReachAddress(world, host, address));
 }
 
-/** Is a member of this host's membership already gone, or looked for, and corosync has not yet formed a new one? */
+/** Whether a member is unreachable, or corosync is regrouping, and no new membership has formed yet. */
 export function isTokenLost(world: PmxcfsWorld, host: string): boolean {
   const ring = shownRing(world, host);
   if (ring === undefined || runningPmxcfs(world, host)?.process.isConnected !== true) return false;
@@ -30,7 +33,7 @@ export function isTokenLost(world: PmxcfsWorld, host: string): boolean {
   );
 }
 
-/** A write begins. True when it hangs: the caller waits until `isWriteHanging` is false and then writes. */
+/** Registers a write. Returns true if it hangs; the caller must then wait until `isWriteHanging` is false. */
 export function beginWrite<W extends PmxcfsWorld>(ctx: Context<W>, host: string): boolean {
   const running = runningPmxcfs(ctx.world, host);
   if (running === undefined || !isTokenLost(ctx.world, host)) return false;

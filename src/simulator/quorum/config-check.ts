@@ -1,4 +1,4 @@
-/** What corosync refuses in its configuration before it does anything (`corosync -t` says the same). */
+/** The configuration checks that corosync runs at start-up and for `corosync -t`. */
 
 import { parseIpv4 } from '../hardware/ipv4.ts';
 import { findAddress } from '../hardware/reachability.ts';
@@ -13,7 +13,9 @@ import type { ConfiguredNode, CorosyncConfig } from './types.ts';
 
 export const CONFIG_PATH = '/etc/corosync/corosync.conf';
 export const AUTHKEY_PATH = '/etc/corosync/authkey';
-/** Where corosync ends after an error in reading, and in validating, its configuration. */
+/**
+ * The source locations that corosync reports when it exits after an error in reading or validating its configuration.
+ */
 const READING = 'main.c:1417';
 export const VALIDATING = 'main.c:1445';
 
@@ -40,7 +42,7 @@ export type ConfigCheck =
       readonly error: string;
       readonly status: number;
       readonly isParserError: boolean;
-      /** Where corosync's source ends the program, as its last line tells. */
+      /** The source location in corosync's final log line. */
       readonly place: string;
       readonly subsystem?: string;
     };
@@ -52,7 +54,7 @@ function refuse(error: string, place: string, status = 8): ConfigRefusal {
   return { ok: false, error, status, isParserError: false, place };
 }
 
-/** The first complaint about votequorum's options, in corosync's words. */
+/** The first error in votequorum's options, in corosync's wording. */
 export function votequorumError(config: CorosyncConfig): string | undefined {
   const { device, nodes } = config;
   const votes = nodes.reduce((sum, node) => sum + node.votes, 0);
@@ -78,7 +80,7 @@ function resolveNode(world: OsWorld, host: string, node: ConfiguredNode): Config
   return { ...node, addresses: Object.fromEntries(links) };
 }
 
-/** The node this host is: its name is in the list, or one of its addresses. */
+/** This host's entry in the node list, matched by name or else by address. */
 function localNode(
   world: OsWorld,
   host: string,
@@ -138,7 +140,7 @@ export function checkConfig(
   return invalid ? refuse(invalid, VALIDATING) : { ok: true, config, root, nodeId: own.nodeId, authkey };
 }
 
-/** What only the running program finds: `corosync -t` accepts it. */
+/** Checks for errors that only a real start finds. `corosync -t` accepts them. */
 export function checkServices(root: ConfigSection, config: CorosyncConfig): ConfigRefusal | undefined {
   const provider = settingOf(mergedSection(root, 'quorum'), 'provider');
   if (provider !== undefined && provider !== 'corosync_votequorum') {

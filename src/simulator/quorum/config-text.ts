@@ -9,7 +9,7 @@ export interface ConfigSection {
 
 export type ConfigTree =
   | { readonly ok: true; readonly root: ConfigSection }
-  /** The line as corosync counts it, and what it says. */
+  /** A syntax error, with corosync's line number and message. */
   | { readonly ok: false; readonly line: number; readonly error: string };
 
 interface OpenSection {
@@ -29,7 +29,7 @@ function braceError(line: string): string | undefined {
   return isCrowded ? "Extra characters before or after closing bracket '}'" : undefined;
 }
 
-/** Reads the text into sections. What the keys mean is not looked at. */
+/** Parses the text into sections, without interpreting the keys. */
 export function parseConfigText(text: string): ConfigTree {
   const stack = [openSection('')];
   const lines = text.replace(/\n$/, '').split('\n');
@@ -76,7 +76,7 @@ export function sectionsOf(section: ConfigSection | undefined, name: string): re
   return section?.sections.filter((child) => child.name === name) ?? [];
 }
 
-/** Everything below the root sections of one name as one section: corosync merges repeated sections. */
+/** Merges all top-level sections of one name, as corosync does. */
 export function mergedSection(root: ConfigSection, name: string): ConfigSection {
   const parts = sectionsOf(root, name);
   return {
@@ -86,7 +86,7 @@ export function mergedSection(root: ConfigSection, name: string): ConfigSection 
   };
 }
 
-/** Writes a section as Proxmox VE does: keys and sections in alphabetical order, two blanks a level. */
+/** Formats a section as Proxmox VE does: keys and sections in alphabetical order, indented by two spaces per level. */
 export function formatSection(section: ConfigSection, indent = ''): string {
   const values = section.values.map(({ key, value }) => ({ key, text: `${indent}  ${key}: ${value}\n` }));
   const sections = section.sections.map((child) => ({

@@ -1,6 +1,6 @@
-/** What `corosync.conf` says, and what names a membership. */
+/** Types for the parsed `corosync.conf` and for ring ids. */
 
-/** `N.hex` of the tools: lowest node id of the membership and a counter. */
+/** Identifies a membership by its lowest node id and a counter. The tools print it as `N.hex`. */
 export interface RingId {
   readonly lowestNodeId: number;
   readonly counter: number;

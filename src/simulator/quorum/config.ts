@@ -1,4 +1,4 @@
-/** corosync.conf as data, and back into the text that Proxmox VE writes. */
+/** Parses corosync.conf, and formats it as Proxmox VE does. */
 import { invalidValue } from './config-keys.ts';
 import {
   type ConfigSection,
@@ -65,7 +65,7 @@ function readPriorities(totem: ConfigSection): Record<number, number> | undefine
   return given.length === 0 ? undefined : Object.fromEntries(given);
 }
 
-/** The meaning of a file whose grammar is right. What is missing gets corosync's default. */
+/** Converts the parsed sections to a configuration. Corosync's defaults apply to missing settings. */
 function readConfig(root: ConfigSection): CorosyncConfig {
   const totem = mergedSection(root, 'totem');
   const quorum = mergedSection(root, 'quorum');
@@ -94,7 +94,7 @@ function readConfig(root: ConfigSection): CorosyncConfig {
   };
 }
 
-/** Reads a corosync.conf. The error is corosync's own sentence for a file it cannot parse. */
+/** Parses a corosync.conf. Errors have corosync's own wording. */
 export function parseCorosyncConfig(text: string): ConfigResult {
   const tree = parseConfigText(text);
   if (!tree.ok) return { ok: false, error: `parser error: ${PATH}:${tree.line}: ${tree.error}` };

@@ -1,4 +1,7 @@
-/** What corosync and the QDevice tell: the other rooms listen, the log is written from it. */
+/**
+ * The events and timers of corosync and the QDevice. Other subsystems listen to the events, and the journal is
+ * rendered from them.
+ */
 import type { Ring } from './state.ts';
 import type { RingId } from './types.ts';
 
@@ -31,7 +34,10 @@ declare module '../kernel/types.ts' {
       links: readonly { linkNumber: number; address: string }[];
       peers: readonly number[];
     };
-    /** `leave`: said goodbye. `crash`: gone without a word. `config-version`: ended because others have a newer configuration. */
+    /**
+     * `leave`: a clean shutdown. `crash`: the process died. `config-version`: it exited because other nodes have a
+     * newer configuration.
+     */
     'quorum.corosync-ended': {
       pid: number;
       nodeId: number;
@@ -58,7 +64,7 @@ declare module '../kernel/types.ts' {
     'quorum.best-link': { pid: number; peerNodeId: number; bestLink?: number; priority?: number };
     'quorum.token-late': { pid: number; ms: number };
     'quorum.processor-failed': { pid: number; tokenMs: number; consensusMs: number };
-    /** A new membership was agreed on. `failed`: left without saying so. */
+    /** A new membership was formed. `failed` lists the nodes that left without a leave message. */
     'quorum.membership': {
       pid: number;
       ring: Ring;
@@ -67,8 +73,10 @@ declare module '../kernel/types.ts' {
       failed: readonly number[];
       waitsForDevice: boolean;
     };
-    /** Votes are exchanged; the tools show the new membership from now on. */
-    /** A new membership has agreed on its votes. `wasQuorate`: before. */
+    /**
+     * A new membership has exchanged its votes, and the tools show it from now on. `wasQuorate` is the previous
+     * state.
+     */
     'quorum.synchronized': {
       pid: number;
       ringId: RingId;
@@ -78,7 +86,7 @@ declare module '../kernel/types.ts' {
       votes: number;
       quorum: number;
     };
-    /** `isSyncing`: together with a new membership. */
+    /** `isSyncing`: the change is part of forming a new membership. */
     'quorum.gained': QuorumChange;
     'quorum.lost': QuorumChange;
     'quorum.waiting-for-all': { pid: number; votes: number; expectedVotes: number };
@@ -94,7 +102,7 @@ declare module '../kernel/types.ts' {
     'quorum.device-connected': { pid: number };
     'quorum.device-disconnected': { pid: number; reason: 'closed' | 'no-echo' };
     'quorum.device-unreachable': { pid: number; reason: 'refused' | 'timeout' | 'certificate' };
-    /** `votes`: what this node counts with the device, or without it. */
+    /** The QDevice's vote has changed. `votes` is this node's new total. */
     'quorum.device-vote': { pid: number; hasVote: boolean; votes: number; quorum: number };
     'quorum.device-lost': { pid: number };
     'quorum.qnetd-vote': { cluster: string; nodeId: number; vote: 'ack' | 'nack' };

@@ -1,4 +1,6 @@
-/** Join messages of totem: how nodes that gather agree on who is there. Rules of totemsrp in corosync 3.1. */
+/**
+ * Totem join messages, with which nodes in the gather phase agree on a membership. Follows totemsrp in corosync 3.1.
+ */
 import { isSameRing } from './rings.ts';
 import type { CorosyncProcess } from './state.ts';
 
@@ -14,17 +16,17 @@ function isSubset(part: readonly number[], whole: readonly number[]): boolean {
   return isEqual || part.every((nodeId) => whole.includes(nodeId));
 }
 
-/** Node ids a node would form a membership with, rising: those it has heard of and not given up. */
+/** The ids of the nodes that are known and not marked as failed, in ascending order. */
 export function candidatesOf({ procList, failedList }: Gatherer): number[] {
   return procList.filter((nodeId) => !failedList.includes(nodeId));
 }
 
-/** Candidates who never told of the same lists as this node. */
+/** The candidates that have not yet sent the same lists as this node. */
 export function silentOf(own: Gatherer): number[] {
   return candidatesOf(own).filter((nodeId) => nodeId !== own.nodeId && !own.agreedWith.includes(nodeId));
 }
 
-/** The node looks for a new membership, with what it has learned; whoever agreed with it has to do so again. */
+/** Enters the gather phase, merging `learned` into the node's lists. Earlier agreements are discarded. */
 export function enterGather(
   own: Gatherer,
   learned: { readonly present?: readonly number[]; readonly failed?: readonly number[] } = {},
@@ -35,22 +37,26 @@ export function enterGather(
   own.phase = 'gather';
 }
 
-/** Does a message tell something its receiver does not know, from somebody it still believes? */
+/** Whether a join message has new information and comes from a node that is not marked as failed. */
 function isNews(own: Gatherer, from: Gatherer): boolean {
   const isKnown = isSubset(from.procList, own.procList) && isSubset(from.failedList, own.failedList);
   return !isKnown && !own.failedList.includes(from.nodeId);
 }
 
 /**
- * Whom a message makes the receiver give up. Somebody who has given it up is given up in return; a mate of its ring is
- * believed; a stranger is not, so that nodes that were together stay together.
+ * The nodes that a join message makes the receiver mark as failed. A sender that lists the receiver as failed is
+ * marked in return. Otherwise its failed list is adopted only if it is in the same ring, so that existing rings stay
+ * together.
  */
 function failedBy(own: Gatherer, from: Gatherer): readonly number[] {
   if (from.failedList.includes(own.nodeId)) return [from.nodeId];
   return own.ring.members.includes(from.nodeId) ? from.failedList : [];
 }
 
-/** A member listens to nobody who has given it up, nor to what a member sent before this ring. */
+/**
+ * An operational node ignores joins that list it as failed or that a member sent before the current ring. During
+ * commit, all joins are ignored.
+ */
 function isIgnored(own: Gatherer, from: Gatherer): boolean {
   if (own.phase === 'gather') return false;
   if (own.phase === 'commit' || from.failedList.includes(own.nodeId)) return true;
@@ -58,15 +64,15 @@ function isIgnored(own: Gatherer, from: Gatherer): boolean {
 }
 
 /**
- * Makes the receiver wait on without learning anything: a stranger repeats what it is not believed. While this goes on
- * the receiver's own wait for consensus begins again and again.
+ * Whether a node from another ring keeps sending a failed list that the receiver does not adopt. Each such message
+ * restarts the receiver's consensus timeout.
  */
 export function isHeldUpBy(own: Gatherer, from: Gatherer): boolean {
   if (own.phase !== 'gather' || !isNews(own, from)) return false;
   return isSubset(from.procList, own.procList) && isSubset(failedBy(own, from), own.failedList);
 }
 
-/** A join message arrives. Gives whether the receiver has something new to tell. */
+/** Handles a join message. Returns whether the receiver now has to send a new one itself. */
 export function hearJoin(own: Gatherer, from: Gatherer): boolean {
   if (isIgnored(own, from) || isHeldUpBy(own, from)) return false;
   if (isNews(own, from)) {
@@ -84,7 +90,10 @@ export function hearJoin(own: Gatherer, from: Gatherer): boolean {
   return isMember;
 }
 
-/** Will this member leave its ring for what it hears: messages of another ring, or a join it does not ignore? */
+/**
+ * Whether an operational node leaves its ring because of `from`: either traffic from another ring or a join that it
+ * does not ignore.
+ */
 export function isDisturbedBy(own: Gatherer, from: Gatherer): boolean {
   if (from.phase === 'operational') return !isSameRing(own.ring, from.ring);
   return from.phase === 'gather' && !isIgnored(own, from);

@@ -1,4 +1,7 @@
-/** knet: each node finds out for itself which links to which peers work, a moment after they do or do not. */
+/**
+ * Simulates knet's link monitoring. Each node detects independently, after a delay, that a link to a peer has gone up
+ * or down.
+ */
 
 import type { Context } from '../kernel/types.ts';
 import type { CorosyncConfig } from './config-types.ts';
@@ -24,14 +27,17 @@ import {
 } from './timing.ts';
 import type { QuorumWorld } from './types.ts';
 
-/** Why links are looked at again: it decides how fast a dead one is found. */
+/** The reason for rechecking links. It determines how quickly a change is detected. */
 export type LinkCause = 'start' | 'leave' | 'crash' | 'network';
 
 function delayMs(ctx: Context<QuorumWorld>, spread: Spread): number {
   return ctx.randomInt('quorum.link', spread[0], spread[1]);
 }
 
-/** A peer whose port is closed answers so at once; one that cannot be heard is missed after a while. */
+/**
+ * The delay for detecting a dead link. A closed port is reported quickly; an unreachable peer is detected only by a
+ * timeout.
+ */
 function downSpread(ctx: Context<QuorumWorld>, own: Running, key: string, cause: LinkCause): Spread {
   const { peerNodeId, linkNumber } = parseLinkKey(key);
   const host = peerHost(ctx.world, own, peerNodeId, linkNumber);
@@ -70,7 +76,7 @@ function reconsiderLink(
   link.pending = { timerId, isUp: isSound };
 }
 
-/** Links to nodes that are not configured any more are gone without a word. */
+/** Removes the links that are no longer configured, without logging. */
 function forgetLinks(ctx: Context<QuorumWorld>, own: Running, kept: ReadonlySet<string>): void {
   for (const [key, link] of Object.entries(own.process.links)) {
     if (kept.has(key)) continue;
@@ -79,7 +85,7 @@ function forgetLinks(ctx: Context<QuorumWorld>, own: Running, kept: ReadonlySet<
   }
 }
 
-/** Something happened to a network or a process: every node will find out about its links in its own time. */
+/** Rechecks all links after a network or process change, and schedules each node's detection of the differences. */
 export function reconsiderLinks(ctx: Context<QuorumWorld>, cause: LinkCause): void {
   const running = runningProcesses(ctx.world);
   for (const own of running) {
@@ -121,7 +127,10 @@ export function reportBestLinks(ctx: Context<QuorumWorld>, own: Running, before:
   }
 }
 
-/** knet looks at all its links when one of them changes; one that came up in the same moment is overlooked again. */
+/**
+ * When a link changes, knet rescans all links and so finds those it had missed, unless they came up at that same
+ * instant.
+ */
 function noticeOverlooked({ process }: Running, changed: KnetLink, nowMs: number): void {
   if (!changed.isUp) delete changed.isOverlooked;
   for (const link of Object.values(process.links)) {
@@ -129,7 +138,7 @@ function noticeOverlooked({ process }: Running, changed: KnetLink, nowMs: number
   }
 }
 
-/** A node has found out that a link works, or does not. Gives whether it was news. */
+/** Applies and reports a detected link change. Returns false if the process or link no longer exists. */
 export function settleLink(
   ctx: Context<QuorumWorld>,
   payload: { host: string; pid: number; link: string; isUp: boolean },

@@ -1,4 +1,6 @@
-/** What corosync, its QDevice and qnetd write to the system log. Texts of corosync 3.1 and corosync-qdevice 3.0. */
+/**
+ * The journal lines of corosync, corosync-qdevice and qnetd, in the wording of corosync 3.1 and corosync-qdevice 3.0.
+ */
 import { type LogLine, type LogTable, PRIORITY } from '../os/log-line.ts';
 import './events.ts';
 import { DEVICE_SYNC_TIMEOUT_MS } from './timing.ts';

@@ -1,4 +1,4 @@
-/** Totem: nodes gather, agree on who is there and form a membership; again and again where they cannot agree. */
+/** The Totem membership protocol: nodes gather, reach consensus and form a ring, retrying as long as they disagree. */
 import type { Context } from '../kernel/types.ts';
 import { candidatesOf, enterGather, hearJoin, isDisturbedBy, isHeldUpBy, silentOf } from './join.ts';
 import {
@@ -28,13 +28,16 @@ import type { QuorumWorld } from './types.ts';
 /** Each membership raises the counter of the ring by this much. */
 const RING_STEP = 4;
 
-/** One moment in which nodes talk: who hears whom, who began or went on to gather, who has formed a membership. */
+/**
+ * One instantaneous exchange of messages: the connectivity, the nodes that entered or re-entered gather, and those
+ * that formed a ring.
+ */
 interface Talk extends Connections {
   readonly gathering: Set<CorosyncProcess>;
   readonly formed: Set<CorosyncProcess>;
 }
 
-/** Every node that gathers tells its lists to all who hear it, until nobody learns anything more. */
+/** Delivers the join messages of all gathering nodes to their peers until nothing changes. */
 function spreadJoins({ all, connected, gathering, formed }: Talk): void {
   const tell = (from: Running): boolean => {
     const listeners = all.filter((to) => to !== from && !formed.has(to.process) && connected(from, to));
@@ -74,8 +77,8 @@ function formRing(ctx: Context<QuorumWorld>, group: readonly Running[]): void {
 }
 
 /**
- * The token of a new membership does not get round. Whoever has seen it sends it again and again, until a token time is
- * over. Gives whether it came to somebody new.
+ * Handles a commit token that cannot complete its round. The nodes that it reached retransmit it until the token
+ * timeout. Returns whether it reached a new node.
  */
 function holdCommitToken(ctx: Context<QuorumWorld>, path: readonly Running[]): boolean {
   const reached = path.filter(({ process }) => process.phase === 'gather');
@@ -94,7 +97,7 @@ function maySendCommitToken({ process }: Running): boolean {
   return isLowest && (isAgreed || process.phase === 'commit');
 }
 
-/** The lowest of those who agree sends the token of the new membership round. Gives whether that changed anything. */
+/** The lowest node of each agreeing group sends the commit token. Returns whether that changed anything. */
 function sendCommitTokens(ctx: Context<QuorumWorld>, { all, connected, formed }: Talk): boolean {
   const send = (own: Running): boolean => {
     const candidates = candidatesOf(own.process);
@@ -117,7 +120,7 @@ function awaitConsensus(ctx: Context<QuorumWorld>, { host, process }: Running): 
   process.consensus = { timerId, atMs: ctx.nowMs + waitMs };
 }
 
-/** A new ring and its neighbours of other rings hear each other: it will not last. */
+/** Schedules a merge wherever a newly formed ring is in contact with nodes outside it. */
 function disturbRings(ctx: Context<QuorumWorld>, { all, connected, formed }: Talk): void {
   for (const own of all) {
     const { host, process } = own;
@@ -135,7 +138,10 @@ function disturbRings(ctx: Context<QuorumWorld>, { all, connected, formed }: Tal
   }
 }
 
-/** Nodes that gather, and all they draw into it, talk until they have agreed or wait for those who are silent. */
+/**
+ * Exchanges joins and commit tokens until every node involved has formed a ring or is waiting for its consensus
+ * timeout.
+ */
 export function exchangeJoins(ctx: Context<QuorumWorld>, gathering: readonly CorosyncProcess[]): void {
   const talk: Talk = { ...connectionsOf(ctx.world), gathering: new Set(gathering), formed: new Set() };
   do spreadJoins(talk);
@@ -147,7 +153,7 @@ export function exchangeJoins(ctx: Context<QuorumWorld>, gathering: readonly Cor
   reconsiderRings(ctx);
 }
 
-/** No token for the whole token time. */
+/** Handles the token timeout by entering the gather phase. */
 export function loseToken(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
@@ -165,7 +171,10 @@ export function loseToken(ctx: Context<QuorumWorld>, host: string, pid: number):
   exchangeJoins(ctx, [process]);
 }
 
-/** Those who gathered have waited long enough: whoever did not agree is given up. All whose time is over do so at once. */
+/**
+ * Handles the consensus timeout: marks the nodes that have not agreed as failed. All nodes whose timeout has expired
+ * do so together.
+ */
 export function reachConsensus(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   if (runningOn(ctx.world, host)?.process.pid !== pid) return;
   const { all, connected } = connectionsOf(ctx.world);
@@ -186,14 +195,14 @@ export function reachConsensus(ctx: Context<QuorumWorld>, host: string, pid: num
   );
 }
 
-/** How soon a node is heard by a neighbour it did not reach before: by what it or the neighbour repeats. */
+/** The delay until a newly reachable peer is noticed. It depends on which message either side is retransmitting. */
 function hearingSpread(own: Running, others: readonly Running[]): Spread {
   const phases = [own, ...others].map(({ process }) => process.phase);
   if (phases.includes('commit')) return tokenRepeatSpread(own.process.config);
   return own.process.phase === 'gather' ? JOIN_REPEAT : MERGE;
 }
 
-/** A link changed: whoever is on the other side and on another ring, or looked for, will be found soon. */
+/** After a link change, schedules a merge if this node reaches a peer that is not in a working ring with it. */
 export function lookForOthers(ctx: Context<QuorumWorld>, host: string): void {
   const own = runningOn(ctx.world, host);
   if (!own || own.process.mergeTimer !== undefined) return;
@@ -208,7 +217,7 @@ export function lookForOthers(ctx: Context<QuorumWorld>, host: string): void {
   own.process.mergeTimer = ctx.schedule(waitMs, 'quorum.merge', { host, pid: own.process.pid });
 }
 
-/** Nodes a member, or one that gathers, hears and does not know yet: those of other rings. */
+/** The reachable, operational nodes of other rings that are new to this node. */
 function strangersOf({ all, connected }: Connections, own: Running): number[] {
   const { phase, procList } = own.process;
   return all
@@ -218,7 +227,10 @@ function strangersOf({ all, connected }: Connections, own: Running): number[] {
     .filter((nodeId) => phase === 'operational' || !procList.includes(nodeId));
 }
 
-/** A node hears another ring, or that a member has left, or what others repeat: it looks for a new membership. */
+/**
+ * Handles the merge timer: the node enters the gather phase if it has found another ring or a member has left, and
+ * joins are exchanged.
+ */
 export function merge(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const connections = connectionsOf(ctx.world);
   const own = connections.all.find((node) => node.host === host);
@@ -232,7 +244,10 @@ export function merge(ctx: Context<QuorumWorld>, host: string, pid: number): voi
   exchangeJoins(ctx, hasNews ? [process] : []);
 }
 
-/** A member said goodbye: the others agree without it at once, unless somebody else is silent. */
+/**
+ * Handles a member's leave message. The others form a new membership almost at once, unless another node is
+ * unresponsive.
+ */
 export function releaseLeaver(ctx: Context<QuorumWorld>, mates: readonly Running[], nodeId: number): void {
   const waitMs = ctx.randomInt('quorum.merge', LEAVE[0], LEAVE[1]);
   for (const { host, process } of mates) {

@@ -1,4 +1,4 @@
-/** What an administrator asks corosync to do while it runs. */
+/** Administrative commands for a running corosync: set the expected votes, reload the configuration and kill a node. */
 
 import type { Context } from '../kernel/types.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
@@ -95,8 +95,8 @@ function reread(
 }
 
 /**
- * `corosync-cfgtool -R`: every member of this node's partition reads its own /etc/corosync/corosync.conf again. False
- * when corosync does not run here or refuses the file.
+ * `corosync-cfgtool -R`: every member of this node's partition rereads its own /etc/corosync/corosync.conf. Returns
+ * false if corosync is not running here or rejects the file.
  */
 export function reloadConfig(ctx: Context<QuorumWorld>, host: string): boolean {
   const own = runningOn(ctx.world, host);
@@ -120,7 +120,7 @@ export function reloadConfig(ctx: Context<QuorumWorld>, host: string): boolean {
   return changes.some(({ member, change }) => member.host === host && change !== undefined);
 }
 
-/** `corosync-cfgtool -k`: the corosync of a member ends with an error. False when there is no such member. */
+/** `corosync-cfgtool -k`: makes a member's corosync exit with an error. Returns false if there is no such member. */
 export function killNode(ctx: Context<QuorumWorld>, host: string, nodeId: number): boolean {
   const own = runningOn(ctx.world, host);
   const victim = own && circleOf(ctx.world, own).find((member) => member.process.nodeId === nodeId);

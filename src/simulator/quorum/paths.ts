@@ -1,4 +1,4 @@
-/** Which corosync processes can exchange packets at this moment, and over which link. */
+/** Determines which corosync processes can currently exchange packets, and over which links. */
 
 import { canReachAddress, findAddress, latencyMs } from '../hardware/reachability.ts';
 import { resolveName } from '../os/network/names.ts';
@@ -6,7 +6,7 @@ import type { CorosyncProcess, KnetLink } from './state.ts';
 import { tokenMs } from './timing.ts';
 import type { ConfiguredNode, QuorumWorld } from './types.ts';
 
-/** A running corosync and where it runs. */
+/** A running corosync process and its host. */
 export interface Running {
   readonly host: string;
   readonly process: CorosyncProcess;
@@ -35,7 +35,7 @@ function addressOf(own: Running, nodeId: number, link: number): string | undefin
   return configuredNode(own.process, nodeId)?.addresses[link];
 }
 
-/** Address of this node on a link, when one of its network cards has it. */
+/** This node's configured address for a link. */
 export function localAddress(own: Running, link: number): string | undefined {
   return addressOf(own, own.process.nodeId, link);
 }
@@ -46,12 +46,12 @@ export function peerHost(world: QuorumWorld, own: Running, nodeId: number, link:
   return address === undefined ? undefined : findAddress(world, address)?.host;
 }
 
-/** Does the token get round all nodes over this network before it counts as lost? */
+/** Whether the network's latency lets the token visit all nodes within the token timeout. */
 function isFastEnough(world: QuorumWorld, { process }: Running, network: string): boolean {
   return latencyMs(world, network) * process.config.nodes.length < tokenMs(process.config);
 }
 
-/** Do packets of this link get from one process to the other and back, readable for both? */
+/** Whether both processes agree on this link's addresses, and packets get through in both directions. */
 function isLinkSound(world: QuorumWorld, a: Running, b: Running, link: number): boolean {
   const addressA = addressOf(a, a.process.nodeId, link);
   const addressB = addressOf(a, b.process.nodeId, link);
@@ -65,7 +65,7 @@ function isLinkSound(world: QuorumWorld, a: Running, b: Running, link: number): 
   return canReachAddress(world, a.host, addressB) && isFastEnough(world, a, network);
 }
 
-/** Link numbers over which two processes can talk. Different keys cannot be read. */
+/** The numbers of the working links between two processes. There are none if their keys differ. */
 export function soundLinks(world: QuorumWorld, a: Running, b: Running): number[] {
   if (a.process.authkey !== b.process.authkey || a.process.nodeId === b.process.nodeId) return [];
   return a.process.config.linkNumbers.filter((link) => isLinkSound(world, a, b, link));
@@ -82,12 +82,12 @@ export function parseLinkKey(key: string): { readonly peerNodeId: number; readon
   return { peerNodeId, linkNumber };
 }
 
-/** Does knet send over this link, and take what comes over it? */
+/** Whether knet sends and accepts data over this link. */
 export function isUsable(link: KnetLink | undefined): boolean {
   return link?.isUp === true && link.isOverlooked !== true;
 }
 
-/** Do these two exchange packets: over a link that works, and that both know to work? */
+/** Whether two processes share a working link that both have detected as up. */
 export function areConnected(world: QuorumWorld, a: Running, b: Running): boolean {
   return soundLinks(world, a, b).some(
     (link) =>
@@ -96,14 +96,14 @@ export function areConnected(world: QuorumWorld, a: Running, b: Running): boolea
   );
 }
 
-/** Everyone who runs, and who hears whom, as it is at this moment. */
+/** A snapshot of the running processes and their connectivity. */
 export interface Connections {
   readonly all: readonly Running[];
-  /** Members of `all` only. */
+  /** Both arguments must be elements of `all`. */
   readonly connected: (a: Running, b: Running) => boolean;
 }
 
-/** Looks at every pair at most once. Not to be kept: it does not follow what changes. */
+/** Creates a snapshot that caches the result for each pair. Do not keep it across changes to the World. */
 export function connectionsOf(world: QuorumWorld): Connections {
   const all = runningProcesses(world);
   const known = new Map<Running, Map<Running, boolean>>(all.map((own) => [own, new Map()]));
@@ -118,7 +118,7 @@ export function connectionsOf(world: QuorumWorld): Connections {
   return { all, connected };
 }
 
-/** Is the host that runs qnetd reachable from here? `address` as the configuration names it. */
+/** The host that the configured qnetd address or name resolves to. It need not be reachable. */
 export function qnetdHost(world: QuorumWorld, host: string, address: string): string | undefined {
   const resolved = resolveName(world, host, address);
   return resolved === undefined ? undefined : findAddress(world, resolved)?.host;

@@ -1,4 +1,4 @@
-/** corosync.service: the process starts, joins, says goodbye, or is gone. */
+/** The lifecycle of the corosync process: start, join, clean shutdown and crash. */
 
 import type { Context } from '../kernel/types.ts';
 import { putFile } from '../os/files/put-file.ts';
@@ -17,7 +17,7 @@ import { cancelProcessTimers, reconsiderRings } from './token.ts';
 import type { CorosyncConfig, QuorumWorld } from './types.ts';
 import { startVotequorum } from './vote-settings.ts';
 
-/** Links and rings after anything happened to networks or processes. */
+/** Rechecks links and rings after a network or process change. */
 export function reconsider(ctx: Context<QuorumWorld>, cause: LinkCause): void {
   reconsiderLinks(ctx, cause);
   reconsiderRings(ctx);
@@ -55,13 +55,16 @@ function newProcess(nodeId: number, pid: number, config: CorosyncConfig, authkey
   };
 }
 
-/** Everything corosync wants to know before it can begin, or the first thing that is wrong. */
+/** Runs all start-up checks. Returns the configuration or the first error. */
 function prepare(world: QuorumWorld, host: string): ConfigCheck {
   const check = checkConfig(world, host);
   return (check.ok && checkServices(check.root, check.config)) || check;
 }
 
-/** systemd started corosync: it reads its configuration and answers a moment later, or ends with an error. */
+/**
+ * Starts corosync. It reads its configuration, and then either becomes ready after a short delay or exits with an
+ * error.
+ */
 export function startCorosync(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const start = prepare(ctx.world, host);
   const version = (ctx.world.os[host]?.packages.corosync ?? '').replace(/-.*/, '');
@@ -104,7 +107,7 @@ function removeProcess(ctx: Context<QuorumWorld>, host: string): CorosyncProcess
   return process;
 }
 
-/** A clean end: the members of the ring hear the goodbye and go on without this node at once. */
+/** Stops corosync cleanly. Its leave message lets the other members continue without waiting for a timeout. */
 export function leaveCluster(ctx: Context<QuorumWorld>, host: string): void {
   const own = runningOn(ctx.world, host);
   const mates = own ? ringMates(ctx.world, own) : [];
@@ -116,7 +119,7 @@ export function leaveCluster(ctx: Context<QuorumWorld>, host: string): void {
   reconsider(ctx, 'leave');
 }
 
-/** The process is gone without a word; the others notice that the token does not come back. */
+/** Removes a crashed corosync. The other members notice only when the token times out. */
 export function crashCorosync(ctx: Context<QuorumWorld>, host: string): void {
   const process = removeProcess(ctx, host);
   if (!process) return;
@@ -124,7 +127,7 @@ export function crashCorosync(ctx: Context<QuorumWorld>, host: string): void {
   reconsider(ctx, 'crash');
 }
 
-/** Members tell each other their config_version when they meet; those with an older file end themselves. */
+/** Exits corosync if another member of its new ring has a higher `config_version`. */
 export function endOutdated(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;

@@ -1,4 +1,4 @@
-/** Connections between corosync-qdevice and qnetd: they break, are missed, or can be made again. */
+/** Tracks the effect of network changes on the connections between corosync-qdevice and qnetd. */
 import type { Context } from '../kernel/types.ts';
 import { canReachQnetd } from './paths.ts';
 import { connectIn, draw, isServerReachable } from './qdevice.ts';
@@ -30,7 +30,7 @@ function reconsiderDevice(
   }
 }
 
-/** Something happened to networks or processes: connections break, are missed, or can be made again. */
+/** Rechecks every connection after a network or process change, and schedules its closing, timeout or reconnection. */
 export function reconsiderDevices(ctx: Context<QuorumWorld>): void {
   const { qdevices, qnetds } = ctx.world.quorum;
   let retryMs: number | undefined;

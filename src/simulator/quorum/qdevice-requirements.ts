@@ -1,4 +1,4 @@
-/** What corosync-qdevice needs: valid settings, and certificates from the authority of its qnetd. */
+/** The prerequisites of corosync-qdevice: valid settings, and certificates from the CA of its qnetd. */
 
 import { localText } from '../os/files/config-files.ts';
 import type { OsWorld } from '../os/types.ts';
@@ -20,7 +20,7 @@ function usesTls({ tls }: DeviceConfig): boolean {
   return !/^(off|no|0)$/.test(tls);
 }
 
-/** Why corosync-qdevice exits at its start. */
+/** The error with which corosync-qdevice exits at start-up, if any. */
 export function deviceStartError(world: OsWorld, host: string, device: DeviceConfig): string | undefined {
   const { tls, tieBreaker = 'lowest', algorithm, votes = 1 } = device;
   if (!/^(on|off|yes|no|0|1|required)$/.test(tls)) return 'quorum.device.net.tls value is not valid.';

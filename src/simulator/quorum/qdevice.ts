@@ -1,4 +1,7 @@
-/** corosync-qdevice: tells votequorum on its node whether qnetd gives this node's partition the vote. */
+/**
+ * Simulates corosync-qdevice, which reports its node's membership to qnetd and passes the resulting vote to
+ * votequorum.
+ */
 
 import { findAddress } from '../hardware/reachability.ts';
 import type { Context } from '../kernel/types.ts';
@@ -16,27 +19,27 @@ import { ownNode, totalVotes } from './votequorum.ts';
 
 const FIRST_PORT = 32_768;
 const LAST_PORT = 60_999;
-/** corosync is started in the same moment: qdevice waits for it. */
+/** The polling interval while corosync is still starting. */
 const WAIT_FOR_COROSYNC_MS = 200;
 
-/** Milliseconds from a spread, from the stream of the quorum device. */
+/** Draws a delay in milliseconds from a range, using the QDevice's random stream. */
 export function draw(ctx: Context<QuorumWorld>, spread: Spread): number {
   return ctx.randomInt('quorum.device', spread[0], spread[1]);
 }
 
-/** The qnetd this device is configured for, when its process runs. */
+/** The host of the configured qnetd, if qnetd is running there. */
 function serverOf(world: QuorumWorld, host: string, qdevice: QdeviceProcess): string | undefined {
   if ((qdevice.device.port ?? QNETD_PORT) !== QNETD_PORT) return undefined;
   const server = qnetdHost(world, host, qdevice.device.host);
   return server !== undefined && world.quorum.qnetds[server] ? server : undefined;
 }
 
-/** Does the server of this device run, and do packets get there and back? */
+/** Whether the configured qnetd is running and reachable. */
 export function isServerReachable(world: QuorumWorld, host: string, qdevice: QdeviceProcess): boolean {
   return serverOf(world, host, qdevice) !== undefined && canReachQnetd(world, host, qdevice.device.host);
 }
 
-/** systemd started corosync-qdevice: it registers with votequorum and connects to qnetd. */
+/** Starts corosync-qdevice, which then registers with votequorum and connects to qnetd. */
 export function startQdevice(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const starting = ctx.world.quorum.corosync[host];
   const device = starting?.config.device;
@@ -62,7 +65,7 @@ export function startQdevice(ctx: Context<QuorumWorld>, host: string, pid: numbe
   ctx.schedule(starting.isReady ? 0 : WAIT_FOR_COROSYNC_MS, 'quorum.device-start', { host, pid });
 }
 
-/** corosync answers: the device is registered and votes no until qnetd says otherwise. */
+/** Registers the device once corosync is ready. It casts no vote until qnetd grants one. */
 export function registerDevice(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const qdevice = ctx.world.quorum.qdevices[host];
   if (qdevice?.pid !== pid) return;
@@ -82,7 +85,7 @@ export function registerDevice(ctx: Context<QuorumWorld>, host: string, pid: num
   connectIn(ctx, host, qdevice, draw(ctx, DEVICE_CONNECT));
 }
 
-/** The next attempt to connect is made after this many milliseconds, unless one is due already. */
+/** Schedules a connection attempt, unless one is already scheduled. */
 export function connectIn(
   ctx: Context<QuorumWorld>,
   host: string,
@@ -93,7 +96,9 @@ export function connectIn(
   qdevice.connectTimer = ctx.schedule(waitMs, 'quorum.device-connect', { host, pid: qdevice.pid });
 }
 
-/** One attempt to connect to qnetd. After a failure the next one is made when there is something to find. */
+/**
+ * Attempts to connect to qnetd. After a failure, a retry is scheduled only when a later change finds qnetd reachable.
+ */
 export function connectDevice(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const qdevice = ctx.world.quorum.qdevices[host];
   if (qdevice?.pid !== pid || !qdevice.isRegistered) return;
@@ -135,21 +140,24 @@ function sendReport(ctx: Context<QuorumWorld>, host: string, qdevice: QdevicePro
   });
 }
 
-/** The membership or the configuration of this node is new: qnetd is told, or there is nobody to ask. */
+/** Schedules a report to qnetd after this node's membership or configuration has changed. */
 export function reportSoon(ctx: Context<QuorumWorld>, host: string): void {
   const qdevice = ctx.world.quorum.qdevices[host];
   if (!qdevice?.isRegistered) return;
   ctx.schedule(draw(ctx, DEVICE_REPORT), 'quorum.device-report', { host, pid: qdevice.pid });
 }
 
-/** Votes are exchanged: lms decides again, for only now all nodes of a partition have told of the same membership. */
+/**
+ * With lms, reports again after the vote exchange, because only then have all nodes of a partition reported the same
+ * membership.
+ */
 export function askAgain(ctx: Context<QuorumWorld>, host: string): void {
   if (ctx.world.quorum.qdevices[host]?.device.algorithm === 'lms') reportSoon(ctx, host);
 }
 
 /**
- * Tells qnetd of this node now, when there is a connection. Of a membership that is already given up the device does not
- * hear.
+ * Reports this node's membership to qnetd, or withdraws the vote if there is no connection. Does nothing while
+ * corosync is already forming the next membership.
  */
 export function report(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const qdevice = ctx.world.quorum.qdevices[host];
@@ -160,7 +168,7 @@ export function report(ctx: Context<QuorumWorld>, host: string, pid: number): vo
   else castVote(ctx, host, false);
 }
 
-/** qnetd's answer for the membership with this ring counter. An answer for an older one is of no use any more. */
+/** Handles qnetd's answer for the ring with this counter. Answers for older rings are ignored. */
 export function receiveAnswer(
   ctx: Context<QuorumWorld>,
   { host, pid, hasVote, counter }: { host: string; pid: number; hasVote: boolean; counter: number },
@@ -179,7 +187,7 @@ function stopWaiting(ctx: Context<QuorumWorld>, own: Running): void {
   if (own.process.isSyncing) finishSync(ctx, own);
 }
 
-/** The device calls votequorum: it is alive, and gives its votes to this node's partition or not. */
+/** Polls votequorum: marks the device as alive and sets whether it votes for this node's partition. */
 function castVote(ctx: Context<QuorumWorld>, host: string, hasVote: boolean): void {
   const own = runningOn(ctx.world, host);
   const qdevice = ctx.world.quorum.qdevices[host];
@@ -197,7 +205,7 @@ function castVote(ctx: Context<QuorumWorld>, host: string, hasVote: boolean): vo
   stopWaiting(ctx, own);
 }
 
-/** votequorum has not heard of its device for too long. */
+/** Marks the device as lost after it has not polled votequorum in time. */
 export function loseDevice(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
@@ -210,8 +218,8 @@ export function loseDevice(ctx: Context<QuorumWorld>, host: string, pid: number)
 }
 
 /**
- * The connection to qnetd is gone: no vote until it is back. The next attempt, `retryMs` later, may tell the log why it
- * is not.
+ * Handles a lost connection to qnetd: withdraws the vote and retries after `retryMs`. If that fails, the reason is
+ * logged.
  */
 export function disconnectDevice(
   ctx: Context<QuorumWorld>,
@@ -229,8 +237,8 @@ export function disconnectDevice(
 }
 
 /**
- * The process is gone. `clean`: it unregistered. Otherwise votequorum misses its calls after a while. Its connection is
- * closed by the kernel; when the host itself is gone, qnetd misses it.
+ * Removes the process. With `isClean` it unregisters; otherwise votequorum times out later. qnetd sees the connection
+ * close at once if the host is reachable, and times out if not.
  */
 export function endQdevice(
   ctx: Context<QuorumWorld>,

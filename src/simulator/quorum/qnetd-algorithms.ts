@@ -1,4 +1,4 @@
-/** Who gets the device's vote: the two algorithms of corosync-qnetd 3.0. Pure. */
+/** The vote algorithms of corosync-qnetd 3.0, ffsplit and lms, as pure functions. */
 import type { Ballot, QnetdClient, QnetdCluster, Ring } from './state.ts';
 
 function isSameRing(a: Ring, b: Ring): boolean {
@@ -48,8 +48,9 @@ function isBetter(cluster: QnetdCluster, client: QnetdClient, best: QnetdClient 
 }
 
 /**
- * Fifty-fifty split: the members of the partition that gets the vote. Larger than half; or half, and more of its nodes
- * see qnetd, or it had the vote before, or it has the tie-breaker node. Empty when no partition has half of the nodes.
+ * ffsplit (fifty-fifty split): returns the members of the partition that gets the vote. A partition with more than
+ * half of the nodes wins. Between halves, the criteria are more nodes connected to qnetd, then having had the vote,
+ * then the tie-breaker node. Empty if no partition has half of the nodes.
  */
 export function chooseHalf(cluster: QnetdCluster): readonly number[] {
   let best: QnetdClient | undefined;
@@ -71,7 +72,7 @@ function partitionsOf(clients: readonly QnetdClient[]): Partition[] {
   return partitions;
 }
 
-/** Is an active partition already there, of which this client, who never had an answer, is no part? */
+/** Whether this client has no recorded decision yet while another partition already has the vote. */
 function isNewcomer(clients: readonly QnetdClient[], client: QnetdClient): boolean {
   return (
     client.decided === undefined &&
@@ -80,9 +81,9 @@ function isNewcomer(clients: readonly QnetdClient[], client: QnetdClient): boole
 }
 
 /**
- * Last man standing: the answer for one client. The partition of which most nodes see qnetd gets the votes; when
- * several have most, that of the tie-breaker node, however large it is. `wait` while somebody of its partition, or who still
- * counts it to theirs, has told of another membership.
+ * lms (last man standing): the answer for one client. The partition with the most nodes connected to qnetd gets the
+ * votes. In a tie they go to the tie-breaker node's partition, whatever its size. Returns `wait` while a node in the
+ * client's ring, or one that still lists the client as a member, reports a different ring.
  */
 export function lastManBallot(cluster: QnetdCluster, client: QnetdClient): Ballot {
   const clients = clientsOf(cluster);

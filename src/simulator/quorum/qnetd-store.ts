@@ -5,7 +5,7 @@ import { putFile } from '../os/files/put-file.ts';
 import type { OsWorld } from '../os/types.ts';
 import { CERTIFICATES, QNETD_STORE } from './qdevice-requirements.ts';
 
-/** What `corosync-qnetd-certutil -i` prints (recorded with 3.0.3). */
+/** The output of `corosync-qnetd-certutil -i` (recorded with 3.0.3). */
 const CREATED =
   'Creating new key and cert db\npassword file contains no data\n' +
   `Creating new noise file ${QNETD_STORE}/noise.txt\nCreating new CA\n\n\n` +
@@ -17,7 +17,7 @@ const CREATED =
 
 /**
  * `corosync-qnetd-certutil -i`, which Debian's package runs when it is installed. Creates the database with a new
- * certificate authority and gives what the tool prints; undefined if the database exists.
+ * certificate authority and returns the tool's output, or undefined if the database already exists.
  */
 export function createQnetdStore<W extends OsWorld>(ctx: Context<W>, host: string): string | undefined {
   const { files = {} } = ctx.world.os[host] ?? {};

@@ -1,4 +1,7 @@
-/** corosync-qnetd: keeps what every connected node says of its partition, and answers with a vote or none. */
+/**
+ * Simulates corosync-qnetd, which tracks the membership that each connected node reports and grants or denies its
+ * vote.
+ */
 
 import type { Context } from '../kernel/types.ts';
 import { failStart } from '../os/unit-reports.ts';
@@ -8,7 +11,7 @@ import type { Ballot, QnetdClient, QnetdCluster } from './state.ts';
 import { DEVICE_ANSWER, LMS_RETRY_MS, QNETD_SILENCE } from './timing.ts';
 import type { DeviceConfig, QuorumWorld } from './types.ts';
 
-/** What a node sends when it connects and whenever its membership changes. */
+/** The message that a node sends when it connects and whenever its membership changes. */
 export interface Report
   extends Pick<
     QnetdClient,
@@ -28,7 +31,7 @@ function cancelTimers(ctx: Context<QuorumWorld>, { silenceTimer, retryTimer }: Q
   ctx.cancel(retryTimer);
 }
 
-/** The process is gone; what it knew is forgotten. */
+/** Removes the qnetd process and all its state. */
 export function endQnetd(ctx: Context<QuorumWorld>, host: string): void {
   const qnetd = ctx.world.quorum.qnetds[host];
   if (!qnetd) return;
@@ -57,8 +60,8 @@ function send(ctx: Context<QuorumWorld>, clusterName: string, client: QnetdClien
 }
 
 /**
- * Every connected node hears at once whether its partition has the vote, as soon as the picture is consistent. The one
- * that asked goes on to tell whether it is quorate, which is answered with "no change".
+ * ffsplit: once the reports are consistent, sends every connected node its vote. The requesting node then reports
+ * whether it is quorate, which is answered with "no change".
  */
 function decideHalves(
   ctx: Context<QuorumWorld>,
@@ -75,7 +78,7 @@ function decideHalves(
   }
 }
 
-/** lms answers one node at a time; one that has to wait is looked at again later, or when it tells something new. */
+/** lms: decides for one node. After `wait`, the decision is repeated on a timer or on the node's next report. */
 function decideLastMan(
   ctx: Context<QuorumWorld>,
   qnetd: string,
@@ -94,14 +97,14 @@ function decideLastMan(
   send(ctx, name, client, vote);
 }
 
-/** The time lms lets a node wait is over. */
+/** Repeats the lms decision for a node whose wait has expired. */
 export function retryLastMan(ctx: Context<QuorumWorld>, qnetd: string, name: string, nodeId: number): void {
   const cluster = ctx.world.quorum.qnetds[qnetd]?.clusters[name];
   const client = cluster?.clients[nodeId];
   if (cluster && client) decideLastMan(ctx, qnetd, name, cluster, client);
 }
 
-/** A node tells qnetd of itself and asks for its vote. */
+/** Stores a node's report and decides on its vote. */
 export function receiveReport(ctx: Context<QuorumWorld>, qnetdHost: string, report: Report): void {
   const qnetd = ctx.world.quorum.qnetds[qnetdHost];
   if (!qnetd) return;
@@ -125,7 +128,7 @@ export function receiveReport(ctx: Context<QuorumWorld>, qnetdHost: string, repo
   else decideHalves(ctx, clusterName, cluster, report.nodeId);
 }
 
-/** A node tells whether it is quorate, after votes were exchanged or when that changed; no vote depends on it. */
+/** Handles a node's quorum status, which it sends after a vote exchange or a change. No vote depends on it. */
 export function receiveQuorum(world: QuorumWorld, host: string): void {
   const clusters = Object.values(world.quorum.qnetds).flatMap((qnetd) => Object.values(qnetd.clusters));
   for (const client of clusters.flatMap((cluster) => Object.values(cluster.clients))) {
@@ -133,7 +136,7 @@ export function receiveQuorum(world: QuorumWorld, host: string): void {
   }
 }
 
-/** A node's connection is closed, by the node or (`isSilent`) because nothing is heard of it. The others may get the vote now. */
+/** Removes a client that has disconnected or, with `isSilent`, timed out. Then decides again for the remaining ones. */
 export function dropClient(
   ctx: Context<QuorumWorld>,
   qnetdHost: string,
@@ -159,7 +162,7 @@ export function dropClient(
   }
 }
 
-/** qnetd hears nothing of a node any more, or hears it again before it gave it up. */
+/** Starts the timeout of a client that has become unreachable, or cancels it if the client is back. */
 export function watchSilence(
   ctx: Context<QuorumWorld>,
   qnetd: string,

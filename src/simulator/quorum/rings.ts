@@ -1,4 +1,4 @@
-/** Rings: who passes the token to whom, and does it get round. */
+/** Traces the token's path through a Totem ring, to check whether the ring is intact. */
 import { areConnected, type Running, runningProcesses } from './paths.ts';
 import type { Ring } from './state.ts';
 import type { QuorumWorld } from './types.ts';
@@ -13,8 +13,8 @@ export function areTogether(a: Running, b: Running): boolean {
 }
 
 /**
- * The nodes the token visits from `first` on, by node id, until it is back or does not arrive. `isComplete`: it is back.
- * Only neighbours have to hear each other: what a member misses, another one sends again.
+ * The nodes that the token visits, in node id order from `first`. `isComplete` means that it returns to `first`. Only
+ * neighbours need a connection, because other members retransmit missed messages.
  */
 export function walkRing(
   first: Running,
@@ -34,7 +34,7 @@ export function walkRing(
   return { path, isComplete: last === first || connected(last, first) };
 }
 
-/** Does the token of this node's ring get round? Whoever looks for a new membership does not pass it on. */
+/** Whether the token can circulate in this node's ring. A node that is forming a new membership does not forward it. */
 export function isRingWhole(
   own: Running,
   nodes: readonly Running[],
@@ -45,7 +45,7 @@ export function isRingWhole(
   return walkRing(own, own.process.ring.members, mates, connected).isComplete;
 }
 
-/** The other running members of a process's ring that hear what it tells. */
+/** The other running members of a process's ring that receive its messages. */
 export function ringMates(world: QuorumWorld, own: Running): Running[] {
   const { ring, nodeId } = own.process;
   const mates = runningProcesses(world).filter(

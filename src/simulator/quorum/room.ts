@@ -1,4 +1,4 @@
-/** The rules of corosync, votequorum and the QDevice. */
+/** Registers the timers and event listeners of the quorum subsystem: corosync, votequorum and the QDevice. */
 
 import type { Context, RoomFactory } from '../kernel/types.ts';
 import { failUnit } from '../os/units.ts';
@@ -47,7 +47,10 @@ function startProcess(ctx: Context<QuorumWorld>, host: string, unit: string, pid
   reconsiderDevices(ctx);
 }
 
-/** A QDevice cannot live without its corosync; it ends with an error when that goes without a word. */
+/**
+ * Handles the end of a unit's process. corosync-qdevice depends on corosync, and fails if it is still running when
+ * corosync ends.
+ */
 function endProcess(ctx: Context<QuorumWorld>, host: string, unit: string, isClean: boolean): void {
   if (unit === 'corosync') {
     if (isClean) leaveCluster(ctx, host);

@@ -1,8 +1,8 @@
-/** What the processes of this room keep between two instants. */
+/** The state of all corosync, corosync-qdevice and qnetd processes in the World. */
 import type { CorosyncConfig, DeviceConfig, RingId } from './config-types.ts';
 
 export interface QuorumState {
-  /** Host → what its corosync process keeps; absent while corosync does not run. */
+  /** Host → its corosync process; absent while corosync is not running. */
   corosync: Record<string, CorosyncProcess>;
   /** Host → highest ring counter it knows (`/var/lib/corosync/ringid_N`): survives restarts and power loss. */
   ringCounters: Record<string, number>;
@@ -12,9 +12,9 @@ export interface QuorumState {
   qnetds: Record<string, QnetdProcess>;
 }
 
-/** Members that pass the token to each other, and the number of this agreement. */
+/** A Totem ring: its id and the members that pass the token to each other. */
 export interface Ring extends RingId {
-  /** Rising. */
+  /** Node ids in ascending order. */
   readonly members: readonly number[];
 }
 
@@ -31,7 +31,7 @@ export interface KnetLink {
   isOverlooked?: boolean;
 }
 
-/** What a node tells the others of itself, and what it knows of each of them. */
+/** A node's voting status, as it is exchanged between members. */
 export interface VoteNode {
   isMember: boolean;
   votes: number;
@@ -43,10 +43,10 @@ export interface VoteNode {
   hasDeviceVote: boolean;
 }
 
-/** Votequorum of one node: counts votes by its own knowledge. */
+/** The votequorum state of one node. Each node counts votes independently. */
 export interface Votequorum {
   readonly nodeId: number;
-  /** Node id → what is known of it; this node included. */
+  /** The last known status of each node, including this one, by node id. */
   nodes: Record<number, VoteNode>;
   /** Votes the quorum device has by configuration. */
   deviceVotes: number;
@@ -54,15 +54,18 @@ export interface Votequorum {
   isQuorate: boolean;
   twoNode: boolean;
   readonly waitForAll: boolean;
-  /** Under wait_for_all: no quorum before everyone was seen. Told to the others as `VoteNode.isWaitingForAll`. */
+  /**
+   * With wait_for_all, there is no quorum until all nodes have been seen. Sent to the others as
+   * `VoteNode.isWaitingForAll`.
+   */
   isWaitingForAll: boolean;
   lastManStanding: boolean;
   readonly lastManStandingWindowMs: number;
   tieBreaker: TieBreaker;
-  /** Lowest and highest member when this node was quorate last; absent before the first time. */
+  /** The lowest and highest member ids when this node was last quorate; absent until then. */
   lowestNodeId?: number;
   highestNodeId?: number;
-  /** Expected votes as configured or set by hand last. */
+  /** The expected votes as last configured or set manually. */
   expectedVotesBarrier: number;
   ringMembers: readonly number[];
   previousRingMembers: readonly number[];
@@ -74,23 +77,26 @@ export interface CorosyncProcess {
   readonly nodeId: number;
   readonly pid: number;
   config: CorosyncConfig;
-  /** Cipher, hash and key it has read. */
+  /** The cipher, hash and key in use. */
   authkey: string;
   /** config_version is compared once, in the first membership with other nodes; absent before that. */
   versionCheck?: 'passed' | 'outdated';
   /** False during the first tenths of a second: the tools get no answer yet. */
   isReady: boolean;
-  /** `gather`: a new membership is being agreed on. `commit`: it is agreed, and the token of it is under way. */
+  /**
+   * `gather`: the nodes are negotiating a new membership. `commit`: they have agreed, and the commit token is
+   * circulating.
+   */
   phase: 'operational' | 'gather' | 'commit';
   ring: Ring;
-  /** Node ids it has heard of and those of them it has given up (rising), as its join messages tell. */
+  /** The lists in this node's join messages: all known node ids, and those considered failed, in ascending order. */
   procList: readonly number[];
   failedList: readonly number[];
-  /** Who told of the same two lists since they changed last. */
+  /** The nodes that have sent the same two lists since these last changed. */
   agreedWith: readonly number[];
   /** `peer node id:link number` → link. */
   links: Record<string, KnetLink>;
-  /** Timers under way. */
+  /** The ids of pending timers. */
   tokenLateTimer?: number;
   tokenTimer?: number;
   consensus?: { readonly timerId: number; readonly atMs: number };
@@ -100,15 +106,15 @@ export interface CorosyncProcess {
   votequorum: Votequorum;
   /** Is the state of the new membership still being exchanged? */
   isSyncing: boolean;
-  /** Does that exchange wait for the quorum device? */
+  /** Whether the state exchange is waiting for the quorum device. */
   isWaitingForDevice: boolean;
-  /** What the quorum service tells: the last membership whose exchange was completed. */
+  /** The state that the quorum service reports: the last membership whose exchange was completed. */
   shown: { ring: Ring; isQuorate: boolean };
-  /** Members that said goodbye since the last membership. */
+  /** The members that have sent a leave message since the last membership. */
   leaving: readonly number[];
-  /** The event that told of the lost token, until there is a new membership. */
+  /** The `seq` of the event that reported the token loss. Cleared when a new membership forms. */
   failureSeq?: number;
-  /** The event that told of the membership on whose votes the nodes agree. */
+  /** The `seq` of the latest `quorum.membership` event. */
   membershipSeq?: number;
   /** How often each node joined since this process started. */
   joinCounts: Record<number, number>;
@@ -121,12 +127,12 @@ export interface QdeviceProcess {
   connection: 'connecting' | 'connected' | 'failed';
   /** Source port of the connection. */
   port: number;
-  /** Counter of the ring it was told of last: votequorum takes no vote for an older one. */
+  /** The counter of the latest ring that the device knows. Votequorum accepts no vote for an outdated ring. */
   ringCounter: number;
   connectTimer?: number;
-  /** When it began the first attempt to connect that was in vain. */
+  /** The time of the first failed connection attempt. */
   attemptedAtMs: number;
-  /** Do its packets to qnetd get lost? */
+  /** Whether packets to qnetd are dropped, as opposed to refused. */
   isUnanswered: boolean;
   /** Runs while qnetd does not answer. */
   echoTimer?: number;
@@ -143,17 +149,17 @@ export interface QnetdClient {
   configVersion: number;
   configuredNodeIds: readonly number[];
   ring: Ring;
-  /** What it was answered last; absent before the first answer. */
+  /** The last answer sent to the client; absent before the first. */
   vote?: Ballot;
-  /** Was that sent without being asked, and has it asked nothing since? */
+  /** Whether that answer was unsolicited, and the client has sent no request since. */
   isVotePushed: boolean;
-  /** When the last answer arrives there: answers keep their order. */
+  /** The arrival time of the last answer, used to keep answers in order. */
   answeredAtMs: number;
-  /** The last lms decision that counts for newcomers. */
+  /** The last lms decision. While it is absent, lms treats the client as newly joined. */
   decided?: 'ack' | 'nack';
-  /** Runs while lms lets it wait. */
+  /** Runs after lms has answered `wait`. */
   retryTimer?: number;
-  /** Runs while nothing is heard of it. */
+  /** Runs while the client is unreachable. */
   silenceTimer?: number;
 }
 

@@ -1,4 +1,7 @@
-/** After a new membership: votes are exchanged, the device is asked, then the tools show the new state. */
+/**
+ * The synchronisation after a new membership: nodes exchange votes and wait for the QDevice, and then the new state
+ * is published.
+ */
 import type { Context } from '../kernel/types.ts';
 import { type Running, runningOn } from './paths.ts';
 import { ringMates } from './rings.ts';
@@ -31,14 +34,14 @@ function receive(process: CorosyncProcess, message: VoteMessage): void {
   receiveDeviceVotes(process.votequorum, message.info.nodeId, message.deviceVotes);
 }
 
-/** Gives the number of the event. */
+/** Emits `quorum.gained` or `quorum.lost` and returns the event's `seq`. */
 function tellQuorum(ctx: Context<QuorumWorld>, { host, process }: Running, isSyncing: boolean): number {
   const { pid, shown, votequorum: vq } = process;
   const data = { pid, members: shown.ring.members, isSyncing, votes: totalVotes(vq), quorum: vq.quorum };
   return ctx.emit(vq.isQuorate ? 'quorum.gained' : 'quorum.lost', data, host);
 }
 
-/** Tells the quorum service's listeners when quorum changed and no exchange is under way. */
+/** Publishes a change of quorum, unless a synchronisation is in progress. */
 export function publishQuorum(ctx: Context<QuorumWorld>, { host, process }: Running): void {
   const { isQuorate } = process.votequorum;
   if (process.isSyncing || process.shown.isQuorate === isQuorate) return;
@@ -46,12 +49,12 @@ export function publishQuorum(ctx: Context<QuorumWorld>, { host, process }: Runn
   tellQuorum(ctx, { host, process }, false);
 }
 
-/** Everyone on this ring who can be heard, this node included, by node id. */
+/** The reachable members of this node's ring, including itself, sorted by node id. */
 export function circleOf(world: QuorumWorld, own: Running): Running[] {
   return [own, ...ringMates(world, own)].sort((a, b) => a.process.nodeId - b.process.nodeId);
 }
 
-/** A node tells all members of its ring what it is now. */
+/** Sends a node's voting status to all members of its ring. */
 export function announce(ctx: Context<QuorumWorld>, own: Running): void {
   const message = voteMessage(own);
   for (const member of circleOf(ctx.world, own)) {
@@ -67,7 +70,7 @@ function startWindow(ctx: Context<QuorumWorld>, { host, process }: Running): voi
   process.lastManStandingTimer = ctx.schedule(lastManStandingWindowMs, 'quorum.last-man-standing', payload);
 }
 
-/** The time to lose one more node without losing quorum is over. */
+/** Ends the last-man-standing window and recalculates the expected votes. */
 export function endWindow(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const own = runningOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
@@ -106,7 +109,7 @@ function enter(ctx: Context<QuorumWorld>, own: Running, ring: Ring): void {
   );
 }
 
-/** A membership was agreed on by these nodes. They exchange their votes and wait for their devices. */
+/** Starts the synchronisation of a new ring. Its nodes exchange their votes and wait for their QDevices. */
 export function beginSync(ctx: Context<QuorumWorld>, group: readonly Running[], ring: Ring): void {
   for (const own of group) enter(ctx, own, ring);
   const newest = Math.max(...group.map(({ process }) => process.config.configVersion));
@@ -141,8 +144,8 @@ function complete(ctx: Context<QuorumWorld>, own: Running): void {
 }
 
 /**
- * Ends the exchange for all members of a ring when none of them waits any more. Where a new membership is looked for
- * again it is given up; the next one begins another.
+ * Completes the synchronisation for all members once none of them is waiting. It is abandoned if a member is already
+ * forming the next membership, which starts its own.
  */
 export function finishSync(ctx: Context<QuorumWorld>, own: Running): void {
   const circle = circleOf(ctx.world, own);

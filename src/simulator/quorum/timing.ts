@@ -1,5 +1,6 @@
 /**
- * How long corosync takes. Formulas of corosync.conf(5); spreads measured on corosync 3.1.7 with one to five nodes.
+ * Corosync's timeouts and delays. The formulas are from corosync.conf(5); the ranges were measured on corosync 3.1.7
+ * with one to five nodes.
  */
 import type { CorosyncConfig } from './types.ts';
 
@@ -17,7 +18,7 @@ export function tokenMs(config: CorosyncConfig): number {
   return base + Math.max(0, config.nodes.length - MORE_THAN) * perNode;
 }
 
-/** Milliseconds the members wait for each other before they agree without those who are silent. */
+/** The consensus timeout, after which a membership is formed without the unresponsive nodes. */
 export function consensusMs(config: CorosyncConfig): number {
   return config.consensusMs ?? Math.round(tokenMs(config) * 1.2);
 }
@@ -30,77 +31,79 @@ export function tokenWarningMs(config: CorosyncConfig): number {
 /** The last token was seen this long before the failure. */
 export const TOKEN_AGE: Spread = [100, 300];
 
-/** From the start of the process until it answers: reading the configuration, loading services, knet. */
+/**
+ * The time from process start until corosync is ready: reading the configuration, loading services and starting knet.
+ */
 export const START_UP: Spread = [350, 480];
 
-/** knet finds a link dead: the peer's port answers the next ping "unreachable". */
+/** The time until knet marks the link to a crashed peer as down: the next ping gets "port unreachable". */
 export function linkCrashSpread(config: CorosyncConfig): Spread {
   return [Math.round(tokenMs(config) * 0.03), Math.round(tokenMs(config) * 0.3)];
 }
 
-/** The same while join messages go there: one every 50 ms is answered in that way. */
+/** The link-down delay in the gather phase, in which a join message gets "port unreachable" every 50 ms. */
 export const LINK_DOWN_WHILE_GATHERING: Spread = [20, 100];
 
-/** The same when the peer said goodbye. */
+/** The link-down delay after the peer has shut down cleanly. */
 export const LINK_DOWN_AFTER_LEAVE: Spread = [810, 1700];
 
-/** knet finds a link dead over which nothing comes any more: its pings are paced by the token time. */
+/** The link-down delay when packets are dropped. knet's ping interval depends on the token timeout. */
 export function linkCutSpread(config: CorosyncConfig): Spread {
   return [Math.round(tokenMs(config) * 0.32), Math.round(tokenMs(config) * 0.5)];
 }
 
-/** knet finds a link to a process alive that has just started: the second answer of one ping each quarter of the token time. */
+/** The link-up delay for a newly started peer: knet needs two replies, and pings every quarter of the token timeout. */
 export function linkStartSpread(config: CorosyncConfig): Spread {
   return [Math.round(tokenMs(config) * 0.54), Math.round(tokenMs(config) * 0.66)];
 }
 
-/** knet finds a link alive: a part of the token time, for its pings are paced by it. */
+/** The link-up delay for a restored link. knet's ping interval depends on the token timeout. */
 export function linkUpSpread(config: CorosyncConfig): Spread {
   return [Math.round(tokenMs(config) * 0.6), Math.round(tokenMs(config) * 0.82)];
 }
 
-/** A token that is not answered is sent again four times before it counts as lost. */
+/** The delay until the next token retransmission. A token is retransmitted four times before it counts as lost. */
 export function tokenRepeatSpread(config: CorosyncConfig): Spread {
   return [1, Math.round(tokenMs(config) / 4.2)];
 }
 
-/** From the first packet between two rings until they are one. */
+/** The time from the first packet between two rings until they have merged. */
 export const MERGE: Spread = [150, 450];
 
 /** A node that looks for a membership repeats its join message every 50 ms. */
 export const JOIN_REPEAT: Spread = [1, 50];
 
-/** A new ring exchanges its state at once; a neighbour of another ring hears that. */
+/** The time until a node of another ring notices a new ring, which starts its state exchange at once. */
 export const STRANGER: Spread = [2, 4];
 
-/** A goodbye is answered with a new membership. */
+/** The time from a leave message to the new membership. */
 export const LEAVE: Spread = [10, 30];
 
-/** Members have told each other their config_version; one with an older file ends itself. */
+/** The time until members have compared their `config_version` and a node with an older one exits. */
 export const VERSION_CHECK_MS = 2;
 
-/** Right after a link came up, knet has not found out the packet size yet. */
+/** The time that knet needs to discover the MTU after a link comes up. */
 export const MTU_DISCOVERY_MS = 1000;
 
 /** corosync waits for its device this long when a membership is new (`quorum.device.sync_timeout`). */
 export const DEVICE_SYNC_TIMEOUT_MS = 30_000;
-/** A device that does not call counts as lost after 10 s; it calls every 5 s. */
+/** The time until votequorum notices a dead device, which polls every 5 s and counts as lost after 10 s. */
 export const DEVICE_LOST: Spread = [5_000, 10_000];
 export const DEVICE_CONNECT: Spread = [40, 140];
 export const DEVICE_REPORT: Spread = [5, 40];
 export const DEVICE_ANSWER: Spread = [10, 250];
 export const DEVICE_CLOSED_MS = 8;
-/** From the loss of the connection until the first attempt to have it back. */
+/** The time from losing the connection to qnetd until the first reconnection attempt. */
 export const DEVICE_RETRY: Spread = [2_000, 2_500];
 
-/** An attempt to connect is given up after so long, and the next one is made. */
+/** The timeout of a connection attempt, after which the next one starts. */
 const DEVICE_ATTEMPT_MS = 8_000;
-/** TCP asks again for a connection when nothing answers: moments after the beginning of an attempt. */
+/** The times at which TCP sends an unanswered SYN, relative to the start of the attempt. */
 const TCP_REPEATS_MS = [0, 1_000, 3_000, 7_000];
 
 /**
- * Milliseconds until a device asks qnetd for a connection again, `sinceMs` after an attempt in vain. `isUnanswered`: its
- * packets are lost, so TCP repeats them; a closed port ends the attempt at once.
+ * The time until a QDevice next tries to connect, `sinceMs` after a failed attempt. With `isUnanswered`, packets are
+ * dropped and TCP retransmits them; otherwise the closed port ends the attempt at once.
  */
 export function nextAttemptMs(sinceMs: number, isUnanswered: boolean): number {
   const passedMs = sinceMs % DEVICE_ATTEMPT_MS;
@@ -109,9 +112,9 @@ export function nextAttemptMs(sinceMs: number, isUnanswered: boolean): number {
 }
 
 const HEARTBEAT_MS = 8_000;
-/** lms looks again at a node it let wait after a quarter of the heartbeat interval (qnetd-client-algo-timer.c). */
+/** lms reconsiders a waiting node after a quarter of the heartbeat interval (qnetd-client-algo-timer.c). */
 export const LMS_RETRY_MS = HEARTBEAT_MS / 4;
-/** No answer to the heartbeat. */
+/** The time until the QDevice disconnects because its heartbeat gets no reply. */
 export const DEVICE_NO_ECHO: Spread = [11_000, 12_000];
-/** qnetd gives up a node of which it hears nothing. */
+/** The time until qnetd drops an unresponsive client. */
 export const QNETD_SILENCE: Spread = [9_100, 10_100];

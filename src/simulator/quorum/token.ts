@@ -1,4 +1,4 @@
-/** The token of a ring: while it gets round nothing has to be done, where it stops its loss will be noticed. */
+/** The token timers of a ring. They run only while the ring is broken, so a healthy ring causes no events. */
 import type { Context } from '../kernel/types.ts';
 import { connectionsOf, type Running } from './paths.ts';
 import { isRingWhole } from './rings.ts';
@@ -13,7 +13,7 @@ function cancelTokenTimers(ctx: Context<QuorumWorld>, process: CorosyncProcess):
   delete process.tokenTimer;
 }
 
-/** Nothing of the membership this process has or looks for is waited for any more. */
+/** Cancels the token, consensus and merge timers of a process. */
 export function cancelRingTimers(ctx: Context<QuorumWorld>, process: CorosyncProcess): void {
   cancelTokenTimers(ctx, process);
   ctx.cancel(process.consensus?.timerId);
@@ -22,7 +22,7 @@ export function cancelRingTimers(ctx: Context<QuorumWorld>, process: CorosyncPro
   delete process.mergeTimer;
 }
 
-/** The process ends: nothing of it may happen later. */
+/** Cancels all timers of a process that is ending. */
 export function cancelProcessTimers(ctx: Context<QuorumWorld>, process: CorosyncProcess): void {
   cancelRingTimers(ctx, process);
   ctx.cancel(process.lastManStandingTimer);
@@ -30,7 +30,7 @@ export function cancelProcessTimers(ctx: Context<QuorumWorld>, process: Corosync
   for (const link of Object.values(process.links)) ctx.cancel(link.pending?.timerId);
 }
 
-/** The node saw the token `ageMs` ago and waits for it. */
+/** Starts the token warning and timeout timers for a node that last saw the token `ageMs` ago. */
 export function awaitToken(ctx: Context<QuorumWorld>, { host, process }: Running, ageMs: number): void {
   const { pid, config } = process;
   const warnMs = tokenWarningMs(config);
@@ -43,7 +43,7 @@ export function awaitToken(ctx: Context<QuorumWorld>, { host, process }: Running
   process.tokenTimer = ctx.schedule(Math.max(0, tokenMs(config) - ageMs), 'quorum.token-lost', { host, pid });
 }
 
-/** Looks at every ring: where the token stops, its loss will be noticed; where it goes round again, it will not. */
+/** Starts the token timers in broken rings and cancels them in intact ones. */
 export function reconsiderRings(ctx: Context<QuorumWorld>): void {
   const { all, connected } = connectionsOf(ctx.world);
   const ages = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** What corosync 3.1 rejects in a configuration that parses. */
+/** The semantic checks that corosync 3.1 applies to a syntactically valid configuration. */
 
 import { numberSetting } from './config.ts';
 import type { ConfigSection } from './config-text.ts';
@@ -9,7 +9,7 @@ import { consensusMs, tokenMs } from './timing.ts';
 const HIGHEST_LINK = 7;
 const SHORTEST_TIMEOUT_MS = 30;
 const JOIN_DEFAULT_MS = 50;
-/** The token is sent again after this fraction of its timeout. */
+/** The token timeout divided by this is the retransmission interval. */
 const RETRANSMITS = 4.2;
 
 /** Cipher and hash; `secauth: on` provides the defaults. */

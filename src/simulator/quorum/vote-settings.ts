@@ -1,4 +1,4 @@
-/** What a configuration means for votequorum, at the start and when it is read again. */
+/** Derives the votequorum settings from the configuration, at start-up and on reload. */
 import type { TieBreaker, Votequorum } from './state.ts';
 import type { CorosyncConfig } from './types.ts';
 import { ownNode, usableTieBreaker } from './votequorum.ts';
@@ -11,7 +11,10 @@ interface ConfiguredVotes {
   readonly device: number;
 }
 
-/** lms gives no votes line: the device has one vote less than all nodes together, and they are expected from the start. */
+/**
+ * Without a `votes` setting, as with lms, the device has one vote fewer than all nodes together, and its votes are
+ * expected from the start.
+ */
 function configuredVotes(config: CorosyncConfig, nodeId: number): ConfiguredVotes {
   const ofNodes = config.nodes.reduce((sum, node) => sum + node.votes, 0);
   const own = config.nodes.find((node) => node.nodeId === nodeId)?.votes ?? 1;
@@ -35,7 +38,7 @@ function tieBreakerOf(config: CorosyncConfig, waitForAll: boolean): TieBreaker {
   return usableTieBreaker(configuredTieBreaker(config), votes, waitForAll);
 }
 
-/** Votequorum of a node whose corosync starts: alone, and not quorate yet. */
+/** The initial votequorum state of a node: alone and not yet quorate. */
 export function startVotequorum(config: CorosyncConfig, nodeId: number): Votequorum {
   const votes = configuredVotes(config, nodeId);
   const waitForAll = config.waitForAll ?? config.twoNode ?? false;
@@ -69,13 +72,16 @@ export function startVotequorum(config: CorosyncConfig, nodeId: number): Votequo
   };
 }
 
-/** What changed for the others when a configuration was read again. */
+/** The changes from a reload that affect other members. */
 export interface VoteChange {
   readonly hasNewVotes: boolean;
   readonly hasNewExpected: boolean;
 }
 
-/** The configuration was read again: votes, expected votes, two_node and the device's votes follow it; modes do not. */
+/**
+ * Applies a reloaded configuration to the votes, expected votes, two_node and device votes. The other modes do not
+ * change.
+ */
 export function rereadVoteSettings(vq: Votequorum, config: CorosyncConfig): VoteChange {
   const votes = configuredVotes(config, vq.nodeId);
   const own = ownNode(vq);

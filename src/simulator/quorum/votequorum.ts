@@ -1,7 +1,10 @@
-/** How one node counts votes (votequorum of corosync 3.1): quorum, expected votes, and the modes with memory. */
+/**
+ * One node's vote counting, as in votequorum of corosync 3.1: quorum, expected votes, wait_for_all, last_man_standing
+ * and auto_tie_breaker.
+ */
 import type { TieBreaker, VoteNode, Votequorum } from './state.ts';
 
-/** What a node sends to all members when a membership is new or something of it changed. */
+/** The message that a node sends to all members on a new membership or a change of its status. */
 export interface NodeInfo extends Omit<VoteNode, 'isMember'> {
   readonly nodeId: number;
 }
@@ -99,8 +102,8 @@ function decide(vq: Votequorum): void {
 }
 
 /**
- * Counts again. Expected votes never stay below the votes of all members and the device's configured ones.
- * `expectedVotes`: everyone expects this many from now on (last man standing).
+ * Recalculates quorum. The expected votes are raised to at least the members' votes plus the device's configured
+ * ones. `expectedVotes` overrides them for all members (last man standing).
  */
 export function recalculate(vq: Votequorum, mayDecrease: boolean, expectedVotes?: number): void {
   const own = ownNode(vq);
@@ -111,13 +114,16 @@ export function recalculate(vq: Votequorum, mayDecrease: boolean, expectedVotes?
   decide(vq);
 }
 
-/** What this node would send now. */
+/** This node's current status message. */
 export function nodeInfo(vq: Votequorum): NodeInfo {
   const { isMember: _, ...rest } = ownNode(vq);
   return { nodeId: vq.nodeId, ...rest };
 }
 
-/** A node told of itself (this node hears itself too). A quorate one is believed by one that is not. */
+/**
+ * Handles a node's status message, including this node's own. An inquorate node adopts the expected votes of a
+ * quorate sender.
+ */
 export function receiveNodeInfo(vq: Votequorum, info: NodeInfo): void {
   const { nodeId, expectedVotes, ...rest } = info;
   const own = ownNode(vq);
@@ -132,21 +138,21 @@ export function receiveNodeInfo(vq: Votequorum, info: NodeInfo): void {
   if (info.isQuorate && !info.isWaitingForAll) setWaiting(vq, false);
 }
 
-/** A node told how many votes its device has by configuration. */
+/** Handles a node's report of its device's configured votes. */
 export function receiveDeviceVotes(vq: Votequorum, senderId: number, votes: number): void {
   const isBelieved = !vq.isQuorate && vq.nodes[senderId]?.isQuorate === true;
   vq.deviceVotes = isBelieved ? votes : Math.max(vq.deviceVotes, votes);
   recalculate(vq, false);
 }
 
-/** Somebody set the expected votes of all members, or a changed configuration did. */
+/** Sets the expected votes of all members, for a manual change or a reload. */
 export function setExpected(vq: Votequorum, expectedVotes: number): void {
   expectOfMembers(vq, expectedVotes);
   vq.expectedVotesBarrier = expectedVotes;
   recalculate(vq, true);
 }
 
-/** A new membership: those who left are dead. Gives whether the last-man-standing window starts again. */
+/** Applies a new membership and marks the nodes that left. Returns whether the last-man-standing window restarts. */
 export function enterRing(vq: Votequorum, ringMembers: readonly number[]): boolean {
   const left = vq.ringMembers.filter((nodeId) => !ringMembers.includes(nodeId));
   for (const nodeId of left) {
@@ -167,13 +173,16 @@ function lowestIsHere(vq: Votequorum): boolean {
   return vq.lowestNodeId !== undefined && vq.nodes[vq.lowestNodeId]?.isMember === true;
 }
 
-/** The last-man-standing window is over: whoever is left is all there is. */
+/**
+ * Ends the last-man-standing window: a quorate partition lowers its expected votes to its remaining members and
+ * device.
+ */
 export function closeWindow(vq: Votequorum): void {
   if (!vq.isQuorate) return;
   recalculate(vq, true, members(vq).length + (vq.deviceVotes > 0 ? 1 : 0));
 }
 
-/** The node's tie breaker, as far as it may be used: none in an odd cluster without wait_for_all. */
+/** The effective tie breaker. It is disabled in a cluster with an odd number of votes, unless wait_for_all is set. */
 export function usableTieBreaker(
   configured: TieBreaker,
   configuredVotes: number,

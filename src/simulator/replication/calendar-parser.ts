@@ -27,7 +27,7 @@ export interface CalendarEvent {
   readonly isUtc: boolean;
 }
 
-/** Why a text is no calendar event. */
+/** The error for an invalid calendar event. */
 export interface CalendarProblem {
   readonly problem: string;
 }
@@ -133,7 +133,7 @@ function date(text: string): Parsed<Pick<CalendarEvent, 'years' | 'months' | 'da
   return yearly && [{ years: 'any', ...yearly[0] }, yearly[1]];
 }
 
-/** What cannot be an hour is read as minutes: `25:00` means 25 past every hour. */
+/** A value that is not a valid hour is read as minutes: `25:00` means 25 past every hour. */
 function time(text: string): Parsed<Pick<CalendarEvent, 'hours' | 'minutes' | 'seconds'>> {
   const hours = field(0, 23)(text);
   const hasHours = hours?.[1].startsWith(':') === true;

@@ -1,11 +1,11 @@
-/** When a calendar event comes next. */
+/** Finds the next occurrence of a calendar event. */
 import { remembering } from '../kernel/remembering.ts';
 import { type CalendarEvent, type Field, LAST_YEAR, parseCalendarEvent } from './calendar-parser.ts';
 
-/** What a text means, or why it means nothing. */
+/** A memoised `parseCalendarEvent`. */
 export const readCalendarEvent = remembering(parseCalendarEvent);
 
-/** Why a job cannot have this schedule, in the words of the API. */
+/** The API's error message if the schedule is invalid. */
 export function scheduleProblem(text: string): string | undefined {
   const event = readCalendarEvent(text);
   return 'problem' in event
@@ -21,7 +21,7 @@ function has(field: Field, value: number): boolean {
   );
 }
 
-/** The least value from `from` on; undefined when there is none up to the limit. */
+/** The smallest matching value between `from` and `limit`, if any. */
 function nextIn(field: Field, from: number, limit: number): number | undefined {
   for (let value = from; value <= limit; value++) if (has(field, value)) return value;
   return undefined;
@@ -48,7 +48,7 @@ function timeOnDay(event: CalendarEvent, after: number): number | undefined {
   return undefined;
 }
 
-/** The first moment after `afterS` (seconds since 1970 by the clock on the wall); undefined when there is none. */
+/** The first occurrence after `afterS`, if any. Both are seconds since 1970 in local wall-clock time. */
 export function nextEvent(event: CalendarEvent, afterS: number): number | undefined {
   const from = afterS + 1;
   let dayMs = Math.floor((from * 1000) / DAY_MS) * DAY_MS;

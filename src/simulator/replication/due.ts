@@ -1,4 +1,4 @@
-/** Which jobs a node has, and when each is due (`PVE::ReplicationState::job_status`). */
+/** Lists a node's replication jobs and when each is due (`PVE::ReplicationState::job_status`). */
 import { clusterGuests } from '../guests/config.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { wallTime } from '../os/wall-clock.ts';
@@ -8,7 +8,7 @@ import { DEFAULT_SCHEDULE, jobsOf } from './jobs.ts';
 import { stateOf } from './state.ts';
 import type { JobState, ReplicationJob, ReplicationWorld } from './types.ts';
 
-/** After so many failures the next try is no longer put off any further. Minutes. */
+/** The retry delay in minutes: `step` per failure for the first `steps` failures, and then `longest`. */
 const RETRY = { step: 5, steps: 3, longest: 30 } as const;
 const MINUTE_S = 60;
 
@@ -29,7 +29,7 @@ function isOnline(world: ReplicationWorld, host: string, node: string): boolean 
   return member !== undefined && process?.onlineNodeIds.includes(member.nodeId) === true;
 }
 
-/** Seconds since 1970, of the clock on the wall as if it was UTC: calendars go by it. */
+/** The host's UTC offset in seconds. Schedules use local time. */
 function offsetS(world: ReplicationWorld, host: string, atMs: number): number {
   return wallTime(world, host, atMs).offsetMinutes * MINUTE_S;
 }
@@ -86,7 +86,7 @@ export function listedJobs(world: ReplicationWorld, host: string): readonly Loca
   );
 }
 
-/** The job that comes next in a round: due, not looked at in it before, the one that waits longest first. */
+/** The next job of a round: of those that are due and have not run in it yet, the one that has waited longest. */
 export function nextJob(jobs: readonly LocalJob[], iterationS: number, nowS: number): LocalJob | undefined {
   return jobs
     .filter(

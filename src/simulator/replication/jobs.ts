@@ -8,7 +8,7 @@ import { commitFile } from '../pmxcfs/replicate.ts';
 import { formatSections, isSet, readSections } from '../pmxcfs/section-config.ts';
 import type { ReplicationJob, ReplicationWorld } from './types.ts';
 
-/** Its path below `/etc/pve`. */
+/** Relative to `/etc/pve`. */
 export const REPLICATION_CFG = 'replication.cfg';
 export const DEFAULT_SCHEDULE = '*/15';
 
@@ -20,7 +20,7 @@ function optional<K extends string>(key: K, value: string | undefined): { readon
   return members;
 }
 
-/** The jobs of a text, by id. */
+/** Parses the file into jobs, sorted by id. */
 const readJobs = remembering((text): readonly ReplicationJob[] =>
   readSections(text)
     .flatMap(({ type, id, properties }): ReplicationJob[] => {
@@ -44,7 +44,7 @@ const readJobs = remembering((text): readonly ReplicationJob[] =>
     .sort((a, b) => (a.id < b.id ? -1 : 1)),
 );
 
-/** The text of jobs: comment and switch first, then the target, which each has, then what was set, by name. */
+/** Formats jobs: `comment` and `disable` first, then the required `target`, then the other options alphabetically. */
 function formatJobs(jobs: readonly ReplicationJob[]): string {
   return formatSections(
     jobs.map(({ id, target, isDisabled, comment, rate, removal, schedule, source }) => ({
@@ -68,7 +68,7 @@ export function jobsOf(world: ReplicationWorld, host: string): readonly Replicat
   return runningPmxcfs(world, host) ? storedJobsOf(world, host) : [];
 }
 
-/** The same from the host's disk, which can be read while it is off. */
+/** Like `jobsOf`, but reads the host's stored database, so it also works while the host is off. */
 export function storedJobsOf(world: ReplicationWorld, host: string): readonly ReplicationJob[] {
   const entry = entryAt(world.pmxcfs.hosts[host]?.database, REPLICATION_CFG);
   return entry?.kind === 'file' ? readJobs(entry.content) : [];
@@ -89,8 +89,8 @@ export function writeJobs<W extends ReplicationWorld>(
 }
 
 /**
- * The guest is on another node now: the job to that node goes to its old one, and all its jobs come from the new one
- * (`switch_replication_job_target`). Nothing is written when they do so already.
+ * Updates a guest's jobs after it has moved to `node`: all get it as their source, and the job that targeted it now
+ * targets `formerNode` (`switch_replication_job_target`). Writes nothing if they are up to date.
  */
 export function turnJobs<W extends ReplicationWorld>(
   ctx: Context<W>,

@@ -1,4 +1,4 @@
-/** What pvescheduler writes to the system log. */
+/** The journal lines of pvescheduler. */
 import { type LogLine, type LogTable, PRIORITY } from '../os/log-line.ts';
 import type { ReplicationWorld } from './types.ts';
 

@@ -1,4 +1,4 @@
-/** What a run asks of the target: that it is ready, and that it takes away what is no longer wanted. */
+/** The target's side of a replication run: checks that it is ready, and removes stale snapshots and volumes. */
 
 import type { Context } from '../kernel/types.ts';
 import { isWritable } from '../pmxcfs/cluster-link.ts';
@@ -18,7 +18,7 @@ import { networkFailure, replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld } from './types.ts';
 import { commonBase, snapshotName, staleSnapshots } from './volumes.ts';
 
-/** Why the target cannot take these volumes, in its own words. */
+/** The SSH or storage error that prevents the target from receiving volumes, if any. */
 function targetProblem<W extends ReplicationWorld>(
   ctx: Context<W>,
   { host, job }: ReplicationRun,
@@ -36,7 +36,10 @@ function targetProblem<W extends ReplicationWorld>(
   return undefined;
 }
 
-/** Volumes of the guest on the target that no longer belong to it: only those that replication brought. */
+/**
+ * Removes the job's stale snapshots on the target, and replicas of volumes that the guest no longer has. `isAll`
+ * removes all of them.
+ */
 function removeStale<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
@@ -68,7 +71,7 @@ function removeStale<W extends ReplicationWorld>(
   return run;
 }
 
-/** Sees to it that the target can take the volumes. Gives the error that ends the run. */
+/** Prepares the target to receive the volumes. Returns an error message if the run must fail. */
 export function prepareTarget<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
@@ -96,7 +99,10 @@ export function prepareTarget<W extends ReplicationWorld>(
   return undefined;
 }
 
-/** A job that was deleted: its copies on the target go, its snapshots here, and then its entry. Gives what went wrong. */
+/**
+ * Removes a deleted job: its replicas on the target (mode `full`), its local snapshots and its entry. Returns an
+ * error message on failure.
+ */
 export function removeCopies<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,

@@ -1,4 +1,4 @@
-/** The rules of storage replication. */
+/** Registers the timers and event listeners of the storage replication subsystem. */
 import type { Room } from '../kernel/types.ts';
 import '../hardware/events.ts';
 import { guestOfPath } from '../pmxcfs/guests.ts';
@@ -7,7 +7,7 @@ import { beginRound, goOn, planRound } from './scheduler.ts';
 import { step } from './steps.ts';
 import type { ReplicationWorld } from './types.ts';
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All of its state is in the World. */
 export function replicationRoom<W extends ReplicationWorld>(): Room<W> {
   return {
     name: 'replication',

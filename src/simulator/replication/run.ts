@@ -1,4 +1,4 @@
-/** Beginning and ending a run of a replication job (`PVE::Replication::run_replication`). */
+/** Starts and ends a run of a replication job (`PVE::Replication::run_replication`). */
 
 import { findGuest, guestConfig } from '../guests/config.ts';
 import type { Context } from '../kernel/types.ts';
@@ -10,10 +10,10 @@ import { saveState, stateOf } from './state.ts';
 import type { ReplicationJob, ReplicationRun, ReplicationWorld, Step } from './types.ts';
 import { snapshotName } from './volumes.ts';
 
-/** Why a job was not begun: its guest is being moved or another run of it goes on. */
+/** `locked`: the run did not start, because the guest is being migrated or replicated. */
 export type StartOutcome = 'started' | 'locked';
 
-/** The next step of a run comes after a while. */
+/** Schedules the next step after `delayMs`. */
 export function next<W extends ReplicationWorld>(
   ctx: Context<W>,
   { host, job, pid }: ReplicationRun,
@@ -37,7 +37,10 @@ export function isLocked(world: ReplicationWorld, host: string, job: Replication
   );
 }
 
-/** Begins a run. `iterationS`: round of the scheduler it belongs to; `isForMigration`: who holds the guest's lock asks. */
+/**
+ * Starts a run. `iterationS` identifies the scheduler's round. `isForMigration` skips the lock check, since the
+ * migration holds the lock.
+ */
 export function startRun<W extends ReplicationWorld>(
   ctx: Context<W>,
   host: string,
@@ -76,7 +79,7 @@ export function startRun<W extends ReplicationWorld>(
   return 'started';
 }
 
-/** The run is over: the node remembers how it went, and whoever waits for it hears of it. */
+/** Ends a run: saves the result in the job's state and emits `replication.ended`. */
 export function finish<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
@@ -102,7 +105,7 @@ export function finish<W extends ReplicationWorld>(
   ctx.emit('replication.ended', error === undefined ? told : { ...told, error }, host);
 }
 
-/** Takes back the snapshot of a run that failed. */
+/** Deletes the new snapshots of a failed run and ends it with `error`. */
 export function abort<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,

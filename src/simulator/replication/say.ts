@@ -1,16 +1,16 @@
-/** What a run says: kept in the World for whoever follows it, and in the log of its job. */
+/** Reads and updates the state of a replication run, and writes its log to the World and to the job's log file. */
 import type { Context } from '../kernel/types.ts';
 import { putFile } from '../os/files/put-file.ts';
 import { clockText, dateText, wallTime } from '../os/wall-clock.ts';
 import { jobLogPath } from './state.ts';
 import type { ReplicationRun, ReplicationWorld } from './types.ts';
 
-/** The run of a job that goes on, or the last one. */
+/** The current or most recent run of a job. */
 export function runOf(world: ReplicationWorld, host: string, job: string): ReplicationRun | undefined {
   return world.replication[host]?.runs[job];
 }
 
-/** Changes a run; runs are replaced, never changed. */
+/** Stores and returns an updated copy of a run. Run objects are immutable. */
 export function changeRun<W extends ReplicationWorld>(
   ctx: Context<W>,
   run: ReplicationRun,

@@ -1,6 +1,6 @@
 /**
- * The rounds of pvescheduler. It looks at the start of each minute; minutes in which it would find nothing are left out, so
- * a round is only planned when a job is due, and planned anew when jobs, guests or members change.
+ * The replication rounds of pvescheduler. The real one checks at the start of every minute. Here, idle minutes are
+ * skipped: a round is scheduled only when a job is due, and rescheduled when jobs or guests change.
  */
 
 import type { Context } from '../kernel/types.ts';
@@ -19,18 +19,18 @@ function isRunning(world: ReplicationWorld, host: string): boolean {
   return Object.values(world.replication[host]?.runs ?? {}).some(({ result }) => result === undefined);
 }
 
-/** The first minute that has something to do, in seconds since 1970. */
+/** The next full minute with work to do, in seconds since 1970. */
 function nextRoundS(jobs: readonly LocalJob[], host: string, nowS: number): number | undefined {
   const following = (Math.floor(nowS / MINUTE_S) + 1) * MINUTE_S;
   if (jobs.some(({ job }) => job.source !== host)) return following;
   const due = jobs
     .filter(({ isActive }) => isActive)
-    // Nobody says when the target of a failed job is online again: it is looked at every minute.
+    // No event signals that a failed job's target is back online, so such a job is checked every minute.
     .map(({ nextSyncS }) => Math.max(following, Math.ceil(nextSyncS / MINUTE_S) * MINUTE_S));
   return due.length === 0 ? undefined : Math.min(...due);
 }
 
-/** Plans the next round of this node's scheduler; none while there is nothing to do. */
+/** Schedules this node's next round, unless there is nothing to do. */
 export function planRound<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
   const { world } = ctx;
   const known = world.replication[host];
@@ -47,7 +47,10 @@ export function planRound<W extends ReplicationWorld>(ctx: Context<W>, host: str
   world.replication[host] = state;
 }
 
-/** Jobs whose guest came from another node turn round; those that do not know their source learn it. */
+/**
+ * Reverses the jobs of guests that have come from another node, as after an HA recovery, and fills in a missing
+ * `source`.
+ */
 export function noticeStolenGuests<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
   for (const { job } of localJobs(ctx.world, host)) {
     if (job.source === undefined) {
@@ -63,7 +66,7 @@ export function noticeStolenGuests<W extends ReplicationWorld>(ctx: Context<W>, 
   }
 }
 
-/** Runs the next job of the round; plans the next round when there is none. */
+/** Starts the next job of the round, or schedules the next round if none is left. */
 export function goOn<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
   const state = ctx.world.replication[host];
   const iterationS = state?.iterationS;
@@ -80,7 +83,7 @@ export function goOn<W extends ReplicationWorld>(ctx: Context<W>, host: string):
   planRound(ctx, host);
 }
 
-/** A round begins. Without quorum the list of jobs cannot be locked, and nothing runs. */
+/** Starts a round. Without quorum, the job list cannot be locked and nothing runs. */
 export function beginRound<W extends ReplicationWorld>(ctx: Context<W>, host: string): void {
   const state = ctx.world.replication[host];
   if (state === undefined) return;

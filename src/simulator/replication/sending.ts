@@ -1,4 +1,4 @@
-/** Sending one volume of a run, and what may happen on the way. */
+/** Sends one volume of a replication run, and handles a connection that breaks meanwhile. */
 import type { Context } from '../kernel/types.ts';
 import { type ConnectionState, connectionState } from '../pmxcfs/connection.ts';
 import { copyVolume, type Export, estimateExport } from '../storage/copy-volume.ts';
@@ -13,7 +13,7 @@ import { connectVia, replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld, Transfer } from './types.ts';
 import { commonBase, snapshotName } from './volumes.ts';
 
-/** A call of the other node by ssh. */
+/** The duration of an SSH call to the other node. */
 export const CALL_MS = 700;
 const MEGABYTE = 1_000_000;
 
@@ -62,7 +62,7 @@ export function sendVolume<W extends ReplicationWorld>(
   next(ctx, sending, look.step, look.ms);
 }
 
-/** A connection that went silent is given up at last; a target that was started anew knows nothing of it. */
+/** The state of the transfer's connection. Its timeout counts from the run's last log line. */
 function connectionOf(
   world: ReplicationWorld,
   { host, lines }: ReplicationRun,
@@ -80,7 +80,7 @@ function cutOff<W extends ReplicationWorld>(
   abort(ctx, run, exportFailure(ctx.world, run, transfer));
 }
 
-/** True when the target can be heard. Looks again later while it cannot, and ends the run when the connection is lost. */
+/** Returns whether the connection is open. If it is silent, schedules another check; if it is lost, aborts the run. */
 function isHeard<W extends ReplicationWorld>(
   ctx: Context<W>,
   run: ReplicationRun,
@@ -92,7 +92,7 @@ function isHeard<W extends ReplicationWorld>(
   return state === 'open';
 }
 
-/** Tells every second how much is sent. */
+/** Logs the progress of the transfer, once per second. */
 export function progress<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
@@ -106,7 +106,7 @@ export function progress<W extends ReplicationWorld>(
   next(ctx, run, look.step, look.ms);
 }
 
-/** Why the volume did not arrive; undefined when it did. */
+/** Imports the volume on the target. Returns an error message on failure. */
 function importProblem<W extends ReplicationWorld>(
   ctx: Context<W>,
   { host, job, startedAtS }: ReplicationRun,
@@ -120,7 +120,7 @@ function importProblem<W extends ReplicationWorld>(
   return copied.ok ? undefined : storageRefusalText(copied.refusal);
 }
 
-/** Everything was sent: the target has the volume as it was when the run began. */
+/** Completes the transfer. The target then has the volume as of the run's snapshot. */
 export function arrive<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,

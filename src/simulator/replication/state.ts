@@ -1,4 +1,4 @@
-/** What a node remembers of its jobs: `/var/lib/pve-manager/pve-replication-state.json`, guest → target → state. */
+/** Reads and writes `/var/lib/pve-manager/pve-replication-state.json`, a node's job states by guest and target. */
 import * as z from 'zod/mini';
 import { remembering } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
@@ -26,7 +26,7 @@ const states = z.record(z.string(), z.record(z.string(), jobState));
 export type GuestStates = Readonly<Record<string, JobState>>;
 type States = Readonly<Record<string, GuestStates>>;
 
-/** A text that is none of ours is taken as no state at all. */
+/** A malformed file is treated as empty. */
 const readStates = remembering((text): States => {
   try {
     const read = states.safeParse(JSON.parse(text));
@@ -42,17 +42,17 @@ function allStates(world: OsWorld, host: string): States {
 
 const NEW: JobState = { last_iteration: 0, last_try: 0, last_sync: 0, fail_count: 0 };
 
-/** Targets are named with the kind of their job. */
+/** The key of a target in the file. It is prefixed with the job type. */
 export function targetId({ target }: Pick<ReplicationJob, 'target'>): string {
   return `local/${target}`;
 }
 
-/** What this node remembers of the jobs of a guest, by target. */
+/** This node's states of a guest's jobs, by target. */
 export function guestStates(world: OsWorld, host: string, guest: string): GuestStates {
   return allStates(world, host)[guest] ?? {};
 }
 
-/** What this node remembers of a job; zeros where it is new to it. */
+/** This node's state of a job; all zeros if it has none. */
 export function stateOf(world: OsWorld, host: string, job: ReplicationJob): JobState {
   return guestStates(world, host, job.guest)[targetId(job)] ?? NEW;
 }
@@ -61,7 +61,7 @@ function sorted<T>(members: Readonly<Record<string, T>>): Record<string, T> {
   return Object.fromEntries(Object.entries(members).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Replaces what is remembered of a guest; nothing of it stays when there are no states. */
+/** Replaces a guest's job states. An empty object removes the guest's entry. */
 export function saveGuestStates<W extends OsWorld>(
   ctx: Context<W>,
   host: string,
@@ -73,7 +73,7 @@ export function saveGuestStates<W extends OsWorld>(
   putFile(ctx, host, STATE_FILE, JSON.stringify(sorted(all)));
 }
 
-/** Remembers the state of a job; undefined forgets it. */
+/** Saves a job's state, or deletes it if `state` is undefined. */
 export function saveState<W extends OsWorld>(
   ctx: Context<W>,
   host: string,
@@ -85,7 +85,7 @@ export function saveState<W extends OsWorld>(
   saveGuestStates(ctx, host, job.guest, next);
 }
 
-/** Forgets every job but these, whose guests are on this node (`purge_old_states`). */
+/** Deletes the states of all jobs except `jobs`, which are those of local guests (`purge_old_states`). */
 export function keepStatesOf<W extends OsWorld>(
   ctx: Context<W>,
   host: string,
@@ -101,7 +101,7 @@ export function keepStatesOf<W extends OsWorld>(
   }
 }
 
-/** Log of a job's last run. */
+/** The path of the log of a job's last run. */
 export function jobLogPath(id: string): string {
   return `/var/log/pve/replicate/${id}`;
 }

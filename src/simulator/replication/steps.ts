@@ -15,16 +15,17 @@ import { replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld, Step } from './types.ts';
 import { replicatedVolumes, snapshotName, staleSnapshots } from './volumes.ts';
 
-/** The kernel gives an address up that nobody answers for. */
+/** The time until the kernel reports an unreachable address. */
 const NO_ROUTE_MS = 3100;
 
+/** The value logged as `running`: a VM's pid, 1 for a container, or 0 if the guest is stopped. */
 function processWord(world: ReplicationWorld, { host, job }: ReplicationRun): number {
   const guest = runningGuest(world, host, job.guest);
   if (guest === undefined) return 0;
   return guest.type === 'qemu' ? guest.pid : 1;
 }
 
-/** What of the guest is copied, and whether the target is ready for it. */
+/** Determines the volumes to replicate and schedules the call to the target. */
 function prepare<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun): void {
   const { job, host } = before;
   const file = findGuest(ctx.world, host, job.guest);
@@ -47,7 +48,7 @@ function prepare<W extends ReplicationWorld>(ctx: Context<W>, before: Replicatio
   next(ctx, run, 'call', canReachNode(ctx.world, host, job.target) ? CALL_MS : NO_ROUTE_MS);
 }
 
-/** The target is called: it gets ready, or takes away what the job brought there. */
+/** Calls the target to prepare it or, for a deleted job, to remove the replicas. */
 function call<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun): void {
   const { job, host } = before;
   const isRemoval = job.removal !== undefined;
@@ -57,7 +58,10 @@ function call<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRu
   else next(ctx, run, 'send', 0);
 }
 
-/** A container is frozen from outside; a VM needs an agent that answers. */
+/**
+ * Whether the guest's file systems can be frozen. A container is frozen by its host; a VM needs a running guest
+ * agent.
+ */
 function canFreeze(world: ReplicationWorld, { host, job }: ReplicationRun): boolean {
   const guest = runningGuest(world, host, job.guest);
   if (guest?.type !== 'qemu') return guest !== undefined;
@@ -100,7 +104,7 @@ function send<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRu
   else sendVolume(ctx, changeRun(ctx, run, { waiting }), volume);
 }
 
-/** Older snapshots of the job go on both sides, now that the new one is there. */
+/** Deletes the job's older snapshots on both nodes and finishes the run. */
 function end<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun): void {
   const { job, host, startedAtS, volumes } = before;
   const name = snapshotName(job, startedAtS);
@@ -124,7 +128,7 @@ function end<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun
   finish(ctx, run);
 }
 
-/** Carries out the next step of a run; nothing when it is not the one that goes on. */
+/** Runs a scheduled step. Does nothing if its run has ended or been replaced. */
 export function step<W extends ReplicationWorld>(
   ctx: Context<W>,
   of: { host: string; job: string; pid: number; step: Step },

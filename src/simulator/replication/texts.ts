@@ -1,10 +1,10 @@
-/** Errors of calls between nodes as they stand in the state and the log of a job. */
+/** The error messages of failed calls between nodes, as they appear in a job's state and log. */
 import { sshCommand } from '../pmxcfs/ssh-command.ts';
 import { replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld, Transfer } from './types.ts';
 import { snapshotName } from './volumes.ts';
 
-/** A call of the target that failed. `lastSyncS`: seconds since 1970. */
+/** The error of a failed `pvesr prepare-local-job` call. `lastSyncS` is in seconds since 1970. */
 export function prepareFailure(
   world: ReplicationWorld,
   run: ReplicationRun,
@@ -22,7 +22,7 @@ export function prepareFailure(
   return `command '${sshCommand(world, host, job.target, address)} -- ${words.join(' ')}' failed: exit code 255`;
 }
 
-/** A pipeline that failed. */
+/** The error of a replication run's failed volume transfer. */
 export function exportFailure(
   world: ReplicationWorld,
   { host, job, startedAtS }: ReplicationRun,
@@ -37,7 +37,7 @@ export function exportFailure(
   });
 }
 
-/** A volume that did not come through: the whole command, as logs have it. */
+/** The error of a failed `pvesm export | ssh pvesm import` pipeline, which quotes the whole command. */
 export function pipelineFailure(
   world: ReplicationWorld,
   host: string,

@@ -1,4 +1,7 @@
-/** Which way the data of a migration or replication goes: as `datacenter.cfg` has it, unless the order says otherwise. */
+/**
+ * Selects the network and encryption for migration and replication traffic. `datacenter.cfg` applies unless the
+ * request overrides it.
+ */
 
 import { readOptions } from '../guests/disks.ts';
 import { canReachAddress } from '../hardware/reachability.ts';
@@ -10,7 +13,7 @@ import type { PmxcfsWorld } from '../pmxcfs/types.ts';
 import type { ReplicationRun } from './types.ts';
 
 export interface Traffic {
-  /** Of the target. */
+  /** The target's address. */
   readonly address: string;
   /** The address belongs to a network that was chosen for migrations. */
   readonly isDedicated: boolean;
@@ -45,7 +48,7 @@ export function addressIn(world: PmxcfsWorld, host: string, network: string): st
   return addresses.find((address) => address !== undefined && isInNetwork(address, network));
 }
 
-/** The way of the data between two nodes. */
+/** Resolves the address and encryption for traffic between two nodes. */
 export function trafficOf(
   world: PmxcfsWorld,
   { host, target, network, isInsecure }: Route,

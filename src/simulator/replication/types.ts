@@ -1,15 +1,15 @@
-/** Storage replication: copies of guests' volumes on other nodes, by snapshots of ZFS. */
+/** Types for storage replication, which copies guests' volumes to other nodes with ZFS snapshots. */
 import type { GuestsWorld, Vmid } from '../guests/types.ts';
 import type { Connection } from '../pmxcfs/connection.ts';
 import type { Pace } from '../storage/pace.ts';
 
-/** A job as `/etc/pve/replication.cfg` has it. */
+/** A job in `/etc/pve/replication.cfg`. */
 export interface ReplicationJob {
-  /** `100-0` */
+  /** The VMID and job number, such as `100-0`. */
   readonly id: string;
   readonly guest: Vmid;
   readonly target: string;
-  /** Node that the guest was on when it was last looked at. */
+  /** The guest's last known node. */
   readonly source?: string;
   /** Calendar event; every 15 minutes when absent. */
   readonly schedule?: string;
@@ -17,11 +17,11 @@ export interface ReplicationJob {
   readonly rate?: string;
   readonly comment?: string;
   readonly isDisabled: boolean;
-  /** It is to be removed: with the volumes on the target (`full`) or without. */
+  /** Marks the job for removal. `full` also removes the volumes on the target. */
   readonly removal?: 'local' | 'full';
 }
 
-/** What a node remembers of a job whose guest it has, as its state file has it. Times in seconds since 1970. */
+/** A job's entry in the state file of its source node. Times are in seconds since 1970. */
 export interface JobState {
   readonly last_iteration: number;
   readonly last_try: number;
@@ -32,37 +32,37 @@ export interface JobState {
   readonly duration?: number;
   readonly error?: string;
   readonly storeid_list?: readonly string[];
-  /** While it runs. */
+  /** `pid` and `ptime` are present only while the job is running. */
   readonly pid?: number;
   readonly ptime?: string;
 }
 
-/** What a run does next. */
+/** The steps of a run. */
 export type Step = 'prepare' | 'call' | 'send' | 'progress' | 'arrive' | 'end';
 
-/** One volume on its way. */
+/** The running transfer of one volume. */
 export interface Transfer extends Connection, Pace {
   readonly volume: string;
-  /** Snapshot that both sides have; absent = everything is sent. */
+  /** The common snapshot for an incremental transfer; absent for a full one. */
   readonly base?: string;
 }
 
-/** A job that runs, or the last run of it. */
+/** The current or most recent run of a job. */
 export interface ReplicationRun {
   readonly job: ReplicationJob;
   readonly host: string;
   readonly pid: number;
   readonly startedAtMs: number;
-  /** Seconds since 1970: names the snapshot. */
+  /** The start time in seconds since 1970, used in the snapshot's name. */
   readonly startedAtS: number;
-  /** Who began it: a migration waits for it and goes on. */
+  /** A migration started this run and is waiting for it. */
   readonly isForMigration: boolean;
-  /** pvescheduler began it, and logs its failure. */
+  /** pvescheduler started this run, and logs it if it fails. */
   readonly isScheduled: boolean;
-  /** What it said, oldest first. */
+  /** The log lines, oldest first. */
   readonly lines: readonly { readonly atMs: number; readonly text: string }[];
   readonly volumes: readonly string[];
-  /** Volumes that still have to be sent, and the one that is. */
+  /** The volumes that are still to be sent after the current `transfer`. */
   readonly waiting: readonly string[];
   readonly transfer?: Transfer;
   /** Absent while it runs. */
@@ -72,9 +72,9 @@ export interface ReplicationRun {
 export interface ReplicationHost {
   /** By job; each run replaces the one before. */
   runs: Record<string, ReplicationRun>;
-  /** The scheduler's next round. */
+  /** The timer of the scheduler's next round. */
   timer?: number;
-  /** Rounds of the scheduler: jobs that are still to be looked at in this one. */
+  /** The start of the scheduler's current round, in seconds since 1970; absent between rounds. */
   iterationS?: number;
 }
 
@@ -86,12 +86,12 @@ export interface ReplicationWorld extends GuestsWorld {
 declare module '../kernel/types.ts' {
   interface EventMap {
     'replication.started': { job: string; guest: string; target: string };
-    /** The scheduler could not even look at its jobs. */
+    /** The scheduler could not lock the job list. */
     'replication.round-failed': { pid: number; error: string };
     /** A run that the scheduler began has failed. */
     'replication.job-failed': { job: string; pid: number; error: string };
     'replication.said': { job: string; text: string };
-    /** `error` is absent when it went well. `bytes`: what was sent. */
+    /** `error` is absent on success. */
     'replication.ended': { job: string; guest: string; target: string; error?: string };
   }
   interface TimerMap {

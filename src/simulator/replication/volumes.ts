@@ -1,4 +1,4 @@
-/** Which volumes a job copies, and what both sides have of them already. */
+/** Determines the volumes that a job replicates, and the snapshots that source and target have in common. */
 
 import { guestText } from '../guests/config.ts';
 import { guestVolumes, mountType } from '../guests/volumes.ts';
@@ -12,7 +12,7 @@ import { findVolume } from '../storage/volumes.ts';
 import { jobsOf } from './jobs.ts';
 import type { ReplicationJob, ReplicationWorld } from './types.ts';
 
-/** A sentence that ends a run or a command. */
+/** An error that ends a run or a command. */
 export interface ReplicationProblem {
   readonly problem: string;
 }
@@ -48,12 +48,12 @@ function unreplicableText(type: GuestFile['type'], volume: VolumeId): string {
     : `unable to replicate mountpoint type '${mountType(volume)}'`;
 }
 
-/** Name of the snapshot of a run that began at this second. */
+/** The snapshot name for a run that started at `startedAtS`. */
 export function snapshotName(job: Pick<ReplicationJob, 'id'>, startedAtS: number): string {
   return `__replicate_${job.id}_${startedAtS}__`;
 }
 
-/** Snapshots that runs of this job left behind on a host, but for one. */
+/** The job's replication snapshots of a volume on a host, apart from `except`. */
 export function staleSnapshots(
   world: ReplicationWorld,
   host: string,
@@ -67,8 +67,8 @@ export function staleSnapshots(
 }
 
 /**
- * The snapshot from which on a volume is sent: that of the last run, the one the guest's state comes from, or the newest
- * that both have. `none`: everything is sent; `conflict`: the target has a volume of that name but no common snapshot.
+ * The base snapshot for an incremental transfer: that of the last run, or else the newest one that both nodes have.
+ * `none` means a full transfer; `conflict` means that the target has the volume but no common snapshot.
  */
 export function commonBase(
   world: ReplicationWorld,

@@ -1,7 +1,7 @@
 /**
- * A bench: a lab whose first node has disks of the reader's choice instead of its own. It is a scenario like any other,
- * and its name says everything: `pair-qdevice+2.4~6*4000787030016~1*0` is the lab `pair-qdevice` with OpenZFS 2.4 and six
- * disks in the first places of that node, the seventh place empty.
+ * Encodes a ZFS sandbox ("bench" in links) in a scenario name. A sandbox is a lab whose first node has disks chosen
+ * by the user. For example, `pair-qdevice+2.4~6*4000787030016~1*0` is the lab `pair-qdevice` with OpenZFS 2.4, six
+ * disks and an empty seventh slot.
  */
 import { OPENZFS_VERSIONS } from '../zfs/features.ts';
 import type { OpenZfsVersion } from '../zfs/types.ts';
@@ -9,7 +9,7 @@ import { readRuns, writeRuns } from './runs-text.ts';
 
 export interface Bench {
   readonly version: OpenZfsVersion;
-  /** Bytes of the disk in each place (sda, sdb, …); 0 for an empty place. */
+  /** The size in bytes of the disk in each slot (sda, sdb, …); 0 for an empty slot. */
   readonly disks: readonly number[];
 }
 
@@ -19,17 +19,20 @@ export type BenchReading =
   | { readonly ok: true; readonly bench: Bench }
   | { readonly ok: false; readonly problem: BenchProblem };
 
-/** Places of the node; bytes of a disk in one: the least that zpool takes (`SPA_MINDEVSIZE`), and far more than anybody sells. */
+/**
+ * The number of slots and the range of disk sizes in bytes, from zpool's minimum (`SPA_MINDEVSIZE`) to far beyond any
+ * real disk.
+ */
 export const benchLimits = { disks: 100, minimum: 64 * 1024 * 1024, maximum: 1e15 } as const;
 
 const joint = '+';
 
-/** The bench as text. */
+/** Encodes a sandbox as text. */
 export function writeBench({ version, disks }: Bench): string {
   return disks.length === 0 ? version : `${version}~${writeRuns(disks, String)}`;
 }
 
-/** Reads what `writeBench` wrote. */
+/** Parses the output of `writeZfsSandbox`. */
 export function readBench(text: string): BenchReading {
   const [, word, runs] = /^([^~]*)(?:~(.+))?$/.exec(text) ?? [];
   const version = OPENZFS_VERSIONS.find((known) => known === word);
@@ -44,19 +47,19 @@ function bytesOf(word: string): number | undefined {
   return bytes === 0 || (bytes >= minimum && bytes <= maximum) ? bytes : undefined;
 }
 
-/** Name of the scenario that is this lab with this bench. */
+/** The scenario name for a lab with this sandbox. */
 export function benchName(lab: string, bench: Bench): string {
   return `${lab}${joint}${writeBench(bench)}`;
 }
 
-/** Lab and bench of a scenario's name; the name alone when no bench is in it. */
+/** Splits a scenario name into its lab and its encoded sandbox, if it has one. */
 export function splitName(scenario: string): { readonly lab: string; readonly bench: string | undefined } {
   const at = scenario.indexOf(joint);
   if (at < 0) return { lab: scenario, bench: undefined };
   return { lab: scenario.slice(0, at), bench: scenario.slice(at + joint.length) };
 }
 
-/** Is it this lab with a bench that can be read? */
+/** Whether the scenario is this lab with a valid sandbox. */
 export function isBenchOf(lab: string, scenario: string): boolean {
   const { lab: other, bench } = splitName(scenario);
   return other === lab && bench !== undefined && readBench(bench).ok;

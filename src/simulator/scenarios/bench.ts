@@ -1,4 +1,4 @@
-/** A lab whose first node has disks of the reader's choice. */
+/** Builds a ZFS sandbox: a lab whose first node has disks chosen by the user. */
 import { diskName } from '../hardware/disk-name.ts';
 import type { Disk } from '../hardware/types.ts';
 import type { ClusterSpec } from '../scenario.ts';
@@ -13,14 +13,14 @@ function benchDisk(bytes: number, place: number): Disk {
     byId: `ata-BENCH-${serial}`,
     serial,
     model: 'BENCH DISK',
-    // A disk has whole sectors, whatever size was typed.
+    // Round the requested size down to whole sectors.
     sizeBytes: bytes - (bytes % sectorBytes),
     sectorBytes,
     physicalSectorBytes: 4096,
   };
 }
 
-/** The lab, with the bench's disks and version on its first Proxmox VE node. */
+/** The lab with the sandbox's disks and OpenZFS version on its first Proxmox VE node. */
 export function benchSpec(lab: ClusterSpec, bench: Bench): ClusterSpec {
   const first = lab.hosts.find(({ role }) => role === 'pve');
   const disks = bench.disks.flatMap((bytes, place) => (bytes > 0 ? [benchDisk(bytes, place)] : []));

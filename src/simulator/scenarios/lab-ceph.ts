@@ -1,8 +1,8 @@
-/** Ceph on the three nodes of the lab: one NVMe of each, pools and storages with the names of the talk's screenshot. */
+/** The lab's Ceph cluster, with one NVMe OSD per node. Pools and storages are named as in `talk-screenshot.ts`. */
 import type { CephSpec } from '../ceph/spec.ts';
 import type { HostSpec } from '../scenario.ts';
 
-/** What `pveceph install` brings: Pacific on Proxmox VE 7.3, Squid on 9.1. */
+/** The versions that `pveceph install` installs: Pacific on Proxmox VE 7.3, Squid on 9.1. */
 export const CEPH_VERSIONS = { '7.3': '16.2.9-pve1', '9.1': '19.2.3-pve2' } as const;
 
 export function cephPackages(release: keyof typeof CEPH_VERSIONS): Readonly<Record<string, string>> {
@@ -10,7 +10,7 @@ export function cephPackages(release: keyof typeof CEPH_VERSIONS): Readonly<Reco
   return Object.fromEntries(names.map((name) => [name, CEPH_VERSIONS[release]]));
 }
 
-/** The storages that `pveceph pool create --add_storages` and `pveceph fs create --add-storage` enter. */
+/** The `storage.cfg` entries from `pveceph pool create --add_storages` and `pveceph fs create --add-storage`. */
 export const CEPH_STORAGES = `rbd: vm_nvme
 	content rootdir,images
 	krbd 0
@@ -41,7 +41,10 @@ function pool(name: string, pgCount: number, objects: number): CephSpec['pools']
   };
 }
 
-/** A monitor and an OSD on each of these hosts, which have a disk for it and an address in the network. Disks of guests are given in GiB. */
+/**
+ * Specifies a monitor and an OSD on each host, which needs a disk and an address in the Ceph network. `guestDisks`
+ * maps image names to sizes in GiB.
+ */
 export function labCeph(hosts: readonly HostSpec[], guestDisks: Readonly<Record<string, number>>): CephSpec {
   const monitors = hosts.map(({ name, addresses }) => ({ host: name, address: addresses.corosync1 ?? '' }));
   const disks = hosts.flatMap(({ name, disks: [disk] = [] }) =>

@@ -15,12 +15,12 @@ const LAB_NETWORKS: readonly NetworkSpec[] = [
 /** Address of the witness: outside of the cluster's own networks. */
 export const WITNESS_ADDRESS = '192.0.2.20';
 
-/** Packages of Debian 13 that bring the QDevice to the nodes and to the witness. */
+/** The version of Debian 13's corosync-qdevice and corosync-qnetd packages. */
 export const QDEVICE_VERSION = '3.0.3-2';
 
 const SSD_BYTES = 960_197_124_096;
 
-/** Data disks of each node: two NVMe for the mirror of the talk, and a shelf of SATA SSDs to build pools from. */
+/** The data disks of each node: two NVMe disks for a mirror, and six SATA SSDs for building other pools. */
 function labDisks(n: number): readonly Disk[] {
   const nvme = ['A', 'B'].map((letter, at) => ({
     device: `nvme${at}n1`,
@@ -73,7 +73,7 @@ export function labCluster(nodes: number, device?: CorosyncConfig['device']): Co
   };
 }
 
-/** What every scenario of the lab shares. */
+/** The settings that all lab scenarios share. */
 export const LAB: Pick<ClusterSpec, 'startEpochMs' | 'networks'> = {
   startEpochMs: LAB_START_EPOCH_MS,
   networks: LAB_NETWORKS,

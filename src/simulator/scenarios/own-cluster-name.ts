@@ -1,26 +1,30 @@
-/** Names of the clusters that readers put together: `2-nodes-qdevice`, `3-nodes-ceph`, `5-nodes`, `2-nodes-apart`. */
+/**
+ * Scenario names for user-defined clusters, such as `2-nodes-qdevice`, `3-nodes-ceph`, `5-nodes` and `2-nodes-apart`.
+ */
 
 export interface OwnCluster {
   /** One to five. */
   readonly nodes: number;
-  /** `apart`: installed, and in no cluster yet. `qdevice`: with its vote; only where the nodes are even in number. */
+  /**
+   * The topology, not a network bond. `apart`: standalone nodes. `qdevice`: a cluster with a QDevice, for an even
+   * number of nodes only.
+   */
   readonly bond: 'apart' | 'cluster' | 'qdevice';
-  /** Only from three nodes in one cluster. `installed`: the packages are there, and nothing is set up. */
+  /** Needs a cluster of at least three nodes. `installed`: only the packages, without any configuration. */
   readonly ceph: 'none' | 'installed' | 'running';
 }
 
 export const NODES_MAX = 5;
-/** As many copies as a Ceph pool has. */
+/** One node for each replica of a Ceph pool. */
 const CEPH_NODES_MIN = 3;
 
 const NAME = /^([1-5])-nodes(?:-(apart|qdevice))?(?:-ceph(-installed)?)?$/;
 
-/** May it have Ceph? */
 export function canHaveCeph({ nodes, bond }: Omit<OwnCluster, 'ceph'>): boolean {
   return nodes >= CEPH_NODES_MIN && bond === 'cluster';
 }
 
-/** What the nodes may be to each other. */
+/** The topologies that are possible with this number of nodes. */
 export function bondsOf(nodes: number): readonly OwnCluster['bond'][] {
   if (nodes === 1) return ['apart', 'cluster'];
   return nodes % 2 === 0 ? ['apart', 'cluster', 'qdevice'] : ['apart', 'cluster'];
@@ -31,7 +35,7 @@ export function ownClusterName({ nodes, bond, ceph }: OwnCluster): string {
   return `${nodes}-nodes${bond === 'cluster' ? '' : `-${bond}`}${suffixes[ceph]}`;
 }
 
-/** Reads what `ownClusterName` wrote; undefined for any other name, and for what cannot be. */
+/** Parses the output of `ownClusterName`; undefined for other names and invalid combinations. */
 export function readOwnCluster(name: string): OwnCluster | undefined {
   const [, count, word, installed] = NAME.exec(name) ?? [];
   const nodes = Number(count);

@@ -1,10 +1,12 @@
-/** Clusters of the lab from what they are made of. */
+/** Builds the specification of a lab cluster from its node count, topology (`bond`) and Ceph option. */
 import type { ClusterSpec, HostSpec } from '../scenario.ts';
 import { CEPH_STORAGES, cephPackages, labCeph } from './lab-ceph.ts';
 import { LAB, labCluster, labNode, labWitness, QDEVICE_VERSION, WITNESS_ADDRESS } from './lab-world.ts';
 import { type OwnCluster, ownClusterName } from './own-cluster-name.ts';
 
-/** Below `/etc/pve`: the storages of Ceph, and a VM whose disk lies there. It is no HA resource: its node keeps it. */
+/**
+ * The files in `/etc/pve` for a lab with Ceph: its storages, and a VM with an RBD disk. The VM is not an HA resource.
+ */
 const CEPH_FILES = {
   'storage.cfg': `dir: local\n\tpath /var/lib/vz\n\tcontent iso,vztmpl,backup,rootdir,images,import\n\n${CEPH_STORAGES}`,
   'nodes/PMX1/qemu-server/100.conf': `boot: order=scsi0
@@ -27,7 +29,7 @@ function nodeOf(n: number, { bond, ceph }: OwnCluster): HostSpec {
   });
 }
 
-/** Where a third vote would help, there is a host that can give it. */
+/** An even number of nodes gets a witness host, which can provide the tie-breaking vote. */
 function witnessOf({ nodes, bond }: OwnCluster): readonly HostSpec[] {
   if (nodes % 2 === 1) return [];
   return [labWitness(bond === 'qdevice' ? { packages: { 'corosync-qnetd': QDEVICE_VERSION } } : {})];

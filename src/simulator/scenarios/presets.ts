@@ -1,4 +1,4 @@
-/** The situations lessons and labs begin with. */
+/** The predefined scenarios from which lessons and labs start. */
 import type { ClusterSpec } from '../scenario.ts';
 import { ownCluster } from './own-cluster.ts';
 import type { OwnCluster } from './own-cluster-name.ts';
@@ -25,13 +25,13 @@ function withZfsRoot(spec: ClusterSpec): ClusterSpec {
 }
 
 export const presets = {
-  /** Two installed nodes that know nothing of each other, and a plain Debian host. */
+  /** Two standalone nodes and a plain Debian host. */
   'empty-pair': named('empty-pair', { nodes: 2, bond: 'apart' }),
-  /** Two nodes in one cluster; the witness has nothing to do with it yet. */
+  /** Two nodes in one cluster. The witness is not set up as a QDevice yet. */
   pair,
   /** Two nodes and a QDevice on the witness: three votes. */
   'pair-qdevice': named('pair-qdevice', { nodes: 2, bond: 'qdevice' }),
-  /** The same with root on ZFS: `rpool` mirrors sda and sdb; sdc to sdf are blank. */
+  /** Like `pair-qdevice`, with root on ZFS: `rpool` mirrors sda and sdb; sdc to sdf are blank. */
   'pair-zfs-root': withZfsRoot(named('pair-zfs-root', { nodes: 2, bond: 'qdevice' })),
   /** Three nodes: the smallest cluster that survives the loss of one node by itself. */
   trio: named('trio', { nodes: 3 }),

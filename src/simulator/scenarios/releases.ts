@@ -1,4 +1,4 @@
-/** The same lab with an older Proxmox VE on its nodes: `pair-qdevice-8.4` is `pair-qdevice` with release 8.4. */
+/** Variants of a lab with an older Proxmox VE: `pair-qdevice-8.4` is `pair-qdevice` with release 8.4. */
 import type { Lang } from '../../i18n/language.ts';
 import type { PveRelease } from '../os/pve-releases.ts';
 import type { ClusterSpec } from '../scenario.ts';
@@ -8,10 +8,10 @@ type OlderRelease = Exclude<PveRelease, '9.1'>;
 /** Newest first. */
 export const RELEASES = ['9.1', '8.4', '7.3'] as const satisfies readonly PveRelease[];
 
-/** The QDevice's packages in the Debian below each release. */
+/** The version of the QDevice packages in each release's Debian base. */
 const QDEVICE_VERSIONS: Readonly<Record<OlderRelease, string>> = { '8.4': '3.0.3-1', '7.3': '3.0.1-1' };
 
-/** Lab and release in the name of a scenario. */
+/** Splits a scenario name into lab and release. */
 export function splitRelease(scenario: string): { readonly lab: string; readonly release: PveRelease } {
   const release = RELEASES.find((one) => scenario.endsWith(`-${one}`));
   return release
@@ -19,18 +19,18 @@ export function splitRelease(scenario: string): { readonly lab: string; readonly
     : { lab: scenario, release: '9.1' };
 }
 
-/** The name of a lab's scenario with this release; the newest one is not named. */
+/** The scenario name for a lab with this release. The newest release has no suffix. */
 export function withRelease(scenario: string, release: PveRelease): string {
   const { lab } = splitRelease(scenario);
   return release === '9.1' ? lab : `${lab}-${release}`;
 }
 
-/** May a lab begin with any of the releases? The Ceph packages in a lab fit its own alone. */
+/** Whether a lab can run any release. One with Ceph cannot, since its Ceph packages match only one. */
 export function hasEveryRelease({ hosts }: ClusterSpec): boolean {
   return hosts.every(({ packages = {} }) => !('ceph' in packages));
 }
 
-/** The lab as it was with an older Proxmox VE, which wrote no token coefficient of its own into corosync.conf. */
+/** The lab with an older Proxmox VE, which does not write `token_coefficient` to corosync.conf. */
 export function atRelease(lab: ClusterSpec, release: OlderRelease): ClusterSpec {
   const hosts = lab.hosts.map((host) => {
     if (host.role !== 'pve') return host;

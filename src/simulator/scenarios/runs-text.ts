@@ -1,6 +1,6 @@
-/** A row of values as short text, equal neighbours together: `6*hdd4~1*0`. */
+/** Run-length encodes a list of numbers as short text, such as `6*hdd4~1*0`. */
 
-/** The text of a row; `word` names one value. */
+/** Encodes a list. `word` formats one value. */
 export function writeRuns(values: readonly number[], word: (value: number) => string): string {
   const runs: { value: number; count: number }[] = [];
   for (const value of values) {
@@ -11,7 +11,10 @@ export function writeRuns(values: readonly number[], word: (value: number) => st
   return runs.map(({ value, count }) => `${count}*${word(value)}`).join('~');
 }
 
-/** The row of a text; null if it is none, has a word that `read` does not know, or is longer than `limit`. */
+/**
+ * Decodes a list. Returns null if the text is malformed, `read` rejects a value, or there are more than `limit`
+ * values.
+ */
 export function readRuns(
   text: string,
   read: (word: string) => number | undefined,

@@ -1,4 +1,7 @@
-/** The cluster on the screenshot of the talk (slide 12): Proxmox VE 7.3-3, three nodes with Ceph, a VM and a container. */
+/**
+ * The cluster in the screenshot on slide 12 of the talk behind this course: Proxmox VE 7.3-3, three nodes with Ceph,
+ * a VM and a container.
+ */
 import type { ClusterSpec } from '../scenario.ts';
 import { CEPH_STORAGES, cephPackages, labCeph } from './lab-ceph.ts';
 import { LAB, labCluster, labNode } from './lab-world.ts';
@@ -17,7 +20,7 @@ export const talkScreenshot: ClusterSpec = {
   cluster,
   ceph: labCeph(nodes, { 'vm-100-disk-0': 64, 'vm-101-disk-0': 8 }),
   pveFiles: {
-    // The tree names no other storages than those on Ceph.
+    // The screenshot's resource tree shows only the Ceph storages.
     'storage.cfg': `dir: local\n\tdisable\n\tpath /var/lib/vz\n\tcontent iso,vztmpl,backup\n\n${CEPH_STORAGES}`,
     'ha/resources.cfg': 'vm: 100\n\tstate started\n\n',
     'nodes/PMX1/qemu-server/100.conf': `agent: 1
@@ -42,6 +45,6 @@ swap: 512
 unprivileged: 1
 `,
   },
-  // Until the HA manager has started the VM and it has booted.
+  // Long enough for the HA manager to start the VM and for it to boot.
   runningForMs: 300_000,
 };

@@ -1,4 +1,4 @@
-/** Making a storage ready on a host, as every tool does before it uses one (`activate_storage` of the plugins). */
+/** Activates a storage on a host, as every tool does before using it (`activate_storage` of the plugins). */
 
 import type { Context } from '../kernel/types.ts';
 import { usableStorage } from './config.ts';
@@ -11,14 +11,14 @@ import { storageOf } from './volume-id.ts';
 import { findGuestDisk, findVolume } from './volumes.ts';
 import { importStoragePools } from './zfspool/import.ts';
 
-/** What is in the way of a storage on this host; undefined when it can be used. */
+/** The reason why a storage cannot be activated on this host, if there is one. */
 export function inactivity(world: StorageWorld, host: string, storage: Storage): Inactivity | undefined {
   const plugin = pluginOf(storage);
   if (!plugin) return { warnings: [], problem: `storage type '${storage.type}': not simulated yet` };
   return plugin.obstacle(world, host, storage);
 }
 
-/** Imports a storage's pool or makes its missing directories; gives what is in its way, if anything is. */
+/** Imports a storage's pool or creates its missing directories. Returns the error if it cannot be activated. */
 export function activateStorage<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,
@@ -36,14 +36,17 @@ export function activateStorage<W extends StorageWorld>(
   return undefined;
 }
 
-/** Why this host cannot open a volume of a storage server. Such volumes are known even while the server does not answer. */
+/**
+ * The refusal for a volume on an unavailable NFS storage. Such volumes can be looked up even while the server is
+ * unreachable.
+ */
 export function serverRefusal(world: StorageWorld, host: string, id: VolumeId): StorageRefusal | undefined {
   const storage = usableStorage(world, host, storageOf(id));
   const obstacle = storage.ok && storage.value.type === 'nfs' && inactivity(world, host, storage.value);
   return obstacle ? { rule: 'storage.inactive', ...obstacle } : undefined;
 }
 
-/** The volume of a guest that is to start, or what it fails with. */
+/** Activates a volume for a starting guest. Returns the volume or the error. */
 export function activateVolume(world: StorageWorld, host: string, id: VolumeId): StorageResult<Volume> {
   const found = findVolume(world, host, id);
   if (found.ok) {

@@ -1,4 +1,4 @@
-/** Making, growing and removing volumes of guests on a storage (`vdisk_alloc`, `vdisk_free`). */
+/** Allocates, resizes and frees guest volumes on a storage (`vdisk_alloc`, `vdisk_free`). */
 import type { Context } from '../kernel/types.ts';
 import { usableStorage } from './config.ts';
 import type { NewDisk } from './plugin.ts';
@@ -17,11 +17,11 @@ export interface NewVolume {
   readonly isForContainer?: boolean;
   /** Rounded up to whole MiB. */
   readonly sizeBytes: number;
-  /** Instead of the first free `vm-VMID-disk-N`. */
+  /** Defaults to the first free `vm-VMID-disk-N`. */
   readonly name?: string;
 }
 
-/** The first `vm-100-disk-N` that no volume has, not even as that of a template. */
+/** The first unused `vm-100-disk-N`. A template's `base-100-disk-N` also takes that number. */
 export function freeName(
   taken: readonly Volume[],
   { format, vmid }: Pick<NewVolume, 'format' | 'vmid'>,
@@ -40,7 +40,7 @@ export function freeName(
   return `${kind}-${vmid}-disk-${number}`;
 }
 
-/** Makes a volume and gives its id. */
+/** Allocates a volume and returns its id. */
 export function allocateVolume<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,
@@ -63,7 +63,7 @@ export function allocateVolume<W extends StorageWorld>(
   return disks.allocate(ctx, host, usable.value, { name, format, sizeBytes });
 }
 
-/** Removes a volume with its snapshots; gives what it was. */
+/** Removes a volume and its snapshots. Returns the removed volume. */
 export function freeVolume<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,
@@ -76,7 +76,7 @@ export function freeVolume<W extends StorageWorld>(
   return gone.ok ? { ok: true, value: volume } : gone;
 }
 
-/** Gives a volume another size; gives that in bytes. */
+/** Resizes a volume, rounding up to whole MiB. Returns the new size in bytes. */
 export function resizeVolume<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,

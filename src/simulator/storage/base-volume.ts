@@ -5,7 +5,7 @@ import { usableStorage } from './config.ts';
 import type { StorageResult, StorageWorld, VolumeId } from './types.ts';
 import { findGuestDisk, volumesOf } from './volumes.ts';
 
-/** Makes a volume the one of a template: nothing writes to it any more. Gives its new id. */
+/** Converts a volume to the read-only base volume of a template. Returns its new id. */
 export function makeBase<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,
@@ -15,7 +15,7 @@ export function makeBase<W extends StorageWorld>(
   return found.ok ? found.value.plugin.makeBase(ctx, host, found.value.volume) : found;
 }
 
-/** A volume for another guest that begins as that of a template. */
+/** Creates a linked clone of a base volume for guest `vmid`. */
 export function cloneBase<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,

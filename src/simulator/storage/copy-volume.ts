@@ -11,10 +11,10 @@ import type { StorageResult, StorageWorld, VolumeId } from './types.ts';
 import { findVolume } from './volumes.ts';
 import { zfsPlaceOf } from './zfspool/place.ts';
 
-/** What is to be copied: everything up to a snapshot, or what came after one that the target has. */
+/** The data to send: everything up to `snapshot`, or only the changes since `base`. */
 export interface Export {
   readonly volume: VolumeId;
-  /** Short names. */
+  /** Both snapshot names are without the dataset. */
   readonly snapshot: string;
   readonly base?: string;
 }
@@ -57,7 +57,7 @@ function planExport(world: StorageWorld, host: string, wanted: Export): StorageR
   return { ok: false, refusal: { rule: 'storage.zfs-error', message } };
 }
 
-/** How much there is to send, in bytes, and what `zfs send -v` says before it begins. */
+/** The estimated size in bytes, and the opening lines of `zfs send -v`. */
 export function estimateExport(
   world: StorageWorld,
   host: string,
@@ -79,7 +79,7 @@ export function estimateExport(
   return { ok: true, value: { bytes, lines: lines.map((line) => line.trimEnd()) } };
 }
 
-/** Sends and receives at once; how long it takes is the caller's business. */
+/** Sends and receives instantly. The caller simulates the duration. */
 export function copyVolume<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,

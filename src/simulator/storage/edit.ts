@@ -1,4 +1,4 @@
-/** Writing `/etc/pve/storage.cfg`, and what may stand in it (`PVE::SectionConfig`, the plugins of pve-storage). */
+/** Formats `/etc/pve/storage.cfg` and defines its valid options (`PVE::SectionConfig`, the plugins of pve-storage). */
 import { formatSections, isSet, readList, type Section } from '../pmxcfs/section-config.ts';
 
 function words(text: string): readonly string[] {
@@ -6,7 +6,7 @@ function words(text: string): readonly string[] {
 }
 
 export interface TypeOptions {
-  /** Without it there is no such storage, and it stays as it was entered. */
+  /** The option that is required at creation and cannot be changed later. */
   readonly required?: string;
   readonly optional: readonly string[];
 }
@@ -47,7 +47,7 @@ const FLAGS = [
   'snapshot-as-volume-chain',
   'sparse',
 ];
-/** What each type can hold. */
+/** The content types that each storage type supports. */
 const CONTENT: Readonly<Record<string, readonly string[]>> = {
   cephfs: ['vztmpl', 'iso', 'backup', 'snippets', 'import'],
   dir: ['images', 'rootdir', 'vztmpl', 'iso', 'backup', 'snippets', 'none', 'import'],
@@ -68,7 +68,10 @@ export function strangeContent(type: string, content: string | undefined): reado
   return readList(content).filter((word) => !CONTENT[type]?.includes(word));
 }
 
-/** A section as it is written: what is required first, then by name; flags as numbers, `disable` alone on its line. */
+/**
+ * Normalises a section: required options first, the rest alphabetically, flags as 0 or 1, and `disable` without a
+ * value.
+ */
 function writtenSection({ type, id, properties }: Section): Section {
   const { disable, ...all } = properties;
   const required = type === 'nfs' ? ['export', 'path', 'server'] : [OPTIONS[type]?.required];

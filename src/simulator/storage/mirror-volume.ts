@@ -29,7 +29,7 @@ function edges(content: string): readonly number[] {
   });
 }
 
-/** Where two contents of the same length differ, in clusters. */
+/** The ranges in which two contents of equal length differ, rounded to whole clusters. */
 function differences(a: string, b: string): readonly Range[] {
   const cuts = [...new Set([0, ...edges(a), ...edges(b)])].sort((x, y) => x - y);
   const ranges: Range[] = [];
@@ -53,7 +53,7 @@ export interface MirroredVolume {
   readonly copy: VolumeId;
 }
 
-/** The volume as it is now with what its guest has written, and where the copy differs; undefined when one is gone. */
+/** The volume's current content and the ranges in which the copy differs; undefined if either is gone. */
 function changes<W extends StorageWorld>(
   ctx: Context<W>,
   { host, volume, target, copy }: MirroredVolume,
@@ -66,13 +66,13 @@ function changes<W extends StorageWorld>(
   return { source, ranges: differences(source, there) };
 }
 
-/** How much of the copy is not as the volume is now, in bytes. */
+/** The number of bytes in which the copy differs from the volume. */
 export function mirrorLagBytes<W extends StorageWorld>(ctx: Context<W>, mirrored: MirroredVolume): number {
   const ranges = changes(ctx, mirrored)?.ranges ?? [];
   return ranges.reduce((sum, { from, to }) => sum + to - from, 0);
 }
 
-/** Makes the copy what the volume is now, up to `endBytes`. False when one of them is gone or the copy has no room. */
+/** Synchronises the copy up to offset `endBytes`. Returns false if either volume is gone or the target is full. */
 export function mirrorVolume<W extends StorageWorld>(
   ctx: Context<W>,
   mirrored: MirroredVolume,
@@ -95,7 +95,10 @@ export function mirrorVolume<W extends StorageWorld>(
   );
 }
 
-/** Whether the target takes the first bytes of a running mirror. They are only written early when space is short. */
+/**
+ * Whether the target can store the first `sentBytes` of a running mirror. If space is short, it tests this by writing
+ * them.
+ */
 export function hasRoomFor<W extends StorageWorld>(
   ctx: Context<W>,
   mirrored: MirroredVolume,

@@ -1,4 +1,7 @@
-/** A guest's disk for an action that goes straight to the storage's own tool, whose error then tells what is missing. */
+/**
+ * Looks up a guest's disk for actions that call the storage's own tool directly, and so fail with that tool's error
+ * message.
+ */
 import { inactivity } from './activate.ts';
 import { usableStorage } from './config.ts';
 import type { StorageWorld, VolumeId } from './types.ts';
@@ -10,7 +13,7 @@ function cannotOpen(dataset: string): ReturnType<typeof findGuestDisk> {
   return zfsError(`cannot open '${dataset}': dataset does not exist`);
 }
 
-/** `snapshot`: it is to be read as it was then. */
+/** Opens a disk. For a ZFS volume, `snapshot` must also exist if it is given. */
 export function openDisk(
   world: StorageWorld,
   host: string,

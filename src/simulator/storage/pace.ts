@@ -1,22 +1,22 @@
-/** How fast volumes travel to another node through `zfs send | ssh | zfs recv`, and what `zfs send -v` tells on the way. */
+/** The timing of a volume transfer through `zfs send | ssh | zfs recv`, and the progress output of `zfs send -v`. */
 import type { OsWorld } from '../os/types.ts';
 import { clockText, wallTime } from '../os/wall-clock.ts';
 import { nicebytes } from '../zfs/texts/nicenum.ts';
 
-/** Until a pipeline is set up. */
+/** The time it takes to set up the pipeline. */
 const PIPELINE_MS = 400;
-/** What one core gets through ssh. */
+/** The throughput of SSH on one core. */
 export const SSH_BYTES_PER_SECOND = 400_000_000;
 const SECOND_MS = 1000;
 
-/** One stream on its way. */
+/** A transfer in progress. */
 export interface Pace {
   readonly startedAtMs: number;
   readonly bytes: number;
   readonly bytesPerSecond: number;
 }
 
-/** When to look at a stream again: it tells every second how far it is, and `arrive`s in between. */
+/** The transfer's next step and its delay: `progress` every second, and `arrive` on completion. */
 export function nextLook(
   { startedAtMs, bytes, bytesPerSecond }: Pace,
   nowMs: number,
@@ -26,13 +26,13 @@ export function nextLook(
   return leftMs > SECOND_MS ? { step: 'progress', ms: SECOND_MS } : { step: 'arrive', ms: leftMs };
 }
 
-/** How much of a stream has gone. */
+/** The number of bytes sent by `nowMs`. */
 export function sentBytes({ startedAtMs, bytes, bytesPerSecond }: Pace, nowMs: number): number {
   const sentMs = Math.max(0, nowMs - startedAtMs - PIPELINE_MS);
   return Math.min(bytes, Math.floor((sentMs / SECOND_MS) * bytesPerSecond));
 }
 
-/** `10:15:05    112M   rpool/data/vm-100-disk-0@snapshot` */
+/** A progress line of `zfs send -v`, with the time, the bytes sent and the snapshot. */
 export function paceLine(world: OsWorld, host: string, snapshot: string, pace: Pace): string {
   const { nowMs } = world.kernel;
   return `${clockText(wallTime(world, host, nowMs))}   ${nicebytes(sentBytes(pace, nowMs)).padStart(5)}   ${snapshot}`;

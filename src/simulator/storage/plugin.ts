@@ -1,6 +1,6 @@
 /**
- * What each type of storage does in its own way, as the plugins of pve-storage do. Whoever uses a storage asks the
- * functions beside this file, and does not know the type.
+ * The interface that each storage type implements, like the plugins of pve-storage. Other code calls the
+ * type-independent functions in this folder instead.
  */
 import type { Context } from '../kernel/types.ts';
 import type { NewWriter } from '../os/steady-writer.ts';
@@ -8,7 +8,7 @@ import type { Storage, StorageResult, StorageWorld, Volume, VolumeId } from './t
 
 export type StorageContext = Context<StorageWorld>;
 
-/** Why a storage cannot be used here: what is said on the way, and the error it ends with. */
+/** The warnings and the final error of a storage that cannot be activated. */
 export interface Inactivity {
   readonly warnings: readonly string[];
   readonly problem: string;
@@ -21,7 +21,7 @@ export interface StorageSpace {
 
 export interface VolumeSnapshot {
   readonly name: string;
-  /** What makes it unique, whatever it is called. */
+  /** Identifies the snapshot independently of its name. */
   readonly guid: string;
   readonly createdAtMs: number;
 }
@@ -31,42 +31,42 @@ export interface StoragePlugin {
   readonly isShared: boolean;
   /** Storage replication can copy its volumes to other nodes (`volume_has_feature`). */
   readonly canReplicate: boolean;
-  /** What is in the way of a storage on this host; undefined when it can be used. */
+  /** The reason why the storage cannot be activated on this host, if there is one. */
   obstacle(world: StorageWorld, host: string, storage: Storage): Inactivity | undefined;
-  /** Undefined where its place is gone. */
+  /** Undefined if the underlying pool or dataset is missing. */
   space(world: StorageWorld, host: string, storage: Storage): StorageSpace | undefined;
   volumes(world: StorageWorld, host: string, storage: Storage): readonly Volume[];
-  /** Does whoever reads or writes there have to wait? */
+  /** Whether reads and writes currently block. */
   isStalled(world: StorageWorld, host: string, storage: Storage): boolean;
-  /** What the names of its volumes are called in errors. */
+  /** The storage type as errors about volume names call it, such as `zfs`. */
   readonly noun: string;
-  /** By the name alone: nobody looks whether it is there. Undefined when no volume can have the name. */
+  /** The path for a volume name, without checking that it exists. Undefined if the name is invalid. */
   path(storage: Storage, name: string): string | undefined;
   /** Absent when the disks of guests on this type are not simulated. */
   readonly disks?: DiskPlugin;
 }
 
-/** What guests have their disks on. */
+/** The operations on guest disks. */
 export interface DiskPlugin extends SnapshotPlugin, ContentPlugin {
-  /** Of the volumes of VMs and of containers. */
+  /** The supported formats of VM and container volumes. */
   readonly formats: readonly NewDisk['format'][];
-  /** Of those of containers. */
+  /** The format used for container volumes. */
   readonly containerFormat: NewDisk['format'];
-  /** How long a task looks for the device of a volume before it gives up, in seconds. Absent where it does not look. */
+  /** How many seconds a task waits for a volume's device to appear. Absent if it does not wait. */
   readonly deviceTimeoutS?: number;
-  /** How often a volume that is in use is tried before removing it fails, a second apart, and with what. */
+  /** The number of attempts to remove a busy volume, one second apart, and the final error. */
   readonly busy: { readonly tries: number; readonly problem: (storage: Storage, name: string) => string };
-  /** What the tool says that makes a volume; absent where it is silent. */
+  /** The tool's output when it creates a volume, if any. */
   readonly madeLine?: (volume: Volume) => string;
-  /** What the tool says that resizes one which nobody has open; absent where it is silent. */
+  /** The tool's output when it resizes a volume that is not in use, if any. */
   readonly resizedLine?: string;
   allocate(ctx: StorageContext, host: string, storage: Storage, disk: NewDisk): StorageResult<VolumeId>;
-  /** With its snapshots. */
+  /** Removes a volume and its snapshots. */
   free(ctx: StorageContext, host: string, volume: Volume): StorageResult<VolumeId>;
   resize(ctx: StorageContext, host: string, volume: Volume, sizeBytes: number): StorageResult<VolumeId>;
-  /** Makes a volume the one of a template; gives its new id. */
+  /** Converts a volume to a template's base volume. Returns its new id. */
   makeBase(ctx: StorageContext, host: string, volume: Volume): StorageResult<VolumeId>;
-  /** A volume of this name that begins as that of a template. */
+  /** Creates a linked clone of a base volume. */
   cloneBase(ctx: StorageContext, host: string, base: Volume, name: string): StorageResult<VolumeId>;
 }
 
@@ -79,7 +79,7 @@ export interface NewDisk {
 }
 
 interface SnapshotPlugin {
-  /** Goes back to the latest snapshot only. */
+  /** Whether a rollback is possible only to the latest snapshot. */
   readonly keepsNewer: boolean;
   /** Oldest first. */
   snapshots(world: StorageWorld, host: string, volume: Volume): readonly VolumeSnapshot[];
@@ -89,15 +89,15 @@ interface SnapshotPlugin {
 }
 
 interface ContentPlugin {
-  /** What lies on a block device, or lay there at a snapshot; undefined where it is not there. */
+  /** The content of a block volume, now or at a snapshot; undefined if it does not exist. */
   content(world: StorageWorld, host: string, volume: Volume, snapshot?: string): string | undefined;
-  /** False when there is no room. */
+  /** Returns false if there is not enough space. */
   write(ctx: StorageContext, host: string, volume: Volume, at: number, part: string): boolean;
-  /** A guest writes to it from now on. */
+  /** Starts a guest's synthetic write load. */
   startWriting(ctx: StorageContext, host: string, volume: Volume, writer: NewWriter): void;
   stopWriting(ctx: StorageContext, host: string, volume: Volume): void;
-  /** Writes what running guests wrote since it was last looked at. */
+  /** Applies the outstanding writes of running guests. */
   catchUp(ctx: StorageContext, host: string, volume: Volume): void;
-  /** Up to when the guest's data is there, in virtual milliseconds; undefined where no guest ever wrote. */
+  /** The time of the guest's last heartbeat on the volume, in virtual milliseconds; undefined if there is none. */
   lastNoteMs(world: StorageWorld, host: string, volume: Volume): number | undefined;
 }

@@ -21,12 +21,12 @@ const PLUGINS: Readonly<Record<string, StoragePlugin>> = {
   zfspool: { ...zfsVolumes, disks: { ...zfsDisks, ...zfsContent } },
 };
 
-/** What a storage does in its own way; undefined for a type that is not simulated. */
+/** The plugin for a storage's type; undefined if the type is not simulated. */
 export function pluginOf({ type }: Pick<Storage, 'type'>): StoragePlugin | undefined {
   return PLUGINS[type];
 }
 
-/** Do all nodes see the same on it? */
+/** Whether all nodes see the same content, by the storage's type or its `shared` option. */
 export function isShared(storage: Storage): boolean {
   return pluginOf(storage)?.isShared === true || isSet(storage.properties.shared);
 }

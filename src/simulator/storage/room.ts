@@ -1,4 +1,6 @@
-/** The rules of storages: those above them hear whether disks answer, whatever keeps them. */
+/**
+ * Registers the storage subsystem. It activates storages and reports stalled I/O of any storage type as `storage.io`.
+ */
 
 import type { Context, Room, SimEvent } from '../kernel/types.ts';
 import { activateByDaemon, planActivation } from './zfspool/import.ts';
@@ -21,13 +23,13 @@ function tellWhatAnswers<W extends StorageWorld>(
   ctx.emit('storage.io', { stalled: stalled.map(({ id }) => id) }, host);
 }
 
-/** Which nodes reach a storage server may have changed. */
+/** Reports stalled storages on every node, since the reachability of an NFS server may have changed. */
 function reviewServers<W extends StorageWorld>(ctx: Context<W>): void {
   if (!Object.values(ctx.world.hardware.hosts).some(({ exports }) => exports)) return;
   for (const host of Object.keys(ctx.world.zfs)) tellWhatAnswers(ctx, { host });
 }
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All of its state is in the World. */
 export function storageRoom<W extends StorageWorld>(): Room<W> {
   return {
     name: 'storage',

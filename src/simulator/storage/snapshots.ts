@@ -1,4 +1,4 @@
-/** Snapshots of volumes: what Proxmox VE asks the storage for when a guest is snapshotted, replicated or rolled back. */
+/** Volume snapshots, used for guest snapshots, replication and rollback. */
 import type { Context } from '../kernel/types.ts';
 import { openDisk } from './open-disk.ts';
 import type { VolumeSnapshot } from './plugin.ts';
@@ -16,7 +16,7 @@ export function hasSnapshot(world: StorageWorld, host: string, id: VolumeId, nam
   return volumeSnapshots(world, host, id).some((snapshot) => snapshot.name === name);
 }
 
-/** Does something with a volume and one of its snapshots. */
+/** Creates a function that opens a volume and calls one of its plugin's snapshot methods. */
 function onSnapshot<W extends StorageWorld>(
   act: 'deleteSnapshot' | 'rollBack' | 'takeSnapshot',
 ): (ctx: Context<W>, host: string, id: VolumeId, name: string) => StorageResult<VolumeId> {
@@ -26,13 +26,13 @@ function onSnapshot<W extends StorageWorld>(
   };
 }
 
-/** Takes a snapshot; what a running guest wrote until now is in it. */
+/** Takes a snapshot, including a running guest's writes up to now. */
 export const snapshotVolume = onSnapshot('takeSnapshot');
 export const deleteVolumeSnapshot = onSnapshot('deleteSnapshot');
-/** Makes the volume what it was; what `newerSnapshots` gives must be gone. */
+/** Rolls a volume back. The snapshots that `newerSnapshots` lists must be deleted first. */
 export const rollBackVolume = onSnapshot('rollBack');
 
-/** Names of the snapshots that are in the way of going back to this one: the newer ones, where the storage minds them. */
+/** The newer snapshots that block a rollback to this one. Empty if the storage can roll back to any snapshot. */
 export function newerSnapshots(
   world: StorageWorld,
   host: string,

@@ -1,4 +1,4 @@
-/** What a node knows of its storages: `pvesm status`, and the icons of the web UI. */
+/** The status of a node's storages, for `pvesm status` and the icons of the web interface. */
 import { inactivity } from './activate.ts';
 import { isForNode, storagesOf } from './config.ts';
 import { pluginOf } from './plugins.ts';
@@ -11,7 +11,7 @@ export interface StorageStatus {
   readonly totalBytes: number;
   readonly usedBytes: number;
   readonly availableBytes: number;
-  /** What the tools say of it, one message each. */
+  /** The warnings and errors that the tools print. */
   readonly problems: readonly string[];
 }
 

@@ -1,7 +1,7 @@
-/** What the name of a volume says: `vmdata:vm-100-disk-0`. */
+/** Parses volume ids such as `vmdata:vm-100-disk-0`. */
 import type { VolumeId } from './types.ts';
 
-/** The storage that it lies on: `vmdata`. */
+/** The storage part, such as `vmdata`. */
 export function storageOf(volume: VolumeId): string {
   return volume.slice(0, volume.indexOf(':'));
 }
@@ -11,7 +11,7 @@ export function baseOf(volume: VolumeId): string | undefined {
   return /^[^:]+:(base[^/]*)\//.exec(volume)?.[1];
 }
 
-/** The guest whose number is in its name. */
+/** The VMID in the volume's name. */
 export function ownerOf(volume: VolumeId): string | undefined {
   return /[:/](?:vm|base|subvol|basevol)-(\d+)-[^/]*$/.exec(volume)?.[1];
 }

@@ -8,7 +8,7 @@ type Log = Pick<World, 'events' | 'firstRunSeq'>;
 export interface EventScan<Item> {
   readonly items: readonly Item[];
   read(event: SimEvent): void;
-  /** A new event changes the meaning of those that were read. */
+  /** Whether a new event invalidates the results so far, so that the scan must restart. */
   isOutdatedBy?(event: SimEvent): boolean;
 }
 
@@ -19,6 +19,7 @@ interface Progress<Item> {
   readonly last: SimEvent | undefined;
 }
 
+/** Returns a function that yields a scan's items, reading only the events added since its last call. */
 export function incrementally<Item>(begin: (log: Log, lineOf: LineOf) => EventScan<Item>) {
   const byLog = new WeakMap<Log['events'], Map<Log['firstRunSeq'], Progress<Item>>>();
   return (log: Log, lineOf: LineOf): readonly Item[] => {

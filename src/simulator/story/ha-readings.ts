@@ -1,4 +1,4 @@
-/** What the reports of the HA daemons mean for a story. */
+/** Converts the reports of the HA daemons to steps of a fault story (see `step.ts`). */
 import { ACTIVE_ROUND_MS } from '../ha/live/rounds.ts';
 import type { HaWait } from '../ha/live/types.ts';
 import { agentLock, LOCK_LIFETIME_S, MANAGER_LOCK, OFFLINE_DELAY_S } from '../ha/types.ts';
@@ -12,7 +12,7 @@ function waiting(waited: HaWait | undefined): Pick<Reading, 'waitedFor'> {
   return { waitedFor: { what: waited.for, ms: WAIT_MS[waited.for], sinceMs: waited.sinceMs } };
 }
 
-/** The number in a service's id. */
+/** The VMID in a service id such as `vm:100`. */
 function vmidOf(sid: string): string {
   return sid.slice(sid.indexOf(':') + 1);
 }
@@ -37,7 +37,7 @@ function nodeState({ data }: SimEvent<'ha.report'>): Reading | undefined {
   };
 }
 
-/** What a report means for a story; undefined when nothing. */
+/** The story step for a report; undefined if it has none. */
 export function readReport(event: SimEvent<'ha.report'>): Reading | undefined {
   const { daemon, report } = event.data;
   const { sid = '', from = '', to = '' } = report.facts;

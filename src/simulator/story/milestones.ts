@@ -28,7 +28,7 @@ function changesReplication({ seq, data }: SimEvent<'replication.ended'>, { even
   return !isOf(last, 'replication.ended') || (last.data.error === undefined) !== (data.error === undefined);
 }
 
-/** While nothing is down, even a routine replication is the next thing to see. */
+/** Whether all hosts and guests are up. In that case, even a routine replication is a milestone. */
 function isCalm({ guests, os }: Seen): boolean {
   return (
     Object.values(os).every(({ boot }) => boot === 'up') &&

@@ -1,4 +1,4 @@
-/** What each node was at which time, from what happened to it: for pictures of a run. */
+/** Reconstructs each node's state over time from the events, for timeline charts. */
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
 
@@ -72,7 +72,7 @@ export function nodeSpans({ events }: Pick<World, 'events'>, host: string): read
     const state = stateOf(signs);
     const last = changes.at(-1);
     if (last?.state === state) continue;
-    // What changes twice in one moment was only the later.
+    // Of two changes at the same instant, keep only the later.
     if (last?.sinceMs === event.atMs) changes.pop();
     changes.push({ state, sinceMs: event.atMs });
   }

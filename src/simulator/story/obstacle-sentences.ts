@@ -1,4 +1,4 @@
-/** What a guest that is away waits for, as sentences in both languages. */
+/** German and English sentences that explain why a guest is still unavailable. */
 import type { Obstacle } from './outages.ts';
 import { votesDe, votesEn } from './sentences.ts';
 
@@ -19,7 +19,7 @@ const expiryDe: Expiry = ({ hasExpired, untilAtMs }, clock) =>
 const expiryEn: Expiry = ({ hasExpired, untilAtMs }, clock) =>
   hasExpired ? 'has expired. The CRM needs two attempts to acquire it' : `expires at ${clock(untilAtMs)}`;
 
-/** Why a guest is still away. */
+/** The sentence for each kind of obstacle. */
 export const obstacles: {
   readonly [K in Obstacle['kind']]: { readonly de: Obstructed<K>; readonly en: Obstructed<K> };
 } = {

@@ -1,4 +1,7 @@
-/** The work of a cluster that is no fault: setting it up, replication, migration, pool maintenance and Ceph's state. */
+/**
+ * Extracts routine operations, as opposed to faults, from the events: cluster setup, replication, migration, pool
+ * maintenance and Ceph's state.
+ */
 import type { World } from '../cluster.ts';
 import type { EventType, SimEvent } from '../kernel/types.ts';
 import { type EventScan, incrementally } from './event-scan.ts';
@@ -25,24 +28,24 @@ export type OperationKind =
 
 interface Reading {
   readonly kind: OperationKind;
-  /** Whom or what it is about. With `isGuest`, these are VMIDs. */
+  /** The names of the affected objects. With `isGuest`, these are VMIDs. */
   readonly about: readonly string[];
   readonly isGuest?: true;
   /** The other party: a target node, a device or a command line. */
   readonly other?: string;
   readonly error?: string;
-  /** Nobody asked for it, and it is only a side effect or routine. */
+  /** A side effect or routine operation that the user did not request. */
   readonly isMinor?: boolean;
 }
 
 export interface Operation extends Reading {
-  /** Orders it among the events. */
+  /** The operation's position in the event sequence. */
   readonly seq: number;
   readonly atMs: number;
   readonly host: string;
 }
 
-/** What earlier events have established. */
+/** The state accumulated from earlier events. */
 class Memory {
   readonly off = new Set<string>();
   readonly migrating = new Set<string>();
@@ -50,7 +53,7 @@ class Memory {
   readonly stalled = new Set<string>();
   /** Per job: whether its last run failed. */
   readonly hasFailed = new Map<string, boolean>();
-  /** Jobs that somebody has asked to run. */
+  /** The jobs that the user has triggered with `pvesr schedule-now`. */
   readonly requested = new Set<string>();
   readonly #seen = new Set<string>();
 
@@ -152,7 +155,10 @@ const CONFIGURES =
 const SHARED = /^(osd-|ceph-(blocks|resumes)|qdevice-)/;
 const SAME_MOMENT_MS = 1000;
 
-/** A routine replication run replaces the previous one that ended alike. What happens alike in one moment is merged. */
+/**
+ * Adds an operation. A routine replication run replaces the previous one with the same result, and `SHARED`
+ * operations within one second are merged.
+ */
 function add(operations: Operation[], operation: Operation): void {
   const { kind, atMs, about, other, isMinor } = operation;
   if (isMinor && kind.startsWith('replication-')) {

@@ -1,4 +1,4 @@
-/** How long the clients of each guest were without answer, and what a guest that is still away waits for. */
+/** Guest outages: how long clients got no response, and what an unavailable guest is waiting for. */
 import type { World } from '../cluster.ts';
 import { answeredSpans } from '../guests/client-reach.ts';
 import { findGuest, guestConfig, locateGuest } from '../guests/config.ts';
@@ -17,9 +17,12 @@ import { tasksOf } from '../tasks/tasks.ts';
 import type { Step, StepKind } from './step.ts';
 import type { Story } from './stories.ts';
 
-/** What a guest that does not answer waits for now; `untilAtMs`: the earliest moment at which that can be over. */
+/** The reason why a guest is currently unavailable. `untilAtMs` is the earliest time at which the wait can end. */
 export type Obstacle =
-  /** `unnoticed`: the manager does not know yet that the node is gone. */
+  /**
+   * `unnoticed`: the manager has not detected the node's failure yet. `order`: the LRM has not executed the start
+   * yet.
+   */
   | {
       readonly kind:
         | 'boots'
@@ -32,12 +35,12 @@ export type Obstacle =
         | 'unnoticed';
       readonly node: string;
     }
-  /** No node may change anything; `node` is one that is up. */
+  /** No node has quorum. `node` is one that is running. */
   | { readonly kind: 'no-quorum'; readonly node: string; readonly votes: number; readonly quorum: number }
   | { readonly kind: 'all-off' | 'stopped-on-request' | 'not-started' | 'status-unreadable' }
-  /** `problem`: what its last start there has failed with. */
+  /** `problem` is the error of the last start on that node. */
   | { readonly kind: 'error'; readonly node: string; readonly problem?: string }
-  /** Not an HA resource, so that nobody starts it elsewhere. */
+  /** The guest's node is down, and it is not an HA resource, so it is not recovered. */
   | { readonly kind: 'not-ha'; readonly node: string }
   | {
       readonly kind: 'manager-lock' | 'offline-delay' | 'lock-lifetime';
@@ -49,11 +52,11 @@ export type Obstacle =
 
 export interface Outage extends Downtime {
   readonly vmid: string;
-  /** As in its configuration. */
+  /** The guest's configured name. */
   readonly name?: string;
-  /** Present while the guest is away. */
+  /** Present while the outage lasts. */
   readonly obstacle?: Obstacle;
-  /** When what it had written and its clients had been told is safe was written, of which it came back without. */
+  /** The time range of the acknowledged writes that were lost. */
   readonly lost?: { readonly fromMs: number; readonly untilMs: number };
 }
 
@@ -76,7 +79,7 @@ function withoutQuorum(world: World): Obstacle {
   return { kind: 'all-off' };
 }
 
-/** A service whose node does not carry out what the manager wants. */
+/** The obstacle for a service whose node has not executed the manager's command. */
 function awaitingNode(world: World, host: string, node: string): Obstacle {
   const manager = Object.values(world.ha.hosts).find(({ crm }) => crm?.state.status === 'master')?.crm;
   if (manager === undefined) return lockObstacle(world, host, 'manager-lock', node);
@@ -88,7 +91,7 @@ function awaitingNode(world: World, host: string, node: string): Obstacle {
   return { kind: 'offline-delay', node, untilAtMs };
 }
 
-/** The manager has given up: the log of the node says why. */
+/** The obstacle for a service in the state `error`, with the reason from the node's task log. */
 function failedStart(world: World, node: string, vmid: string): Obstacle {
   const start = tasksOf(world, node).find(({ id, type }) => id === vmid && /^(?:qm|vz)start$/.test(type));
   const { status = 'OK' } = start ?? {};
@@ -114,7 +117,7 @@ function serviceObstacle(world: World, host: string, { vmid, node, type }: Guest
   }
 }
 
-/** What keeps a guest that runs from answering. */
+/** The reason why a running guest does not respond. */
 function holdUpOf({
   phase,
   isPaused,
@@ -126,7 +129,7 @@ function holdUpOf({
   return phase === 'up' ? 'unreached' : 'boots';
 }
 
-/** What a guest that does not answer waits for at this moment. */
+/** Determines why a guest is currently unavailable. */
 export function obstacleOf(world: World, vmid: string): Obstacle {
   const running = Object.entries(world.guests.running).find(([, guests]) => guests[vmid] !== undefined);
   if (running) {
@@ -144,7 +147,7 @@ export function obstacleOf(world: World, vmid: string): Obstacle {
   }
 }
 
-/** The guest's name as its configuration has it. */
+/** The guest's configured name or hostname. */
 export function guestName(world: World, vmid: string): string | undefined {
   const file = locateGuest(world, vmid);
   if (file === undefined) return undefined;
@@ -152,7 +155,7 @@ export function guestName(world: World, vmid: string): string | undefined {
   return config?.name ?? config?.hostname;
 }
 
-/** `VM 100`, `CT 101`. */
+/** A label such as `VM 100` or `CT 101`. */
 export function guestLabel(world: World, vmid: string): string {
   // With every node off, only the stored databases know the guest.
   const stored = () => Object.values(world.pmxcfs.hosts).flatMap(({ database }) => guestsOf(database));
@@ -167,7 +170,7 @@ const ENDS: ReadonlySet<StepKind> = new Set([
   'guest-paused',
 ] satisfies StepKind[]);
 
-/** What clients had written before an outage and the guest came back without. */
+/** The time range of the writes that were lost in an outage, if any. */
 function lostIn(
   world: World,
   vmid: string,
@@ -199,10 +202,10 @@ const CUTS: ReadonlySet<StepKind> = new Set([
   'path-cut',
   'partition',
 ] satisfies StepKind[]);
-/** What happened alike in one second is one step. */
+/** Identical events within one second are merged into one step. */
 const STEP_MS = 1000;
 
-/** The gaps in a guest's answers that a step has to do with: it was down then, or its clients were cut off. */
+/** The guest's downtimes that belong to a step, which either stopped the guest or cut off its clients. */
 function gapsAt(world: World, vmid: string, { atMs, what, about }: Step): readonly Downtime[] {
   const isCut = CUTS.has(what.kind);
   if (!isCut && !(ENDS.has(what.kind) && about.includes(vmid))) return [];

@@ -13,7 +13,7 @@ const KINDS: readonly (readonly [RegExp, OperationKind])[] = [
   [/^zpool remove (?!-s)/, 'removal-begins'],
 ];
 
-/** Those since `startMs`, the end of the setup. */
+/** The pool operations since `startMs`, the end of the setup. */
 export function poolOperationsOf(world: World, startMs: number, typedLine: TypedLine): readonly Operation[] {
   const { events, firstRunSeq = 0 } = world;
   return Object.entries(world.zfs).flatMap(([host, { pools }]) =>

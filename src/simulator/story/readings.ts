@@ -1,4 +1,4 @@
-/** What an event means for a story; most mean nothing. */
+/** Converts simulation events to steps of a fault story (see `step.ts`). Most events produce none. */
 
 import { ACTIVE_ROUND_MS } from '../ha/live/rounds.ts';
 import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../ha/live/watchdog.ts';
@@ -6,7 +6,7 @@ import type { EventType, SimEvent } from '../kernel/types.ts';
 import { readReport } from './ha-readings.ts';
 import type { Reading, What } from './step.ts';
 
-/** What single events do not say. */
+/** The context needed to interpret a single event. */
 export interface Known {
   /** Name of the node with this id. */
   readonly nameOf: (nodeId: number) => string;
@@ -20,7 +20,7 @@ type Readings = {
   readonly [K in EventType]?: (event: SimEvent<K>, known: Known) => Reading | undefined;
 };
 
-/** Services without which a node has no part in the cluster. */
+/** The services that a node needs to take part in the cluster. */
 const CLUSTER_UNITS: ReadonlySet<string> = new Set([
   'corosync',
   'pve-cluster',
@@ -46,7 +46,7 @@ export function isOf<T extends EventType>(event: SimEvent | undefined, type: T):
 
 type UnitEvent = 'os.unit-failed' | 'os.unit-stopped' | 'os.unit-ready';
 
-/** What becomes of a service while its host is up: at boot and shutdown that goes without saying. */
+/** Converts a cluster service's event while its host is up. Starts and stops during boot and shutdown are omitted. */
 function unit(kind: 'unit-died' | 'unit-stopped' | 'unit-back') {
   return ({ host, data: { unit } }: SimEvent<UnitEvent>, { isUp }: Known): Reading | undefined =>
     CLUSTER_UNITS.has(unit) && isUp(host) ? about({ kind, unit }, host) : undefined;
@@ -78,7 +78,7 @@ function membership(event: SimEvent<'quorum.membership'>, known: Known): Reading
 
 type Counted = SimEvent<'quorum.lost' | 'quorum.gained' | 'quorum.synchronized'>;
 
-/** What votes say. After a new membership they are counted once the quorum device has answered. */
+/** A quorum step with its vote count. After a new membership, it may have waited for the QDevice. */
 function counted(
   kind: 'quorum-lost' | 'quorum-gained' | 'quorum-kept',
   event: Counted,
@@ -128,7 +128,7 @@ const readings: Readings = {
   'os.unit-stopped': unit('unit-stopped'),
   'os.unit-ready': unit('unit-back'),
 
-  // It counts from the token that came last, a moment before the fault.
+  // The timeout counts from the last token, which arrived just before the fault.
   'quorum.processor-failed': ({ host, atMs, data: { tokenMs } }) => ({
     ...about({ kind: 'token-lost' }, host),
     waitedFor: { what: 'token', ms: tokenMs, sinceMs: atMs - tokenMs },
@@ -183,7 +183,7 @@ const readings: Readings = {
   },
 };
 
-/** What this event means for a story; undefined when nothing. */
+/** The story step for an event; undefined if it has none. */
 export function read<K extends EventType>(event: SimEvent<K>, known: Known): Reading | undefined {
   const reading: ((event: SimEvent<K>, known: Known) => Reading | undefined) | undefined =
     readings[event.type];

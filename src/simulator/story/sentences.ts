@@ -1,18 +1,18 @@
-/** Every step of a story as a sentence, and every reason to wait, in both languages. */
+/** German and English sentences for each step of a fault story and each kind of wait. */
 import type { StepKind, WaitReason, WhatOf } from './step.ts';
 
-/** What the sentences are made of. */
+/** The parameters of a sentence. */
 export interface Words<K extends StepKind> {
   readonly what: WhatOf<K>;
-  /** Whom it happened to, as a list in words. */
+  /** The affected hosts or devices, as a formatted list. */
   readonly names: string;
-  /** More than one. */
+  /** Whether the list needs a plural. */
   readonly isMany: boolean;
   /** The same as `names` for guests: `VM 100 and CT 101`. */
   readonly guests: string;
-  /** Where it happened, or who did it. */
+  /** The host on which the step happened, or that performed it. */
   readonly host: string;
-  /** Other hosts as a list in words. */
+  /** Formats other names as a list in the same language. */
   readonly list: (names: readonly string[]) => string;
 }
 
@@ -325,10 +325,10 @@ export const sentences: Sentences = {
   },
 };
 
-/** `span`: how long. `since`: the moment from which it counted, as a clock shows it. */
+/** Formats a wait from its duration (`span`) and the clock time of its start (`since`). */
 type Waiting = (span: string, since: string) => string;
 
-/** What came between a step and the one before: each goes on after "waited". */
+/** The phrase for each kind of wait between two steps. It follows "Waited:". */
 export const waits: { readonly [K in WaitReason]: { readonly de: Waiting; readonly en: Waiting } } = {
   token: { de: (span) => `Token-Timeout von ${span}`, en: (span) => `token timeout of ${span}` },
   consensus: { de: (span) => `Consensus-Timeout von ${span}`, en: (span) => `consensus timeout of ${span}` },

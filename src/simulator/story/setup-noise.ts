@@ -1,4 +1,7 @@
-/** Creating a cluster, joining it or adding a QDevice restarts services and can cost quorum for a moment. That is no fault. */
+/**
+ * Hides the expected side effects of cluster setup from fault stories. Creating a cluster, joining it or adding a
+ * QDevice restarts services and can briefly cost quorum.
+ */
 import type { Step, StepKind } from './step.ts';
 
 const SETS_UP = /\b(?:pvecm (?:create|add|qdevice (?:setup|remove))|pvesh create \/cluster\/config)\b/;
@@ -23,7 +26,10 @@ const ROUTINE: ReadonlySet<StepKind> = new Set([
 
 const unitOf = ({ what }: Step) => ('unit' in what ? what.unit : undefined);
 
-/** `tree`: a step from outside and all that followed from it. */
+/**
+ * Drops the routine steps of a setup command. `tree` is an externally triggered step, followed by all its
+ * consequences.
+ */
 export function withoutSetupNoise(tree: readonly Step[], nowMs: number): readonly Step[] {
   const [root] = tree;
   if (root?.what.kind !== 'typed' || !SETS_UP.test(root.what.line)) return tree;

@@ -1,10 +1,10 @@
-/** Spans of time as people write them. */
+/** Formats durations for display. */
 import type { Lang } from '../../i18n/language.ts';
 
 /** Keeps a number and its unit on one line. */
 const BLANK = '\u00a0';
 
-/** `3.8 s`, `60 s`, `2 min 43 s`, with the comma of the language. */
+/** For example `3.8 s`, `60 s` or `2 min 43 s`, with the language's decimal separator. */
 export function spanText(ms: number, lang: Lang): string {
   const seconds = Math.round(ms / 1000);
   if (ms < 10_000 && ms % 1000 !== 0)

@@ -1,10 +1,13 @@
-/** What a story of a fault is made of: plain data, for the terminal's sentences and for drawings alike. */
+/**
+ * Types for the steps of a story, the causal chain that explains a fault. Steps are plain data, used for both
+ * terminal text and diagrams.
+ */
 
 import type { VdevState } from '../zfs/vdev/types.ts';
 
 type Nothing = Record<never, never>;
 
-/** What people do to machines, and what becomes of them. `about`: the host, the network's name or the disk. */
+/** User actions on machines, and their effects. `about` is the host, network or disk. */
 interface MachineSteps {
   'power-cut': Nothing;
   reset: Nothing;
@@ -32,41 +35,41 @@ interface MachineSteps {
   typed: { readonly line: string };
 }
 
-/** What corosync and the QDevice find out. `about`: the hosts it is true for. */
+/** Steps of corosync and the QDevice. `about` lists the affected hosts. */
 interface QuorumSteps {
   'token-lost': Nothing;
   'link-down': { readonly linkNumber: number; readonly bestLink: number };
-  /** They agree on a membership without those who are `gone`. */
+  /** A new membership was formed without the failed nodes in `gone`. */
   'left-out': { readonly gone: readonly string[] };
-  /** The same after a goodbye. */
+  /** A new membership was formed after the nodes in `gone` left cleanly. */
   left: { readonly gone: readonly string[] };
   joined: Nothing;
-  /** With fewer members than before. */
+  /** Quorum was kept although members were lost. */
   'quorum-kept': { readonly votes: number; readonly quorum: number };
   'quorum-lost': { readonly votes: number; readonly quorum: number };
   'quorum-gained': { readonly votes: number; readonly quorum: number };
   'votes-expected': { readonly expected: number; readonly quorum: number };
   'device-vote-lost': { readonly votes: number; readonly quorum: number };
   'device-vote-back': { readonly votes: number; readonly quorum: number };
-  /** The cluster file system has no corosync to ask: `/etc/pve` is as without quorum. */
+  /** pmxcfs has lost its connection to corosync, so `/etc/pve` is read-only. */
   'corosync-missed': Nothing;
 }
 
-/** What the HA manager and the local resource managers do. `about`: the node it is done to. */
+/** Steps of the HA manager and the local resource managers (LRMs). `about` is the affected node. */
 interface HaSteps {
   'new-manager': Nothing;
   'node-unknown': Nothing;
   fence: Nothing;
   'lock-free': Nothing;
   'lock-lost': Nothing;
-  /** Its own, which it had lost. */
+  /** An LRM has reacquired its own lock. */
   'lock-regained': Nothing;
   'watchdog-expired': Nothing;
-  /** The program that has to feed it is gone. */
+  /** The program that must update the watchdog has exited. */
   'watchdog-orphaned': { readonly client: 'CRM' | 'LRM' | 'watchdog-mux' };
 }
 
-/** What becomes of guests. `about`: their numbers. */
+/** Steps of guests. `about` lists their VMIDs. */
 interface GuestSteps {
   'guest-lost': Nothing;
   'guest-stopped': Nothing;
@@ -77,18 +80,18 @@ interface GuestSteps {
   'no-place': Nothing;
   'guest-starts': Nothing;
   'guest-answers': Nothing;
-  /** `pauseMs`: how long it stood still; 0 for one that did not run. */
+  /** `pauseMs` is the downtime of a live migration; 0 if the guest was not running. */
   'guest-moved': { readonly from: string; readonly pauseMs: number };
 }
 
-/** What becomes of pools. `about`: the device. */
+/** Steps of ZFS pools. `about` is the device. */
 interface PoolSteps {
   'device-state': { readonly pool: string; readonly state: VdevState };
   'pool-suspended': { readonly pool: string };
   'pool-resumed': { readonly pool: string };
   'resilver-begins': { readonly pool: string };
   'resilver-ends': { readonly pool: string };
-  /** A scrub found wrong data and had the right one from another device. */
+  /** A scrub found corrupt data and repaired it from another device. */
   'scrub-repaired': { readonly pool: string; readonly bytes: number };
 }
 
@@ -98,7 +101,7 @@ type StepTable = { readonly [K in StepKind]: { readonly kind: K } & StepMap[K] }
 export type WhatOf<K extends StepKind> = StepTable[K];
 export type What = StepTable[StepKind];
 
-/** Why something did not happen at once. */
+/** The reason for a delay between two steps. */
 export type WaitReason =
   | 'token'
   | 'consensus'
@@ -111,7 +114,7 @@ export type WaitReason =
   | 'watchdog'
   | 'watchdog-device';
 
-/** `ms`: how long. `sinceMs`: the virtual moment from which it counted, where that is not the step before. */
+/** A delay of `ms` before a step. `sinceMs` is its start in virtual time, if that is not the previous step. */
 export interface Wait {
   readonly what: WaitReason;
   readonly ms: number;
@@ -119,25 +122,28 @@ export interface Wait {
 }
 
 export interface Step {
-  /** Number of the event that told of it. */
+  /** The `seq` of the underlying event. */
   readonly seq: number;
   /** Virtual milliseconds. */
   readonly atMs: number;
-  /** The host on which it happened or that did it. */
+  /** The host on which the step happened, or that performed it. */
   readonly host?: string;
   readonly what: What;
-  /** Whom it happened to: hosts, guests or devices, by the kind. */
+  /** The affected hosts, guests or devices, depending on the kind of step. */
   readonly about: readonly string[];
-  /** The step that led to it; absent for what came from outside. */
+  /** The step that caused this one; absent for an external action or fault. */
   readonly because?: Step;
   readonly waitedFor?: Wait;
 }
 
-/** A step before it is known what led to it. */
+/** A step as derived from one event, before its cause is linked. */
 export interface Reading {
   readonly what: What;
   readonly about: readonly string[];
-  /** `ms` absent: since the step before. `maxMs`: it was for something else too when that is longer ago. */
+  /**
+   * `ms` defaults to the time since the previous step. A delay above `maxMs` must have had other causes too, and is
+   * not reported.
+   */
   readonly waitedFor?: {
     readonly what: WaitReason;
     readonly ms?: number;

@@ -1,14 +1,17 @@
-/** From events with their causes to the steps of a story. */
+/** Builds the steps of fault stories from the events and their causes. */
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
 import { type EventScan, incrementally } from './event-scan.ts';
 import { isOf, type Known, read } from './readings.ts';
 import type { Reading, Step, Wait } from './step.ts';
 
-/** The command line an event tells of; undefined for all others. Shells are above the rooms and say it themselves. */
+/**
+ * Returns the command line of a shell event; undefined for other events. The caller supplies it, since the simulator
+ * does not depend on the shell.
+ */
 export type TypedLine = (event: SimEvent) => string | undefined;
 
-/** Follows the events one by one and remembers what later ones do not repeat. */
+/** Tracks node names and running hosts while the events are scanned. */
 class Reader implements Known {
   readonly #events: readonly SimEvent[];
   readonly #names = new Map<number, string>();
@@ -29,17 +32,17 @@ class Reader implements Known {
 
   nameOf = (nodeId: number) => this.#names.get(nodeId) ?? `${nodeId}`;
   isUp = (host: string | undefined) => this.#up.has(host ?? '');
-  /** Events are numbered without a gap. */
+  /** Event numbers are consecutive, so the index can be calculated. */
   causeOf = ({ cause }: SimEvent) =>
     cause === undefined ? undefined : this.#events[cause - (this.#events[0]?.seq ?? 0)];
 }
 
-/** Waits shorter than this are not worth telling. */
+/** Shorter waits are not reported. */
 const NOTEWORTHY_MS = 1000;
-/** What comes later than this after the end of a wait had to wait for something else, too: daemons look every 10 s. */
+/** Daemons poll every 10 s, so a step that comes this long after the end of a wait had another cause too. */
 const LATE_MS = 20_000;
 
-/** What was waited for since the step before; undefined when that was over by then already. */
+/** The wait between a step and its cause; undefined if it is too short or does not explain the delay. */
 function waitOf({ waitedFor }: Reading, atMs: number, because: Step | undefined): Wait | undefined {
   if (waitedFor === undefined || because === undefined) return undefined;
   const { what, sinceMs, ms = atMs - because.atMs, maxMs = ms } = waitedFor;
@@ -55,7 +58,7 @@ function scanSteps(
 ): EventScan<Step> {
   const reader = new Reader(events);
   const steps: Step[] = [];
-  /** Number of an event → the step it is, or follows from. */
+  /** Maps an event's `seq` to its own step, or else to the step that it follows from. */
   const stepAt = new Array<Step | undefined>((events.at(-1)?.seq ?? 0) + 1);
   const shutdowns = new Map<string | undefined, number>();
   const alike = new Map<string, { readonly step: Step; readonly about: string[] }>();
@@ -67,7 +70,7 @@ function scanSteps(
     const isRequest = isOf(event, 'ha.report') && event.data.report.type === 'shutdown-request';
     const cause = (isRequest ? shutdowns.get(host) : undefined) ?? event.cause;
     const earlier = cause === undefined ? undefined : stepAt[cause];
-    // The setup is hidden. What follows from it later must not be hidden with it.
+    // The setup is hidden, so unlink its later consequences to keep them visible.
     const because = earlier && earlier.seq < firstRunSeq && seq >= firstRunSeq ? undefined : earlier;
     const line = typedLine(event);
     const reading: Reading | undefined =
@@ -105,5 +108,5 @@ function scanSteps(
   return { items: steps, read: readEvent, isOutdatedBy: renamesNode };
 }
 
-/** Everything worth telling, in the order in which it happened. What happened alike in one second is one step. */
+/** All story steps in chronological order. Identical events within one second are merged into one step. */
 export const stepsOf = incrementally(scanSteps);

@@ -1,20 +1,20 @@
-/** Divides what happened into faults, each with what followed from it. */
+/** Groups the steps of a simulation into stories, each with one fault and its consequences. */
 import type { World } from '../cluster.ts';
 import { withoutSetupNoise } from './setup-noise.ts';
 import type { Step, StepKind, What } from './step.ts';
 import { stepsOf, type TypedLine } from './steps.ts';
 
-/** One fault: what broke, what was broken before, and all that came of it. */
+/** One fault, with the earlier damage that contributed to it and all its consequences. */
 export interface Story {
-  /** What came from outside, in one moment. */
+  /** The external causes, all at the same instant. */
   readonly faults: readonly Step[];
   /** Earlier faults that were not repaired by then. */
   readonly before: readonly Step[];
-  /** What followed, and what was done afterwards until the next fault. */
+  /** The consequences, and any further actions until the next fault. */
   readonly steps: readonly Step[];
 }
 
-/** Steps that make a fault of whatever led to them. */
+/** Harmful steps. An action that leads to one of these counts as a fault. */
 const HARM: ReadonlySet<StepKind> = new Set([
   'power-cut',
   'reset',
@@ -38,7 +38,7 @@ const HARM: ReadonlySet<StepKind> = new Set([
   'scrub-repaired',
 ] satisfies StepKind[]);
 
-/** What a step breaks or repairs: equal words mean the same thing. */
+/** The keys of the components that a step breaks or repairs. */
 function partOf({ what, about: [name = ''], host = name }: Step): { broken?: string; repaired?: string[] } {
   switch (what.kind) {
     case 'power-cut':
@@ -86,17 +86,20 @@ function partOf({ what, about: [name = ''], host = name }: Step): { broken?: str
 
 const DISK_KINDS: ReadonlySet<What['kind']> = new Set(['disk-out', 'disk-errors'] satisfies StepKind[]);
 
-/** Could an earlier fault have a part in this one? Disks concern their host's pools, everything else the cluster. */
+/**
+ * Whether an earlier fault can contribute to a later one. Disk faults affect their host's pools, and all others the
+ * cluster.
+ */
 function concerns(earlier: Step, later: Step): boolean {
   const isDisk = DISK_KINDS.has(later.what.kind);
   return DISK_KINDS.has(earlier.what.kind) === isDisk && (!isDisk || earlier.host === later.host);
 }
 
-/** Keeps account of what is broken. */
+/** Tracks the components that are currently broken. */
 class Damage {
   readonly #broken = new Map<string, Step>();
 
-  /** False for a repair of something that was whole. */
+  /** Records a step. Returns false if it repairs something that was not broken. */
   note(step: Step): boolean {
     const { broken, repaired } = partOf(step);
     if (broken !== undefined) this.#broken.set(broken, step);
@@ -116,10 +119,10 @@ class Damage {
   }
 }
 
-/** Steps after which nobody expects an answer from some node. */
+/** Steps that show that a whole node is gone. */
 const GONE: ReadonlySet<StepKind> = new Set(['token-lost', 'left'] satisfies StepKind[]);
 
-/** A link that is lost matters only where another one carries on; and once, though each node notices. */
+/** Reports a lost link only if no node was lost with it, and only once although every node detects it. */
 function isWorthTelling({ what, seq }: Step, siblings: readonly Step[]): boolean {
   if (what.kind !== 'link-down') return true;
   if (siblings.some((other) => GONE.has(other.what.kind))) return false;
@@ -129,7 +132,7 @@ function isWorthTelling({ what, seq }: Step, siblings: readonly Step[]): boolean
   return first?.seq === seq;
 }
 
-/** Steps in which earlier damage has its part: what was left was not enough. */
+/** Steps that mean redundancy has run out, which makes earlier damage relevant. */
 const NOT_ENOUGH_LEFT: ReadonlySet<StepKind> = new Set([
   'token-lost',
   'quorum-lost',
@@ -152,7 +155,7 @@ function isSetup({ atMs, seq }: Step, { firstRunSeq = 0 }: Pick<World, 'firstRun
   return atMs < 0 || seq < firstRunSeq;
 }
 
-/** The faults since the setup ended, oldest first. */
+/** The stories of all faults since the setup ended, oldest first. */
 export function storiesOf(
   world: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine = () => undefined,
@@ -160,7 +163,7 @@ export function storiesOf(
   return divideRun(world, typedLine).stories;
 }
 
-/** The same, and the steps before the first fault. */
+/** Like `storiesOf`, but also returns the steps before the first fault. */
 export function divideRun(
   world: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine,
@@ -195,7 +198,7 @@ export function divideRun(
   return { prelude, stories: drafts.map(finish) };
 }
 
-/** The part of a story that a guest has to do with: what became of it, and what led to that. Undefined without any. */
+/** Reduces a story to the steps about one guest and their causes; undefined if there are none. */
 export function storyOfGuest(story: Story, vmid: string): Story | undefined {
   const chain = new Set<Step>();
   const own = [...story.faults, ...story.steps].filter(({ about }) => about.includes(vmid));

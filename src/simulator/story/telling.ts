@@ -1,4 +1,4 @@
-/** Puts steps, waits and obstacles into words. */
+/** Formats the steps, waits and obstacles of a fault story as sentences. */
 
 import type { Lang } from '../../i18n/language.ts';
 import { obstacles } from './obstacle-sentences.ts';
@@ -7,16 +7,16 @@ import { sentences, type Words, waits } from './sentences.ts';
 import { spanText } from './span-text.ts';
 import type { Step, StepKind, Wait, WhatOf } from './step.ts';
 
-/** For whom a story is told. */
+/** The language and the formatters for times and guests. */
 export interface Reader {
   readonly lang: Lang;
-  /** A virtual moment as the clock on the wall shows it. */
+  /** Formats a virtual time as wall-clock time. */
   readonly clock: (atMs: number) => string;
-  /** A guest by its number: `VM 100`. */
+  /** Formats a VMID as a label, such as `VM 100`. */
   readonly guest: (vmid: string) => string;
 }
 
-/** `PMX1, PMX2 and PMX3`. */
+/** Formats a list, such as `PMX1, PMX2 and PMX3`. */
 function listText(names: readonly string[], lang: Lang): string {
   const last = names.at(-1) ?? '';
   if (names.length < 2) return last;
@@ -42,13 +42,13 @@ export function stepText(step: Step, reader: Reader): string {
   return sentenceFor(step.what, step, reader);
 }
 
-/** What a step waited for, as a sentence. */
+/** The wait before a step, as a sentence. */
 export function waitText({ what, ms, sinceMs }: Wait, { lang, clock }: Reader): string {
   const phrase = waits[what][lang](spanText(ms, lang), sinceMs === undefined ? '' : clock(sinceMs));
   return `${lang === 'de' ? 'Gewartet' : 'Waited'}: ${phrase}.`;
 }
 
-/** Why a guest is still away, in one or two sentences. */
+/** Explains in one or two sentences why a guest is still unavailable. */
 export function obstacleText<K extends Obstacle['kind']>(
   obstacle: Obstacle & { readonly kind: K },
   { lang, clock }: Reader,

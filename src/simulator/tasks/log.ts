@@ -1,10 +1,13 @@
-/** What workers write to the system log themselves; start and end of a task stand there as lines of the cluster log. */
+/**
+ * Lines that task workers write to the system log. The start and end of a task get there through the cluster log
+ * instead.
+ */
 import { type LogLine, type LogTable, PRIORITY } from '../os/log-line.ts';
 import { unitDefinition } from '../os/unit-table.ts';
 import type { TasksWorld } from './types.ts';
 import { parseUpid } from './upid.ts';
 
-/** Tasks whose worker names what it does (API2/Qemu.pm, API2/LXC/Status.pm). */
+/** Start messages of the task types that log one (API2/Qemu.pm, API2/LXC/Status.pm). */
 const WORDS: Readonly<Record<string, string>> = {
   qmstart: 'start VM',
   qmstop: 'stop VM',

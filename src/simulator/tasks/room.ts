@@ -1,11 +1,14 @@
-/** The rules of tasks: workers are gone with the power of their host, and its status daemon finds that out. */
+/**
+ * The tasks subsystem: workers die when their host loses power, and pvestatd updates the task lists on its next
+ * start.
+ */
 import type { Room } from '../kernel/types.ts';
 import '../hardware/events.ts';
 import '../os/events.ts';
 import { updateTaskLists } from './task-list.ts';
 import type { TasksWorld } from './types.ts';
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All its state is in the World. */
 export function tasksRoom<W extends TasksWorld>(): Room<W> {
   return {
     name: 'tasks',

@@ -1,4 +1,4 @@
-/** The lists of tasks that a host keeps below `/var/log/pve/tasks`: `active` with the latest, `index` with all that ended. */
+/** The task lists in `/var/log/pve/tasks`: `active` holds running and recent tasks, `index` all finished ones. */
 
 import { remembering } from '../kernel/remembering.ts';
 import type { Context } from '../kernel/types.ts';
@@ -6,10 +6,10 @@ import { localFileSystem } from '../os/files/filesystem.ts';
 import type { OsWorld } from '../os/types.ts';
 import type { TasksWorld, Upid } from './types.ts';
 
-/** A task as a line of one of the lists has it. */
+/** One line of a task list. */
 export interface TaskEntry {
   readonly upid: Upid;
-  /** Does `index` have it already? */
+  /** Whether the task is already in `index`. */
   readonly isSaved: boolean;
   /** Seconds since 1970; absent while it runs. */
   readonly endedAtS?: number;
@@ -48,12 +48,12 @@ function textOf(world: OsWorld, host: string, path: string): string {
   return world.os[host]?.files[path]?.content ?? '';
 }
 
-/** What runs, and the latest that ended. */
+/** Returns the running and the most recently finished tasks. */
 export function activeTasks(world: OsWorld, host: string): readonly TaskEntry[] {
   return readActive(textOf(world, host, ACTIVE));
 }
 
-/** All tasks that ended, oldest first, as far as they are kept. */
+/** Returns the finished tasks in `index.1` and `index`, oldest first. */
 export function archivedTasks(world: OsWorld, host: string): readonly TaskEntry[] {
   return [`${INDEX}.1`, INDEX].flatMap((path) => readIndex(textOf(world, host, path)));
 }
@@ -64,7 +64,7 @@ function ending({ endedAtS, status }: TaskEntry): string {
   return status === undefined ? ` ${seconds}` : ` ${seconds} ${status}`;
 }
 
-/** Replaces the list of what runs and ended lately. */
+/** Overwrites the `active` list. */
 export function writeActive<W extends TasksWorld>(
   ctx: Context<W>,
   host: string,

@@ -1,4 +1,4 @@
-/** Finds out which tasks still run. What does not is moved to the index with the status its log ends with. */
+/** Moves finished tasks to the index, with the status from the last line of their log. */
 
 import type { Context } from '../kernel/types.ts';
 import { secondsAt } from '../os/wall-clock.ts';
@@ -6,12 +6,12 @@ import { activeTasks, archive, type TaskEntry, writeActive } from './task-files.
 import type { TasksWorld, Upid } from './types.ts';
 import { parseUpid, taskLogPath } from './upid.ts';
 
-/** Tasks in `active`: those that run, and of the latest that ended as many as there is room for. */
+/** `active` lists all running tasks, plus recently finished ones up to this total. */
 const ACTIVE_MAX = 25;
-/** As far as the end of a log is looked at, in characters. */
+/** Number of characters read from the end of a log. */
 const TAIL = 4096;
 
-/** The status that the last line of a log tells; a log without such a line is that of a worker that was lost. */
+/** Reads the status from the last line of a log. A log without a status line belongs to a worker that died. */
 function loggedStatus(world: TasksWorld, host: string, upid: Upid): string {
   const log = world.os[host]?.files[taskLogPath(upid)];
   if (log === undefined) return 'unable to open file - No such file or directory';
@@ -25,7 +25,7 @@ function startedAt({ upid }: TaskEntry): number {
   return parseUpid(upid)?.startedAtS ?? 0;
 }
 
-/** Brings the lists of a host up to date, as every Proxmox VE daemon does now and then; `started` is new in them. */
+/** Updates a host's task lists, as every Proxmox VE daemon does periodically. `started` is a new task to add. */
 export function updateTaskLists<W extends TasksWorld>(ctx: Context<W>, host: string, started?: Upid): void {
   const listed = activeTasks(ctx.world, host);
   const all = started === undefined ? listed : [...listed, { upid: started, isSaved: false }];

@@ -1,4 +1,4 @@
-/** Begins, logs and ends tasks, and tells which there are. */
+/** Starts, logs, ends and lists tasks. */
 
 import type { Context } from '../kernel/types.ts';
 import { localFileSystem } from '../os/files/filesystem.ts';
@@ -14,13 +14,13 @@ import { formatUpid, parseUpid, type TaskName, taskLogPath } from './upid.ts';
 export interface TaskSpec {
   /** `qmstart`, `qmigrate`, `vzcreate`. */
   readonly type: string;
-  /** `100`, or empty when it is about nothing in particular. */
+  /** The task's subject, such as the VMID `100`; empty if it has none. */
   readonly id: string;
   /** `root@pam` when absent. */
   readonly user?: string;
-  /** Of the worker; a new one when absent. */
+  /** The worker's PID; allocated when absent. */
   readonly pid?: number;
-  /** Whose worker it is: pvedaemon's when absent. */
+  /** The program that forks the worker; pvedaemon by default. */
   readonly program?: TaskProgram;
 }
 
@@ -33,7 +33,7 @@ export interface TaskView extends TaskName {
 }
 
 const ROOT = 'root@pam';
-/** The kernel counts the start of a process in these. */
+/** Length of a clock tick, the kernel's unit for process start times. */
 const TICK_MS = 10;
 const INFO = 6;
 const ERROR = 3;
@@ -67,7 +67,7 @@ function createLog<W extends TasksWorld>(ctx: Context<W>, host: string, upid: Up
   placeFile(files, path, { ...common, kind: 'file', mode: 0o640, group: 'root' });
 }
 
-/** A worker begins with a task: its log file, a line in the list of what runs, and a word to the cluster log. */
+/** Starts a task: creates its log file, adds it to the active list and writes to the cluster log. */
 export function startTask<W extends TasksWorld>(ctx: Context<W>, host: string, spec: TaskSpec): Upid {
   const os = ctx.world.os[host];
   const startedAtS = secondsAt(ctx.world, ctx.nowMs);
@@ -96,18 +96,18 @@ export function writeTaskLog<W extends TasksWorld>(
   localFileSystem.write(ctx, host, taskLogPath(upid), text, true);
 }
 
-/** Adds a line to the log of a task. It gets no time of its own: who logs writes one where the real worker does. */
+/** Adds a line to a task's log. The caller adds a timestamp where the real worker does. */
 export function logTask<W extends TasksWorld>(ctx: Context<W>, host: string, upid: Upid, line: string): void {
   writeTaskLog(ctx, host, upid, `${line}\n`);
 }
 
-/** The last line of a log. A tool sees to it that an error begins on a line of its own. */
+/** The closing line of a log. Foreground tools put a newline before an error. */
 function lastLine(status: string, { isForeground }: TaskProgram): string {
   if (!isFailure(status)) return `TASK ${status}\n`;
   return `${isForeground ? '\n' : ''}TASK ERROR: ${status}\n`;
 }
 
-/** A worker is through: `OK`, `WARNINGS: 1`, or the error. Nothing happens when it is gone already. */
+/** Ends a task with `OK`, `WARNINGS: 1` or an error message. Does nothing if its worker is gone. */
 export function endTask<W extends TasksWorld>(
   ctx: Context<W>,
   host: string,
@@ -134,7 +134,7 @@ export function loseTask<W extends TasksWorld>(ctx: Context<W>, host: string, up
   updateTaskLists(ctx, host);
 }
 
-/** The tasks of a host that run and those that ended, newest first. */
+/** Returns a host's running and finished tasks, newest first. */
 export function tasksOf(world: TasksWorld, host: string): readonly TaskView[] {
   const entries = [...activeTasks(world, host), ...archivedTasks(world, host)];
   const views = new Map<Upid, TaskView>();

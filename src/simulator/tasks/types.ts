@@ -1,10 +1,10 @@
-/** Tasks of Proxmox VE: what a worker process does for a daemon or a tool, with a log file of its own. */
+/** Types for Proxmox VE tasks: jobs that a worker process runs for a daemon or CLI tool, each with its own log file. */
 import type { PmxcfsWorld } from '../pmxcfs/types.ts';
 
-/** `UPID:PMX1:00003039:0001E240:637C9A5F:qmstart:100:root@pam:` names a task for good. */
+/** A unique task ID, such as `UPID:PMX1:00003039:0001E240:637C9A5F:qmstart:100:root@pam:`. */
 export type Upid = string;
 
-/** The program whose worker does a task: it tells the cluster log of start and end. */
+/** The program that forks a task's worker and writes its start and end to the cluster log. */
 export interface TaskProgram {
   /** `pvedaemon`, `pve-ha-lrm`, `qm`. */
   readonly name: string;
@@ -20,7 +20,7 @@ export interface Worker {
 }
 
 export interface TasksWorld extends PmxcfsWorld {
-  /** Host → workers that run there. What is known of tasks otherwise lies in the files of each host. */
+  /** Running workers by host. All other task state is stored in each host's files. */
   tasks: Record<string, readonly Worker[]>;
 }
 

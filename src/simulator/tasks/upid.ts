@@ -1,7 +1,7 @@
-/** The name of a task, and what it tells. */
+/** Formats and parses UPIDs, the unique IDs of tasks. */
 import type { Upid } from './types.ts';
 
-/** What a UPID says of its task. */
+/** The fields encoded in a UPID. */
 export interface TaskName {
   readonly node: string;
   readonly pid: number;
@@ -11,7 +11,7 @@ export interface TaskName {
   readonly startedAtS: number;
   /** `qmstart`, `vzmigrate`. */
   readonly type: string;
-  /** What it is about: a VMID, the name of a pool; empty when there is nothing to name. */
+  /** The task's subject, such as a VMID or pool name; empty if it has none. */
   readonly id: string;
   readonly user: string;
 }
@@ -24,12 +24,12 @@ function hex(value: number): string {
   return value.toString(16).toUpperCase().padStart(8, '0');
 }
 
-/** Makes the name of a task, numbers in hexadecimal. */
+/** Formats a UPID, with numbers in hexadecimal. */
 export function formatUpid({ node, pid, startTicks, startedAtS, type, id, user }: TaskName): Upid {
   return `UPID:${node}:${hex(pid)}:${hex(startTicks)}:${hex(startedAtS)}:${type}:${id}:${user}:`;
 }
 
-/** Reads the name of a task; undefined when the text is none. */
+/** Parses a UPID; undefined if the text is malformed. */
 export function parseUpid(text: string): TaskName | undefined {
   const [, node, pid = '', ticks = '', started = '', type, id = '', user] = UPID.exec(text) ?? [];
   if (node === undefined || type === undefined || user === undefined) return undefined;
@@ -41,7 +41,7 @@ export function parseUpid(text: string): TaskName | undefined {
   return { node, ...numbers, type, id, user };
 }
 
-/** The log file of a task: below the last digit of its start, so that no directory gets too long. */
+/** Path of a task's log. Logs are spread over directories named after the last hex digit of the start time. */
 export function taskLogPath(upid: Upid): string {
   return `${TASKS}/${upid.split(':')[4]?.slice(-1) ?? '0'}/${upid}`;
 }

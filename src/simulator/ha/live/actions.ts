@@ -1,4 +1,7 @@
-/** What a local resource manager does with guests: begun once, then asked for until it is over. */
+/**
+ * The actions of the local resource manager (LRM) on guests. The first call starts an action; later calls poll it
+ * until it ends.
+ */
 import { findGuest } from '../../guests/config.ts';
 import { runningGuest, shutDownGuest, stopGuest } from '../../guests/lifecycle.ts';
 import { startUnlockedGuest } from '../../guests/locks.ts';
@@ -15,7 +18,7 @@ import { beginGuestTask, currentTask, endGuestTask } from './guest-tasks.ts';
 import type { ServiceGuest } from './service-guests.ts';
 import type { HaWorld } from './types.ts';
 
-/** Starts a guest, or looks whether it is there by now. */
+/** Starts a guest, or polls a start in progress. */
 export function startService<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -35,7 +38,7 @@ export function startService<W extends HaWorld>(
   return 'done';
 }
 
-/** Ends a guest: at once with a time limit of 0, else by asking it. */
+/** Shuts a guest down, or stops it immediately if the timeout is 0. */
 export function stopService<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -53,7 +56,7 @@ export function stopService<W extends HaWorld>(
   return 'busy';
 }
 
-/** The migration that this manager has under way for a guest, or whose end it has not taken note of. */
+/** The guest's migration that this LRM started and whose result it has not yet handled. */
 function ownMigration(world: HaWorld, host: string, { vmid }: ServiceGuest): Migration | undefined {
   const task = currentTask(world, host, vmid);
   const migration = migrationOf(world, host, vmid);
@@ -68,7 +71,7 @@ function beginMove<W extends HaWorld>(
   way: Way,
 ): ActionProgress {
   const { kind, vmid } = service;
-  // The guest was asked to end before it moves: that task is over.
+  // End the shutdown task that may have preceded the move.
   endGuestTask(ctx, host, service, 'OK');
   if (findGuest(ctx.world, host, vmid)?.node === target) return 'done';
   const task = beginGuestTask(ctx, host, service, 'migrate');
@@ -78,7 +81,9 @@ function beginMove<W extends HaWorld>(
   return 'failed';
 }
 
-/** Moves a guest: a VM while it runs to `migrate`; after its end to `relocate`, and a container always. */
+/**
+ * Moves a guest. `migrate` moves a running VM live; `relocate` shuts it down first. Containers are always shut down.
+ */
 export function moveService<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -98,7 +103,7 @@ export function moveService<W extends HaWorld>(
   if (isRunning && (move === 'relocate' || kind.type === 'lxc')) {
     return stopService(ctx, host, service, undefined) === 'failed' ? 'failed' : 'busy';
   }
-  // A migration waits for the guest's lock, which a run of replication holds.
+  // A migration waits for the guest's lock, which a running replication job holds.
   if (isReplicating(ctx.world, host, vmid)) return 'busy';
   return beginMove(ctx, host, service, target, isRunning ? 'live' : 'offline');
 }

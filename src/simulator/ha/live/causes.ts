@@ -1,22 +1,23 @@
 /**
- * What led to what the HA daemons do: their rounds come by themselves, but what they find there has a reason. The World
- * keeps the latest event about each subject, and a report names the one it follows from. No daemon reads this.
+ * Links HA events to their causes. Rounds are triggered by timers, so the cause of a decision has to be tracked
+ * separately: the World stores the latest event for each subject (a node, service or daemon), and each report refers
+ * to the one that led to it. The daemons never read this data.
  */
 import type { Context, SimEvent } from '../../kernel/types.ts';
 import type { HaFacts, HaMessageType } from '../messages.ts';
 import { MANAGER_LOCK } from '../types.ts';
 import type { DaemonKind, HaWorld } from './types.ts';
 
-/** A daemon's own standing, such as that of the manager on a host: with its lock, or without it. */
+/** The subject key for a daemon's own status, such as whether it holds its lock. */
 export function daemonSubject(host: string, daemon: DaemonKind): string {
   return `${daemon} ${host}`;
 }
 
 const membersSeenBy = (host: string) => `members ${host}`;
 const quorumOf = (host: string) => `quorum ${host}`;
-/** What the manager wants of a node's local resource manager. */
+/** The subject key for the manager's commands to a node's local resource manager. */
 const ordersTo = (node: string) => `orders ${node}`;
-/** Files below `/etc/pve` by which administrators tell what they want. */
+/** The subject key for administrators' requests, which are writes to one of `REQUEST_FILES`. */
 const WISHES = 'wishes';
 const WISH_FILES: ReadonlySet<string> = new Set(['ha/resources.cfg', 'ha/crm_commands', 'ha/rules.cfg']);
 
@@ -25,7 +26,7 @@ interface Speaker {
   readonly daemon: DaemonKind;
 }
 
-/** Whom or what a report is about, and the subjects whose latest event may have led to it. */
+/** The subject of a report, and the subjects whose latest event may have caused it. */
 interface Link {
   readonly about: string;
   readonly follows: readonly string[];
@@ -44,7 +45,7 @@ function lockLink({ host, daemon }: Speaker, lock: string): Link {
     : { about: node, follows: [node] };
 }
 
-/** Answers to what somebody asked for. */
+/** Reports that respond to an administrator's request. */
 const ASKED_FOR: ReadonlySet<HaMessageType> = new Set([
   'service-added',
   'service-removed',
@@ -53,7 +54,10 @@ const ASKED_FOR: ReadonlySet<HaMessageType> = new Set([
   'move-requested',
 ] satisfies HaMessageType[]);
 
-/** The states of a service that its node led to; to all others a wish did, or what happened to it before. */
+/**
+ * Service states that are caused by the service's node. All others follow from a request or from the service's
+ * previous event.
+ */
 const BECAUSE_OF_NODE: ReadonlySet<string | undefined> = new Set(['fence', 'recovery']);
 
 function linkOf(
@@ -76,7 +80,7 @@ function linkOf(
   return { about: own, follows: facts.from === 'startup' ? [] : [own, quorumOf(host)] };
 }
 
-/** Reports that come again in each round, or tell of nothing that could lead to anything. */
+/** Reports that are not tracked, because they repeat every round or cause nothing. */
 const SILENT: ReadonlySet<HaMessageType> = new Set([
   'lrm-status-unwritable',
   'lrm-status-not-quorate',
@@ -85,7 +89,7 @@ const SILENT: ReadonlySet<HaMessageType> = new Set([
   'watchdog-closed',
 ] satisfies HaMessageType[]);
 
-/** Emits a report as the consequence of what it follows from. `nodeOf`: the node of its service. */
+/** Emits a report, linked to the event that caused it. `nodeOf` returns the node of the report's service. */
 export function tellBecause<W extends HaWorld>(
   ctx: Context<W>,
   speaker: Speaker,
@@ -105,13 +109,13 @@ export function tellBecause<W extends HaWorld>(
   if (type === 'service-state' && facts.node !== undefined) latest[ordersTo(facts.node)] = seq;
 }
 
-/** Does something that follows from the latest event about a subject. */
+/** Runs `act` with the subject's latest event as its cause. */
 export function becauseOf<W extends HaWorld, T>(ctx: Context<W>, subject: string, act: () => T): T {
   const seq = ctx.world.ha.latest[subject];
   return seq === undefined ? act() : ctx.because(seq, act);
 }
 
-/** The cluster file system has other members, or others decide now whether it can be written. */
+/** Records a change of pmxcfs membership or quorum as a possible cause. */
 export function noteMembership(
   { ha }: HaWorld,
   { seq, host = '', data: { entry } }: SimEvent<'pmxcfs.logged'>,
@@ -120,17 +124,17 @@ export function noteMembership(
   if (entry.kind === 'quorum' || entry.kind === 'disconnected') ha.latest[quorumOf(host)] = seq;
 }
 
-/** There is no `/etc/pve` on a host any more. */
+/** Records the loss of `/etc/pve` on a host as a possible cause. */
 export function noteEnd({ ha }: HaWorld, { seq, host = '' }: SimEvent<'pmxcfs.stopped'>): void {
   ha.latest[quorumOf(host)] = seq;
 }
 
-/** A file below `/etc/pve/ha` was written: by somebody who wants something, where it is one of those. */
+/** Records a write to one of `REQUEST_FILES` as a possible cause. */
 export function noteWish({ ha }: HaWorld, { seq, data }: SimEvent<'pmxcfs.changed'>): void {
   if (WISH_FILES.has(data.path)) ha.latest[WISHES] = seq;
 }
 
-/** A daemon does what it was asked to: what it writes into the files of wishes is no new one. */
+/** Runs `act` without counting the daemon's own writes to `REQUEST_FILES` as a new request. */
 export function onRequest<W extends HaWorld>(ctx: Context<W>, act: () => void): void {
   const { latest } = ctx.world.ha;
   const wish = latest[WISHES];

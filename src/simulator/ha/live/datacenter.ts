@@ -36,7 +36,7 @@ const readOptions = remembering((text): HaOptions => {
   };
 });
 
-/** The options as this host has the file. */
+/** The HA options in this host's copy of the file. */
 export function haOptions(world: HaWorld, host: string): HaOptions {
   const options = readOptions(readText(world, host, 'datacenter.cfg') ?? '');
   const needsVersion9 = options.autoRebalance || options.scheduler === 'dynamic';

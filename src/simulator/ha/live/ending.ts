@@ -1,4 +1,4 @@
-/** How the HA daemons of a host end: with it, by an administrator, or without a word. */
+/** Shutdown of a host's HA daemons: graceful, forced or by a crash. */
 import type { Context } from '../../kernel/types.ts';
 import type { EndedFor } from '../../os/types.ts';
 import { iterateCrm, requestCrmShutdown } from '../crm.ts';
@@ -10,10 +10,16 @@ import { crmEnvironmentOf, hostState, lrmEnvironmentOf } from './seats.ts';
 import type { DaemonKind, HaWorld } from './types.ts';
 import { loseClient } from './watchdog.ts';
 
-/** What a local resource manager is asked for. A unit that is stopped may be started again at once. */
+/**
+ * Maps the reason for stopping the unit to the LRM's shutdown request. A plain stop counts as a restart, since the
+ * unit may be started again at once.
+ */
 const REQUESTS = { 'power-off': 'shutdown', reboot: 'reboot', nothing: 'restart' } as const;
 
-/** The host goes down, or `systemctl` stops the unit: the daemon is woken and brings its work to an end, however long that takes. */
+/**
+ * Requests a graceful shutdown, when the host goes down or `systemctl` stops the unit. The daemon wakes up and
+ * finishes its work, however long that takes.
+ */
 export function askToEnd<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -35,8 +41,8 @@ export function askToEnd<W extends HaWorld>(
 }
 
 /**
- * It was not given the time for that: the daemon lets go of its lock and of its watchdog. With services that the others may start
- * elsewhere the watchdog stays open: unless the daemon gets the lock back in time, the host is reset.
+ * Stops a daemon that had no time to shut down gracefully, releasing its lock and watchdog. The watchdog stays open
+ * if other nodes may recover its services: the host is then reset unless the daemon regains the lock in time.
  */
 export function stopDaemon<W extends HaWorld>(ctx: Context<W>, host: string, kind: DaemonKind): void {
   const ha = hostState(ctx.world, host);
@@ -55,7 +61,7 @@ export function stopDaemon<W extends HaWorld>(ctx: Context<W>, host: string, kin
   delete ha[kind];
 }
 
-/** A daemon's process is gone without a word: its watchdog stays open. */
+/** Handles a daemon that crashed or was killed. Its watchdog stays open. */
 export function loseDaemon<W extends HaWorld>(ctx: Context<W>, host: string, kind: DaemonKind): void {
   const ha = hostState(ctx.world, host);
   loseClient(ctx, host, ha, kind);

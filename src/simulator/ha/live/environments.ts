@@ -1,4 +1,4 @@
-/** The environment of the HA daemons on a real node: clock, quorum, `/etc/pve`, guests and watchdog. */
+/** Implements the HA daemons' environment for a cluster node: clock, quorum, `/etc/pve`, guests and watchdog. */
 
 import { runningGuest } from '../../guests/lifecycle.ts';
 import { PROCESSORS } from '../../hardware/processors.ts';
@@ -39,7 +39,7 @@ import { guestOf, guestUsage, moveFile, removeLeftoverLock, serviceUsage } from 
 import type { Daemon, DaemonKind, HaHost, HaWait, HaWorld } from './types.ts';
 import { closeWatchdog, feedWatchdog } from './watchdog.ts';
 
-/** Whose environment it is. */
+/** The daemon that an environment serves, with its host and the simulation context. */
 export interface Seat<W extends HaWorld> {
   readonly ctx: Context<W>;
   readonly host: string;
@@ -48,7 +48,7 @@ export interface Seat<W extends HaWorld> {
   readonly daemon: Pick<Daemon<unknown>, 'locks' | 'pid'>;
 }
 
-/** What a report names: its members that are words. */
+/** The string-valued fields of a report's payload. */
 function factsOf(data: object): HaFacts {
   const members: [string, unknown][] = Object.entries(data);
   return Object.fromEntries(
@@ -56,7 +56,7 @@ function factsOf(data: object): HaFacts {
   );
 }
 
-/** Since when the manager of this host has not seen a node that it wants to fence now. */
+/** For a report that a node is to be fenced, the wait since the manager last saw it online. */
 function fenceDelay<W extends HaWorld>({ ctx, ha }: Seat<W>, { node, to }: HaFacts): HaWait | undefined {
   const lastSeenS = to === 'fence' && node !== undefined && ha.crm?.state.manager?.lastSeenS[node];
   if (typeof lastSeenS !== 'number') return undefined;
@@ -146,7 +146,7 @@ const members = whileCalm(({ world }: Context<HaWorld>, host): ReturnType<CrmEnv
 
 const UID_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const UID_LENGTH = 22;
-/** Characters made of one number by chance: six bits each. */
+/** The number of UID characters taken from one random number, at six bits each. */
 const DRAWN_AT_ONCE = 5;
 
 function newUid<W extends HaWorld>(ctx: Context<W>): string {
@@ -161,7 +161,7 @@ function newUid<W extends HaWorld>(ctx: Context<W>): string {
   return String.fromCharCode(...codes.slice(0, UID_LENGTH));
 }
 
-/** What a cluster resource manager sees. */
+/** Creates the environment of a cluster resource manager. */
 export function crmEnvironment<W extends HaWorld>(seat: Seat<W>): CrmEnvironment {
   const { ctx, host } = seat;
   const { world } = ctx;
@@ -215,7 +215,7 @@ export function crmEnvironment<W extends HaWorld>(seat: Seat<W>): CrmEnvironment
   };
 }
 
-/** What a local resource manager sees. */
+/** Creates the environment of a local resource manager. */
 export function lrmEnvironment<W extends HaWorld>(seat: Seat<W>): LrmEnvironment {
   const { ctx, host } = seat;
   return {

@@ -1,4 +1,4 @@
-/** What a local resource manager does with guests are tasks, as when an administrator does it. */
+/** Runs the guest actions of the local resource manager (LRM) as Proxmox VE tasks, like those of an administrator. */
 import type { Context } from '../../kernel/types.ts';
 import { endTask, logTask, startTask } from '../../tasks/tasks.ts';
 import type { Upid } from '../../tasks/types.ts';
@@ -8,18 +8,18 @@ import type { HaWorld } from './types.ts';
 
 const LRM = 'pve-ha-lrm';
 
-/** The task this manager has under way for a guest. */
+/** The task that this host's LRM is running for a guest. */
 export function currentTask(world: HaWorld, host: string, vmid: string): Upid | undefined {
   const workers = world.tasks[host] ?? [];
   return workers.find(({ upid, program }) => program.name === LRM && parseUpid(upid)?.id === vmid)?.upid;
 }
 
-/** Only migrations of VMs break the rule. */
+/** The task type is a prefix plus the action, as in `qmstart`. The only exception is `qmigrate`. */
 function typeOf({ task }: ServiceGuest['kind'], what: string): string {
   return task === 'qm' && what === 'migrate' ? 'qmigrate' : `${task}${what}`;
 }
 
-/** Begins a task for a guest, or gives the one under way, since an action is asked for again until it is over. */
+/** Starts a task for a guest. Returns the running one if there is one, because actions are polled until they end. */
 export function beginGuestTask<W extends HaWorld>(
   ctx: Context<W>,
   host: string,

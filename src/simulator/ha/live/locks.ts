@@ -1,6 +1,7 @@
 /**
- * The cluster-wide locks of the HA daemons: directories below `/etc/pve/priv/lock`. A daemon knows only by its own
- * memory that one is its own; whoever forgot it has to wait until it expires (HA/Env/PVE2.pm).
+ * The cluster-wide locks of the HA daemons, which are directories below `/etc/pve/priv/lock`. Ownership is recorded
+ * only in the daemon's memory, so a daemon that has lost this state must wait for the lock to expire
+ * (HA/Env/PVE2.pm).
  */
 import type { Context } from '../../kernel/types.ts';
 import { isWritable } from '../../pmxcfs/cluster-link.ts';
@@ -14,8 +15,8 @@ export type LockOutcome =
   | { readonly isTaken: false; readonly lostFor: string };
 
 /**
- * Takes a lock, or renews the daemon's own. As long as nobody else can have taken it, it tries to renew one that it
- * has lost: a short time without quorum costs it nothing.
+ * Acquires or renews a lock. Renewal is also tried for a lost lock that cannot have expired yet, so a brief loss of
+ * quorum does no harm.
  */
 export function holdLock<W extends HaWorld>(
   ctx: Context<W>,
@@ -39,7 +40,7 @@ export function holdLock<W extends HaWorld>(
   };
 }
 
-/** Gives a lock back. False when the daemon does not hold it or nothing can be written. */
+/** Releases a lock. Returns false if the daemon does not hold it or `/etc/pve` is read-only. */
 export function dropLock<W extends HaWorld>(
   ctx: Context<W>,
   host: string,

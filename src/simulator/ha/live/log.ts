@@ -1,4 +1,4 @@
-/** What the HA daemons and watchdog-mux write to the system log. */
+/** The journal lines of the HA daemons, pve-guests and watchdog-mux. */
 import { type LogLine, type LogTable, PRIORITY } from '../../os/log-line.ts';
 import { isPveAtLeast } from '../../os/version-order.ts';
 import type { HaLevel, HaReport } from '../messages.ts';

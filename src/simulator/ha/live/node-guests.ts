@@ -1,6 +1,6 @@
 /**
- * `pve-guests`: starts the guests of a node that want it after its boot, and ends them before it goes down. It stands here
- * because it leaves out what HA looks after. This file has what both directions share.
+ * Shared code for the start and stop of `pve-guests`, the unit that starts a node's `onboot` guests and shuts guests
+ * down with the node. It is part of the HA subsystem because it has to skip HA-managed guests.
  */
 import { clusterGuests, type GuestConfig, guestConfig } from '../../guests/config.ts';
 import { type GuestKind, kindOf } from '../../guests/kinds.ts';
@@ -13,10 +13,10 @@ import { resourcesOf } from './resources.ts';
 import type { HaWorld } from './types.ts';
 
 export const GUESTS_UNIT = 'pve-guests';
-/** How often it looks at what it waits for. */
+/** The polling interval while waiting for quorum or for guests to stop. */
 export const LOOK_MS = 1000;
 
-/** `pvesh`, and its task `startall` or `stopall`. */
+/** The pid of `pvesh` and the id of its `startall` or `stopall` task. */
 export interface BulkTask {
   readonly pid: number;
   readonly upid: Upid;
@@ -28,7 +28,7 @@ export interface NodeGuest {
   readonly config: GuestConfig;
 }
 
-/** Guests of this node that HA does not look after, in the order in which they start. */
+/** The guests of this node that HA does not manage, in start order. */
 export function nodeGuests(world: HaWorld, host: string): readonly NodeGuest[] {
   const managed = new Set(
     resourcesOf(world, host).flatMap(({ sid, properties }) => (properties.state === 'ignored' ? [] : [sid])),
@@ -44,7 +44,7 @@ export function nodeGuests(world: HaWorld, host: string): readonly NodeGuest[] {
     .sort((a, b) => startupOf(a.config).order - startupOf(b.config).order);
 }
 
-/** Begins a task in the name of the service. `workerPid`: a new one when absent. */
+/** Starts a task on behalf of `pve-guests`. `workerPid` defaults to a new pid. */
 export function beginTask<W extends HaWorld>(
   ctx: Context<W>,
   host: string,

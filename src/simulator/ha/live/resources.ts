@@ -1,4 +1,4 @@
-/** `/etc/pve/ha/resources.cfg`: what is highly available, and how it is wanted. */
+/** Reads and writes `/etc/pve/ha/resources.cfg`, which lists the HA resources and their requested states. */
 import { clusterGuests } from '../../guests/config.ts';
 import { remembering } from '../../kernel/remembering.ts';
 import type { GuestFile } from '../../pmxcfs/guests.ts';
@@ -7,7 +7,7 @@ import type { RequestedState, ServiceConfig, ServiceConfigs, Sid } from '../type
 import { RESOURCES, readText } from './files.ts';
 import type { HaWorld } from './types.ts';
 
-/** One resource as written: only what was set. */
+/** A resource as written in the file, without defaults. */
 export interface Resource {
   readonly sid: Sid;
   readonly properties: Readonly<Record<string, string>>;
@@ -17,7 +17,7 @@ function resourceOf({ type, id, properties }: Section): Resource {
   return { sid: `${type}:${id}`, properties };
 }
 
-/** Reads the file's text. Sections of other types are left out. */
+/** Parses the file. Sections other than `vm` and `ct` are ignored. */
 export function readResources(text: string): Resource[] {
   return readSections(text)
     .filter(({ type }) => type === 'vm' || type === 'ct')
@@ -26,12 +26,12 @@ export function readResources(text: string): Resource[] {
 
 const knownResources = remembering((text): readonly Resource[] => readResources(text));
 
-/** The resources as this host has them, in the order of the file. */
+/** The resources in this host's copy of the file, in file order. */
 export function resourcesOf(world: HaWorld, host: string): readonly Resource[] {
   return knownResources(readText(world, host, RESOURCES) ?? '');
 }
 
-/** The file for these resources: sections in the order of their ids, properties sorted. */
+/** Formats the file, with sections sorted by id and properties by name. */
 export function formatResources(resources: readonly Resource[]): string {
   const sorted = [...resources].sort((a, b) => (a.sid < b.sid ? -1 : 1));
   return sorted
@@ -52,7 +52,7 @@ const STATES: Readonly<Record<string, RequestedState>> = {
   ignored: 'ignored',
 };
 
-/** The requested state a word stands for; `started` when there is none. */
+/** Parses the `state` property. Defaults to `started`. */
 export function requestedStateOf(word: string | undefined): RequestedState {
   return STATES[word ?? 'started'] ?? 'started';
 }
@@ -81,13 +81,16 @@ function configsOf(resources: readonly Resource[], guests: readonly GuestFile[])
   );
 }
 
-/** List of guests → the resources they were looked up for last, and what came of it. */
+/** Caches the last result of `serviceConfigs` for each guest list. */
 const known = new WeakMap<
   readonly GuestFile[],
   { resources: readonly Resource[]; configs: ServiceConfigs }
 >();
 
-/** The services with their nodes, as this host knows them; not to be changed. One whose guest does not exist is none. */
+/**
+ * The service configurations, with their nodes, as this host sees them. Resources without a guest are omitted. Do not
+ * mutate the result.
+ */
 export function serviceConfigs(world: HaWorld, host: string): ServiceConfigs {
   const guests = clusterGuests(world, host);
   const resources = resourcesOf(world, host);
@@ -98,7 +101,7 @@ export function serviceConfigs(world: HaWorld, host: string): ServiceConfigs {
   return configs;
 }
 
-/** The resources with another requested state of one of them. */
+/** Returns the resources with the requested state of `sid` changed. */
 export function withState(resources: readonly Resource[], sid: Sid, state: RequestedState): Resource[] {
   return resources.map((resource) =>
     resource.sid === sid ? { sid, properties: { ...resource.properties, state } } : resource,

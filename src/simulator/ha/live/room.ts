@@ -1,4 +1,4 @@
-/** The rules of the HA daemons on real nodes. */
+/** Registers the timers and event listeners of the HA subsystem. */
 import type { Room, SimEvent } from '../../kernel/types.ts';
 import '../../hardware/events.ts';
 import '../../os/events.ts';
@@ -17,20 +17,20 @@ const UNITS: Readonly<Record<string, DaemonKind>> = { 'pve-ha-crm': 'crm', 'pve-
 
 const INTERRUPTED = 'received interrupt';
 
-/** State of the room before any daemon ran. */
+/** The subsystem's initial state, with no daemon running. */
 export function emptyHaState(): HaWorldState {
   return { hosts: {}, latest: {} };
 }
 
 type UnitEvent = 'os.unit-ready' | 'os.unit-stopping' | 'os.unit-stopped' | 'os.unit-failed';
 
-/** The daemon an event of a unit is about. */
+/** The HA daemon that a systemd unit event concerns, if any. */
 function daemonOf({ host, data }: SimEvent<UnitEvent>): { host: string; kind: DaemonKind } | undefined {
   const kind = UNITS[data.unit];
   return host === undefined || kind === undefined ? undefined : { host, kind };
 }
 
-/** Makes the room; it keeps nothing outside the World. */
+/** Creates the subsystem. All of its state is in the World. */
 export function haRoom<W extends HaWorld>(): Room<W> {
   return {
     name: 'ha',
@@ -80,7 +80,7 @@ export function haRoom<W extends HaWorld>(): Room<W> {
         wakeDaemons(ctx);
       },
       'migration.ended'(ctx, { host = '', data }) {
-        // The LRM only looks at a migration again while the guest is still on its node.
+        // The LRM polls a migration only while the guest is still on its node, so end the task here.
         const task = migrationOf(ctx.world, host, data.vmid)?.task;
         if (task !== undefined && data.error === undefined) endTask(ctx, host, task, 'OK');
       },

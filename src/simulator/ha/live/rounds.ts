@@ -1,6 +1,6 @@
 /**
- * The live driver: pve-ha-crm and pve-ha-lrm of each node go their rounds in virtual time. What a round does is up to
- * the machines; when it comes, and that it hangs while the token is lost, is decided here.
+ * Schedules the rounds of pve-ha-crm and pve-ha-lrm in virtual time, and delays them while the Corosync token is
+ * lost. The content of a round is up to the daemons' state machines.
  */
 import { whileCalm } from '../../kernel/calm.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -14,13 +14,12 @@ import { isHaInUse } from './files.ts';
 import { crmEnvironmentOf, hostState, lrmEnvironmentOf } from './seats.ts';
 import type { Daemon, DaemonKind, HaHost, HaWorld } from './types.ts';
 
-/** A daemon that holds a lock looks around this often, one that waits for something twice as often (HA/CRM.pm, LRM.pm). */
-/** No daemon goes its round less often. */
+/** The round interval of a daemon that holds a lock. A waiting daemon runs twice as often (HA/CRM.pm, LRM.pm). */
 export const ACTIVE_ROUND_MS = 10_000;
 const WAITING_ROUND_MS = 5000;
-/** A round whose first access hangs is looked at again after this time. */
+/** The retry delay for a round whose first access to `/etc/pve` hangs. */
 const HANGING_MS = 500;
-/** A local resource manager waits for the actions it began: it looks every second, five seconds long. */
+/** After a round, a local resource manager polls its running jobs every second for five seconds. */
 const JOBS_LOOK_MS = 1000;
 const JOBS_WAIT_MS = 5000;
 
@@ -36,7 +35,7 @@ function awaitRound<W extends HaWorld>(
   daemon.roundTimerId = ctx.schedule(delayMs, 'ha.round', { host, daemon: kind, pid: daemon.pid });
 }
 
-/** Sets the time of a daemon's next round; one that was set before is forgotten. */
+/** Schedules a daemon's next round, replacing any that is already scheduled. */
 export function scheduleRound<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -49,7 +48,7 @@ export function scheduleRound<W extends HaWorld>(
   awaitRound(ctx, host, kind, daemon, delayMs);
 }
 
-/** A daemon's process is there. Those of different nodes do not go in step. */
+/** Initialises a started daemon. Its first round has a random delay, so that nodes do not run in lockstep. */
 export function startDaemon<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -63,14 +62,14 @@ export function startDaemon<W extends HaWorld>(
   scheduleRound(ctx, host, kind, ctx.randomInt('ha.phase', 0, WAITING_ROUND_MS - 1));
 }
 
-/** Nothing was ever configured: the daemon only waits, and is woken by the first change. */
+/** Whether the daemons can skip their rounds because HA was never configured. The first change wakes them. */
 function fallsAsleep(world: HaWorld, host: string, { crm, lrm }: HaHost): boolean {
   const isEnding = crm?.state.isShutdownRequested === true || lrm?.state.shutdown !== undefined;
   const isWaiting = (crm?.state.status ?? 'wait_for_quorum') === 'wait_for_quorum';
   return isWaiting && !isEnding && runningPmxcfs(world, host) !== undefined && !isHaInUse(world, host);
 }
 
-/** Wakes the daemons that wait, when HA is in use now. */
+/** Wakes the sleeping daemons if HA is now in use. */
 export function wakeDaemons<W extends HaWorld>(ctx: Context<W>): void {
   for (const [host, { crm, lrm }] of Object.entries(ctx.world.ha.hosts)) {
     const sleepers: [DaemonKind, Daemon<unknown> | undefined][] = [
@@ -85,7 +84,7 @@ export function wakeDaemons<W extends HaWorld>(ctx: Context<W>): void {
   }
 }
 
-/** Gives the time to the next round; nothing when the daemon has ended. */
+/** Runs a CRM round. Returns the delay until the next one, or undefined if the daemon has exited. */
 function crmRound<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -109,14 +108,14 @@ function lrmRound<W extends HaWorld>(
   return state.status === 'active' || state.status === 'maintenance' ? ACTIVE_ROUND_MS : WAITING_ROUND_MS;
 }
 
-/** A daemon has ended; its unit may stop now. */
+/** Removes a daemon that has exited, which lets its unit stop. */
 function endDaemon<W extends HaWorld>(ctx: Context<W>, host: string, kind: DaemonKind): void {
   const unit = ctx.world.os[host]?.units[`pve-ha-${kind}`];
   if (unit !== undefined) unit.isEndingWork = false;
   delete hostState(ctx.world, host)[kind];
 }
 
-/** One round of a daemon, if it is still the same process. */
+/** Runs one round of a daemon, unless its process has been replaced. */
 export function goRound<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -134,7 +133,7 @@ export function goRound<W extends HaWorld>(
     awaitRound(ctx, host, kind, daemon, HANGING_MS);
     return;
   }
-  // It reads /etc/pve and then decides: whoever has just joined the others must have their files by then.
+  // The round bases its decisions on /etc/pve, so a node that has just rejoined must be synchronised first.
   if (ctx.world.pmxcfs.isRefreshDue) refreshMemberships(ctx);
   const { crm, lrm } = ha;
   const nextMs = kind === 'crm' ? crm && crmRound(ctx, host, crm) : lrm && lrmRound(ctx, host, lrm);
@@ -142,7 +141,7 @@ export function goRound<W extends HaWorld>(
   else awaitRound(ctx, host, kind, daemon, nextMs);
 }
 
-/** Looks at the actions a local resource manager has begun, until its patience is over. */
+/** Polls the running jobs of a local resource manager, repeating until `untilAtMs`. */
 export function lookAtJobs<W extends HaWorld>(
   ctx: Context<W>,
   { host, pid, untilAtMs }: { host: string; pid: number; untilAtMs: number },

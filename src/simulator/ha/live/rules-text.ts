@@ -2,7 +2,7 @@
 import type { Section } from '../../pmxcfs/section-config.ts';
 import type { Rule } from '../rules/types.ts';
 
-/** What a rule of each type must have. */
+/** The required properties of each rule type. */
 export const REQUIRED_PROPERTIES: Readonly<Record<Rule['type'], readonly string[]>> = {
   'node-affinity': ['nodes', 'resources'],
   'resource-affinity': ['affinity', 'resources'],
@@ -19,7 +19,7 @@ function items(text: string): string[] {
   return text.split(/[,;\s]+/).filter((item) => item !== '');
 }
 
-/** A value as it is written: lists sorted, each item once, no priority that is 0. */
+/** Normalises a value: sorts and deduplicates lists and omits priorities of 0. */
 function written(key: string, value: string): string {
   if (key === 'resources') return [...new Set(items(value))].sort().join(',');
   if (key !== 'nodes') return value;
@@ -50,7 +50,7 @@ function isRuleType(type: string): type is Rule['type'] {
   return type in REQUIRED_PROPERTIES;
 }
 
-/** The note and the switch come first, then what the type must have, then the rest (PVE::SectionConfig). */
+/** `comment` and `disable` come first, then the required properties, then the rest (PVE::SectionConfig). */
 function linesOf({ type, properties }: Section): string[] {
   const { comment, disable, ...others } = properties;
   const required = isRuleType(type) ? REQUIRED_PROPERTIES[type] : [];
@@ -67,7 +67,7 @@ function linesOf({ type, properties }: Section): string[] {
   ];
 }
 
-/** The file for these sections, in their order. */
+/** Formats sections as the text of `rules.cfg`, keeping their order. */
 export function formatRuleSections(sections: readonly Section[]): string {
   return sections
     .map((section) => {
@@ -77,7 +77,7 @@ export function formatRuleSections(sections: readonly Section[]): string {
     .join('');
 }
 
-/** The file for these rules. */
+/** Formats rules as the text of `rules.cfg`. */
 export function formatRules(rules: readonly Rule[]): string {
   return formatRuleSections(rules.map(sectionOf));
 }

@@ -1,10 +1,10 @@
-/** What is known of a host's daemons, and the environment each of them works in. */
+/** Access to a host's HA state and to the cached environments of its daemons. */
 import type { Context } from '../../kernel/types.ts';
 import type { CrmEnvironment, LrmEnvironment } from '../environment.ts';
 import { crmEnvironment, lrmEnvironment, type Seat } from './environments.ts';
 import type { HaHost, HaWorld } from './types.ts';
 
-/** What is known of a host's daemons; made when there is nothing yet. */
+/** The HA state of a host, created on first use. */
 export function hostState(world: HaWorld, host: string): HaHost {
   const known = world.ha.hosts[host] ?? { watchdogs: {} };
   world.ha.hosts[host] = known;
@@ -17,7 +17,7 @@ interface Kept<E> {
   readonly environment: E;
 }
 
-/** Environments hold nothing, they only lead to the World: one serves a daemon for as long as it lives. */
+/** Environments are stateless views of the World, so one can be reused for a daemon's whole lifetime. */
 const crms = new WeakMap<object, Kept<CrmEnvironment>>();
 const lrms = new WeakMap<object, Kept<LrmEnvironment>>();
 

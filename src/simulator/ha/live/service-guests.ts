@@ -1,4 +1,4 @@
-/** The guests behind HA resources: `ct:101` is the container with this number. */
+/** Maps HA resources to their guests. For example, `ct:101` is container 101. */
 
 import { guestConfig, guestCores, guestMemoryBytes, guestPath, guestText } from '../../guests/config.ts';
 import { formatGuestText } from '../../guests/config-text.ts';
@@ -22,7 +22,7 @@ export function guestOf(sid: Sid): ServiceGuest {
   return { kind: sid.startsWith('ct:') ? CT : VM, vmid: sid.slice(sid.indexOf(':') + 1) };
 }
 
-/** What a guest of a node takes of it, as this host knows it. */
+/** The configured cores and memory of a guest on `node`, as `host` sees them. */
 export function guestUsage(
   world: HaWorld,
   host: string,
@@ -33,14 +33,14 @@ export function guestUsage(
   return { cpu: guestCores(config), memBytes: guestMemoryBytes(config) };
 }
 
-/** What the guest of a service takes, as this host knows it. */
+/** The configured cores and memory of a service's guest, as `host` sees them. */
 export function serviceUsage(world: HaWorld, host: string, sid: Sid): Usage {
   const { kind, vmid } = guestOf(sid);
   const node = serviceConfigs(world, host)[sid]?.node ?? host;
   return guestUsage(world, host, node, { type: kind.type, vmid });
 }
 
-/** Moves a guest's file from one node's directory to another's. */
+/** Moves a guest's configuration file to another node's directory. */
 export function moveFile<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -51,7 +51,7 @@ export function moveFile<W extends HaWorld>(
   commitMove(ctx, host, guestPath(from, kind.type, vmid), guestPath(to, kind.type, vmid));
 }
 
-/** Takes the lock of an interrupted action from the guest of a service. Gives its name. */
+/** Removes the lock that an interrupted action left on a service's guest. Returns its name. */
 export function removeLeftoverLock<W extends HaWorld>(
   ctx: Context<W>,
   host: string,

@@ -21,7 +21,7 @@ import {
 } from './node-guests.ts';
 import type { HaWorld, StartAll } from './types.ts';
 
-/** After the start of a VM, so that not all boot at once. */
+/** The default delay after starting a VM, so that they do not all boot at once. */
 const VM_DELAY_S = 3;
 
 function scheduleStep<W extends HaWorld>(
@@ -33,7 +33,7 @@ function scheduleStep<W extends HaWorld>(
   state.timer = ctx.schedule(delayMs, 'ha.start-guests', { host });
 }
 
-/** systemd has started the unit's process. */
+/** Schedules `startall` once systemd has started the unit's process. */
 export function beginStartAll<W extends HaWorld>(ctx: Context<W>, host: string, pid: number): void {
   const own = ctx.world.ha.hosts[host] ?? { watchdogs: {} };
   ctx.world.ha.hosts[host] = own;
@@ -43,7 +43,7 @@ export function beginStartAll<W extends HaWorld>(ctx: Context<W>, host: string, 
   scheduleStep(ctx, host, own.startAll, delayS * 1000);
 }
 
-/** Quorum may have changed: a task that waits for it looks again. */
+/** Makes a task that is waiting for quorum check again. */
 export function wakeStartAll<W extends HaWorld>(ctx: Context<W>, host: string): void {
   const state = ctx.world.ha.hosts[host]?.startAll;
   if (state && state.timer === undefined) scheduleStep(ctx, host, state, LOOK_MS);
@@ -60,7 +60,7 @@ export function endStartAll<W extends HaWorld>(ctx: Context<W>, host: string, st
   completeStart(ctx, host, GUESTS_UNIT);
 }
 
-/** Gives how many seconds the next guest has to wait. */
+/** Starts one guest. Returns the delay before the next one, in seconds. */
 function startOne<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -82,7 +82,7 @@ function startOne<W extends HaWorld>(
   return upS ?? (kind.type === 'qemu' ? VM_DELAY_S : 0);
 }
 
-/** With quorum: removes the backup locks and gives the guests that want to start. */
+/** Removes the backup locks and returns the guests with `onboot` set. Requires quorum. */
 function prepare<W extends HaWorld>(ctx: Context<W>, host: string, task: BulkTask): Vmid[] {
   if (isBackupRunning(ctx.world, host))
     for (const line of BACKUP_BUSY.split('\n')) say(ctx, host, task, line);
@@ -104,7 +104,7 @@ export function stepStartAll<W extends HaWorld>(ctx: Context<W>, { host }: { hos
   delete state.timer;
   const { pid } = state;
   const isNew = state.upid === undefined;
-  // The boot leaves the pid after each unit's own unused.
+  // During boot, the pid that follows each unit's pid is left free.
   state.upid ??= beginTask(ctx, host, pid, { type: 'startall', id: '', workerPid: pid + 1 });
   const task = { pid, upid: state.upid };
   const hasQuorum = isWritable(ctx.world, host);

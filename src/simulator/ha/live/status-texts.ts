@@ -1,4 +1,7 @@
-/** The texts of `manager_status` and `lrm_status`: JSON, written by one daemon and read by all in every round. */
+/**
+ * Parses and formats `manager_status` and `lrm_status`. Each of these JSON files is written by one daemon and read by
+ * all in every round.
+ */
 import * as z from 'zod/mini';
 import type { LrmResult, LrmStatus, ManagerStatus, Sid } from '../types.ts';
 
@@ -48,7 +51,7 @@ export const managerStatus = z.object({
   timestamp: z.optional(z.number()),
 });
 
-/** The shape of `lrm_status`: a result is found by the uid of its order. */
+/** The shape of `lrm_status`. Results are keyed by the uid of their command. */
 const lrmStatus = z.object({
   state: z.enum(['wait_for_agent_lock', 'active', 'maintenance', 'lost_agent_lock']),
   mode: z.enum(['active', 'restart', 'shutdown', 'maintenance', 'disarm']),
@@ -66,7 +69,7 @@ function readJson(text: string): unknown {
   }
 }
 
-/** What a text says; without `status` it is damaged. */
+/** The result of parsing a status file. `status` is absent if the file is corrupt. */
 export interface Said<T> {
   readonly status?: T;
 }
@@ -75,18 +78,18 @@ function isManagerStatus(data: unknown): data is ManagerStatus {
   return managerStatus.safeParse(data).success;
 }
 
-/** What the text of `manager_status` says, in the order in which it stands there. */
+/** Parses `manager_status`, keeping the order of its keys. */
 export function parseManagerStatus(text: string): Said<ManagerStatus> {
   const data = readJson(text);
   return isManagerStatus(data) ? { status: data } : {};
 }
 
-/** What stands in the text of a `lrm_status`; undefined when it is damaged. */
+/** Parses `lrm_status` into its file structure; undefined if it is corrupt. */
 export function readLrmFile(text: string): LrmStatusFile | undefined {
   return lrmStatus.safeParse(readJson(text)).data;
 }
 
-/** What the text of a `lrm_status` says. */
+/** Parses `lrm_status` and keys its results by service. */
 export function parseLrmStatus(text: string): Said<LrmStatus> {
   const file = readLrmFile(text);
   if (file === undefined) return {};
@@ -95,7 +98,10 @@ export function parseLrmStatus(text: string): Said<LrmStatus> {
   return { status: { ...file, results } };
 }
 
-/** The text of a status. Its parts are joined when somebody reads it: most are replaced before. */
+/**
+ * Formats `lrm_status`. Concatenated strings are only flattened when read, and most of these are replaced before
+ * that.
+ */
 export function formatLrmStatus({ state, mode, results, timestamp }: LrmStatus): string {
   let list = '';
   for (const sid in results) {

@@ -1,4 +1,4 @@
-/** What `ha-manager status` tells, as facts (pve-ha-manager 5.2, specification 11). */
+/** Computes the data that `ha-manager status` prints (pve-ha-manager 5.2, specification 11). */
 
 import { isPveAtLeast } from '../../os/version-order.ts';
 import { secondsAt } from '../../os/wall-clock.ts';
@@ -9,9 +9,9 @@ import { type Resource, requestedStateOf, resourcesOf, serviceConfigs } from './
 import { type LrmStatusFile, readLrmFile } from './status-texts.ts';
 import type { HaWorld } from './types.ts';
 
-/** A status older than this is taken for that of a dead daemon. Seconds. */
+/** A daemon whose status is older than this many seconds is presumed dead. */
 const OLD_S = 30;
-/** A status from the future: the clocks of the nodes differ. Seconds. */
+/** A timestamp more than this many seconds in the future indicates clock drift. */
 const DRIFT_S = 2;
 
 /** One line of the status. */
@@ -19,13 +19,13 @@ export interface StatusEntry {
   readonly type: 'quorum' | 'master' | 'fencing' | 'lrm' | 'service';
   /** The node or service it is about. */
   readonly id?: string;
-  /** In words, without id and time. */
+  /** The status text, without id and time. */
   readonly state: string;
   /** When it was written, in seconds since 1970. */
   readonly timestamp?: number;
   /** Node of a service. */
   readonly node?: string;
-  /** What follows the time. */
+  /** Text to print after the time. */
   readonly extra?: string;
 }
 
@@ -42,7 +42,7 @@ interface Sight {
   readonly isQuorate: boolean;
   readonly nowS: number;
   readonly schedulers: string;
-  /** Proxmox VE 9.1 tells of fencing and watchdogs too. */
+  /** Since Proxmox VE 9.1, the status includes fencing and watchdogs. */
   readonly tellsOfWatchdogs: boolean;
 }
 
@@ -173,12 +173,12 @@ export function haStatus(world: HaWorld, host: string, nowMs: number, scheduler?
   ];
 }
 
-/** All that the daemons wrote, as this host has it. */
+/** The contents of all HA status files, as one host sees them. */
 export interface ClusterState {
-  /** Undefined before there was a manager; a node that never wrote has an empty one. */
+  /** Undefined until there has been a manager. A node that has never written its status has an empty entry. */
   readonly lrm_status?: Readonly<Record<string, LrmStatusFile | Record<string, never>>>;
   readonly manager_status: ManagerStatus;
-  /** `quorate`: Perl's words for true and false. */
+  /** `quorate` uses Perl's values for true and false. */
   readonly quorum: { readonly node: string; readonly quorate: '1' | '' };
 }
 

@@ -1,4 +1,4 @@
-/** The end of `pve-guests`: the task `stopall` shuts the guests down, in the reverse of their start order. */
+/** Stopping `pve-guests`: the task `stopall` shuts the guests down in reverse start order. */
 import { runningGuest, shutDownGuest, stopGuest } from '../../guests/lifecycle.ts';
 import { startupOf } from '../../guests/startup.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -9,7 +9,7 @@ import type { HaWorld, StopAll } from './types.ts';
 
 const TIMEOUT_S = 180;
 
-/** The node goes down, and waits for its guests. */
+/** Starts `stopall`. The unit does not stop until the guests have. */
 export function beginStopAll<W extends HaWorld>(ctx: Context<W>, host: string): void {
   const os = ctx.world.os[host];
   const unit = os?.units[GUESTS_UNIT];
@@ -21,7 +21,7 @@ export function beginStopAll<W extends HaWorld>(ctx: Context<W>, host: string): 
   stepStopAll(ctx, { host });
 }
 
-/** Asks the running guests with the highest order to end. */
+/** Shuts down the running guests with the highest start order. */
 function endNextGroup<W extends HaWorld>(ctx: Context<W>, host: string, state: StopAll): StopAll['ending'] {
   const running = nodeGuests(ctx.world, host)
     .filter(({ vmid }) => runningGuest(ctx.world, host, vmid) !== undefined)
@@ -37,7 +37,7 @@ function endNextGroup<W extends HaWorld>(ctx: Context<W>, host: string, state: S
     });
 }
 
-/** Stops the guests whose time is up, and goes on to the next ones when all have ended. */
+/** Force-stops guests whose timeout has expired, and continues with the next group once all have stopped. */
 export function stepStopAll<W extends HaWorld>(ctx: Context<W>, { host }: { host: string }): void {
   const own = ctx.world.ha.hosts[host];
   const state = own?.stopAll;

@@ -8,11 +8,14 @@ import type { HaReport } from '../messages.ts';
 
 export type DaemonKind = 'crm' | 'lrm';
 
-/** What every daemon has, besides what its machine remembers. */
+/** The process data of an HA daemon. `state` belongs to its state machine. */
 export interface Daemon<S> {
   readonly pid: number;
   readonly state: S;
-  /** Lock → when it was taken or renewed last: pmxcfs tells nobody whose a lock is. `isLost`: since then it was not. */
+  /**
+   * When each lock was last acquired or renewed; pmxcfs does not reveal a lock's owner. `isLost`: a later attempt
+   * failed.
+   */
   locks: Record<string, { readonly heldAtMs: number; readonly isLost?: true }>;
   /** Has nothing to do and waits for a change below `/etc/pve/ha`. */
   isAsleep: boolean;
@@ -25,9 +28,9 @@ export interface StartAll {
   readonly pid: number;
   /** Absent during `startall-onboot-delay`. */
   upid?: Upid;
-  /** Guests that have not had their turn; absent until there is quorum. */
+  /** The guests that are still to be started; absent until there is quorum. */
   waiting?: Vmid[];
-  /** Of its next step; absent while it waits for quorum. */
+  /** The timer of the next step; absent while waiting for quorum. */
   timer?: number;
 }
 
@@ -35,7 +38,7 @@ export interface StartAll {
 export interface StopAll {
   readonly pid: number;
   readonly upid: Upid;
-  /** Guests that were asked to end, and when they are stopped. */
+  /** The guests that are shutting down, each with the deadline for a forced stop. */
   ending: readonly { readonly vmid: Vmid; readonly upid: Upid; readonly untilAtMs: number }[];
 }
 
@@ -44,7 +47,7 @@ export interface HaHost {
   stopAll?: StopAll;
   crm?: Daemon<CrmState>;
   lrm?: Daemon<LrmState>;
-  /** Clients of watchdog-mux: when each fed its watchdog last. */
+  /** The clients of watchdog-mux, each with the time of its last watchdog update. */
   watchdogs: { [client in DaemonKind]?: { pid: number; fedAtMs: number } };
   /** A client did not feed its watchdog: the host will be reset. */
   isResetDue?: boolean;
@@ -52,13 +55,13 @@ export interface HaHost {
 
 export interface HaWorldState {
   hosts: Record<string, HaHost>;
-  /** `seq` of the latest event about each subject (causes.ts): what later ones follow from. */
+  /** The `seq` of the latest event for each subject, used as the cause of later events (see `causes.ts`). */
   latest: Record<string, number>;
 }
 
-/** What a daemon had to wait for, and the moment from which it counted. */
+/** A timeout that a daemon had to wait for, and when it began. */
 export interface HaWait {
-  /** A node that was not seen for a minute; a lock that nobody has renewed for two. */
+  /** `offline-delay`: a node was offline for one minute. `lock-lifetime`: a lock was not renewed for two minutes. */
   readonly for: 'offline-delay' | 'lock-lifetime';
   readonly sinceMs: number;
 }
@@ -72,7 +75,10 @@ declare module '../../kernel/types.ts' {
     'ha.report': { daemon: DaemonKind; pid: number; report: HaReport; waited?: HaWait };
     /** A client of watchdog-mux has not fed its watchdog for 50 seconds. */
     'ha.watchdog-warning': { client: DaemonKind; pid: number };
-    /** For 60 seconds, or it ended without closing it: nobody feeds the device any more. */
+    /**
+     * A client has not fed its watchdog for 60 seconds, or exited without closing it. watchdog-mux stops feeding the
+     * device.
+     */
     'ha.watchdog-expired': {
       client: DaemonKind;
       pid: number;
@@ -81,14 +87,14 @@ declare module '../../kernel/types.ts' {
     };
     /** watchdog-mux ended without closing the device, which it holds open from the start, with HA or without. */
     'ha.watchdog-abandoned': Record<string, never>;
-    /** A line of `pve-guests`. */
+    /** A log line of `pve-guests`. */
     'ha.guests-said': { pid: number; text: string; isWarning?: true };
   }
   interface TimerMap {
     'ha.start-guests': { host: string };
     'ha.end-guests': { host: string };
     'ha.round': { host: string; daemon: DaemonKind; pid: number };
-    /** A local resource manager looks at the actions it has begun. */
+    /** A local resource manager polls its running jobs. */
     'ha.jobs': { host: string; pid: number; untilAtMs: number };
     'ha.watchdog': { host: string; bootCount: number };
     'ha.reset': { host: string; bootCount: number };

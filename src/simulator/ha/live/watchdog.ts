@@ -1,6 +1,6 @@
 /**
- * watchdog-mux: daemons feed it, it feeds the device. A client that does not feed it for 60 seconds makes it stop;
- * 10 seconds later the device resets the host (watchdog-mux.c).
+ * Simulates watchdog-mux, which feeds the watchdog device as long as its clients, the HA daemons, send updates. It
+ * stops when a client is silent for 60 seconds, and the device resets the host 10 seconds later (watchdog-mux.c).
  */
 import { resetHost } from '../../hardware/power.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -9,7 +9,7 @@ import { becauseOf, daemonSubject } from './causes.ts';
 import type { DaemonKind, HaHost, HaWorld } from './types.ts';
 
 const WARNING_MS = 50_000;
-/** A client that has not fed its watchdog for so long is late. */
+/** A client's watchdog expires after this long without an update. */
 export const CLIENT_TIMEOUT_MS = 60_000;
 /** The device resets a host this long after it was fed last. */
 export const DEVICE_TIMEOUT_MS = 10_000;
@@ -33,8 +33,8 @@ function clients({ watchdogs }: HaHost): Client[] {
 }
 
 /**
- * When the watchdog resets a host if nobody feeds it any more, as virtual milliseconds; undefined while no daemon has
- * it open. `isCertain`: too late for feeding.
+ * The virtual time at which the watchdog resets a host if there are no more updates; undefined while no daemon has it
+ * open. `isCertain` means that an update can no longer prevent the reset.
  */
 export function dueReset(
   world: HaWorld,
@@ -53,7 +53,7 @@ export function dueReset(
   return { atMs: Math.min(...fed) + CLIENT_TIMEOUT_MS + DEVICE_TIMEOUT_MS, isCertain: false };
 }
 
-/** A daemon feeds its watchdog, or opens it. */
+/** Updates a daemon's watchdog, opening it if necessary. */
 export function feedWatchdog<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -67,7 +67,7 @@ export function feedWatchdog<W extends HaWorld>(
   if (isFirst) ctx.schedule(WARNING_MS, 'ha.watchdog', { host, bootCount: bootCount(ctx.world, host) });
 }
 
-/** A daemon no longer needs its watchdog. */
+/** Closes a daemon's watchdog cleanly. */
 export function closeWatchdog(ha: HaHost, daemon: DaemonKind): void {
   delete ha.watchdogs[daemon];
 }
@@ -79,7 +79,10 @@ function resetSoon<W extends HaWorld>(ctx: Context<W>, host: string, ha: HaHost,
   );
 }
 
-/** watchdog-mux was killed: nobody feeds the device it had open (watchdog-mux.c closes it only at a clean end). */
+/**
+ * Schedules a reset after watchdog-mux was killed. The device stays open, since watchdog-mux.c closes it only on a
+ * clean exit.
+ */
 export function loseMultiplexer<W extends HaWorld>(ctx: Context<W>, host: string): void {
   const ha = ctx.world.ha.hosts[host];
   if (ha && !ha.isResetDue) resetSoon(ctx, host, ha, () => ctx.emit('ha.watchdog-abandoned', {}, host));
@@ -95,7 +98,7 @@ function expire<W extends HaWorld>(
   resetSoon(ctx, host, ha, () => ctx.emit('ha.watchdog-expired', { ...client, cause }, host));
 }
 
-/** A daemon is gone that had its watchdog open. */
+/** Schedules a reset if a daemon died with its watchdog open. */
 export function loseClient<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -106,7 +109,7 @@ export function loseClient<W extends HaWorld>(
   if (open !== undefined && !ha.isResetDue) expire(ctx, host, ha, { client, ...open }, 'not-closed');
 }
 
-/** Looks at the clients, and again when the next of them could be late. */
+/** Checks the clients for expiry and schedules the next check for the earliest deadline. */
 export function checkWatchdog<W extends HaWorld>(
   ctx: Context<W>,
   { host, bootCount: boot }: { host: string; bootCount: number },
@@ -127,7 +130,7 @@ export function checkWatchdog<W extends HaWorld>(
   ctx.schedule(nextMs, 'ha.watchdog', { host, bootCount: boot });
 }
 
-/** The device was not fed any more. */
+/** Resets the host when the device times out, unless it has rebooted in the meantime. */
 export function resetByWatchdog<W extends HaWorld>(
   ctx: Context<W>,
   { host, bootCount: boot }: { host: string; bootCount: number },

@@ -1,10 +1,10 @@
-/** Carries out orders of the manager (specification 5.3). */
+/** Executes the manager's commands as jobs of the local resource manager (specification 5.3). */
 import type { ActionProgress, LrmEnvironment } from '../environment.ts';
 import { servicesOn } from '../service-index.ts';
 import { EXIT, type ServiceConfigs, type ServiceState, type Sid, sortedKeys } from '../types.ts';
 import type { Job, LrmState } from './state.ts';
 
-/** How a job ended; nothing while it goes on. */
+/** A job's exit code; undefined while it is still running. */
 type Ending = number | undefined;
 
 const NOT_FOR_LRM: ReadonlySet<ServiceState> = new Set([
@@ -19,7 +19,7 @@ function queueJob(lrm: LrmState, sid: Sid, job: Job): void {
   lrm.jobs[sid] = job;
 }
 
-/** Queues the orders for this node's services that have no result yet. */
+/** Queues a job for each of this node's services whose command has no result yet. */
 export function queueOrders(lrm: LrmState, node: string): void {
   const { services } = lrm;
   for (const sid of servicesOn(services, node)) {
@@ -34,7 +34,7 @@ export function queueOrders(lrm: LrmState, node: string): void {
   }
 }
 
-/** Queues the stops of a node that shuts down. */
+/** Queues a stop for every service of a node that is shutting down. */
 export function queueStops(lrm: LrmState, node: string): void {
   for (const [sid, status] of Object.entries(lrm.services)) {
     if (status.node === node) lrm.jobs[sid] = { state: 'request_stop' };
@@ -145,7 +145,7 @@ function finish(lrm: LrmState, sid: Sid, job: Job, exitCode: number): void {
   }
 }
 
-/** Carries out the waiting orders as far as they come; those that take longer stay for the next round. */
+/** Advances every queued job. Unfinished jobs stay queued for the next round. */
 export function runJobs(lrm: LrmState, env: LrmEnvironment): void {
   const configs = env.readServices();
   for (const sid of sortedKeys(lrm.jobs)) {
@@ -156,7 +156,7 @@ export function runJobs(lrm: LrmState, env: LrmEnvironment): void {
   }
 }
 
-/** Forgets the results of orders that are no longer given. */
+/** Drops the results of commands that have been superseded. */
 export function dropOldResults(lrm: LrmState): void {
   const current: LrmState['results'] = {};
   for (const sid in lrm.results) {

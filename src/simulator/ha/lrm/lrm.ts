@@ -1,4 +1,7 @@
-/** The local resource manager of a node (specification 5): carries out what the manager orders for its services. */
+/**
+ * The local resource manager (LRM) of a node (specification 5). It executes the manager's commands for the node's
+ * services.
+ */
 import { accessFailure } from '../cluster-error.ts';
 import type { LrmEnvironment } from '../environment.ts';
 import { hasServiceToFence, servicesOn } from '../service-index.ts';
@@ -7,12 +10,12 @@ import { dropOldResults, queueOrders, runJobs } from './jobs.ts';
 import type { LrmState } from './state.ts';
 import { tryPublish } from './status.ts';
 
-/** Rounds without a service after which it lets go of its lock. */
+/** The number of rounds without a service after which the LRM releases its lock. */
 const IDLE_ROUNDS = 60;
-/** A restart that waits for a lost lock is given up after this time. Seconds. */
+/** How many seconds a restart waits for a lost lock before giving up. */
 const LOST_LOCK_GIVE_UP_S = 90;
 
-/** A local resource manager that has just been started; reports its first state. */
+/** Creates the state of a newly started LRM and logs its first status. */
 export function startLrm(env: Pick<LrmEnvironment, 'report'>): LrmState {
   env.report('status-change', { from: 'startup', to: 'wait_for_agent_lock' });
   return {
@@ -33,7 +36,7 @@ function changeStatus(lrm: LrmState, env: LrmEnvironment, to: LrmStateName): voi
   lrm.status = to;
 }
 
-/** Services this node has to keep an eye on: its own, and those on their way to it. */
+/** Counts the active services that are on this node or moving to it. */
 function activeServices(lrm: LrmState, node: string): number {
   return Object.values(lrm.services).filter(
     (status) => (status.node === node || status.target === node) && isActiveState(status.state),
@@ -61,7 +64,7 @@ function letGo(lrm: LrmState, env: LrmEnvironment): void {
   env.releaseLock(agentLock(env.node));
 }
 
-/** Takes over the manager's status. Nothing when it cannot be read: what was known before holds. */
+/** Reads the manager's status into `lrm.services`. On failure, returns undefined and keeps the previous data. */
 function readStatus(lrm: LrmState, env: LrmEnvironment): ManagerStatus | undefined {
   try {
     const status = env.readManagerStatus();
@@ -140,7 +143,10 @@ function transit(lrm: LrmState, env: LrmEnvironment, isFenced: boolean): void {
   }
 }
 
-/** Does work that may fail with the cluster file system: reported, and tried again in the next round. */
+/**
+ * Runs `work`. If it fails to access the cluster file system, logs the error and returns `otherwise`; the next round
+ * retries.
+ */
 function attempt<T>(env: LrmEnvironment, work: () => T, otherwise: T): T {
   try {
     return work();
@@ -161,7 +167,7 @@ function manageServices(lrm: LrmState, env: LrmEnvironment): void {
   runJobs(lrm, env);
 }
 
-/** Works towards the end. True when it is reached. */
+/** Advances a requested shutdown. Returns true when it is complete. */
 function workTowardsEnd(lrm: LrmState, env: LrmEnvironment): boolean {
   runJobs(lrm, env);
   const isDone = !hasJobs(lrm) && (lrm.mode !== 'restart' || activeServices(lrm, env.node) === 0);
@@ -199,13 +205,16 @@ function workWithoutLock(lrm: LrmState, env: LrmEnvironment): boolean {
   return false;
 }
 
-/** Without its lock, or the quorum to keep it, others may soon start the services that are left on its node. */
+/**
+ * Whether the watchdog must stay open: the LRM has lost its lock or quorum, so other nodes may soon start its
+ * remaining services.
+ */
 export function isNeededForFencing(lrm: LrmState, env: LrmEnvironment): boolean {
   const isLost = lrm.status === 'lost_agent_lock' || (lrm.status === 'active' && !env.isQuorate());
   return isLost && activeServices(lrm, env.node) > 0;
 }
 
-/** One round. False when the daemon has ended. */
+/** Runs one round. Returns false when the daemon exits. */
 export function iterateLrm(lrm: LrmState, env: LrmEnvironment): boolean {
   if (!env.hasAnyLrmStatus() && !env.isQuorate()) return lrm.shutdown === undefined;
   const status = readStatus(lrm, env);

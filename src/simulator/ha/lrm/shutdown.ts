@@ -1,4 +1,7 @@
-/** What a local resource manager does when its node or it itself is to end (specification 5.5). */
+/**
+ * Handles shutdown and restart requests of the local resource manager, following the shutdown policy (specification
+ * 5.5).
+ */
 import { accessFailure } from '../cluster-error.ts';
 import type { LrmEnvironment } from '../environment.ts';
 import type { NodeShutdown, ShutdownPolicy } from '../messages.ts';
@@ -72,7 +75,10 @@ function publishNow(lrm: LrmState, env: LrmEnvironment): void {
   }
 }
 
-/** Asks a local resource manager to end: with its node, or to be started again. Only the first request counts. */
+/**
+ * Asks a local resource manager to exit, because its node goes down or the daemon is restarted. Only the first
+ * request counts.
+ */
 export function requestLrmShutdown(lrm: LrmState, env: LrmEnvironment, kind: NodeShutdown | 'restart'): void {
   if (lrm.shutdown !== undefined) return;
   lrm.shutdown = { kind, sinceS: env.nowS() };

@@ -1,15 +1,15 @@
-/** What a local resource manager remembers. */
+/** The state that a local resource manager keeps between rounds. */
 import type { NodeShutdown } from '../messages.ts';
 import type { LrmMode, LrmResult, LrmStateName, ServiceState, ServiceStatus, Sid } from '../types.ts';
 
-/** An order that waits or is being carried out. */
+/** A queued or running command for one service. */
 export interface Job {
-  /** Absent: the node shuts down and asks by itself; nobody waits for the result. */
+  /** The id of the manager's command. Absent for the stops of a node shutdown, whose results are not reported. */
   uid?: string;
   state: ServiceState;
   target?: string;
   timeout?: number;
-  /** How far an action has come that takes more than one round. */
+  /** The progress of an action that takes more than one round. */
   step?: 'starting' | 'stopping' | 'moving';
 }
 
@@ -17,7 +17,7 @@ export interface LrmState {
   status: LrmStateName;
   mode: LrmMode;
   shutdown?: { kind: NodeShutdown | 'restart'; sinceS: number };
-  /** The services as the manager's status said last. */
+  /** The services in the manager status that was last read. */
   services: Record<Sid, ServiceStatus>;
   jobs: Record<Sid, Job>;
   results: Record<Sid, LrmResult>;

@@ -1,4 +1,4 @@
-/** What a local resource manager tells the cluster. */
+/** Writes the status of a local resource manager to the cluster file system. */
 import { accessFailure } from '../cluster-error.ts';
 import type { LrmEnvironment } from '../environment.ts';
 import type { LrmState } from './state.ts';

@@ -1,4 +1,4 @@
-/** Moves services by itself when the nodes are unequally loaded for some rounds (specification 8.6). */
+/** Automatic rebalancing: moves services when the nodes' load stays uneven for several rounds (specification 8.6). */
 import type { Usage } from '../environment.ts';
 import { affineNodes, nodesToAvoid } from '../placement/choose.ts';
 import { balanceLoads, type LoadMode } from '../placement/costs.ts';
@@ -28,7 +28,10 @@ function isMoving({ state, cmd }: ServiceStatus): boolean {
   return cmd !== undefined || ['migrate', 'relocate', 'request_start_balance'].includes(state);
 }
 
-/** The services that would move with this one; nothing when it is not the first or not all can move. */
+/**
+ * The bundle of services that must move together with `sid`. Undefined unless `sid` sorts first in it and all of them
+ * can move.
+ */
 function bundleOf(round: Round, sid: Sid): readonly Sid[] | undefined {
   const services = round.status.service_status;
   const bundle = [sid, ...(round.rules.together[sid] ?? [])].filter(
@@ -66,7 +69,7 @@ function candidates(round: Round, loads: readonly NodeLoad[], mode: LoadMode): C
   });
 }
 
-/** As many decimals as the scheduling library compares. */
+/** Truncates to the precision at which upstream's scheduling library compares values. */
 function cut(value: number): number {
   return Math.trunc(value * 1e15) / 1e15;
 }
@@ -96,7 +99,7 @@ function move(round: Round, { sid, target }: Candidate, before: number, after: n
   moveByCommand(round, kind, sid, target);
 }
 
-/** Counts rounds that are too unequal, and moves one bundle of services when there were enough of them. */
+/** Counts consecutive imbalanced rounds, and moves one bundle of services once the hold duration is reached. */
 export function balanceServices(round: Round): void {
   const { memory, options, status } = round;
   const { scheduler } = memory;

@@ -1,4 +1,4 @@
-/** The one way a service's state changes. */
+/** All state changes of an HA service go through these functions. */
 import type { ServiceState, Sid } from '../types.ts';
 import type { Round } from './round.ts';
 
@@ -9,8 +9,8 @@ export interface StateParameters {
 }
 
 /**
- * Gives a service its new state and says nothing of it: a new order, what belonged to the old one gone, what was
- * learnt of nodes kept.
+ * Sets a service's state without logging it. Assigns a new uid and clears the previous command's fields, but keeps
+ * `failed_nodes` and `maintenance_node`.
  */
 export function setState(round: Round, sid: Sid, to: ServiceState, given: StateParameters = {}): void {
   const status = round.status.service_status[sid];
@@ -19,7 +19,7 @@ export function setState(round: Round, sid: Sid, to: ServiceState, given: StateP
   Object.assign(status, { state: to, uid: round.env.newUid() }, given);
 }
 
-/** Gives a service its new state and reports it. */
+/** Sets a service's state and logs the change. */
 export function changeState(round: Round, sid: Sid, to: ServiceState, given: StateParameters = {}): void {
   const from = round.status.service_status[sid]?.state;
   if (from === undefined) return;

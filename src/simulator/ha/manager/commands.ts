@@ -1,9 +1,9 @@
-/** Commands of administrators, in the order of the queue (specification 6 and 9). */
+/** Executes the CRM commands that administrators have queued, in order (specification 6 and 9). */
 import { type MoveKind, type ResourceMode, type Sid, sortedKeys } from '../types.ts';
 import { nodeState } from './node-states.ts';
 import type { Round } from './round.ts';
 
-/** A service to be kept apart that is on the target, or goes nowhere else from there. */
+/** Finds a service with negative affinity to `sid` that is on the target node and is not moving away. */
 function enemyOn(round: Round, sid: Sid, target: string): Sid | undefined {
   const services = round.status.service_status;
   return (round.rules.apart[sid] ?? []).find((other) => {
@@ -22,7 +22,7 @@ function takeCompanions(round: Round, command: string, kind: MoveKind, sid: Sid,
   }
 }
 
-/** Takes the command to move a service, with those to be kept together with it. */
+/** Accepts a command to move a service, together with the services that have positive affinity to it. */
 export function moveByCommand(round: Round, kind: MoveKind, sid: Sid, target: string): void {
   const command = `${kind} ${sid} ${target}`;
   const status = round.status.service_status[sid];
@@ -116,7 +116,7 @@ function carryOut(round: Round, command: string): void {
   else round.env.report('command-unreadable', { command });
 }
 
-/** Empties the queue. */
+/** Executes all queued commands and empties the queue. */
 export function carryOutCommands(round: Round): void {
   for (const command of round.env.takeCommands()) carryOut(round, command);
 }

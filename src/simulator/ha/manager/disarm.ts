@@ -1,4 +1,4 @@
-/** Disarming: the HA stack lets go of services, locks and watchdogs in order (specification 9). */
+/** Disarming: the HA stack releases its services, locks and watchdogs in order (specification 9). */
 import { type ServiceState, type Sid, sortedKeys } from '../types.ts';
 import { setState } from './change-state.ts';
 import { lrmMode, onlineNodes, type Round } from './round.ts';
@@ -35,8 +35,8 @@ function freezeServices(round: Round): void {
 }
 
 /**
- * Goes on disarming. Gives the services that have to come to an end first and may go on for it; an empty list means
- * that nothing else is done this round.
+ * Advances disarming. Returns the services that must first finish fencing or moving; only these are processed in this
+ * round.
  */
 export function continueDisarming(round: Round): readonly Sid[] {
   const { disarm, service_status } = round.status;

@@ -1,4 +1,6 @@
-/** Makes the groups of older versions into rules for good, once every node can read these (specification 8.4). */
+/**
+ * Permanently migrates the HA groups of older versions to rules, once every node supports rules (specification 8.4).
+ */
 
 import { isVersionAtLeast } from '../../os/version-order.ts';
 import { groupRules } from '../rules/groups.ts';
@@ -20,7 +22,7 @@ function isReady(round: Round, node: string, lrm: LrmStatus): boolean {
   return lrm.state === 'active' || (lrm.state === 'wait_for_agent_lock' && !hasWork(round, node));
 }
 
-/** Why a node is in the way; it says what it looks at on the way. */
+/** Returns the reason why a node blocks the migration, if any. Logs each property that it checks. */
 function obstacle(round: Round, node: string): string | undefined {
   const { env } = round;
   const state = nodeState(round, node);
@@ -56,7 +58,7 @@ function migrate(round: Round): void {
   env.report('groups-done', {});
 }
 
-/** Tries it in the third round of a manager and then in every sixth, while there are groups. */
+/** Attempts the migration in a manager's third round and then every six rounds, as long as groups exist. */
 export function migrateGroups(round: Round): void {
   const { env, memory } = round;
   if (env.groups().length === 0 || !env.knowsRules()) return;

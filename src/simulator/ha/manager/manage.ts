@@ -47,7 +47,7 @@ function switchScheduler({ env, memory }: Round): void {
   memory.scheduler = to;
 }
 
-/** A manager of a node that has just become master. */
+/** Creates the manager state for a node that has just become master. */
 export function startManager(env: CrmEnvironment): ManagerMemory {
   const memory = newManagerMemory();
   memory.scheduler = wantedScheduler(env);
@@ -97,7 +97,7 @@ function compile(round: Round, nodesBefore: readonly string[]): void {
   round.rules = memory.rules?.compiled ?? NO_RULES;
 }
 
-/** Fences the nodes of services that wait for it. True when a service can be recovered. */
+/** Fences the nodes of services in the state `fence`. Returns true if a service can now be recovered. */
 function fenceForServices(round: Round, fenced: Map<string, boolean>): boolean {
   const { service_status } = round.status;
   const waiting = Object.keys(service_status).filter((sid) => service_status[sid]?.state === 'fence');
@@ -134,7 +134,7 @@ function pass(round: Round, isIncluded: (sid: Sid) => boolean): boolean {
   return fenceOtherNodes(round, fenced) || hasChanged;
 }
 
-/** Transitions until nothing changes any more, and what has to be done before. */
+/** Updates services and rules, executes commands, and then runs state transitions until nothing changes. */
 function work(round: Round, nodesBefore: readonly string[]): void {
   const isDisarmed = round.status.disarm !== undefined;
   if (!isDisarmed) trackServices(round);
@@ -150,8 +150,8 @@ function work(round: Round, nodesBefore: readonly string[]): void {
 }
 
 /**
- * One round of the manager: takes over what the nodes report, decides, and writes the status that orders the local
- * resource managers.
+ * Runs one round of the manager: reads the nodes' status, makes its decisions, and writes the manager status that
+ * instructs the local resource managers.
  * @throws ClusterFileError when the cluster file system cannot be read or written
  */
 export function manage(env: CrmEnvironment, memory: ManagerMemory): void {

@@ -50,7 +50,7 @@ function forgetNode(round: Round, node: string): void {
   env.report('node-forgotten', { node });
 }
 
-/** Takes over who is online: first the nodes that are, then the others. */
+/** Updates the node states from the cluster membership, online nodes first. */
 export function updateNodeStates(round: Round): void {
   const isOnline = (node: string) => round.members[node]?.isOnline === true;
   for (const node of sortedKeys(round.members).filter(isOnline)) updateOnlineNode(round, node);
@@ -59,7 +59,10 @@ export function updateNodeStates(round: Round): void {
   }
 }
 
-/** Was a node away for a minute? A manager that never saw it begins to count with its first question. */
+/**
+ * Whether a node has been offline for a minute. If this manager has never seen it, the time counts from the first
+ * call.
+ */
 export function isOfflineDelayed(round: Round, node: string): boolean {
   if (isNodeOnline(round, node)) return false;
   const nowS = round.env.nowS();
@@ -69,8 +72,8 @@ export function isOfflineDelayed(round: Round, node: string): boolean {
 }
 
 /**
- * Fences a node: its agent lock can be had only when the node no longer renews it, and by then its watchdog has reset
- * it. True when that is so; else it is tried again in the next round.
+ * Tries to fence a node by acquiring its agent lock. That succeeds only once the node has stopped renewing the lock,
+ * and by then its watchdog has reset it. Returns true on success; otherwise the next round retries.
  */
 export function fenceNode(round: Round, node: string): boolean {
   const { env } = round;

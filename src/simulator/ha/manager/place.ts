@@ -1,10 +1,10 @@
-/** Asks the placement for the node of a service. */
+/** Runs node selection for a service with the data of the manager's current round. */
 import { chooseNode, type Preference } from '../placement/choose.ts';
 import { placementCosts } from '../placement/costs.ts';
 import type { ServiceStatus, Sid } from '../types.ts';
 import { onlineNodes, type Round } from './round.ts';
 
-/** The node a service should be on, by the rules, the scheduler and what is online. */
+/** Selects a service's node from those online, according to the rules and the scheduler. */
 export function placeService(
   round: Round,
   sid: Sid,

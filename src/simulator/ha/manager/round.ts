@@ -1,4 +1,4 @@
-/** What one round of the manager works on. */
+/** The working data of one round of the HA manager. */
 import type { CrmEnvironment, HaOptions, MemberInfo, SchedulerMode } from '../environment.ts';
 import type { CompiledRules } from '../rules/types.ts';
 import {
@@ -11,16 +11,16 @@ import {
   sortedKeys,
 } from '../types.ts';
 
-/** What a manager remembers between its rounds, and a new master does not know. */
+/** The state that a manager keeps between rounds. It is not passed on to a new master. */
 export interface ManagerMemory {
   /** When each node was seen online last, in seconds. */
   lastSeenS: Record<string, number>;
-  /** Rounds the imbalance was too high for. */
+  /** The number of consecutive rounds with the imbalance above the threshold. */
   imbalancedRounds: number;
-  /** Rounds until groups are made into rules. */
+  /** The number of rounds until the next attempt to migrate groups to rules. */
   groupRounds: number;
   scheduler: SchedulerMode;
-  /** The rules in use and the text they were made of. */
+  /** The compiled rules and the source that they were compiled from. */
   rules?: { source: string; compiled: CompiledRules };
 }
 
@@ -31,11 +31,11 @@ export interface Round {
   readonly status: ManagerStatus;
   readonly options: HaOptions;
   readonly members: Readonly<Record<string, MemberInfo>>;
-  /** The services as configured; this round's own changes are in it. */
+  /** The service configurations, including changes made in this round. */
   configs: Record<Sid, ServiceConfig>;
   readonly lrms: Readonly<Record<string, LrmStatus | undefined>>;
   rules: CompiledRules;
-  /** Answer of `onlineNodes` until the state of a node changes. */
+  /** The cached result of `onlineNodes`, cleared when a node's state changes. */
   online?: readonly string[];
 }
 
@@ -54,7 +54,7 @@ function mapped<T>(record: Readonly<Record<string, T>>, copy: (value: T) => T): 
   return copies;
 }
 
-/** An independent copy of a status; what a damaged one lacks is empty. */
+/** Deep-copies a status. A missing `node_status` or `service_status` becomes empty. */
 export function copyStatus({ ...copy }: Partial<ManagerStatus>): ManagerStatus {
   const { node_status = {}, service_status = {}, node_request, disarm } = copy;
   if (node_request !== undefined) copy.node_request = mapped(node_request, (request) => ({ ...request }));
@@ -65,19 +65,22 @@ export function copyStatus({ ...copy }: Partial<ManagerStatus>): ManagerStatus {
   });
 }
 
-/** Nodes that take services, by name. */
+/** The nodes in the state `online`, sorted by name. */
 export function onlineNodes(round: Round): readonly string[] {
   const { node_status } = round.status;
   round.online ??= sortedKeys(node_status).filter((node) => node_status[node] === 'online');
   return round.online;
 }
 
-/** What the local resource manager of a node says it does; one that never said anything is active. */
+/** The mode that a node's local resource manager reports; `active` if it has never reported one. */
 export function lrmMode({ lrms }: Round, node: string): LrmMode {
   return lrms[node]?.mode ?? 'active';
 }
 
-/** How a service's order ended, where a local resource manager has said so: as a rule that of its node. */
+/**
+ * The exit code of a service's current command, if a local resource manager has reported it. Usually that is the one
+ * on the service's node.
+ */
 export function exitCodeOf({ lrms }: Round, sid: Sid, { node, uid }: ServiceStatus): number | undefined {
   const own = lrms[node]?.results[sid];
   if (own?.uid === uid) return own.exit_code;
@@ -88,7 +91,7 @@ export function exitCodeOf({ lrms }: Round, sid: Sid, { node, uid }: ServiceStat
   return undefined;
 }
 
-/** A manager that has just become master. */
+/** The initial state of a manager that has just become master. */
 export function newManagerMemory(): ManagerMemory {
   return { lastSeenS: {}, imbalancedRounds: 0, groupRounds: 3, scheduler: 'basic' };
 }

@@ -1,4 +1,4 @@
-/** A service that should run (specification 7.2, `started`). */
+/** The transitions of an HA service in the state `started` (specification 7.2). */
 import {
   EXIT,
   type RememberedCommand,
@@ -12,12 +12,16 @@ import { isNodeOnline, isOfflineDelayed, nodeState } from './node-states.ts';
 import { placeService } from './place.ts';
 import { exitCodeOf, type Round } from './round.ts';
 
-/** What came of an order: go on and place the service, try the next node, or nothing more this round. */
+/**
+ * The next step after a command's result: place the service as usual, try the next node, or do nothing more in this
+ * round.
+ */
 type Outcome = 'go-on' | 'try-next' | 'finished';
 
 /**
- * False when nothing more can be done for a service whose node is away. One in maintenance may be away as well: then
- * its service is to be fenced, and still looked after.
+ * Marks the service for fencing if its node has been offline too long. Returns whether to go on processing it, which
+ * is so if the node is online or in maintenance. A node in maintenance may be offline too: its service is then both
+ * marked and processed.
  */
 function isReachable(round: Round, sid: Sid, status: ServiceStatus): boolean {
   if (isNodeOnline(round, status.node)) return true;
@@ -134,11 +138,11 @@ function place(round: Round, sid: Sid, status: ServiceStatus, outcome: Outcome, 
     round.env.report('start-tried-all-nodes', { sid, triedNodes: status.failed_nodes ?? [] });
   }
   stay(round, sid, status);
-  // A new order makes the local resource manager look again: a service that crashed is started again by this.
+  // A new uid makes the local resource manager check the service again, which restarts it if it has crashed.
   if (hasResult) status.uid = round.env.newUid();
 }
 
-/** One transition of a service that should run. */
+/** Runs one transition of a service in the state `started`. */
 export function continueStarted(round: Round, sid: Sid, status: ServiceStatus, config: ServiceConfig): void {
   if (!isReachable(round, sid, status)) return;
   if (config.state !== 'started') {

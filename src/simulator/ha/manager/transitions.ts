@@ -1,4 +1,4 @@
-/** One transition of a service, by its state (specification 7.2). */
+/** The state machine of an HA service, with one transition function per state (specification 7.2). */
 import { EXIT, type ServiceConfig, type ServiceState, type ServiceStatus, type Sid } from '../types.ts';
 import { changeState } from './change-state.ts';
 import { isNodeOnline, isOfflineDelayed, nodeState } from './node-states.ts';
@@ -61,7 +61,7 @@ function requestStop(round: Round, sid: Sid, status: ServiceStatus): void {
   }
 }
 
-/** True when a remembered command moved the service. */
+/** Executes the pending command of a stopped service. Returns true if that starts a move. */
 function obeyWhileStopped(round: Round, sid: Sid, status: ServiceStatus): boolean {
   const command = status.cmd;
   delete status.cmd;
@@ -138,14 +138,14 @@ const TRANSITIONS: Readonly<Record<ServiceState, Transition>> = {
   error,
 };
 
-/** States a restarting local resource manager leaves alone: they are frozen until it is back. */
+/** Services in these states are frozen while their local resource manager restarts. */
 const FREEZABLE: ReadonlySet<ServiceState> = new Set([
   'started',
   'stopped',
   'request_stop',
 ] satisfies ServiceState[]);
 
-/** One transition of a service. True when its state changed. */
+/** Runs one transition of a service. Returns true if its state changed. */
 export function continueService(round: Round, sid: Sid): boolean {
   const status = round.status.service_status[sid];
   const config = round.configs[sid];

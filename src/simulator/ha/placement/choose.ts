@@ -3,14 +3,17 @@ import type { CompiledRules, NodeAffinity } from '../rules/types.ts';
 import type { ServiceStatus, Sid } from '../types.ts';
 import { occupancy, occupiedNodes } from './occupancy.ts';
 
-/** Stay where it is good; the best of all; or the next after failures. */
+/**
+ * `none` keeps the current node if it is suitable, `best-score` picks the best node, and `try-next` picks the next
+ * one after a failed start.
+ */
 export type Preference = 'none' | 'best-score' | 'try-next';
 
 export interface PlacementView {
   readonly onlineNodes: readonly string[];
   readonly services: Readonly<Record<Sid, ServiceStatus>>;
   readonly rules: CompiledRules;
-  /** Cost of each online node for this service: less is better. Asked for only when it decides. */
+  /** The cost of each online node for this service; lower is better. Called only when needed. */
   costs(sid: Sid): ReadonlyMap<string, number>;
 }
 
@@ -50,14 +53,14 @@ function statusesOf(view: Occupants, sids: readonly Sid[] | undefined): ServiceS
   return (sids ?? []).flatMap((sid) => view.services[sid] ?? []);
 }
 
-/** Nodes on which, or on the way to which, are services to be kept apart from this one. */
+/** The nodes that run, or are about to receive, a service with negative affinity to this one. */
 export function nodesToAvoid(view: Occupants, sid: Sid): Set<string> {
   const isOnline = (node: string) => view.onlineNodes.includes(node);
   const others = statusesOf(view, view.rules.apart[sid]);
   return new Set(others.flatMap((status) => occupiedNodes(status, isOnline)));
 }
 
-/** Nodes with services to be kept together with this one, and how many there are. */
+/** Counts, for each node, the companions of this service: the services with positive affinity to it. */
 function nodesOfCompanions(view: Occupants, sid: Sid): Map<string, number> {
   const counts = new Map<string, number>();
   for (const status of statusesOf(view, view.rules.together[sid])) {
@@ -68,7 +71,7 @@ function nodesOfCompanions(view: Occupants, sid: Sid): Map<string, number> {
   return counts;
 }
 
-/** The node with most companions, when one of these has any. */
+/** Narrows `nodes` to the one with the most companions. Returns all of them if none has any. */
 function whereCompanionsAre(nodes: readonly string[], companions: ReadonlyMap<string, number>): string[] {
   if (companions.size === 0) return [...nodes];
   const counted = nodes.filter((node) => companions.has(node)).sort();
@@ -96,7 +99,7 @@ function permitted(view: PlacementView, request: PlacementRequest, preferred: re
   return whereCompanionsAre(left, nodesOfCompanions(view, sid));
 }
 
-/** May a service stay where it is without a look at the others: it runs well, and no rule names it? */
+/** Fast path: a service stays on its online node if no move is requested and no rule mentions it. */
 function isSettled({ onlineNodes, rules }: PlacementView, request: PlacementRequest): boolean {
   const { sid, status, preference } = request;
   if (preference !== 'none' || status.maintenance_node !== undefined) return false;
@@ -104,7 +107,7 @@ function isSettled({ onlineNodes, rules }: PlacementView, request: PlacementRequ
   return isNamed === undefined && onlineNodes.includes(status.node);
 }
 
-/** The node a service should run on, or nothing when there is none it may run on. */
+/** The node that a service should run on; undefined if none is allowed. */
 export function chooseNode(view: PlacementView, request: PlacementRequest): string | undefined {
   const { sid, status, preference } = request;
   if (isSettled(view, request)) return status.node;

@@ -1,4 +1,4 @@
-/** What it costs to place a service on each node, by scheduler (specification 8.2). */
+/** The cost of placing a service on each node, for each scheduler mode (specification 8.2). */
 import type { CrmEnvironment, SchedulerMode, Usage } from '../environment.ts';
 import type { ServiceStatus, Sid } from '../types.ts';
 import { type NodeLoad, startScores, withService } from './loads.ts';
@@ -20,7 +20,7 @@ export function countServices(services: Services, online: readonly string[]): Ma
   return counts;
 }
 
-/** Services that are not yet part of what was measured on a node. */
+/** The nodes on which this service's load is expected but not yet measured. */
 function unmeasuredOn(status: ServiceStatus, isOnline: (node: string) => boolean): string[] {
   const { node, target } = occupancy(status, isOnline);
   const isStarting = status.state === 'started' && status.running === undefined;
@@ -37,7 +37,10 @@ function nodeLoads(source: UsageSource, online: readonly string[], mode: LoadMod
   );
 }
 
-/** The loads a placement starts from: all occupying services by what they may use, or measured use and those to come. */
+/**
+ * The node loads before a placement. `static` sums the services' limits; `dynamic` adds the expected services to the
+ * measured usage.
+ */
 function placementLoads(
   source: UsageSource,
   services: Services,
@@ -59,7 +62,7 @@ function placementLoads(
   return [...loads.values()];
 }
 
-/** The loads balancing starts from: measured use alone, or as for a placement. */
+/** The node loads before rebalancing. `dynamic` uses measured usage only; `static` is the same as for a placement. */
 export function balanceLoads(
   source: UsageSource,
   services: Services,

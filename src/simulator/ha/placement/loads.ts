@@ -1,15 +1,15 @@
-/** Loads of the nodes, and what a service would make of them (specification 8.2 and 8.6). */
+/** Node loads, and the effect that starting or moving a service has on them (specification 8.2 and 8.6). */
 import type { Usage } from '../environment.ts';
 import { topsisScores } from './topsis.ts';
 
-/** What a node has, and what is used of it. */
+/** A node's capacity and usage. */
 export interface NodeLoad {
   readonly node: string;
   readonly max: Usage;
   readonly used: Usage;
 }
 
-/** Criteria of the scheduler: average and highest CPU load, average and highest memory load. */
+/** The weights of the scheduler's criteria: average and highest CPU load, average and highest memory load. */
 const WEIGHTS = [1, 2, 5, 10];
 
 function share(used: number, max: number): number {
@@ -28,18 +28,18 @@ function row(loads: readonly NodeLoad[]): number[] {
   ];
 }
 
-/** A service without a limit of cores may use all of its node. */
+/** A service without a CPU limit may use all cores of its node. */
 function coresOn(node: NodeLoad, usage: Usage): number {
   return usage.cpu === 0 ? node.max.cpu : usage.cpu;
 }
 
-/** A node with a service more. */
+/** Adds a service's usage to a node's load. */
 export function withService(load: NodeLoad, usage: Usage): NodeLoad {
   const { cpu, memBytes } = load.used;
   return { ...load, used: { cpu: cpu + coresOn(load, usage), memBytes: memBytes + usage.memBytes } };
 }
 
-/** A node with a service less, never below nothing. */
+/** Subtracts a service's usage from a node's load, clamping at zero. */
 function withoutService(load: NodeLoad, usage: Usage): NodeLoad {
   const { cpu, memBytes } = load.used;
   const used = {
@@ -77,8 +77,8 @@ export function startScores(loads: readonly NodeLoad[], usage: Usage): Map<strin
 }
 
 /**
- * How unequal the nodes are loaded: standard deviation over mean of their loads, 0 when all are idle
- * (proxmox-resource-scheduling 2.0.0; from 2.1.0 it is divided by √(nodes − 1)).
+ * The load imbalance: the standard deviation of the nodes' loads divided by their mean, or 0 if all are idle
+ * (proxmox-resource-scheduling 2.0.0; from 2.1.0 it is also divided by √(nodes − 1)).
  */
 export function imbalance(loads: readonly NodeLoad[]): number {
   const values = loads.map(

@@ -1,7 +1,7 @@
-/** Which nodes a service takes room on (specification 8.1). */
+/** Determines the nodes on which a service counts as using resources (specification 8.1). */
 import type { ServiceState, ServiceStatus } from '../types.ts';
 
-/** States in which a service's node counts. */
+/** The states in which a service occupies its current node. */
 const ON_NODE: ReadonlySet<ServiceState> = new Set([
   'started',
   'request_stop',
@@ -12,7 +12,7 @@ const ON_NODE: ReadonlySet<ServiceState> = new Set([
   'migrate',
   'relocate',
 ] satisfies ServiceState[]);
-/** States in which the node it goes to counts. */
+/** The states in which a service occupies its target node. */
 const ON_TARGET: ReadonlySet<ServiceState> = new Set([
   'migrate',
   'relocate',
@@ -24,7 +24,7 @@ export interface Occupancy {
   readonly target?: string;
 }
 
-/** The online nodes a service takes room on. */
+/** The online nodes that a service occupies. */
 export function occupancy(status: ServiceStatus, isOnline: (node: string) => boolean): Occupancy {
   const { state, node, target } = status;
   return {
@@ -33,7 +33,7 @@ export function occupancy(status: ServiceStatus, isOnline: (node: string) => boo
   };
 }
 
-/** The same as a list. */
+/** The result of `occupancy` as a list of node names. */
 export function occupiedNodes(status: ServiceStatus, isOnline: (node: string) => boolean): string[] {
   const { node, target } = occupancy(status, isOnline);
   return [node, target].filter((name) => name !== undefined);

@@ -23,9 +23,9 @@ function normalised(rows: readonly (readonly number[])[], weights: readonly numb
 }
 
 /**
- * The score of each alternative, 0 (worst) to 1 (best).
- * @param rows one alternative each, one value a criterion: what costs less is better
- * @param weights of the criteria, in any unit
+ * The score of each alternative, from 0 (worst) to 1 (best).
+ * @param rows one row per alternative, with one value per criterion; lower is better
+ * @param weights the weights of the criteria, on any scale
  */
 export function topsisScores(rows: readonly (readonly number[])[], weights: readonly number[]): number[] {
   const scaled = normalised(rows, weights);

@@ -1,9 +1,9 @@
-/** Which rules cannot be followed, and why (pve-ha-manager, specification 8.3). */
+/** Finds the HA rules that cannot be satisfied, with the reasons (pve-ha-manager, specification 8.3). */
 import type { Sid } from '../types.ts';
 import type { DroppedRule, NodeAffinityRule, ResourceAffinityRule, Rule } from './types.ts';
 
 interface Conflict extends DroppedRule {
-  /** The property that is at fault: reasons are reported in its order. */
+  /** The offending property, by which a rule's reasons are sorted. */
   readonly property: 'nodes' | 'resources';
 }
 
@@ -117,7 +117,10 @@ function compare(a: Conflict, b: Conflict): number {
   return keys(a) < keys(b) ? -1 : 1;
 }
 
-/** Rules that are dropped, by rule and property, each reason once. `nodes`: those of the cluster. */
+/**
+ * The rules to drop, with one entry per distinct reason, sorted by rule and property. `nodes` lists all cluster
+ * nodes.
+ */
 export function infeasibleRules(rules: readonly Rule[], nodes: readonly string[]): DroppedRule[] {
   const sorted = sort(rules);
   const found = [

@@ -1,9 +1,9 @@
-/** Makes of the configured rules what the manager asks for at each placement (specification 8.3). */
+/** Compiles the configured HA rules into per-service lookup tables for placement (specification 8.3). */
 import type { Sid } from '../types.ts';
 import { infeasibleRules } from './check.ts';
 import type { CompiledRules, DroppedRule, NodeAffinity, NodeAffinityRule, Rule } from './types.ts';
 
-/** Sets that share a member become one. */
+/** Merges sets that share a member. */
 function merged(sets: readonly (readonly Sid[])[]): Sid[][] {
   const bundles: Set<Sid>[] = [];
   for (const set of sets) {
@@ -21,7 +21,9 @@ function othersOf(bundles: readonly (readonly Sid[])[]): Record<Sid, Sid[]> {
   );
 }
 
-/** Who is configured to be apart from a member of a bundle is apart from all its members: one step only. */
+/**
+ * Extends a negative affinity with one member of a bundle to all its members. This is applied once, not transitively.
+ */
 function keptApart(negative: readonly (readonly Sid[])[], together: Record<Sid, Sid[]>): Record<Sid, Sid[]> {
   const apart = new Map<Sid, Set<Sid>>();
   const add = (a: Sid, b: Sid) => {
@@ -54,7 +56,7 @@ function nodeAffinities(
   return affinities;
 }
 
-/** The rules that can be followed, ready for use, and those that were dropped. `nodes`: those of the cluster. */
+/** Compiles the satisfiable rules and lists the dropped ones. `nodes` lists all cluster nodes. */
 export function compileRules(
   rules: readonly Rule[],
   nodes: readonly string[],

@@ -19,7 +19,7 @@ export function groupRules(groups: readonly Group[], configs: ServiceConfigs): N
   });
 }
 
-/** Services with the failback their group gives them. */
+/** Sets each service's `failback` from the `nofailback` option of its group. */
 export function withGroupFailback(groups: readonly Group[], configs: ServiceConfigs): ServiceConfigs {
   if (groups.length === 0) return configs;
   const byId = new Map(groups.map((group) => [group.id, group]));

@@ -34,7 +34,7 @@ function resourceAffinity(section: Section): ResourceAffinityRule {
   return { ...common(section), type: 'resource-affinity', affinity };
 }
 
-/** The rules of `rules.cfg`. Sections of other types are left out. */
+/** Parses `rules.cfg`. Sections of unknown types are ignored. */
 export const readRules = remembering((text): readonly Rule[] =>
   readSections(text).flatMap((section): Rule[] => {
     if (section.type === 'node-affinity') return [nodeAffinity(section)];

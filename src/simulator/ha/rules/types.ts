@@ -37,12 +37,12 @@ export interface NodeAffinity {
   readonly isStrict: boolean;
 }
 
-/** Rules as the manager works with them. */
+/** The rules as per-service lookup tables. */
 export interface CompiledRules {
   readonly nodeAffinity: Readonly<Record<Sid, NodeAffinity>>;
-  /** Service → the others that run on its node. */
+  /** For each service, the services that must run on the same node. */
   readonly together: Readonly<Record<Sid, readonly Sid[]>>;
-  /** Service → those that must not run on its node. */
+  /** For each service, the services that must run on other nodes. */
   readonly apart: Readonly<Record<Sid, readonly Sid[]>>;
 }
 

@@ -1,4 +1,4 @@
-/** What dd says on its way and at its end. */
+/** Formats the progress and summary output of dd. */
 
 export interface Copied {
   readonly blocksIn: number;
@@ -23,7 +23,7 @@ function scaled(bytes: number, base: number, units: readonly string[]): string {
 const DECIMAL = ['bytes', 'kB', 'MB', 'GB', 'TB'];
 const BINARY = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
 
-/** How many bytes went in what time. */
+/** The line with the bytes copied, the time and the rate. */
 export function transferText(bytes: number, seconds: number): string {
   const sizes = [
     ...(bytes >= 1000 ? [scaled(bytes, 1000, DECIMAL)] : []),
@@ -34,7 +34,7 @@ export function transferText(bytes: number, seconds: number): string {
   return `${bytes} bytes${spelt} copied, ${Number(seconds.toPrecision(6))} s, ${rate}/s`;
 }
 
-/** The records, and what was transferred. */
+/** The final statistics, as far as dd's `status=` option allows them. */
 export function summary(copied: Copied, status: string): string {
   if (status === 'none') return '';
   const { blocksIn, partIn, blocksOut, partOut, bytes, seconds } = copied;

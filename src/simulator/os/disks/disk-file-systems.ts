@@ -1,4 +1,4 @@
-/** File systems other than ZFS on disks and partitions: made, found, mounted. */
+/** Creates, finds and mounts file systems other than ZFS on disks and partitions. */
 
 import { findDisk, randomGuid } from '../../hardware/disks.ts';
 import type { Disk, DiskFileSystem } from '../../hardware/types.ts';
@@ -17,7 +17,7 @@ export function fileSystemOn(world: OsWorld, host: string, device: BlockDevice):
   return diskOf(world, host, device)?.fileSystems?.find(({ startBytes }) => startBytes === device.startBytes);
 }
 
-/** Bytes that mke2fs clears at the front, and in whole units at the end, so that nothing older is found there. */
+/** mke2fs zeroes this many bytes at the start, and aligned units of this size at the end, to erase old signatures. */
 const CLEARED = 64 * 1024;
 
 function clearEnds(ctx: Context<OsWorld>, host: string, device: BlockDevice): void {
@@ -28,10 +28,10 @@ function clearEnds(ctx: Context<OsWorld>, host: string, device: BlockDevice): vo
   if (last > 0) tellOverwritten(ctx, host, device, last, end);
 }
 
-/** What a new ext4 file system takes: the root directory, and lost+found with room for what may be found. */
+/** The space used in an empty ext4 file system: the root directory and the preallocated lost+found. */
 const OWN_BYTES = 24 * 1024;
 
-/** The directory for what `fsck` finds. */
+/** Creates the `lost+found` directory node. */
 export function lostAndFound(nowMs: number): FileNode {
   return {
     kind: 'directory',
@@ -43,7 +43,7 @@ export function lostAndFound(nowMs: number): FileNode {
   };
 }
 
-/** Makes an ext4 file system on a disk or partition. What was there is lost at its front. */
+/** Creates an ext4 file system on a disk or partition, overwriting the start and end of the device. */
 export function makeFileSystem(
   ctx: Context<OsWorld>,
   host: string,
@@ -71,7 +71,7 @@ export function diskMounts(world: OsWorld, host: string): readonly DiskMount[] {
   return world.os[host]?.mounts ?? [];
 }
 
-/** Is the device mounted, or for a disk, a partition of it? */
+/** The mounts of a device. For a whole disk, those of its partitions are included. */
 export function mountsOfDevice(world: OsWorld, host: string, device: BlockDevice): readonly DiskMount[] {
   return diskMounts(world, host).filter(({ source }) => {
     const mounted = blockDevice(world, host, source);
@@ -80,12 +80,12 @@ export function mountsOfDevice(world: OsWorld, host: string, device: BlockDevice
   });
 }
 
-/** Files below a directory, which itself is not among them. */
+/** All files below a directory, excluding the directory itself. */
 function filesBelow(os: OsHost, directory: string): Record<string, FileNode> {
   return Object.fromEntries(Object.entries(os.files).filter(([path]) => path.startsWith(`${directory}/`)));
 }
 
-/** The paths with another directory in front. */
+/** Replaces the path prefix `from` with `to`. */
 function moved(
   files: Readonly<Record<string, FileNode>>,
   from: string,
@@ -105,7 +105,7 @@ function replaceFiles(
   for (const [path, node] of Object.entries(into)) placeFile(os.files, path, node);
 }
 
-/** Shows a file system's files below a directory; what was there is hidden until it is unmounted. */
+/** Mounts a file system. The directory's previous contents are hidden until it is unmounted. */
 export function mountFileSystem(
   ctx: Context<OsWorld>,
   host: string,
@@ -121,7 +121,7 @@ export function mountFileSystem(
   return true;
 }
 
-/** Takes a mounted file system out of the tree, and shows again what it hid. False when nothing is mounted there. */
+/** Unmounts a file system and restores the hidden files. Returns false if nothing is mounted there. */
 export function unmountFileSystem(ctx: Context<OsWorld>, host: string, target: string): boolean {
   const os = ctx.world.os[host];
   const mount = os?.mounts?.findLast((each) => each.target === target);
@@ -144,20 +144,20 @@ interface Space {
   readonly freeBytes: number;
 }
 
-/** Bytes that these files take in an ext4 file system on a device of this size, and those that are left there. */
+/** The used and free bytes of an ext4 file system with these files on a device of this size. */
 export function ext4Space(nodes: readonly FileNode[], deviceBytes: number): Space {
   const usedBytes = nodes.reduce((sum, node) => sum + allocatedBytes(node), OWN_BYTES);
   return { usedBytes, freeBytes: Math.max(0, ext4Bytes(deviceBytes) - usedBytes) };
 }
 
-/** The same of a mounted file system. */
+/** The used and free bytes of a mounted file system. */
 export function mountSpace(world: OsWorld, host: string, { source, target }: DiskMount): Space {
   const os = world.os[host];
   const nodes = os ? Object.values(filesBelow(os, target)) : [];
   return ext4Space(nodes, blockDevice(world, host, source)?.sizeBytes ?? 0);
 }
 
-/** The host stops: nothing stays mounted. */
+/** Unmounts everything when the host stops. */
 export function unmountAll(ctx: Context<OsWorld>, host: string): void {
   for (const { target } of [...diskMounts(ctx.world, host)].reverse()) unmountFileSystem(ctx, host, target);
   delete ctx.world.os[host]?.binds;

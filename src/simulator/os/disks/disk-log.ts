@@ -1,4 +1,4 @@
-/** What the kernel's disk drivers log. */
+/** The log lines of the kernel's disk drivers. */
 
 import type { Disk } from '../../hardware/types.ts';
 import type { FailedRequest } from '../events.ts';
@@ -13,7 +13,7 @@ function controllerOf({ device }: Disk): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
-/** From 0: `sda` is on the first port, `sdaa` on the 27th. */
+/** The zero-based SATA port: 0 for `sda`, 26 for `sdaa`. */
 function portOf({ device }: Disk): number {
   return [...device.slice(2)].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 96, 0) - 1;
 }
@@ -27,7 +27,7 @@ function slotLines(controller: number, ...texts: string[]): LogLine[] {
   return texts.map((text) => kernelLine(`${port}: pciehp: Slot(${controller}): ${text}`));
 }
 
-/** The driver finds a disk, at boot or when it is plugged in. */
+/** The lines for a disk that is detected at boot or plugged in. */
 export function diskFoundLines(disk: Disk, isHotPlug: boolean): LogLine[] {
   const controller = controllerOf(disk);
   if (controller === undefined)
@@ -58,7 +58,7 @@ export function diskLostLines(disk: Disk): LogLine[] {
   ];
 }
 
-/** The block layer's report. */
+/** The block layer's line for an I/O error. */
 export function ioErrorLine(os: OsHost | undefined, { disk, type, offsetBytes }: FailedRequest): LogLine {
   const prefix = release(os).release.startsWith('5.') ? 'blk_update_request: ' : '';
   const operation = type === 'read' ? '0x0:(READ)' : '0x1:(WRITE)';

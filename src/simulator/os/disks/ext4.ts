@@ -1,4 +1,4 @@
-/** How mke2fs lays out an ext4 file system by the size of its device (mke2fs 1.47, the usual mke2fs.conf). */
+/** The ext4 layout that mke2fs chooses for a device size (mke2fs 1.47 with the default mke2fs.conf). */
 
 export interface Ext4Geometry {
   readonly blockBytes: number;
@@ -27,7 +27,7 @@ const USAGES: readonly Usage[] = [
   { below: Number.POSITIVE_INFINITY, blockBytes: 4096, ratio: 65536 },
 ];
 
-/** Blocks of the journal, for a file system below so many blocks (`ext2fs_default_journal_size()`). */
+/** The journal size by file system size, both in blocks (`ext2fs_default_journal_size()`). */
 const JOURNALS: readonly (readonly [below: number, blocks: number])[] = [
   [2048, 0],
   [32768, 1024],
@@ -46,7 +46,7 @@ function inodesPerGroup(blocks: number, groups: number, { blockBytes, ratio }: U
   return Math.max(inBlock, Math.ceil(wanted / inBlock) * inBlock);
 }
 
-/** The layout of a new file system on a device of so many bytes. */
+/** The layout of a new file system on a device of the given size. */
 export function ext4Geometry(deviceBytes: number): Ext4Geometry {
   const usage = USAGES.find(({ below }) => deviceBytes < below) ?? {
     below: 0,

@@ -1,6 +1,6 @@
 /**
- * What a running guest writes to a disk that is kept as one content. It costs nothing while nobody looks: before the
- * disk is read or left, what has come since is written at once.
+ * Applies a guest's synthetic writes to a disk image that is stored as one content string. This is done lazily: the
+ * accumulated writes are applied when the disk is read or the guest stops using it.
  */
 
 import type { Context, KernelWorld } from '../../kernel/types.ts';
@@ -40,7 +40,7 @@ function contentIn({ files }: ImageTree, path: string): string {
   return files[`/${path}`]?.content ?? '';
 }
 
-/** The disk of a container with more in these files; as it was when that has no room. */
+/** A container's disk with these files replaced; unchanged if they do not fit. */
 function withFiles(
   world: KernelWorld,
   content: string,
@@ -55,7 +55,7 @@ function withFiles(
   return imageOf({ ...tree, files }, byteLength(content)) ?? content;
 }
 
-/** What a guest's disk contains with these notes and this data. */
+/** The disk content with new heartbeat lines and workload data. */
 function withWritten(
   world: KernelWorld,
   content: string,
@@ -70,7 +70,7 @@ function withWritten(
   return withFiles(world, content, tree, { [NOTES_FILE]: notes, [DATA_FILE]: journal });
 }
 
-/** The disk with everything that its guest has written until now, and the guest after that. */
+/** Applies the guest's writes up to now. Returns the new content and the updated writer. */
 export function writtenUntilNow<Writer extends SteadyWriter>(
   world: KernelWorld,
   content: string,
@@ -86,7 +86,7 @@ export function writtenUntilNow<Writer extends SteadyWriter>(
   };
 }
 
-/** With an operating system where nothing was written yet, as much of it as there is room for. */
+/** Installs a placeholder operating system on a blank disk, truncated to fit. */
 export function installedOn(content: string, { seed, systemBytes }: NewWriter): string {
   const at = NOTES_BYTES + DATA_BYTES;
   const bytes = Math.min(systemBytes, byteLength(content) - at);
@@ -94,13 +94,15 @@ export function installedOn(content: string, { seed, systemBytes }: NewWriter): 
   return bytes > 0 && isBlank ? overwriteContent(content, at, randomContent(seed, 0, bytes)) : content;
 }
 
-/** Up to when the guest's data is there, in virtual milliseconds; undefined where no guest ever wrote. */
+/**
+ * The time of the last heartbeat line on the disk, in virtual milliseconds; undefined if no guest has written to it.
+ */
 export function lastNoteIn(world: KernelWorld, content: string): number | undefined {
   const last = notesOf(content).at(-1);
   return last === undefined ? undefined : noteMs(world, last);
 }
 
-/** Puts other bytes into a file of the same length. */
+/** Replaces a file's content with content of the same length. */
 export function replaceContent(
   { world, nowMs }: Context<OsWorld>,
   host: string,
@@ -113,7 +115,7 @@ export function replaceContent(
     placeFile(files, path, { ...node, content, modifiedAtMs: nowMs });
 }
 
-/** Writes what the guest that runs from this file has written since it was last looked at. */
+/** Applies the outstanding writes of the guest that runs from this image file. */
 export function catchUpImage(ctx: Context<OsWorld>, host: string, path: string): void {
   const images = ctx.world.os[host]?.guestImages;
   const writer = images?.[path];

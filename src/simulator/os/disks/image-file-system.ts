@@ -1,4 +1,4 @@
-/** The files in an image as a file system of its host: a container sees them, and who has mounted its disk. */
+/** Exposes the files in a disk image as a file system, for its container or for a host that mounts it. */
 import { remembering } from '../../kernel/remembering.ts';
 import type { Context } from '../../kernel/types.ts';
 import { byteLength } from '../files/content.ts';
@@ -9,15 +9,15 @@ import { ext4Space } from './disk-file-systems.ts';
 import { catchUpImage } from './guest-image.ts';
 import { imageOf, treeOfImage } from './image-files.ts';
 
-/** Where an image is kept. */
+/** Reads and writes the content of an image. */
 export interface ImageStore<W extends OsWorld> {
-  /** What it contains, with everything that its guest has written until now; undefined where it is gone. */
+  /** The image's content, including its guest's writes up to now; undefined if the image is gone. */
   read(ctx: Context<W>, host: string): string | undefined;
-  /** False when there is no room for it. */
+  /** Returns false if there is not enough space. */
   write(ctx: Context<W>, host: string, content: string): boolean;
 }
 
-/** Does something with the files in an image as if they were those of a host. What has changed is written back. */
+/** Runs a local file system operation on the files in an image, and writes any changes back. */
 function inside<W extends OsWorld, T>(
   ctx: Context<W>,
   host: string,
@@ -84,7 +84,7 @@ export const imageFileSystem = remembering(
       write({ world, nowMs }, host, content) {
         const files = world.os[host]?.files;
         const node = files?.[image];
-        // The blocks of a sparse file come from the disk that it lies on.
+        // A sparse image needs free blocks on the underlying file system.
         if (!files || !node || freeBytes(world, host, files) <= 0) return false;
         placeFile(files, image, { ...node, content, modifiedAtMs: nowMs });
         return true;

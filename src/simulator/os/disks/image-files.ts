@@ -1,13 +1,13 @@
-/** A file with an ext4 file system in it: what the file contains says which files there are. */
+/** Encodes the file tree of an ext4 file system as the content of a disk image, and decodes it. */
 import { remembering } from '../../kernel/remembering.ts';
 import { joinContent, piecesOf, recordContent, zeroContent } from '../files/content.ts';
 import type { FileNode } from '../types.ts';
 import { ext4Space, lostAndFound } from './disk-file-systems.ts';
 
-/** A file system as its image has it. */
+/** The file system stored in an image. */
 export interface ImageTree {
   readonly uuid: string;
-  /** By path from its root; the root itself is `/`. */
+  /** The files by absolute path within the image, including `/`. */
   readonly files: Readonly<Record<string, FileNode>>;
 }
 
@@ -24,7 +24,7 @@ const read = remembering((content): { readonly tree?: ImageTree } => {
   return isTree(value) ? { tree: value } : none;
 }, 32);
 
-/** The file system that an image begins with; undefined where there is none. */
+/** Decodes the file system at the start of an image; undefined if there is none. */
 export function treeOfImage(content: string): ImageTree | undefined {
   return read(content).tree;
 }
@@ -41,7 +41,7 @@ export function imageOf(tree: ImageTree, sizeBytes: number): string | undefined 
   return content;
 }
 
-/** A new ext4 file system with these files beside its own directory. */
+/** Creates an ext4 file system with these files, a root directory and `lost+found`. */
 export function newImageTree(
   uuid: string,
   files: Readonly<Record<string, FileNode>>,

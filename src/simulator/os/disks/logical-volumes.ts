@@ -1,13 +1,13 @@
-/** Volume groups of disks, and the names of their volumes below /dev, as LVM and udev make them. */
+/** Looks up LVM volume groups on disks, and the device paths that LVM and udev give their volumes. */
 import type { Disk, LogicalVolume, VolumeGroup } from '../../hardware/types.ts';
 import { guidOf, lvmIdOf } from '../steady-ids.ts';
 
 const MIB = 2 ** 20;
 export const EXTENT_BYTES = 4 * MIB;
-/** LVM keeps its own notes in front of the first extent. */
+/** The offset of the first extent. LVM stores its metadata before it. */
 export const FIRST_EXTENT_BYTES = MIB;
 
-/** What `ceph-volume` makes of a disk for an OSD: a group of its own, and one volume that fills it. */
+/** The layout that `ceph-volume` creates on an OSD's disk: one volume group, filled by one volume. */
 function osdGroup({ serial, device, sizeBytes }: Disk): VolumeGroup {
   const key = `osd ${serial ?? device}`;
   const extents = Math.floor((sizeBytes - FIRST_EXTENT_BYTES) / EXTENT_BYTES);
@@ -27,22 +27,22 @@ function osdGroup({ serial, device, sizeBytes }: Disk): VolumeGroup {
   };
 }
 
-/** The volume group that lies on a disk; undefined where there is none. */
+/** The volume group on a disk, if there is one. */
 export function groupOn(disk: Disk): VolumeGroup | undefined {
   return disk.group ?? (disk.isOsd ? osdGroup(disk) : undefined);
 }
 
-/** `pve-root`; a dash in a name is doubled. */
+/** The device-mapper name, such as `pve-root`. Dashes within a name are doubled. */
 function mapperName({ name }: Pick<VolumeGroup, 'name'>, volume: string): string {
   return [name, volume].map((part) => part.replaceAll('-', '--')).join('-');
 }
 
-/** `/dev/mapper/pve-root`: how programs call it. */
+/** The canonical device path, such as `/dev/mapper/pve-root`. */
 export function mapperPath(group: Pick<VolumeGroup, 'name'>, volume: string): string {
   return `/dev/mapper/${mapperName(group, volume)}`;
 }
 
-/** All links to its device node, the name that programs use first. */
+/** All symlinks to a volume's device node, the canonical one first. */
 export function volumeLinks(group: VolumeGroup, { name, uuid }: LogicalVolume): readonly string[] {
   const id = `${group.uuid}${uuid}`.replaceAll('-', '');
   return [
@@ -53,18 +53,18 @@ export function volumeLinks(group: VolumeGroup, { name, uuid }: LogicalVolume): 
   ];
 }
 
-/** Where the group's partition begins on the disk; 0 when it has all of it. */
+/** The byte offset of the group's physical volume; 0 if it is the whole disk. */
 export function memberStart({ partitions = [] }: Disk, { partition }: VolumeGroup): number {
   const found = partitions.find(({ number }) => number === partition);
   return (found?.firstSector ?? 0) * 512;
 }
 
-/** Where the first extent of a group begins on its disk. */
+/** The byte offset of a group's first extent on its disk. */
 export function firstExtent(disk: Disk, group: VolumeGroup): number {
   return memberStart(disk, group) + FIRST_EXTENT_BYTES;
 }
 
-/** A place on a disk, as `BlockDevice` has it. */
+/** The fields of `BlockDevice` that locate it on a disk. */
 interface Place {
   readonly kind: string;
   readonly startBytes: number;
@@ -80,7 +80,10 @@ export function groupAt(disk: Disk | undefined, { kind, startBytes }: Place): Vo
   return isMember ? group : undefined;
 }
 
-/** Do volumes of LVM hold this device: an OSD's all of its disk, others the partition they lie on? */
+/**
+ * Whether logical volumes keep this device busy. An OSD holds every device on its disk; other volumes hold their
+ * partition and the disk itself.
+ */
 export function isHeldByVolumes(disk: Disk | undefined, place: Place): boolean {
   if (disk?.isOsd || (groupAt(disk, place)?.volumes.length ?? 0) > 0) return true;
   return place.kind === 'disk' && (disk?.group?.volumes.length ?? 0) > 0;

@@ -1,14 +1,14 @@
-/** Partition tables as they are edited, by the rules of gdisk (`GPTData` of gpt.cc). Sectors are those of 512 bytes. */
+/** Edits partition tables by the rules of gdisk (`GPTData` of gpt.cc). Sectors are 512 bytes. */
 import type { Disk, Partition } from '../../hardware/types.ts';
 import { TABLE_ENTRIES, usableSectors } from './partition-tables.ts';
 
-/** Partitions in the making, and the disk that they are to fit on. */
+/** A partition table that is being edited, and its disk. */
 export interface PartitionDraft {
   readonly disk: Pick<Disk, 'sizeBytes'>;
   readonly partitions: readonly Partition[];
 }
 
-/** Sectors [first, last]. */
+/** An inclusive range of sectors. */
 export interface Stretch {
   readonly first: number;
   readonly last: number;
@@ -18,7 +18,7 @@ export function lastSectorOf({ firstSector, sectors }: Pick<Partition, 'firstSec
   return firstSector + sectors - 1;
 }
 
-/** What no partition covers, in order. */
+/** The unallocated sector ranges, in ascending order. */
 export function freeStretches({ disk, partitions }: PartitionDraft): readonly Stretch[] {
   const { first, last } = usableSectors(disk);
   const used = [...partitions].sort((a, b) => a.firstSector - b.firstSector);
@@ -36,7 +36,7 @@ function lengthOf({ first, last }: Stretch): number {
   return last - first + 1;
 }
 
-/** The largest free stretch, the first of several; undefined when all is used. */
+/** The largest free range, or the first of equally large ones; undefined if the disk is full. */
 export function largestFree(draft: PartitionDraft): Stretch | undefined {
   return freeStretches(draft).reduce<Stretch | undefined>(
     (best, stretch) => (best && lengthOf(best) >= lengthOf(stretch) ? best : stretch),
@@ -48,12 +48,12 @@ function isFree(draft: PartitionDraft, from: number, to: number): boolean {
   return freeStretches(draft).some(({ first, last }) => first <= from && to <= last);
 }
 
-/** The last sector of the free stretch that a sector lies in; 0 when it is not free. */
+/** The last sector of the free range that contains `sector`; 0 if it is not free. */
 export function lastInFree(draft: PartitionDraft, sector: number): number {
   return freeStretches(draft).find(({ first, last }) => first <= sector && sector <= last)?.last ?? 0;
 }
 
-/** The sector on the grid: the one before if all up to it is free, else the one behind. */
+/** Aligns a sector to a multiple of `grid`: down if that space is free, otherwise up. Unchanged if neither is free. */
 export function aligned(draft: PartitionDraft, sector: number, grid: number): number {
   if (sector % grid === 0) return sector;
   const earlier = Math.floor(sector / grid) * grid;
@@ -69,7 +69,7 @@ export function firstFreeNumber({ partitions }: PartitionDraft): number {
   return 0;
 }
 
-/** The draft with one more partition; undefined when its number or its sectors are taken, or there are none such. */
+/** Adds a partition. Returns undefined if its number or sectors are taken or out of range. */
 export function withPartition(draft: PartitionDraft, partition: Partition): PartitionDraft | undefined {
   const { number, firstSector, sectors } = partition;
   const isNumberFree = number >= 1 && number <= TABLE_ENTRIES && !findPartition(draft, number);
@@ -99,13 +99,13 @@ export function withoutPartition(draft: PartitionDraft, number: number): Partiti
   return { ...draft, partitions: draft.partitions.filter((each) => each.number !== number) };
 }
 
-/** Partitions numbered anew in the order in which they lie. */
+/** Renumbers the partitions in their order on the disk. */
 export function sorted(draft: PartitionDraft): PartitionDraft {
   const inPlace = [...draft.partitions].sort((a, b) => a.firstSector - b.firstSector);
   return { ...draft, partitions: inPlace.map((each, at) => ({ ...each, number: at + 1 })) };
 }
 
-/** Partitions that end behind what a disk has for them. */
+/** The partitions that extend beyond the disk's last usable sector. */
 export function tooBig({ disk, partitions }: PartitionDraft): readonly Partition[] {
   return partitions.filter((each) => lastSectorOf(each) > usableSectors(disk).last);
 }

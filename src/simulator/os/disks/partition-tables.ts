@@ -1,4 +1,4 @@
-/** GUID partition tables of disks: where they lie, how ZFS lays one out, and what overwriting does to them. */
+/** GUID partition tables: their location on a disk, the layout that ZFS creates, and the effect of overwriting them. */
 import { disksOf, findDisk, randomGuid, rereadTable, writeTable } from '../../hardware/disks.ts';
 import type { Disk, InstalledPart, PartitionTable, TablePart } from '../../hardware/types.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -13,10 +13,10 @@ const BACK = 33;
 
 export const TABLE_ENTRIES = 128;
 
-/** Everything of a table that was just written. */
+/** All parts of an intact table. */
 export const WHOLE_TABLE: readonly TablePart[] = ['protective-mbr', 'main', 'backup'];
 
-/** Sectors of a disk, whole ones. */
+/** The number of whole sectors on a disk. */
 export function sectorsOf({ sizeBytes }: Pick<Disk, 'sizeBytes'>): number {
   return Math.floor(sizeBytes / SECTOR);
 }
@@ -41,7 +41,7 @@ export function tablePlaces(
   };
 }
 
-/** How ZFS aligns partitions, and where the first one begins: 1 MiB. */
+/** The partition alignment of ZFS, and the start of its first partition: 1 MiB, in sectors. */
 const GRID = 2048;
 /** Sectors of the partition that ZFS leaves at the end of a whole disk. */
 const PARTITION_9 = 16384;
@@ -53,8 +53,8 @@ function zfsName(ctx: Pick<Context<OsWorld>, 'randomInt'>): string {
 }
 
 /**
- * Divides a disk as ZFS does when it is given the whole of it (`zpool_label_disk()`): part 1 for data, part 9 of 8 MiB at
- * the end. The kernel reads the table at once.
+ * Partitions a disk as ZFS does for a whole-disk vdev (`zpool_label_disk()`): partition 1 for data, and partition 9
+ * with 8 MiB at the end. The kernel rereads the table at once.
  */
 export function partitionWholeDisk(ctx: Context<OsWorld>, host: string, device: string): void {
   const disk = findDisk(ctx.world, host, device);
@@ -74,13 +74,13 @@ export function partitionWholeDisk(ctx: Context<OsWorld>, host: string, device: 
   rereadTable(ctx, host, device);
 }
 
-/** Is there a table that programs make something of: a protective MBR with a copy of the table? */
+/** Whether programs can read the table, which needs the protective MBR and the main or backup copy. */
 export function hasReadableTable({ table }: Pick<Disk, 'table'>): boolean {
   const intact = table?.intact ?? [];
   return intact.includes('protective-mbr') && (intact.includes('main') || intact.includes('backup'));
 }
 
-/** What is left of a table when bytes [from, to) of its disk were overwritten. */
+/** The table after bytes [from, to) of its disk were overwritten. */
 function tableAfter(disk: Disk, from: number, to: number): PartitionTable | undefined {
   const { table } = disk;
   if (!table) return undefined;
@@ -89,7 +89,7 @@ function tableAfter(disk: Disk, from: number, to: number): PartitionTable | unde
   return { ...table, intact };
 }
 
-/** A disk was written over: its table and its file systems go where they are hit. */
+/** Destroys the table parts and file systems in an overwritten range of a disk. */
 export function loseOverwritten(
   ctx: Context<OsWorld>,
   host: string,
@@ -103,10 +103,10 @@ export function loseOverwritten(
   loseFileSystems(disk, from, to);
 }
 
-/** Bytes at the front of a partition or volume in which the mark of whatever an installer made lies. */
+/** The size of the area at the start of a partition or volume that holds its signature. */
 const MARKED = 4096;
 
-/** Bytes [from, to) of a disk are written over: file systems whose superblock lies there are gone. */
+/** Removes the file systems whose superblock is within the overwritten bytes [from, to). */
 export function loseFileSystems(disk: Disk, from: number, to: number): void {
   const isHit = ({ startBytes }: InstalledPart) => from < startBytes + MARKED && startBytes < to;
   if (disk.installed?.some(isHit)) disk.installed = disk.installed.filter((part) => !isHit(part));
@@ -117,7 +117,7 @@ export function loseFileSystems(disk: Disk, from: number, to: number): void {
   else delete disk.fileSystems;
 }
 
-/** Bytes of the first superblock of an ext file system. */
+/** The byte range of the primary superblock of an ext file system. */
 const SUPERBLOCK = { from: 1024, to: 2048 } as const;
 
 function isSuperblockHit(startBytes: number, from: number, to: number): boolean {

@@ -1,4 +1,4 @@
-/** The disk that a host's system lives on, as the installer leaves it, and what of it the running system holds. */
+/** The system disk of a host: its layout after installation, and which of its devices are in use. */
 import { partitionName } from '../../hardware/disks.ts';
 import type { Disk, Host, InstalledPart, Partition, SystemDisk, VolumeGroup } from '../../hardware/types.ts';
 import type { PveRelease } from '../pve-releases.ts';
@@ -9,12 +9,12 @@ import { hasReadableTable, usableSectors, WHOLE_TABLE } from './partition-tables
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30] as const;
 
-/** What the installer was told: so much swap and root, and no `data` for guests (`maxvz` 0). */
+/** The installer's options: the sizes of swap and root, with no `data` volume for guests (`maxvz` 0). */
 const SWAP_BYTES = 8 * GIB;
 const ROOT_BYTES = 32 * GIB;
 
 const MIB_SECTORS = MIB / SECTOR;
-/** Sectors of GRUB's partition on a node: from behind the table to the first whole MiB. */
+/** The sectors of a node's GRUB partition, from the end of the table to the first MiB boundary. */
 const GRUB = { first: 34, last: MIB_SECTORS - 1 } as const;
 
 function partition(
@@ -88,7 +88,7 @@ export function bootMirrorDisk(host: string, disk: Disk, release: PveRelease): D
   };
 }
 
-/** An SSD of its own, divided by the installer of Proxmox VE for ext4. */
+/** The system SSD of a node, as the Proxmox VE installer partitions it for ext4. */
 function nodeDisk(host: string, others: readonly Disk[], release: PveRelease): SystemDisk {
   const disk: Disk = {
     device: freeName(others),
@@ -115,7 +115,7 @@ function nodeDisk(host: string, others: readonly Disk[], release: PveRelease): S
   };
 }
 
-/** The only disk of a small Debian host: one partition for everything, and GRUB's in front of it. */
+/** The only disk of a small Debian host: a GRUB partition followed by one root partition. */
 function witnessDisk(host: string): SystemDisk {
   const disk: Disk = {
     device: 'sda',
@@ -135,7 +135,7 @@ function witnessDisk(host: string): SystemDisk {
   };
 }
 
-/** The system disk of a new host, beside the disks that it has for data. */
+/** Creates the system disk of a new host, in addition to its data disks. */
 export function newSystemDisk(
   { name, role, disks }: Pick<Host, 'name' | 'role' | 'disks'>,
   release: PveRelease,
@@ -151,7 +151,7 @@ export function rootBytes({ group, root, device, partitions = [] }: SystemDisk):
   return (found?.sectors ?? 0) * SECTOR;
 }
 
-/** Does the running system hold this device: its disk, or what root, swap or its volume group lie on? */
+/** Whether the running system uses this device: the system disk, root, swap or the LVM physical volume. */
 export function isHeldBySystem(machine: Host | undefined, device: BlockDevice | undefined): boolean {
   const disk = machine?.systemDisk;
   if (!disk || device?.disk !== disk.device) return false;
@@ -162,7 +162,7 @@ export function isHeldBySystem(machine: Host | undefined, device: BlockDevice | 
   );
 }
 
-/** Is there still what the firmware starts: a partition table, and the root file system with all that it lies on? */
+/** Whether the partition table, the root file system and any underlying LVM physical volume are intact. */
 export function isBootable(disk: SystemDisk): boolean {
   const types = disk.installed.map(({ type }) => type);
   return hasReadableTable(disk) && types.includes('ext4') && (!disk.group || types.includes('LVM2_member'));

@@ -1,4 +1,7 @@
-/** Making, growing and removing what LVM has on a disk. A group lies on one partition or disk, each volume in one piece. */
+/**
+ * Creates, resizes and removes LVM volume groups and logical volumes. In this model, a group has one physical volume
+ * and each logical volume is contiguous.
+ */
 import { disksOf, findDisk } from '../../hardware/disks.ts';
 import type { Disk, LogicalVolume, VolumeGroup } from '../../hardware/types.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -7,14 +10,14 @@ import type { OsWorld } from '../types.ts';
 import { type BlockDevice, tellOverwritten } from './block-devices.ts';
 import { EXTENT_BYTES, FIRST_EXTENT_BYTES } from './logical-volumes.ts';
 
-/** LVM clears what it finds at the front of a new physical volume. */
+/** The number of bytes that LVM wipes at the start of a new physical volume. */
 const CLEARED = 8192;
 
 function keyOf(host: string, { device, serial }: Disk, nowMs: number): string {
   return `${host} ${serial ?? device} ${nowMs}`;
 }
 
-/** Makes a disk or partition a physical volume; without a name the group is none yet. */
+/** Creates a volume group on a disk or partition. An empty `name` creates only the physical volume. */
 export function makeGroup(ctx: Context<OsWorld>, host: string, device: BlockDevice, name: string): void {
   const disk = findDisk(ctx.world, host, device.disk ?? '');
   if (!disk) return;
@@ -33,13 +36,13 @@ export function makeGroup(ctx: Context<OsWorld>, host: string, device: BlockDevi
   };
 }
 
-/** Takes the marks of LVM off a disk. */
+/** Removes the LVM metadata from a disk. */
 export function dropGroup({ world }: Context<OsWorld>, host: string, device: string): void {
   const disk = findDisk(world, host, device);
   if (disk) delete disk.group;
 }
 
-/** The pieces between volumes, as places on the disk. */
+/** The free byte ranges around a group's volumes. */
 function gaps({ volumes, extents, extentBytes }: VolumeGroup, first: number) {
   const end = first + extents * extentBytes;
   const taken = [...volumes].sort((a, b) => a.startBytes - b.startBytes);
@@ -47,7 +50,7 @@ function gaps({ volumes, extents, extentBytes }: VolumeGroup, first: number) {
   return starts.map((startBytes, at) => ({ startBytes, bytes: (taken[at]?.startBytes ?? end) - startBytes }));
 }
 
-/** Replaces the volumes of a group, wherever it lies. */
+/** Updates the volumes of a group, on whichever disk holds it. */
 function putVolumes(
   { world }: Context<OsWorld>,
   host: string,
@@ -59,7 +62,10 @@ function putVolumes(
   }
 }
 
-/** Makes a volume in the first gap that is large enough; false when there is none. `first`: where extents begin. */
+/**
+ * Creates a volume in the first gap that is large enough, or returns false. `first` is the offset of the first
+ * extent.
+ */
 export function makeVolume(
   ctx: Context<OsWorld>,
   host: string,
@@ -76,7 +82,7 @@ export function makeVolume(
   return true;
 }
 
-/** Lets a volume grow into the gap behind it, or shrink; false when that has no room. */
+/** Shrinks a volume, or grows it into the gap that follows it. Returns false if that gap is too small. */
 export function resizeLogicalVolume(
   ctx: Context<OsWorld>,
   host: string,

@@ -1,10 +1,10 @@
-/** The bytes that a content stands for. */
+/** Expands encoded file content (see `content-pieces.ts`) into its actual bytes. */
 
 import { sliceContent } from './content.ts';
 import { type Piece, piecesOf, rawBytes, repeatedBytes } from './content-pieces.ts';
 import { utf8Bytes } from './utf8.ts';
 
-/** Mixes the bits of a 32-bit number so that near numbers give far ones (the finaliser of MurmurHash3). */
+/** Scrambles the bits of a 32-bit number (the finaliser of MurmurHash3). */
 function mix(value: number): number {
   let hash = value | 0;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
@@ -33,7 +33,7 @@ function randomBytes(seed: number, from: number, length: number): Uint8Array {
   return bytes;
 }
 
-/** A number of a text, the same for the same text. */
+/** Hashes a string to a 32-bit seed. */
 function seedOf(text: string): number {
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = mix(Math.imul(hash, 31) + text.charCodeAt(i));
@@ -57,7 +57,7 @@ function pieceBytes(piece: Piece): Uint8Array {
   }
 }
 
-/** Bytes [from, to) of a content; all of them must fit into memory. The bytes of a stream's record are made up. */
+/** Bytes [from, to) of the content. The range must fit into memory. A record piece yields pseudo-random bytes. */
 export function bytesOf(content: string, from = 0, to = Number.POSITIVE_INFINITY): Uint8Array {
   const parts = piecesOf(sliceContent(content, from, to)).map(pieceBytes);
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));

@@ -1,6 +1,7 @@
 /**
- * Content as text, and as the pieces it is made of. A piece is written as a description between two private-use marks,
- * so a content is a string like any other, and pipes, variables and copies carry it along.
+ * Encodes file content as a string of pieces. Text is stored literally; bulk data, such as zeros or random bytes, is
+ * a short description between two private-use marker characters. Content of any size is thus an ordinary string that
+ * passes through pipes, variables and copies.
  */
 import { decodeUtf8, utf8Bytes, utf8Length } from './utf8.ts';
 
@@ -9,14 +10,17 @@ export const CLOSE = '\u{10F0A1}';
 
 export type Piece =
   | { readonly kind: 'text'; readonly text: string; readonly bytes: number }
-  /** Bytes that are no text in UTF-8, such as half a character; hexadecimal. */
+  /** Bytes that are not valid UTF-8, such as half a character, in hexadecimal. */
   | { readonly kind: 'raw'; readonly hex: string; readonly bytes: number }
   /** Bytes [from, from + bytes) of the endless random sequence with this seed. */
   | { readonly kind: 'random'; readonly seed: number; readonly from: number; readonly bytes: number }
   | { readonly kind: 'zero'; readonly bytes: number }
-  /** The text again and again, beginning with its byte `from`. */
+  /** Repetitions of `text`, starting at its byte offset `from`. */
   | { readonly kind: 'repeated'; readonly text: string; readonly from: number; readonly bytes: number }
-  /** Part [from, from + bytes) of a record of a stream that has `total` bytes; only whole records mean something. */
+  /**
+   * Bytes [from, from + bytes) of a stream record that is `total` bytes long. Only a complete record can be
+   * interpreted.
+   */
   | {
       readonly kind: 'record';
       readonly json: string;
@@ -27,10 +31,10 @@ export type Piece =
 
 export type PieceOf<K extends Piece['kind']> = Extract<Piece, { readonly kind: K }>;
 
-/** Fewer zeros in a row are written out as text. */
+/** Shorter runs of zeros are stored as text. */
 const ZEROS_MIN = 32;
 
-/** In JSON a mark can only stand in a string; there its escape means the same. */
+/** Escapes the marker characters. That is safe because in JSON they can only occur inside strings. */
 function withoutMarks(json: string): string {
   return json.replaceAll(OPEN, '\\udbfc\\udca0').replaceAll(CLOSE, '\\udbfc\\udca1').replaceAll('\n', ' ');
 }
@@ -67,7 +71,7 @@ function readText(json: string): string | undefined {
   }
 }
 
-/** The piece that stands between two marks; undefined when what stands there is none. */
+/** Parses the description between two markers; undefined if it is malformed. */
 function readPiece(inside: string): Piece | undefined {
   const match = HEAD.exec(inside);
   if (!match) return undefined;
@@ -97,7 +101,7 @@ function textPiece(text: string): Piece[] {
   return text === '' ? [] : [{ kind: 'text', text, bytes: utf8Length(text) }];
 }
 
-/** The pieces of a content in order. Marks that belong to nothing are taken as text. */
+/** Splits content into its pieces. Stray markers are treated as text. */
 export function piecesOf(content: string): readonly Piece[] {
   const pieces: Piece[] = [];
   let [at, open] = [0, content.indexOf(OPEN)];
@@ -123,14 +127,14 @@ export function rawBytes({ hex }: PieceOf<'raw'>): Uint8Array {
   return Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 }
 
-/** Bytes as text where they are text, raw where they are none. */
+/** Converts bytes to text pieces, with raw pieces for invalid UTF-8. */
 export function piecesOfBytes(bytes: Uint8Array): readonly Piece[] {
   return decodeUtf8(bytes).flatMap((part): Piece[] =>
     'text' in part ? textPiece(part.text) : [{ kind: 'raw', hex: toHex(part.raw), bytes: part.raw.length }],
   );
 }
 
-/** Bytes of a repetition. */
+/** Expands a `repeated` piece into bytes. */
 export function repeatedBytes({ text, from, bytes }: PieceOf<'repeated'>): Uint8Array {
   const period = utf8Bytes(text);
   const repeated = new Uint8Array(bytes);
@@ -142,7 +146,7 @@ export function repeatedBytes({ text, from, bytes }: PieceOf<'repeated'>): Uint8
   return repeated;
 }
 
-/** The piece as it is kept: a few zeros are text, and long rows of zeros in a text are none. */
+/** The canonical form of a piece: short runs of zeros become text, and long runs within text become `zero` pieces. */
 function kept(piece: Piece): readonly Piece[] {
   if (piece.kind === 'zero' && piece.bytes < ZEROS_MIN) return textPiece('\0'.repeat(piece.bytes));
   if (piece.kind !== 'text' || !piece.text.includes('\0'.repeat(ZEROS_MIN))) return [piece];
@@ -153,7 +157,7 @@ function kept(piece: Piece): readonly Piece[] {
     );
 }
 
-/** What both make when they stand side by side; undefined when they stay as they are. */
+/** Merges two adjacent pieces; undefined if they cannot be merged. */
 function merged(a: Piece, b: Piece): readonly Piece[] | undefined {
   const bytes = a.bytes + b.bytes;
   if (a.kind === 'text' && b.kind === 'text') return kept({ kind: 'text', text: a.text + b.text, bytes });
@@ -198,7 +202,7 @@ function append(pieces: Piece[], piece: Piece): void {
   for (const part of both) append(pieces, part);
 }
 
-/** The content of these pieces. Those that continue each other become one, so that equal content is the equal string. */
+/** Encodes pieces as a content string. Adjacent pieces are merged, so that equal content gives equal strings. */
 export function contentFrom(pieces: readonly Piece[]): string {
   const list: Piece[] = [];
   for (const piece of pieces) for (const part of kept(piece)) append(list, part);

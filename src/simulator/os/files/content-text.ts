@@ -1,4 +1,4 @@
-/** Content for what works on characters: terminals, and programs that read lines. */
+/** Text operations on encoded file content, for terminals and line-oriented programs. */
 
 import { isBulk, sliceContent } from './content.ts';
 import { bytesOf } from './content-bytes.ts';
@@ -8,7 +8,10 @@ import { decodeUtf8, utf8Length } from './utf8.ts';
 const REPLACEMENT = '\uFFFD';
 const MARKS = new RegExp(`[${OPEN}${CLOSE}]`, 'gu');
 
-/** A terminal shows this much of bytes that are no text, and the end of a longer repetition: the rest has scrolled by. */
+/**
+ * The most bytes that a terminal shows of binary data, and of the end of repeated text, whose start would have
+ * scrolled away.
+ */
 const [SHOWN_BYTES, SHOWN_REPEATED] = [32, 65_536] as const;
 
 function shown(piece: Piece): string {
@@ -24,19 +27,19 @@ function shown(piece: Piece): string {
   }
 }
 
-/** What a terminal shows of it: bytes that are no text appear as a few replacement characters. */
+/** The content as a terminal shows it. Binary data appears as a few replacement characters. */
 export function printable(content: string): string {
   return content.search(MARKS) >= 0 ? piecesOf(content).map(shown).join('') : content;
 }
 
-/** Bytes as characters, each byte that belongs to none as a replacement character. */
+/** Decodes content as UTF-8, with a replacement character for each invalid byte. */
 function characters(content: string): string {
   return decodeUtf8(bytesOf(content))
     .map((part) => ('text' in part ? part.text : REPLACEMENT.repeat(part.raw.length)))
     .join('');
 }
 
-/** Programs that look at characters get so many bytes of one piece; more stays bulk. */
+/** The largest piece of each kind, in bytes, that is expanded to characters. Larger ones stay encoded. */
 const EXPANDED_MAX: Readonly<Record<Piece['kind'], number>> = {
   text: 0,
   raw: 2 ** 20,
@@ -46,7 +49,7 @@ const EXPANDED_MAX: Readonly<Record<Piece['kind'], number>> = {
   record: 0,
 };
 
-/** The content with its pieces written out as characters where that is no more than a page can bear. */
+/** Expands the content's pieces to characters, except those too large for a browser tab. */
 export function expanded(content: string): string {
   if (!isBulk(content)) return content;
   return piecesOf(content)
@@ -58,7 +61,7 @@ export function expanded(content: string): string {
 }
 
 const LINE_FEED = 10;
-/** Bytes looked at in one go. */
+/** The chunk size for scanning, in bytes. */
 const STEP = 4096;
 
 /** Byte position of the first line feed of a piece; undefined when it has none. */
@@ -77,7 +80,7 @@ function lineFeedIn(piece: Piece): number | undefined {
   return undefined;
 }
 
-/** Where the first line ends: byte position of its line feed; undefined when there is none. */
+/** The byte position of the first line feed; undefined if there is none. */
 function firstLineFeed(content: string): number | undefined {
   let at = 0;
   for (const piece of piecesOf(content)) {
@@ -88,12 +91,12 @@ function firstLineFeed(content: string): number | undefined {
   return undefined;
 }
 
-/** Is there a whole line? Descriptions of pieces hold no line feeds. */
+/** Whether the content has a line feed. Piece descriptions never contain a literal one. */
 export function hasLineFeed(content: string): boolean {
   return content.includes('\n') || (isBulk(content) && firstLineFeed(content) !== undefined);
 }
 
-/** The first line without its line feed, as characters, and what follows. */
+/** Splits content into its first line, expanded and without the line feed, and the rest. */
 export function splitFirstLine(content: string): { readonly line: string; readonly rest: string } {
   const index = content.indexOf('\n');
   const line = index < 0 ? content : content.slice(0, index);
@@ -103,7 +106,7 @@ export function splitFirstLine(content: string): { readonly line: string; readon
   return { line: expanded(sliceContent(content, 0, end)), rest: sliceContent(content, end + 1) };
 }
 
-/** Random bytes are searched for line feeds up to this length; a longer row has one in 256. */
+/** Line feeds in random data are counted up to this length. Beyond it, one in 256 bytes is assumed. */
 const SEARCHED_MAX = 2 ** 20;
 
 function countIn(piece: Piece): number {
@@ -121,12 +124,12 @@ function lineFeeds(piece: Piece): number {
   return piece.bytes > SEARCHED_MAX ? Math.floor(piece.bytes / 256) : countIn(piece);
 }
 
-/** How many line feeds there are. */
+/** Counts the line feeds. */
 export function countLines(content: string): number {
   return piecesOf(content).reduce((sum, piece) => sum + lineFeeds(piece), 0);
 }
 
-/** Words of a text, and how much of random bytes are words on the average. */
+/** Counts the whitespace-separated words in a text. */
 function wordsIn(text: string): number {
   let words = 0;
   let isInside = false;
@@ -140,7 +143,7 @@ function wordsIn(text: string): number {
 
 const WORDS_PER_RANDOM_BYTE = (6 / 256) * (250 / 256);
 
-/** How many words there are; of bytes that are only described, how many there should be. */
+/** Counts the words. For bulk pieces the number is an estimate. */
 export function countWords(content: string): number {
   return piecesOf(content).reduce((sum, piece) => {
     if (piece.kind === 'text') return sum + wordsIn(piece.text);
@@ -151,7 +154,7 @@ export function countWords(content: string): number {
   }, 0);
 }
 
-/** Bytes of a piece up to and with its line feed number `count`; all of them when it has fewer. */
+/** The length of a piece up to and including its `count`th line feed, or its full length if it has fewer. */
 function lineEndIn(piece: Piece, count: number): number {
   const period = piece.kind === 'repeated' ? utf8Length(piece.text) : piece.bytes;
   const inPeriod = piece.kind === 'repeated' ? countIn({ ...piece, bytes: period }) : 0;
@@ -179,7 +182,7 @@ function linesLength(content: string, count: number): number {
   return at;
 }
 
-/** The first `count` lines with their line feeds, and what follows. */
+/** Splits content into the first `count` lines, with their line feeds, and the rest. */
 export function splitLines(
   content: string,
   count: number,

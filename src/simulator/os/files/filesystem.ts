@@ -1,4 +1,4 @@
-/** The local file system of a host: what `world.os[host].files` keeps, with Linux's rules and errors. */
+/** The local file system of a host, stored in `world.os[host].files`, with Linux's semantics and error codes. */
 
 import type { Context } from '../../kernel/types.ts';
 import type { Errno, FileNode, FileResult, FileStat, FileSystem, OsHost, OsWorld } from '../types.ts';
@@ -34,7 +34,7 @@ function filesOf(ctx: OsContext, host: string): Files {
   return ctx.world.os[host]?.files ?? {};
 }
 
-/** Where a path leads once the symbolic links on its way are followed. What it names need not exist. */
+/** Resolves the symbolic links in a path. The last component need not exist. */
 function resolve(files: Files, path: string, followLast: boolean, linksLeft = LINKS_MAX): FileResult<string> {
   const names = normalise(path).split('/').slice(1);
   let at = '/';
@@ -55,7 +55,7 @@ function resolve(files: Files, path: string, followLast: boolean, linksLeft = LI
   return done(at);
 }
 
-/** FNV-1a of the path: a number that stays the same, as an inode does. */
+/** A stable inode number, derived from the FNV-1a hash of the path. */
 function inodeOf(path: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < path.length; i++) hash = Math.imul(hash ^ path.charCodeAt(i), 0x01000193);
@@ -86,7 +86,7 @@ function put(ctx: OsContext, host: string, path: string, node: Omit<FileNode, 'm
 
 const ROOT_OWNED = { owner: 'root', group: 'root' } as const;
 
-/** Where a file is that is opened for writing; its last name need not exist. */
+/** Resolves the path of a file that is opened for writing. The file itself need not exist. */
 function openedPlace(ctx: OsContext, host: string, path: string): FileResult<string> {
   const files = filesOf(ctx, host);
   const place = resolve(files, path, true);
@@ -104,7 +104,7 @@ function replaceNode(ctx: OsContext, files: Files, path: string, node: FileNode)
   placeFile(files, path, keptSize({ ...node, modifiedAtMs: ctx.nowMs }, node));
 }
 
-/** How much of a part fits into a file that is there. What is written over takes no more room, unless it was a hole. */
+/** The number of bytes of `part` that fit into an existing file. Overwriting needs no extra space, except in holes. */
 function fittingBytes(old: FileNode, at: number, part: string, roomBytes: number): number {
   const all = byteLength(part);
   if (!old.isSparse) return all - Math.max(0, at + all - Math.max(at, fileBytes(old))) + roomBytes;
@@ -122,7 +122,7 @@ function fittingBytes(old: FileNode, at: number, part: string, roomBytes: number
   return low;
 }
 
-/** The local file system. Paths are absolute; everything runs as root, so permissions never refuse. */
+/** The local file system. Paths are absolute. Everything runs as root, so permissions are not checked. */
 export const localFileSystem: FileSystem<OsContext> = {
   stat(ctx, host, path, followLink) {
     const files = filesOf(ctx, host);

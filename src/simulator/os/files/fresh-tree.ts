@@ -1,4 +1,4 @@
-/** The files of a freshly installed host: what people look into, not a whole distribution. */
+/** The files of a freshly installed host. Only those that users are likely to inspect are included. */
 
 import { usableMemoryBytes } from '../../hardware/memory.ts';
 import type { Host, Nic } from '../../hardware/types.ts';
@@ -46,7 +46,7 @@ const PVE_DIRECTORIES = [
   ...['/var/lib/vz/template/cache', '/var/lib/vz/template/iso', '/var/log/pve', '/var/log/pve/tasks'],
 ];
 
-/** What somebody has loaded already to make guests from, with about its real size in bytes. */
+/** Pre-downloaded templates and ISO images, with their approximate real sizes in bytes. */
 const DOWNLOADS = {
   '/var/lib/vz/template/cache/debian-13-standard_13.1-2_amd64.tar.zst': 129_710_398,
   '/var/lib/vz/template/iso/debian-13.1.0-amd64-netinst.iso': 821_035_008,
@@ -106,7 +106,7 @@ Signed-By: /usr/share/keyrings/proxmox-archive-keyring.gpg
 `;
 }
 
-/** What of a machine shows in its files. */
+/** The host properties that affect its files. */
 type Machine = Pick<Host, 'nics' | 'role'> & Partial<Pick<Host, 'systemDisk' | 'memoryBytes'>>;
 
 /** The host name resolves to the address of the first card. */
@@ -150,7 +150,7 @@ function interfacesFile(host: Machine): string {
   return `auto lo\niface lo inet loopback\n\n${stanzas.join('\n')}${source}`;
 }
 
-/** `/etc/fstab`: the installer of Proxmox VE names volumes below the directory of their group. */
+/** `/etc/fstab`. The Proxmox VE installer refers to logical volumes as `/dev/GROUP/NAME`. */
 function mountTable({ systemDisk }: Machine): string {
   const heading = '# <file system> <mount point> <type> <options> <dump> <pass>\n';
   if (!systemDisk) return heading;
@@ -160,7 +160,7 @@ function mountTable({ systemDisk }: Machine): string {
   return `${heading}${rootLine}/dev/${group.name}/swap none swap sw 0 0\nproc /proc proc defaults 0 0\n`;
 }
 
-/** Made when a system is installed: a template for containers has none yet. */
+/** `/etc/machine-id` is generated at installation, so a container template has none. */
 function machineId(hostname: string): string {
   return `${guidOf(`${hostname} machine`).replaceAll('-', '').toLowerCase()}\n`;
 }

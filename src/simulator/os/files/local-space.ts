@@ -1,4 +1,4 @@
-/** How much room files take on the root file system of a host, and how much is left. */
+/** Tracks the used and free space on a host's root file system. */
 
 import { ext4Bytes } from '../disks/ext4.ts';
 import { rootBytes } from '../disks/system-disk.ts';
@@ -6,14 +6,14 @@ import type { FileNode, OsWorld } from '../types.ts';
 import { appendContent, byteLength, piecesOf } from './content.ts';
 import { updateIndex } from './directory-index.ts';
 
-/** What the installed system takes beside the files that are shown. */
+/** The size of the installed system, apart from the simulated files. */
 const SYSTEM_BYTES = 4 * 2 ** 30;
 const BLOCK_BYTES = 4096;
 
-/** Sizes that were counted once: a file's node is replaced, never changed. */
+/** Cached file sizes. File nodes are immutable, so entries stay valid. */
 const sizes = new WeakMap<FileNode, number>();
 
-/** What `stat` gives as the size of a file, in bytes. */
+/** The file size that `stat` reports, in bytes. */
 export function fileBytes(node: FileNode): number {
   const known = sizes.get(node);
   if (known !== undefined) return known;
@@ -22,21 +22,21 @@ export function fileBytes(node: FileNode): number {
   return counted;
 }
 
-/** The file with more at its end; it is not counted anew as a whole. */
+/** Returns the file with `text` appended. The cached size is updated without recounting. */
 export function appendedTo(node: FileNode, text: string): FileNode {
   const appended = { ...node, content: appendContent(node.content, text) };
   sizes.set(appended, fileBytes(node) + byteLength(text));
   return appended;
 }
 
-/** Says that this node is as long as that one. */
+/** Copies the cached size of `same`, a node of equal length, to `node`. */
 export function keptSize(node: FileNode, same: FileNode): FileNode {
   const known = sizes.get(same);
   if (known !== undefined) sizes.set(node, known);
   return node;
 }
 
-/** What it takes of the disk, in whole blocks; the zeros of a sparse file are holes. */
+/** The disk space of a file, rounded up to whole blocks. The zeros of a sparse file are holes. */
 export function allocatedBytes(node: FileNode): number {
   let bytes = fileBytes(node);
   if (node.isSparse)
@@ -46,7 +46,7 @@ export function allocatedBytes(node: FileNode): number {
 
 type Files = Readonly<Record<string, FileNode>>;
 
-/** What all files of a tree take, where it was asked for: counted once, and kept up to date from then on. */
+/** The allocated bytes of each file tree, computed on first use and then updated incrementally. */
 const sums = new WeakMap<Files, number>();
 
 function filesBytes(files: Files): number {
@@ -64,28 +64,28 @@ function countChange(files: Files, old: FileNode | undefined, node: FileNode | u
   sums.set(files, sum + (node ? allocatedBytes(node) : 0) - (old ? allocatedBytes(old) : 0));
 }
 
-/** Puts a file into a tree, in place of what was there. */
+/** Adds or replaces a file, updating the space total and the directory index. */
 export function placeFile(files: Record<string, FileNode>, path: string, node: FileNode): void {
   countChange(files, files[path], node);
   updateIndex(files, path, node);
   files[path] = node;
 }
 
-/** Takes a file out of a tree. */
+/** Removes a file, updating the space total and the directory index. */
 export function dropFile(files: Record<string, FileNode>, path: string): void {
   countChange(files, files[path], undefined);
   updateIndex(files, path, undefined);
   delete files[path];
 }
 
-/** What is left for files where all of these lie, in bytes. */
+/** The free bytes on the file system that holds these files. */
 export function freeBytes(world: OsWorld, host: string, files: Files): number {
   const disk = world.hardware.hosts[host]?.systemDisk;
   const roomBytes = world.os[host]?.roomBytes ?? (disk ? ext4Bytes(rootBytes(disk)) - SYSTEM_BYTES : 0);
   return Math.max(0, roomBytes - filesBytes(files));
 }
 
-/** What is taken and what is left of the root file system. Files on other disks that are mounted do not count. */
+/** The used and free bytes of the root file system. Files on other mounted disks do not count. */
 export function rootSpace(
   world: OsWorld,
   host: string,

@@ -1,8 +1,8 @@
-/** Text as the bytes of UTF-8, and back. */
+/** UTF-8 encoding and decoding. */
 
 const ASCII = /^[\0-\x7f]*$/;
 
-/** Is each character of it one byte? Long logs are, and then nothing has to be counted. */
+/** Whether the text is pure ASCII. This is a fast path for long logs, whose bytes then need no counting. */
 export function isAscii(text: string): boolean {
   return ASCII.test(text);
 }
@@ -30,10 +30,10 @@ function charBytes(code: number): readonly number[] {
   ];
 }
 
-/** What stands for half a surrogate pair, as encoders write it. */
+/** Encoders write this code point in place of a lone surrogate. */
 const REPLACEMENT = 0xfffd;
 
-/** The bytes of a text. */
+/** Encodes a text as UTF-8. */
 export function utf8Bytes(text: string): Uint8Array {
   const bytes = new Uint8Array(utf8Length(text));
   let at = 0;
@@ -44,18 +44,18 @@ export function utf8Bytes(text: string): Uint8Array {
   return bytes;
 }
 
-/** Bytes a character takes that begins with this one; 0 when none does. */
+/** The length of the sequence that starts with this byte; 0 if it is not a valid lead byte. */
 function announcedLength(first: number): number {
   if (first < 0x80) return 1;
   if (first < 0xc2) return 0;
   return first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
 }
 
-/** Smallest code that may be written in so many bytes, and the bits that the first of them gives. */
+/** By sequence length: the smallest valid code point, and the mask for the lead byte's payload bits. */
 const LEAST = [0, 0, 0x80, 0x800, 0x10000] as const;
 const FIRST_BITS = [0, 0x7f, 0x1f, 0x0f, 0x07] as const;
 
-/** The character at a place, undefined when the bytes there are none. */
+/** Decodes the character at an offset; undefined if the bytes are invalid. */
 function charAt(
   bytes: Uint8Array,
   at: number,
@@ -73,10 +73,10 @@ function charAt(
   return isChar ? { char: String.fromCodePoint(code), length } : undefined;
 }
 
-/** Text, or bytes that are none. */
+/** A run of decoded text or of invalid bytes. */
 export type Decoded = { readonly text: string } | { readonly raw: Uint8Array };
 
-/** Bytes as text where they are text; what belongs together is one part. */
+/** Decodes bytes into alternating runs of text and invalid bytes. */
 export function decodeUtf8(bytes: Uint8Array): readonly Decoded[] {
   const parts: Decoded[] = [];
   let text = '';

@@ -1,13 +1,13 @@
-/** What MD5, SHA-1 and SHA-256 have in common: how bytes are brought into blocks, and when the real bytes are digested. */
+/** Shared code for MD5, SHA-1 and SHA-256: message padding, and the choice of bytes to hash. */
 import { byteLength } from '../files/content.ts';
 import { bytesOf } from '../files/content-bytes.ts';
 import { contentFrom, piecesOf } from '../files/content-pieces.ts';
 import { utf8Bytes } from '../files/utf8.ts';
 
-/** Bytes of a block. */
+/** The block size in bytes. */
 export const BLOCK = 64;
 
-/** The bytes with a one, zeros, and their number of bits behind them, to whole blocks. */
+/** Pads a message to whole blocks with a 1 bit, zeros and its length in bits. */
 export function padded(bytes: Uint8Array, isLittleEndian: boolean): DataView {
   const whole = new Uint8Array(Math.ceil((bytes.length + 9) / BLOCK) * BLOCK);
   whole.set(bytes);
@@ -23,9 +23,8 @@ export function padded(bytes: Uint8Array, isLittleEndian: boolean): DataView {
 const REAL_MAX = 2 ** 20;
 
 /**
- * What is digested of a content. Up to 1 MiB its bytes. Beyond that its description, in the one form that equal content
- * has: the same content always has the same sum, and other content has another one, but not the one that a real machine
- * would compute.
+ * The bytes to hash. Up to 1 MiB these are the actual bytes; beyond that, the content's canonical encoding. Checksums
+ * of large files therefore still match exactly when their content does, but differ from those on a real machine.
  */
 export function digestedBytes(content: string): Uint8Array {
   return byteLength(content) <= REAL_MAX ? bytesOf(content) : utf8Bytes(contentFrom(piecesOf(content)));

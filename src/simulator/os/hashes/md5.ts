@@ -13,7 +13,7 @@ const SINES = Uint32Array.of(
   ...[0x6fa87e4f, 0xfe2ce6e0, 0xa3014314, 0x4e0811a1, 0xf7537e82, 0xbd3af235, 0x2ad7d2bb, 0xeb86d391],
 );
 
-/** How far each step rotates: four in a row, again and again, for each round. */
+/** The rotation amounts. Each round cycles through its four. */
 const TURNS = [
   [7, 12, 17, 22],
   [5, 9, 14, 20],
@@ -26,7 +26,7 @@ function rotated(value: number, bits: number): number {
   return (value << bits) | (value >>> (32 - bits));
 }
 
-/** What a round makes of the state, and which word of the block it adds. */
+/** The value of the round's function (F, G, H or I), and the index of the message word to add. */
 function mixed(round: number, step: number, b: number, c: number, d: number): readonly [number, number] {
   if (round === 0) return [(b & c) | (~b & d), step];
   if (round === 1) return [(d & b) | (~d & c), (5 * step + 1) % 16];
@@ -57,7 +57,7 @@ export function md5(bytes: Uint8Array): string {
   return [...state].map(digits).join('');
 }
 
-/** What `md5sum` says of a content; see `digestedBytes` for big ones. */
+/** The `md5sum` of file content. See `digestedBytes` for large files. */
 export function contentMd5(content: string): string {
   return md5(digestedBytes(content));
 }

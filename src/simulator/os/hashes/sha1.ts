@@ -1,4 +1,4 @@
-/** SHA-1 (FIPS 180-4): Proxmox VE knows by it whether a file has changed. */
+/** SHA-1 (FIPS 180-4), which Proxmox VE uses to detect changes to a file. */
 import { BLOCK, digestedBytes, padded } from './digest-blocks.ts';
 
 const START = [0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476, 0xc3d2e1f0] as const;
@@ -7,7 +7,7 @@ function rotated(value: number, bits: number): number {
   return (value << bits) | (value >>> (32 - bits));
 }
 
-/** What a round mixes of three words, and its constant: another one after every 20 rounds. */
+/** The round function plus the round constant. Both change every 20 rounds. */
 function mixed(round: number, b: number, c: number, d: number): number {
   if (round < 20) return ((b & c) | (~b & d)) + 0x5a827999;
   if (round < 40) return (b ^ c ^ d) + 0x6ed9eba1;
@@ -29,7 +29,7 @@ function digestBlock(hash: Uint32Array, words: Uint32Array, view: DataView, offs
   for (const [i, value] of [a, b, c, d, e].entries()) hash[i] = (hash[i] ?? 0) + value;
 }
 
-/** What `sha1sum` says of a content; see `digestedBytes` for big ones. */
+/** The `sha1sum` of file content. See `digestedBytes` for large files. */
 export function contentSha1(content: string): string {
   const view = padded(digestedBytes(content), false);
   const hash = Uint32Array.of(...START);

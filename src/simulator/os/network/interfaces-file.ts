@@ -14,9 +14,12 @@ export interface InterfaceConfig {
   address?: string;
   netmask?: string;
   gateway?: string;
-  /** Of a bridge or bond. */
+  /** The ports of a bridge or bond. */
   ports?: readonly string[];
-  /** It uses DHCP, a bond, a VLAN or Open vSwitch: its cards stay as they are. */
+  /**
+   * The interface uses DHCP, a bond, a VLAN or Open vSwitch. These are not simulated, so its network cards stay
+   * unchanged.
+   */
   isUnsupported?: boolean;
   /** Lines without an effect in the simulator. */
   readonly ignored: string[];

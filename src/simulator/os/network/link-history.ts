@@ -1,4 +1,4 @@
-/** When the network cards of a host gained and lost their link, reconstructed from the events. */
+/** Reconstructs from the events when a host's network cards gained and lost their link. */
 import type { EventType, SimEvent } from '../../kernel/types.ts';
 import '../events.ts';
 import type { OsWorld } from '../types.ts';
@@ -15,7 +15,7 @@ function is<K extends EventType>(event: SimEvent, type: K): event is SimEvent<K>
   return event.type === type;
 }
 
-/** What stands between a card and its link. */
+/** The conditions on a host that determine whether its cards have a link. */
 interface Obstacles {
   isNetworkStarted: boolean;
   readonly unplugged: Set<string>;

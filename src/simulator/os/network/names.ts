@@ -25,8 +25,8 @@ export function hostsAddresses(world: OsWorld, host: string, name: string): stri
 }
 
 /**
- * The name server stands in the network of the first card and knows the other hosts by their first card.
- * A host's own name has to be in its /etc/hosts.
+ * Queries the name server, which is in the network of the first card and resolves other hosts to their first card's
+ * address. A host's own name has to be in its /etc/hosts.
  */
 function askNameServer(world: OsWorld, host: string, name: string): string | undefined {
   const own = world.hardware.hosts[host]?.nics[0];
@@ -42,7 +42,7 @@ function askNameServer(world: OsWorld, host: string, name: string): string | und
   return (isConfigured && found?.nics[0]?.address) || undefined;
 }
 
-/** What the resolver of `host` gives for a name or an address; undefined = `Name or service not known`. */
+/** Resolves a name or address on `host`. Undefined means `Name or service not known`. */
 export function resolveName(world: OsWorld, host: string, name: string): string | undefined {
   if (findAddress(world, name) !== undefined || parseIpv4(name) !== undefined) return name;
   if (name.toLowerCase() === 'localhost') return '127.0.0.1';

@@ -13,7 +13,7 @@ function cardsOf(world: OsWorld, host: string): readonly Nic[] {
   return world.hardware.hosts[host]?.nics ?? [];
 }
 
-/** What ifupdown2 rejects in these interfaces. */
+/** The errors and warnings that ifupdown2 prints for these interfaces. */
 export function interfaceErrors(world: OsWorld, host: string, configs: readonly InterfaceConfig[]): string[] {
   const virtual = configs.filter(({ ports, isUnsupported }) => ports || isUnsupported);
   const exists = (name: string) =>
@@ -88,7 +88,7 @@ export function applyInterfaces(
   }
 }
 
-/** networking.service starts or reloads. */
+/** Handles a start or reload of networking.service. */
 export function startNetworking(ctx: Context<OsWorld>, host: string): void {
   const configs = readInterfaces(ctx.world, host);
   const lines = interfaceErrors(ctx.world, host, configs);

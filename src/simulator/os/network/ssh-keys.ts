@@ -1,4 +1,4 @@
-/** Keys of a host as ssh knows them: lines of text that are the same for the same host, and no keys. */
+/** Simulated SSH keys. They look like real ones but are only text, derived deterministically from the host name. */
 
 import type { FileNode } from '../../hardware/types.ts';
 import type { Context } from '../../kernel/types.ts';
@@ -8,11 +8,14 @@ import { charactersFrom } from '../steady-ids.ts';
 import type { OsWorld } from '../types.ts';
 
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-/** Base64 of an RSA key behind its fixed beginning: 3072 bits for a host, 4096 for root of a Proxmox VE node. */
+/**
+ * The Base64 length of an RSA key after its fixed prefix: 3072 bits for a host key, 4096 for root on a Proxmox VE
+ * node.
+ */
 const RSA_3072_CHARACTERS = 513;
 const RSA_4096_CHARACTERS = 684;
 
-/** `SHA256:…` of a host's key. That of the installed key depends only on the host's name. */
+/** The `SHA256:…` fingerprint of a host key. For the key from the installation, it depends only on the host's name. */
 export function fingerprintOf(host: string, key = hostKeyOf(host)): string {
   return `SHA256:${charactersFrom(key === hostKeyOf(host) ? `ed25519 ${host}` : key, 43, BASE64)}`;
 }
@@ -22,12 +25,12 @@ export function hostKeyOf(host: string): string {
   return `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${charactersFrom(`key ${host}`, 43, BASE64)}`;
 }
 
-/** Type and key of a host's RSA host key: what Proxmox VE collects from its nodes. */
+/** Type and key of a host's RSA host key, which Proxmox VE collects from its nodes. */
 export function rsaHostKeyOf(host: string): string {
   return `ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAABgQ${charactersFrom(`rsa ${host}`, RSA_3072_CHARACTERS, BASE64)}=`;
 }
 
-/** The line root of a host puts into `authorized_keys` elsewhere. */
+/** The public key of a host's root user, as a line for `authorized_keys`. */
 export function rootKeyOf(host: string): string {
   const key = charactersFrom(`root ${host}`, RSA_4096_CHARACTERS, BASE64);
   return `ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAACAQ${key}== root@${host}`;

@@ -1,4 +1,4 @@
-/** What the SSH server logs about a login that fails. */
+/** The SSH server's log lines for failed logins. */
 
 import type { LoginRefusal, SshClient } from '../events.ts';
 import { type LogTable, PRIORITY } from '../log-line.ts';

@@ -27,7 +27,7 @@ const DEFAULTS: SshdSettings = {
   denygroups: [],
 };
 
-/** These add up. Of every other keyword the first line counts. */
+/** The values of these keywords accumulate. For every other keyword, the first line wins. */
 const REPEATABLE = /^(port|listenaddress|hostkey|allow.*|deny.*)$/;
 
 /** Valid keywords that change nothing the simulator shows. */
@@ -54,7 +54,7 @@ function isHarmless({ key, values }: ConfigLine): boolean {
 }
 
 function isHonoured({ key, values }: ConfigLine): boolean {
-  // Neither addresses with a port nor users restricted to a subnet.
+  // Addresses with a port and users restricted to a subnet are not simulated.
   return Object.hasOwn(DEFAULTS, key.toLowerCase()) && !values.some((value) => /[^:]:\d|@.*\//.test(value));
 }
 
@@ -104,7 +104,7 @@ export function readSshdConfig(world: OsWorld, host: string) {
   return { settings, errors, ignored };
 }
 
-/** sshd starts or reloads: the files take effect, or the service fails. */
+/** Applies the configuration when sshd starts or reloads. The service fails if it is invalid. */
 export function startSshd(ctx: Context<OsWorld>, host: string): void {
   const { settings, errors, ignored } = readSshdConfig(ctx.world, host);
   const canBind = settings.listenaddress?.some(

@@ -1,4 +1,4 @@
-/** CephFS, which Proxmox VE mounts on each node: files that all of them see. */
+/** The storage plugin for CephFS, a shared file system that Proxmox VE mounts on each node. */
 import { isStalled } from '../../ceph/clients.ts';
 import { cephClusterOf } from '../../ceph/config.ts';
 import { dataPool, offlineFileSystems } from '../../ceph/file-system.ts';
@@ -9,7 +9,7 @@ import type { StoragePlugin } from '../plugin.ts';
 import type { Storage } from '../types.ts';
 import { filePath } from './volumes.ts';
 
-/** The pool with the contents of its files; undefined where there is no such file system. */
+/** The data pool of the storage's file system; undefined if there is no such file system. */
 function poolOf(cluster: CephCluster | undefined, { properties }: Storage): Pool | undefined {
   const name = cluster && dataPool(cluster, properties['fs-name']);
   return cluster?.pools.find((pool) => pool.name === name);
@@ -29,7 +29,7 @@ export const cephfs: StoragePlugin = {
     const pool = poolOf(cluster, storage);
     return cluster && pool && { usedBytes: pool.storedBytes, availableBytes: availableBytes(cluster, pool) };
   },
-  // Files on it are not simulated yet.
+  // Files on CephFS are not simulated yet.
   volumes: () => [],
   isStalled(world, host, storage) {
     const cluster = cephClusterOf(world, host);

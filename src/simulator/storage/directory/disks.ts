@@ -1,4 +1,4 @@
-/** Disks of guests as files on a storage that is a directory (`DirPlugin`). They are raw: without snapshots or clones. */
+/** Guest disks as raw files on a directory storage (`DirPlugin`), without snapshots or linked clones. */
 
 import type { Context } from '../../kernel/types.ts';
 import { catchUpImage, installedOn, lastNoteIn, replaceContent } from '../../os/disks/guest-image.ts';
@@ -23,7 +23,7 @@ export function stopWriting(ctx: Context<OsWorld>, host: string, path: string): 
   delete ctx.world.os[host]?.guestImages?.[path];
 }
 
-/** The host is gone: its guests write no more, and what they had synced stays. */
+/** Stops the guest writes of a host that has gone down. Synced data is kept. */
 export function loseFileWriters(ctx: Context<OsWorld>, host: string): void {
   for (const path of Object.keys(ctx.world.os[host]?.guestImages ?? {})) stopWriting(ctx, host, path);
 }
@@ -32,7 +32,7 @@ function withoutSnapshots(): StorageResult<VolumeId> {
   return { ok: false, refusal: { rule: 'volume.no-snapshots' } };
 }
 
-/** A refusal if the disk would lie on a ZFS dataset: running guests write only to images on other file systems. */
+/** Refuses a disk image on a ZFS dataset, because guest writes are simulated only for images on other file systems. */
 export function onDatasetRefusal(
   world: StorageWorld,
   host: string,
@@ -82,7 +82,7 @@ export const directoryDisks: DiskPlugin = {
     const removed = files.remove(ctx, host, path);
     if (!removed.ok)
       return { ok: false, refusal: { rule: 'volume.not-removed', path, errno: removed.errno } };
-    // Of a disk: refused while others of the guest lie there. Of a backup: the log beside it.
+    // Also remove a backup's log file, or a disk's directory. The latter fails harmlessly while it holds other disks.
     const beside = /:backup\//.test(id) ? path.replace(/\.(?:vma|tar).*$/, '.log') : parentOf(path);
     if (!/:(?:import|iso|snippets|vztmpl)\//.test(id)) files.remove(ctx, host, beside);
     return { ok: true, value: id };

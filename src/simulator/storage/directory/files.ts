@@ -1,4 +1,4 @@
-/** The files below a directory storage, which lies on the root file system, on another disk or on a ZFS dataset. */
+/** File access for a directory storage, which may be on the root file system, another disk or a ZFS dataset. */
 import type { Context } from '../../kernel/types.ts';
 import { diskMounts, mountSpace } from '../../os/disks/disk-file-systems.ts';
 import { byteLength } from '../../os/files/content.ts';
@@ -82,14 +82,14 @@ export function isMountPoint(world: ZfsWorld, host: string, path: string): boole
   );
 }
 
-/** `zfs_statvfs()`: what the dataset refers to and what it may still get, in whole records. */
+/** `zfs_statvfs()`: the dataset's referenced and available space, in whole records. */
 export function mountedDatasetSpace({ pool, dataset }: Mount): StorageSpace {
   const { referenced, available } = datasetSpace(pool, dataset);
   const recordBytes = sizeProperty(pool, dataset, 'recordsize');
   return { usedBytes: roundUp(referenced, recordBytes), availableBytes: roundDown(available, recordBytes) };
 }
 
-/** What `df` shows for a path. */
+/** The space that `df` shows for a path. */
 export function spaceAt(world: ZfsWorld, host: string, path: string): StorageSpace {
   const found = mountAt(world, host, path);
   if (found) return mountedDatasetSpace(found.mount);

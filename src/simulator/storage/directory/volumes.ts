@@ -9,7 +9,7 @@ import type { StoragePlugin } from '../plugin.ts';
 import type { Content, Storage, StorageWorld, Volume } from '../types.ts';
 import { filesBelow, hasPath, isMountPoint, spaceAt } from './files.ts';
 
-/** Where a directory storage keeps what (`vtype_subdirs`). */
+/** The subdirectory for each content type (`vtype_subdirs`). */
 export const DIRECTORIES = {
   images: 'images',
   rootdir: 'private',
@@ -20,7 +20,7 @@ export const DIRECTORIES = {
   import: 'import',
 } as const;
 
-/** Backups of guests say in their names whose they are. */
+/** Matches a backup's file name and captures its VMID and format. */
 const BACKUP = /^vzdump-(?:qemu|lxc)-(\d+)-[\d_-]+\.((?:vma|tar)(?:\.(?:gz|lzo|zst))?)$/;
 
 /** The storage's directory, without a slash at its end. */
@@ -43,7 +43,7 @@ function backups(world: StorageWorld, host: string, storage: Storage): readonly 
   });
 }
 
-/** The files that a content type lists, by their ending, and their format. */
+/** The file extensions that each content type lists, with their formats. */
 const FILE_FORMATS: readonly (readonly [content: Content, ending: string, format: Volume['format']])[] = [
   ['iso', '.iso', 'iso'],
   ['iso', '.img', 'iso'],
@@ -57,22 +57,22 @@ const LISTED: readonly Content[] = ['iso', 'vztmpl', 'snippets', 'import'];
 
 const NO = ['0', 'no', 'off', 'false'];
 
-/** Whether activating creates its directory, or those in it. The older `mkdir` sets both. */
+/** Whether activation creates the base directory or its subdirectories. The older option `mkdir` sets both. */
 export function creates({ properties }: Storage, what: 'base-path' | 'subdirs'): boolean {
   return !NO.includes(properties[`create-${what}`] ?? properties.mkdir ?? '1');
 }
 
-/** `is_mountpoint`: a path that must be mounted, or a boolean that stands for the storage's own. */
+/** The path that must be mounted. `is_mountpoint` is either a path or a boolean that refers to the storage's own. */
 function requiredMount(storage: Storage): string | undefined {
   const value = storage.properties.is_mountpoint;
   if (value === undefined || NO.includes(value)) return undefined;
   return isSet(value) ? basePath(storage) : value;
 }
 
-/** Disks of guests lie in a directory for each of them. */
+/** Matches a guest disk, which is in a subdirectory named after the VMID. */
 const IMAGE = /^(\d+)\/(?:vm|base)-\d+-[^/]+\.raw$/;
 
-/** By its file alone nobody can tell whose disk it is: the guest of this number says so. */
+/** The content type of a guest's disks. The file name does not reveal it, so it follows from the guest's type. */
 export function contentOf(world: StorageWorld, host: string, vmid: string): Content {
   const database = runningPmxcfs(world, host)?.pmxcfs.database;
   const guest = database && guestsOf(database).find((other) => other.vmid === vmid);

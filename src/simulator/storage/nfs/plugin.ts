@@ -32,7 +32,7 @@ function remote<Where extends StorageContext | StorageWorld, Rest extends unknow
   };
 }
 
-/** A node is gone: its guests write no more, and what they had written stays on the server. */
+/** Stops the NFS writes of a node that has gone down. The data written so far stays on the server. */
 export function loseNfsWriters(ctx: StorageContext, host: string): void {
   for (const [server, { guestImages = {} }] of Object.entries(ctx.world.os)) {
     for (const [path, { client }] of Object.entries(guestImages))

@@ -4,7 +4,7 @@ import type { Host } from '../../hardware/types.ts';
 import { resolveName } from '../../os/network/names.ts';
 import type { OsWorld } from '../../os/types.ts';
 
-/** The machine that has this name or address for a host, whether it answers or not. */
+/** The host that this name or address resolves to, whether or not it is reachable. */
 export function serverAt(world: OsWorld, host: string, name = ''): Host | undefined {
   return world.hardware.hosts[findAddress(world, resolveName(world, host, name) ?? '')?.host ?? ''];
 }

@@ -1,4 +1,4 @@
-/** Snapshots of RBD images, and what lies on them. */
+/** The RBD plugin's operations on snapshots and image content. */
 import { caughtUp, lastImageNoteMs, startImageWrites, stopImageWrites } from '../../ceph/image-writes.ts';
 import { putImage } from '../../ceph/images.ts';
 import { overwriteContent } from '../../os/files/content.ts';

@@ -1,4 +1,4 @@
-/** Making, growing and removing RBD images, and what becomes of templates (`RBDPlugin`). */
+/** Allocates, resizes and frees RBD images, and creates base images and linked clones (`RBDPlugin`). */
 import { cephClusterOf } from '../../ceph/config.ts';
 import { imageKey, imagesOf, newImage, putImage, removeImage } from '../../ceph/images.ts';
 import { monitorsAnswer } from '../../ceph/reach.ts';

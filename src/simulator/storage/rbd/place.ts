@@ -1,4 +1,4 @@
-/** Where a storage of type `rbd` and its volumes lie: in a pool of the Ceph cluster that the node belongs to. */
+/** Finds the RBD image of a volume in the node's Ceph cluster. */
 import { cephClusterOf } from '../../ceph/config.ts';
 import type { CephCluster, RbdImage } from '../../ceph/types.ts';
 import type { StorageResult, StorageWorld, Volume } from '../types.ts';
@@ -19,12 +19,12 @@ export function rbdPlaceOf(
   return cluster && image && { cluster, image };
 }
 
-/** What the `rbd` command ends with. */
+/** A failed result with an error message of the `rbd` command. */
 export function rbdError<T>(message: string): StorageResult<T> {
   return { ok: false, refusal: { rule: 'storage.rbd-error', message } };
 }
 
-/** Does what needs an image, and says so when it is not there. */
+/** Runs `act` on a volume's image, or returns `volume.missing`. */
 export function withImage<T>(
   world: StorageWorld,
   host: string,

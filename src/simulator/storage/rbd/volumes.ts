@@ -1,4 +1,4 @@
-/** Volumes on a storage of type `rbd`, what their names mean, and its space (`RBDPlugin`). */
+/** Lists the volumes of an `rbd` storage and reports their paths and the storage's space (`RBDPlugin`). */
 import { isStalled } from '../../ceph/clients.ts';
 import { cephClusterOf } from '../../ceph/config.ts';
 import { imageKey, imagesOf } from '../../ceph/images.ts';
@@ -19,7 +19,7 @@ export function rbdPool({ properties }: Storage): string {
   return properties.pool ?? 'rbd';
 }
 
-/** What QEMU opens. */
+/** The `rbd:` path that QEMU opens. */
 function pathOf(storage: Storage, image: string): string {
   const keyring = `/etc/pve/priv/ceph/${storage.id}.keyring`;
   return `rbd:${rbdPool(storage)}/${image}:conf=/etc/pve/ceph.conf:id=admin:keyring=${keyring}`;

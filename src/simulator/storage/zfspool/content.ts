@@ -1,4 +1,4 @@
-/** Snapshots of volumes on ZFS, and what lies on them. */
+/** The ZFS storage plugin's operations on snapshots and volume content. */
 import { destroySnapshots } from '../../zfs/dataset/destroy.ts';
 import { rollBack, takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { volumeAt, writeVolume } from '../../zfs/dataset/volume-device.ts';

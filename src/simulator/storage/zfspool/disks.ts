@@ -1,4 +1,7 @@
-/** Making, growing and removing volumes on a ZFS storage, and what becomes of templates (`ZFSPoolPlugin`). */
+/**
+ * Allocates, resizes and frees volumes on a ZFS storage, and creates base volumes and linked clones
+ * (`ZFSPoolPlugin`).
+ */
 import { isSet } from '../../pmxcfs/section-config.ts';
 import { cloneSnapshot, renameDataset } from '../../zfs/dataset/clone.ts';
 import { createDataset } from '../../zfs/dataset/create.ts';
@@ -13,7 +16,7 @@ import { BASE_SNAPSHOT, hasClones, missing, zfsError, zfsPlace, zfsPlaceOf } fro
 const MIB = 2 ** 20;
 const DEFAULT_BLOCK_BYTES = 16_384;
 
-/** `16k` as bytes. */
+/** Parses a size such as `16k` into bytes. */
 function sizeOf(text: string | undefined): number | undefined {
   const [, number, unit = ''] = /^(\d+)([kKmM]?)$/.exec(text ?? '') ?? [];
   if (number === undefined) return undefined;

@@ -7,7 +7,7 @@ import type { StorageResult, VolumeId } from '../types.ts';
 import { findVolume } from '../volumes.ts';
 import { zfsError, zfsPlaceOf } from './place.ts';
 
-/** Does nothing for other volumes than subvolumes on ZFS. */
+/** Mounts a ZFS subvolume if necessary. Does nothing for other volumes. */
 export function mountSubvolume(ctx: StorageContext, host: string, id: VolumeId): StorageResult<VolumeId> {
   const found = findVolume(ctx.world, host, id);
   const place = found.ok && found.value.format === 'subvol' && zfsPlaceOf(ctx.world, host, found.value);

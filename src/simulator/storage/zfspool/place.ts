@@ -1,4 +1,4 @@
-/** Where a storage of type `zfspool` and its volumes lie on a host. */
+/** Finds the pool and dataset of a `zfspool` storage or one of its volumes. */
 import { clonesOf } from '../../zfs/dataset/lookup.ts';
 import { poolByName, poolNameOf } from '../../zfs/pool-state.ts';
 import type { Pool } from '../../zfs/types.ts';
@@ -10,14 +10,14 @@ export interface ZfsPlace {
   readonly dataset: string;
 }
 
-/** The pool and data set of a ZFS storage on this host; undefined where it is not there. */
+/** The pool and root dataset of a storage; undefined if they are not available on this host. */
 export function zfsPlace(world: StorageWorld, host: string, { properties }: Storage): ZfsPlace | undefined {
   const dataset = properties.pool ?? '';
   const pool = poolByName(world, host, poolNameOf(dataset));
   return pool?.content.datasets[dataset] ? { pool, dataset } : undefined;
 }
 
-/** Where the data set of a volume lies. */
+/** The pool and dataset of a volume; undefined if it is not on an available ZFS storage. */
 export function zfsPlaceOf(
   world: StorageWorld,
   host: string,
@@ -28,7 +28,7 @@ export function zfsPlaceOf(
   return place && dataset !== undefined ? { pool: place.pool, dataset } : undefined;
 }
 
-/** The snapshot of a template's volume that clones begin with. */
+/** The snapshot of a template's volume from which linked clones are created. */
 export const BASE_SNAPSHOT = '__base__';
 
 export function hasClones({ pool, dataset }: ZfsPlace): boolean {

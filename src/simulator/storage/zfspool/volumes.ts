@@ -1,4 +1,4 @@
-/** Volumes on a ZFS storage, what their names mean, and its space. */
+/** Lists the volumes of a ZFS storage and reports their paths and the storage's space. */
 
 import { mountpointOf, sizeProperty } from '../../zfs/dataset/effective.ts';
 import { findImportable } from '../../zfs/pool/import-search.ts';
@@ -12,7 +12,7 @@ import { zfsPlace } from './place.ts';
 /** Volumes of VMs and their templates, and of containers (`ZFSPoolPlugin::parse_volname`). */
 const ZFS_VOLUME = /^(base|vm|basevol|subvol)-(\d+)-\S+$/;
 
-/** `basevol-101-disk-0/` before the name of a clone of that volume. */
+/** The prefix in a linked clone's volume id, such as `basevol-101-disk-0/`; empty for other volumes. */
 function baseOf(origin: string | undefined): string {
   const [, base] = /([^/]+)@__base__$/.exec(origin ?? '') ?? [];
   return base === undefined ? '' : `${base}/`;
